@@ -1,21 +1,31 @@
 """What changed from one world to the next, as a document: the browser's way of following along."""
 
+from operator import attrgetter
+from typing import Any, Final
+
 from raft_core.check import Finding
 from raft_core.ids import SERVER_NAMES
 from raft_core.log import Log
+from raft_core.role import NEVER, Leader
 from raft_core.sim.server import Flight, Server
 from raft_core.sim.world import MESSAGE, World
 from raft_core.trace.document import (
     client_document,
     flight_document,
     link_document,
+    progress_document,
     server_document,
     server_fields,
     settings_document,
     snapshot_document,
+    timer_document,
     violation_document,
+    waiting_document,
+    writes_document,
 )
 from raft_core.trace.parts import Document, entries_document
+
+_NUMBER: Final = attrgetter("number")
 
 
 class DeltaWriter:
@@ -27,29 +37,29 @@ class DeltaWriter:
     def __init__(self, world: World) -> None:
         self.world = world
         self._fields = {server.id: server_fields(server, world) for server in world.members()}
-        self._flights = {flight.number: flight for flight in _flying(world)}
+        self._flights = _flying(world)
 
     def delta(self, after: World, found: list[Finding], linearizable: str | None) -> Document:
         """What is different in `after`. `linearizable` None means unchanged."""
         before, self.world = self.world, after
         document: Document = {"time_us": after.time_us}
+        count = len(self._fields)
         servers = self._servers(before, after)
         if servers:
             document["servers"] = servers
         messages = self._messages(after)
         if messages:
             document["messages"] = messages
-        if before.network is not after.network or len(before.members()) != len(after.members()):
+        if before.network is not after.network or len(self._fields) != count:
             links = _links(before, after)
             if links:
                 document["links"] = links
-        clients = {
-            name: client_document(client)
-            for name, client in after.clients.items()
-            if before.clients.get(name) is not client
-        }
-        if clients:
-            document["clients"] = clients
+        if before.clients != after.clients:
+            document["clients"] = {
+                name: client_document(client)
+                for name, client in after.clients.items()
+                if before.clients.get(name) is not client
+            }
         if before.settings is not after.settings:
             old = settings_document(before.settings)
             new = settings_document(after.settings)
@@ -62,16 +72,24 @@ class DeltaWriter:
 
     def _servers(self, before: World, after: World) -> Document:
         changes: Document = {}
-        for old, new in zip(before.servers, after.servers, strict=True):
-            if new is None or new is old:
+        for new in after.servers:
+            if new is None or new is before.servers[new.id]:
                 continue
-            known = self._fields.get(new.id)
-            fields = self._fields[new.id] = server_fields(new, after)
+            old, known = before.servers[new.id], self._fields.get(new.id)
             if old is None or known is None:
+                self._fields[new.id] = server_fields(new, after)
                 changes[SERVER_NAMES[new.id]] = server_document(new, after)
                 continue
-            change = {key: value for key, value in fields.items() if value != known[key]}
-            _add_log(change, old, new)
+            if _only_replicates(old, new, after) and known["lease_until_us"] is None:
+                fields = _replication_fields(old, new, known)
+            else:
+                fields = server_fields(new, after)
+            change: Document = {}
+            for key, value in fields.items():
+                if value != known[key]:
+                    change[key] = known[key] = value
+            if old.node.log is not new.node.log or old.node.snapshot is not new.node.snapshot:
+                _add_log(change, old, new)
             if old.node.machine.values is not new.node.machine.values:
                 change["kv"] = new.node.machine.values.copy()
             if change:
@@ -79,21 +97,73 @@ class DeltaWriter:
         return changes
 
     def _messages(self, after: World) -> Document:
-        known, now = self._flights, {flight.number: flight for flight in _flying(after)}
+        known, now = self._flights, _flying(after)
         self._flights = now
-        gone = [number for number, flight in known.items() if now.get(number) is not flight]
-        new = [flight_document(flight) for number, flight in now.items() if known.get(number) is not flight]
         document: Document = {}
-        if gone:
-            document["remove"] = gone
-        if new:
-            document["add"] = sorted(new, key=lambda message: int(message["id"]))
+        if gone := known - now:
+            document["remove"] = sorted([flight.number for flight in gone])
+        if new := now - known:
+            document["add"] = [flight_document(flight) for flight in sorted(new, key=_NUMBER)]
         return document
 
 
-def _flying(world: World) -> list[Flight]:
-    flying = [what for _, kind, _, what in world.queue if kind == MESSAGE and isinstance(what, Flight)]
-    return flying + world.held if world.held else flying
+def _flying(world: World) -> set[Flight]:
+    flying: set[Any] = {happening[3] for happening in world.queue if happening[1] == MESSAGE}
+    return flying.union(world.held) if world.held else flying
+
+
+def _only_replicates(old: Server, new: Server, world: World) -> bool:
+    """Whether no field can differ but those of `_replication_fields`. That is true of nine steps in ten."""
+    was, node = old.node, new.node
+    before, role = was.role, node.role
+    if isinstance(role, Leader) and isinstance(before, Leader):
+        is_busy = role.reads or before.reads or role.transfer_to or before.transfer_to
+        if is_busy or world.settings.leader_stickiness or role.votes != before.votes:
+            return False
+    elif role is not before:
+        return False
+    return (
+        node.current_term == was.current_term
+        and node.voted_for == was.voted_for
+        and node.leader_id == was.leader_id
+        and node.disk.current_term == was.disk.current_term
+        and node.disk.voted_for == was.disk.voted_for
+        and node.configuration is was.configuration
+        and node.reads is was.reads
+        and node.receiving is None
+        and was.receiving is None
+        and new.up == old.up
+        and new.paused == old.paused
+        and new.wiped == old.wiped
+        and new.clock_percent == old.clock_percent
+        and new.clock_anchor_us == old.clock_anchor_us
+        and new.disk == old.disk
+        and new.fsync == old.fsync
+    )
+
+
+def _replication_fields(old: Server, new: Server, known: Document) -> Document:
+    """The fields of `server_fields` that heartbeats and entries may have changed. `known` are those of `old`."""
+    was, node = old.node, new.node
+    heard_at_us = node.leader_heard_at_us
+    fields: Document = {
+        "durable_index": node.durable_index,
+        "commit_index": node.commit_index,
+        "last_applied": node.last_applied,
+        "leader_heard_at_us": new.world_us(heard_at_us) if heard_at_us != NEVER else None,
+        "timer": timer_document(new),
+    }
+    if node.writes is not was.writes:
+        fields["writes"] = writes_document(node)
+    if node.waiting is not was.waiting:
+        fields["waiting"] = waiting_document(node)
+    if isinstance(node.role, Leader) and isinstance(was.role, Leader):
+        peers: Document = {}
+        for peer, progress in node.role.progress.items():
+            name, is_same = SERVER_NAMES[peer], was.role.progress.get(peer) is progress
+            peers[name] = known["progress"][name] if is_same else progress_document(new, progress)
+        fields["progress"] = peers
+    return fields
 
 
 def _add_log(change: Document, old: Server, new: Server) -> None:

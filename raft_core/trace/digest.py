@@ -36,13 +36,18 @@ class Digest:
         cause, lines = step.cause, self._lines
         if len(lines) > MOST_LINES:
             self._hash_lines()
-        lines.append(f"{step.position} {step.time_us} {cause.kind} {cause.server} {cause.position} {cause.number}\n")
+        lines.append(_STEP % (step.position, step.time_us, cause.kind, cause.server, cause.position, cause.number))
         for event in step.events:
-            if isinstance(event, (MessageSent, MessageDelivered)):
-                # Every other event is one of these two.
-                lines.append(f"{type(event).__name__} ({event.number}, {self._message(event.message)})\n")
+            if isinstance(event, MessageSent):
+                lines.append(f"MessageSent ({event.number}, {self._message(event.message)})\n")
+            elif isinstance(event, MessageDelivered):
+                lines.append(f"MessageDelivered ({event.number}, {self._message(event.message)})\n")
             else:
-                lines.append(self._canonical(event))
+                form = _FORMS[type(event)]
+                values = form.read(event)
+                if form.has_message:
+                    values = (values[0], self._message(values[1]), *values[2:])
+                lines.append(form.template % values)
 
     def hexdigest(self) -> str:
         """The digest so far, in hexadecimal."""
@@ -57,45 +62,46 @@ class Digest:
         self._hash.update("".join(self._lines).encode())
         self._lines.clear()
 
-    def _canonical(self, event: Event) -> str:
-        """An event as a line: its kind and its fields in order."""
-        name, read, has_message = _READERS[type(event)]
-        values = read(event)
-        if not has_message:
-            return f"{name} {values!r}\n"
-        number, message, *rest = values
-        return f"{name} ({', '.join([repr(number), self._message(message), *map(repr, rest)])})\n"
-
     def _message(self, message: Message) -> str:
-        known = self._known.pop(message, None)
+        known = self._known.get(message)
         if known is None:
             if len(self._known) >= MOST_KNOWN:
                 self._known.clear()
-            known = self._known[message] = _told(message)
+            known = self._known[message] = _message_text(message)
         return known
 
 
-def _told(message: Message) -> str:
-    _, read, _ = _READERS[type(message)]
-    values = read(message)
+class _Form:
+    """How to write one kind of event or message: its name, and its fields as Python prints a tuple of them.
+
+    An event that `has_message` begins with the message's number, and then has the message.
+    """
+
+    __slots__ = ("has_message", "read", "template")
+
+    def __init__(self, kind: type[Any]) -> None:
+        names = _names(kind)
+        self.has_message = names[:2] == ["number", "message"]
+        read: Callable[[object], Any] = attrgetter(*names)
+        self.read: Callable[[object], tuple[Any, ...]] = read if len(names) > 1 else lambda event: (read(event),)
+        places = ", ".join(["%s" if name == "message" else "%r" for name in names]) if len(names) > 1 else "%r,"
+        self.template = f"({kind.type_name!r}, {places})" if kind in MESSAGE_TYPES else f"{kind.__name__} ({places})\n"
+
+
+def _message_text(message: Message) -> str:
+    form = _FORMS[type(message)]
+    values = form.read(message)
     if isinstance(message, AppendEntries):
-        entries = tuple([(entry.term, entry.kind, entry.words) for entry in message.entries])
-        values = (*values[:_ENTRIES_AT], entries, *values[_ENTRIES_AT + 1 :])
-    return repr((message.type_name, *values))
+        with_entries = list(values)
+        with_entries[_ENTRIES_AT] = tuple([(entry.term, entry.kind, entry.words) for entry in message.entries])
+        values = tuple(with_entries)
+    return form.template % values
 
 
 def _names(kind: type[Any]) -> list[str]:
     return [field.name for field in fields(kind)]
 
 
-def _reader(kind: type[Any]) -> tuple[str, Callable[[object], tuple[Any, ...]], bool]:
-    """The name of a kind of event or message, how to read its fields, and whether it tells of a message: then its
-    number comes first, and the message second.
-    """
-    names = _names(kind)
-    read: Callable[[object], Any] = attrgetter(*names)
-    return kind.__name__, read if len(names) > 1 else lambda event: (read(event),), names[:2] == ["number", "message"]
-
-
-_READERS: Final = {kind: _reader(kind) for kind in (*get_args(Event), *MESSAGE_TYPES)}
+_STEP: Final = "%d %d %d %d %d %d\n"
+_FORMS: Final = {kind: _Form(kind) for kind in (*get_args(Event), *MESSAGE_TYPES)}
 _ENTRIES_AT: Final = _names(AppendEntries).index("entries")

@@ -14,7 +14,7 @@ from raft_core.messages import (
 )
 from raft_core.node import Node
 from raft_core.phrase import Phrase
-from raft_core.role import NEVER, PROGRESS_MODES, Candidate, Leader, PreCandidate
+from raft_core.role import NEVER, PROGRESS_MODES, Candidate, Leader, PreCandidate, Progress
 from raft_core.sim.client import Client, Operation
 from raft_core.sim.server import Flight, Server
 from raft_core.sim.settings import SETTING_KINDS, Settings
@@ -74,6 +74,7 @@ def server_fields(server: Server, world: World) -> Document:
     votes, refused = (role.votes, role.refusals) if isinstance(role, (Candidate, PreCandidate)) else ([], [])
     if isinstance(role, Leader):
         votes = role.votes
+    peers = role.progress if isinstance(role, Leader) else {}
     return {
         "up": server.up,
         "paused": server.paused,
@@ -88,38 +89,48 @@ def server_fields(server: Server, world: World) -> Document:
         "commit_index": node.commit_index,
         "last_applied": node.last_applied,
         "configuration": configuration_document(node.configuration),
-        "progress": _progress_document(server, role) if isinstance(role, Leader) else {},
+        "progress": {SERVER_NAMES[peer]: progress_document(server, progress) for peer, progress in peers.items()},
         "votes": {
             "granted": [SERVER_NAMES[voter] for voter in votes],
             "refused": [SERVER_NAMES[voter] for voter in refused],
         },
         **extension_fields(server, world),
-        "timer": _timer_document(server),
+        "timer": timer_document(server),
         "clock_rate_percent": server.clock_percent,
         "disk": server.disk or "works",
         "fsync_us": list(server.fsync) if server.fsync is not None else None,
-        "writes": [
-            {
-                "id": write.number,
-                "started_at_us": write.started_at_us,
-                "done_at_us": write.done_at_us if write.done_at_us != NEVER else None,
-                "term": write.state.current_term,
-                "voted_for": name_or_none(write.state.voted_for),
-                "last_index": write.state.log.last_index,
-            }
-            for write in node.writes
-        ],
-        "waiting": [
-            {
-                "type": message.type_name,
-                "to": SERVER_NAMES[message.target],
-                "term": message.term,
-                "write": number,
-                "accepted": _accepted(message),
-            }
-            for number, message in node.waiting
-        ],
+        "writes": writes_document(node),
+        "waiting": waiting_document(node),
     }
+
+
+def writes_document(node: Node) -> list[Document]:
+    """The writes that are on their way to a server's disk."""
+    return [
+        {
+            "id": write.number,
+            "started_at_us": write.started_at_us,
+            "done_at_us": write.done_at_us if write.done_at_us != NEVER else None,
+            "term": write.state.current_term,
+            "voted_for": name_or_none(write.state.voted_for),
+            "last_index": write.state.log.last_index,
+        }
+        for write in node.writes
+    ]
+
+
+def waiting_document(node: Node) -> list[Document]:
+    """The messages that wait for those writes."""
+    return [
+        {
+            "type": message.type_name,
+            "to": SERVER_NAMES[message.target],
+            "term": message.term,
+            "write": number,
+            "accepted": _accepted(message),
+        }
+        for number, message in node.waiting
+    ]
 
 
 def _accepted(message: Message) -> bool | None:
@@ -131,21 +142,20 @@ def _accepted(message: Message) -> bool | None:
     return message.success if isinstance(message, (AppendEntriesReply, ReadIndexReply)) else None
 
 
-def _progress_document(server: Server, leader: Leader) -> Document:
+def progress_document(leader: Server, progress: Progress) -> Document:
+    """What a leader believes of one peer."""
     return {
-        SERVER_NAMES[peer]: {
-            "next_index": progress.next_index,
-            "match_index": progress.match_index,
-            "mode": PROGRESS_MODES[progress.mode],
-            "heard_at_us": server.world_us(progress.heard_at_us) if progress.heard_at_us != NEVER else None,
-            "inflight": len(progress.inflight),
-            "snapshot": transfer_progress(progress),
-        }
-        for peer, progress in leader.progress.items()
+        "next_index": progress.next_index,
+        "match_index": progress.match_index,
+        "mode": PROGRESS_MODES[progress.mode],
+        "heard_at_us": leader.world_us(progress.heard_at_us) if progress.heard_at_us != NEVER else None,
+        "inflight": len(progress.inflight),
+        "snapshot": transfer_progress(progress),
     }
 
 
-def _timer_document(server: Server) -> Document | None:
+def timer_document(server: Server) -> Document | None:
+    """The timer that runs out next; None when no timer runs."""
     node, due = server.node, server.due_us()
     if due == NEVER or not server.up:
         return None

@@ -1,16 +1,19 @@
 """Steps and events as documents, with names for numbers."""
 
+from collections.abc import Callable
 from dataclasses import fields
-from typing import Final, get_args
+from typing import Any, Final, TypeAlias, get_args
 
-from raft_core.event import Event, TransferEnded, TransferStarted
+from raft_core.event import Event, MessageDelivered, MessageSent, TransferEnded, TransferStarted
 from raft_core.ids import SERVER_NAMES
 from raft_core.phrase import Phrase
 from raft_core.sim.step import CAUSE_KINDS, Cause, Step
 from raft_core.trace.document import message_document, name_or_none
 from raft_core.trace.parts import Document
 
-_FIELD_NAMES: Final = {kind: tuple(field.name for field in fields(kind)) for kind in get_args(Event)}
+_Field: TypeAlias = tuple[str, str, Callable[[Any], object] | None]
+"""A field of an event, its key in the document, and what turns its numbers into names."""
+
 _SERVER_FIELDS: Final = frozenset({"server", "candidate", "voter", "leader", "follower", "target"})
 _SERVER_LISTS: Final = frozenset({"votes", "voters", "outgoing_voters", "learners"})
 _RENAMED: Final = {"source": "from", "target": "to"}
@@ -18,21 +21,20 @@ _RENAMED: Final = {"source": "from", "target": "to"}
 
 def step_document(step: Step) -> Document:
     """A step without its delta: where, when, why, and what happened."""
+    events: list[Document] = []
+    for event in step.events:
+        document = event_document(event)
+        if "reason" in document and isinstance(document["reason"], Phrase):
+            # A browser may say the reason in another language.
+            document["said"] = document["reason"].document()
+        events.append(document)
     return {
         "position": step.position,
         "time_us": step.time_us,
         "interesting": step.interesting,
         "cause": cause_document(step.cause),
-        "events": [_told(event_document(event)) for event in step.events],
+        "events": events,
     }
-
-
-def _told(event: Document) -> Document:
-    """An event for a browser, which may say the reason in another language."""
-    reason = event.get("reason")
-    if isinstance(reason, Phrase):
-        event["said"] = reason.document()
-    return event
 
 
 def cause_document(cause: Cause) -> Document:
@@ -50,17 +52,30 @@ def cause_document(cause: Cause) -> Document:
 
 def event_document(event: Event) -> Document:
     """An event as its kind and its fields; servers by name, a message by what identifies it."""
+    if isinstance(event, MessageSent):
+        return {"kind": "MessageSent", "message": message_document(event.number, event.message)}
+    if isinstance(event, MessageDelivered):
+        return {"kind": "MessageDelivered", "message": message_document(event.number, event.message)}
     document: Document = {"kind": type(event).__name__}
-    for field in _FIELD_NAMES[type(event)]:
+    for field, key, named in _FIELDS[type(event)]:
         value = getattr(event, field)
-        if field == "message":
-            document["message"] = message_document(document.pop("number"), value)
-        elif field in _RENAMED and not isinstance(event, TransferStarted | TransferEnded):
-            document[_RENAMED[field]] = SERVER_NAMES[value]
-        elif field in _SERVER_FIELDS:
-            document[field] = name_or_none(value)
-        elif field in _SERVER_LISTS and isinstance(value, list):
-            document[field] = [SERVER_NAMES[voter] for voter in value]
-        else:
-            document[field] = value
+        document[key] = value if named is None else named(value)
+    if "message" in document:
+        document["message"] = message_document(document.pop("number"), document["message"])
     return document
+
+
+def _field(kind: type, name: str) -> _Field:
+    if name in _RENAMED and kind not in (TransferStarted, TransferEnded):
+        return name, _RENAMED[name], SERVER_NAMES.__getitem__
+    if name in _SERVER_FIELDS:
+        return name, name, name_or_none
+    return name, name, _names if name in _SERVER_LISTS else None
+
+
+def _names(servers: object) -> object:
+    """A list of servers by name. `votes` may also be a count, which stays as it is."""
+    return [SERVER_NAMES[server] for server in servers] if isinstance(servers, list) else servers
+
+
+_FIELDS: Final = {kind: [_field(kind, field.name) for field in fields(kind)] for kind in get_args(Event)}

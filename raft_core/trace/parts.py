@@ -22,7 +22,6 @@ from raft_core.messages import (
 Document = dict[str, Any]
 
 _SHOWN: Final[dict[type[Any], tuple[str, ...]]] = {
-    AppendEntriesReply: ("success", "prev_log_index", "match_index", "conflict_term", "conflict_index", "round"),
     PreVote: ("last_log_index", "last_log_term"),
     RequestVote: ("last_log_index", "last_log_term", "disrupts"),
     InstallSnapshotReply: ("last_included_index", "next_offset", "installed", "round"),
@@ -80,6 +79,15 @@ def rpc_fields(message: Message) -> Document:
             "prev_log_term": message.prev_log_term,
             "entries": [entry_document(index, entry) for index, entry in enumerate(message.entries, first)],
             "leader_commit": message.leader_commit,
+            "round": message.round,
+        }
+    if isinstance(message, AppendEntriesReply):
+        return {
+            "success": message.success,
+            "prev_log_index": message.prev_log_index,
+            "match_index": message.match_index,
+            "conflict_term": message.conflict_term,
+            "conflict_index": message.conflict_index,
             "round": message.round,
         }
     if isinstance(message, InstallSnapshot):

@@ -93,8 +93,11 @@ class Log:
 
     def entries(self, first: int, last: int) -> list[Entry]:
         """The entries from index `first` to `last`, both included, as far as they exist."""
-        low = max(first, self.base_index + 1) - self._first - 1
-        return self._buffer[low : max(low, min(last, self.last_index) - self._first)]
+        if first <= self.base_index:
+            first = self.base_index + 1
+        if last > self.last_index:
+            last = self.last_index
+        return self._buffer[first - self._first - 1 : last - self._first] if first <= last else []
 
     def append(self, entry: Entry) -> None:
         """Add an entry at last_index + 1."""
@@ -147,7 +150,7 @@ class Log:
 
         Exact for two views of one server's log, where an entry stands in both only if all before it do.
         """
-        index = min(self.last_index, other.last_index)
+        index = min(other.last_index, self.last_index)
         if self._buffer is other._buffer:
             return index
         floor = max(self.base_index, other.base_index)

@@ -65,8 +65,19 @@ class Text:
 
     def __call__(self, *only: Value, **values: Value) -> Phrase:
         """The phrase with these values, by the names of the fields; a text with one field takes its value without."""
+        if not values and (not only or (len(only) == 1 and type(only[0]) is int)):
+            return _common_phrase(self, only)
+        return self._filled(only, values)
+
+    def _filled(self, only: tuple[Value, ...], values: Mapping[str, Value]) -> Phrase:
         given = {**dict(zip(self.fields, only, strict=True)), **values} if only else values
         return Phrase(fill(self.english, given, _english_form), self.key, self.english, given)
+
+
+@lru_cache(maxsize=1_024)
+def _common_phrase(text: Text, only: tuple[Value, ...]) -> Phrase:
+    """A phrase with at most one number. The simulator says the same few over and over, such as "saw term 3"."""
+    return text._filled(only, _NONE)
 
 
 class Texts:

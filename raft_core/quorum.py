@@ -13,8 +13,19 @@ def majority(voters: int) -> int:
 
 def agreed_index(match: Sequence[int], voters: tuple[ServerId, ...], needed: int) -> int:
     """The highest index that at least `needed` of the voters have reached; `match` holds one for each server number."""
-    reached = sorted([match[voter] for voter in voters], reverse=True)
-    return reached[needed - 1] if 0 < needed <= len(reached) else 0
+    reached = [match[voter] for voter in voters]
+    reached.sort()
+    return reached[-needed] if 0 < needed <= len(reached) else 0
+
+
+def has_reached(match: list[int], voters: tuple[ServerId, ...], needed: int, index: int) -> bool:
+    """Whether at least `needed` of the voters have reached an index. It takes less time than `agreed_index`."""
+    for voter in voters:
+        if match[voter] >= index:
+            needed -= 1
+            if needed == 0:
+                return True
+    return False
 
 
 def _held_against(count: int, needed: int) -> str:
@@ -42,15 +53,15 @@ class Tally:
 
     def add_group(self, voters: tuple[ServerId, ...], needed: int) -> None:
         """Count those in favour within a group of voters; who is named twice counts twice."""
-        self.counts.append(sum([1 for server in self.in_favour if server in voters]))
+        self.counts.append(len([server for server in self.in_favour if server in voters]))
         self.needed.append(needed)
         self._groups.append(voters)
 
     @property
     def suffices(self) -> bool:
         """Whether every group has as many in favour as it needs."""
-        for count, needed in zip(self.counts, self.needed, strict=True):
-            if count < needed:
+        for group, count in enumerate(self.counts):
+            if count < self.needed[group]:
                 return False
         return True
 

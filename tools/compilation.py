@@ -14,6 +14,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING, Final
 
+from tools import native_chance
 from tools.environment import ROOT, stop
 from tools.native_classes import dataclasses_in, written_out
 
@@ -85,6 +86,8 @@ def _build(command: build_ext) -> None:
         before = compiler._get_cc_args(defined, of("debug"), of("extra_preargs"))
         # mypyc stops at every warning, and each compiler warns of other things. This one alone means a wrong program.
         after = [*after, "-Wno-error", "-Werror=int-conversion"]
+        # Machine words must wrap around (native_chance.py). Hidden functions call each other without a detour.
+        after += ["-fwrapv", "-fvisibility=hidden"]
         with ThreadPool() as pool:
             pool.map(lambda made: compiler._compile(made, *build[made], before, after, defined), objects)
         return list(objects)
@@ -97,6 +100,8 @@ def _build(command: build_ext) -> None:
 def _write_out(folder: Path, modules: tuple[str, ...] = ()) -> list[str]:
     """Write the sources for mypyc; the paths of those to compile."""
     sources = {path.relative_to(ROOT): path.read_text(encoding="utf-8") for path in (ROOT / PACKAGE).rglob("*.py")}
+    chance = Path(native_chance.MODULE)
+    sources[chance] = native_chance.in_machine_words(sources[chance])
     dataclasses = {name for source in sources.values() for name in dataclasses_in(source)}
     for path, source in sources.items():
         (folder / path).parent.mkdir(parents=True, exist_ok=True)

@@ -7,7 +7,6 @@ violated, and premise never held; never "proved".
 """
 
 from collections.abc import Callable, Iterable, Mapping
-from operator import attrgetter
 from typing import Final
 
 from raft_core.check.finding import Findings
@@ -50,9 +49,6 @@ to 9 servers, 99 in 100 took fewer than 2.5 of these rounds and none took four, 
 BROADCASTS: Final = 3
 """How many times quicker than the shortest election timeout a message and its write have to be. The paper asks for an
 order of magnitude (5.6), to elect quickly; three times is enough to elect at all, and all presets have that."""
-
-_of_server: Final = attrgetter("up", "paused", "clock_percent", "disk", "fsync", "node.configuration")
-"""What decides whether a server has part in the calm."""
 
 _DISTURBING: Final = frozenset(
     {
@@ -258,7 +254,12 @@ class Liveness:
 
 def _surroundings(world: World) -> tuple[object, ...]:
     """Everything that decides who is calm."""
-    return world.settings, world.network, list(map(_of_server, world.members()))
+    servers = [
+        (server.up, server.paused, server.clock_percent, server.disk, server.fsync, server.node.configuration)
+        for server in world.servers
+        if server is not None
+    ]
+    return world.settings, world.network, servers
 
 
 def _is_quick(settings: Settings) -> bool:

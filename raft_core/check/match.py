@@ -12,7 +12,7 @@ from raft_core.ids import SERVER_NAMES, ServerId, server_names
 from raft_core.messages import AppendEntries
 from raft_core.node import Node
 from raft_core.phrase import Phrases
-from raft_core.quorum import agreed_index, majority
+from raft_core.quorum import agreed_index, has_reached, majority
 from raft_core.role import Leader
 from raft_core.sim.world import World
 
@@ -98,6 +98,9 @@ class Match(Checker):
         match[node.id] = durable.last_index if durable.last_term == log.term_at(durable.last_index) else 0
         commit = node.commit_index
         groups = governing(self.shared_history, node).majorities
+        for voters in groups:
+            if not has_reached(match, voters, majority(len(voters)), commit + 1):
+                return
         agreed = min([agreed_index(match, voters, majority(len(voters))) for voters in groups])
         if agreed > commit and log.term_at(agreed) == node.current_term:
             holders = [server for server in range(1, 10) if match[server] >= agreed]

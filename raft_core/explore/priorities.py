@@ -15,8 +15,10 @@ from raft_core.sim.intervention import DeliverMessage, ExpireElectionTimer, Expi
 from raft_core.sim.step import Step
 from raft_core.sim.world import World
 
-Key: TypeAlias = "tuple[str, int, int]"
+Key: TypeAlias = int
+"""What can happen: a message arrives (source * 10 + target), or a timer runs out (TIMERS + server)."""
 
+TIMERS: Final = 100
 HIGHEST: Final = 1_000_000
 
 
@@ -47,29 +49,34 @@ class Priorities:
             return stumble(scene)
         if scene.world.next_us() == scene.world.time_us:
             return None
-        best = max(self._possible(), key=self._priority, default=None)
+        best = self._highest()
         if best is None:
             return None
-        if scene.world.position in self._changes or best[0] == "timer":
+        if scene.world.position in self._changes or best > TIMERS:
             self._lowest -= 1
             self._of[best] = self._lowest
         return self._act(best)
 
     def _possible(self) -> list[Key]:
         world = self._scene.world
-        links = {("link", flight.message.source, flight.message.target) for flight in world.held}
-        timers = [("timer", server.id, 0) for server in self._scene.running()]
-        return [*sorted(links), *timers]
+        possible = sorted({flight.message.source * 10 + flight.message.target for flight in world.held})
+        return possible + [TIMERS + server.id for server in self._scene.running()]
 
-    def _priority(self, key: Key) -> int:
-        known = self._of.get(key)
-        if known is None:
-            known = self._of[key] = self._scene.random.below(HIGHEST)
-        return known
+    def _highest(self) -> Key | None:
+        """What has the highest priority. Each thing draws its priority when it first becomes possible."""
+        best: Key | None = None
+        highest = 0
+        for key in self._possible():
+            priority = self._of.get(key)
+            if priority is None:
+                priority = self._of[key] = self._scene.random.below(HIGHEST)
+            if best is None or priority > highest:
+                best, highest = key, priority
+        return best
 
     def _act(self, key: Key) -> Intervention:
-        kind, one, other = key
-        if kind == "link":
-            return DeliverMessage(one, other)
-        leads = self._scene.world.server(one).node.role.kind == LEADER
-        return ExpireHeartbeatTimer(one) if leads else ExpireElectionTimer(one)
+        if key < TIMERS:
+            return DeliverMessage(key // 10, key % 10)
+        server = key - TIMERS
+        leads = self._scene.world.server(server).node.role.kind == LEADER
+        return ExpireHeartbeatTimer(server) if leads else ExpireElectionTimer(server)

@@ -54,7 +54,7 @@ class Scene:
 
     def running(self) -> list[Server]:
         """The servers whose process runs."""
-        return [server for server in self.world.members() if server.up and not server.paused]
+        return [server for server in self.world.servers if server is not None and server.up and not server.paused]
 
     def leaders(self) -> list[Server]:
         """The running servers that believe they lead."""

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Final, TypeVar
 
-from raft_core.sim.chance import draw
+from raft_core.sim import chance
 
 X = TypeVar("X")
 
@@ -23,7 +23,7 @@ class SeededRandom:
     def below(self, limit: int) -> int:
         """A number from 0 to limit - 1."""
         self._count += 1
-        return draw(self._seed, SCHEDULE, 0, self._count) % limit
+        return chance.below(limit, self._seed, SCHEDULE, 0, self._count)
 
     def between(self, low: int, high: int) -> int:
         """A number from low to high, both included."""

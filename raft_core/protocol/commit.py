@@ -4,7 +4,7 @@ from raft_core.event import CommitAdvanced, EntriesApplied
 from raft_core.log import COMMAND
 from raft_core.machine import Command, Result
 from raft_core.protocol.quorums import groups
-from raft_core.quorum import Tally, agreed_index
+from raft_core.quorum import Tally, agreed_index, has_reached
 from raft_core.reaction import Reaction
 from raft_core.role import Leader
 from raft_core.rules.all_servers import Moment
@@ -16,16 +16,18 @@ def advance_commit(reaction: Reaction) -> None:
     if not isinstance(node.role, Leader) or node.commit_index >= node.log.last_index:
         return
     match = node.match_table(reaction.rules.own_match_index.pick(node, None))
-    if reaction.listener is None and max(match) <= node.commit_index:
-        return
     needed_in = groups(reaction)
-    agreed = min([agreed_index(match, voters, needed) for voters, needed in needed_in])
-    if agreed <= node.commit_index and reaction.listener is None:
-        return
+    index = node.log.last_index
+    for voters, needed in needed_in:
+        if reaction.listener is None and not has_reached(match, voters, needed, node.commit_index + 1):
+            return
+        index = min(index, agreed_index(match, voters, needed))
     # When nothing new is agreed on, the first uncommitted index is judged all the same: somebody wants the reason.
-    index = max(min(agreed, node.log.last_index), node.commit_index + 1)
-    holders = {node.id, *node.configuration.members}
-    tally = Tally(index, [server for server in sorted(holders) if match[server] >= index])
+    index = max(index, node.commit_index + 1)
+    holders = node.configuration.members
+    if node.id not in holders:
+        holders = tuple(sorted([node.id, *holders]))
+    tally = Tally(index, [server for server in holders if match[server] >= index])
     for voters, needed in needed_in:
         tally.add_group(voters, needed)
     if reaction.rules.may_commit.holds(node, tally):
@@ -45,9 +47,10 @@ def commit_until(reaction: Reaction, index: int) -> None:
 def apply(reaction: Reaction) -> None:
     """Apply log[lastApplied + 1 ..] in order (Figure 2, all servers), and answer the clients that wait."""
     node = reaction.node
-    until = min(reaction.rules.applies_until.pick(node, None), node.log.last_index)
-    first = node.last_applied + 1
-    if until < first:
+    until = reaction.rules.applies_until.pick(node, None)
+    if until > node.log.last_index:
+        until = node.log.last_index
+    if until <= node.last_applied:
         return
     first = reaction.rules.applies_next.pick(node, until)
     pending = node.role.pending if isinstance(node.role, Leader) else None

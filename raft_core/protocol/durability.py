@@ -2,6 +2,7 @@
 
 from raft_core.event import WriteCompleted
 from raft_core.listener import Listener
+from raft_core.messages import Message
 from raft_core.node import Node, Write
 from raft_core.protocol.commit import advance_commit
 from raft_core.protocol.election import count_own_vote
@@ -18,11 +19,18 @@ def on_write_completed(reaction: Reaction, write: Write) -> None:
         node.writes = ()
     else:
         node.writes = tuple([other for other in node.writes if other.number > write.number])
-    node.durable_index = max(node.durable_index, write.state.log.agreement_with(node.log))
+    written = write.state.log.agreement_with(node.log)
+    if written > node.durable_index:
+        node.durable_index = written
     reaction.events.append(WriteCompleted(node.id, write.number, node.durable_index))
     if node.waiting:
-        reaction.sends.extend([message for number, message in node.waiting if number <= write.number])
-        node.waiting = tuple([(number, message) for number, message in node.waiting if number > write.number])
+        still_waiting: list[tuple[int, Message]] = []
+        for number, message in node.waiting:
+            if number <= write.number:
+                reaction.send(message)
+            else:
+                still_waiting.append((number, message))
+        node.waiting = tuple(still_waiting)
     if isinstance(node.role, Candidate):
         count_own_vote(reaction)
     elif isinstance(node.role, Leader):

@@ -145,11 +145,12 @@ def follow(reaction: Reaction, request: AppendEntries | InstallSnapshot) -> None
 def _merge(reaction: Reaction, request: AppendEntries) -> None:
     node = reaction.node
     merged = reaction.rules.merged_log.pick(node, request)
-    log = node.change_log()
-    keep = max(log.base_index, min(merged.keep, log.last_index))
-    truncate(reaction, keep)
+    if merged.keep < node.log.last_index:
+        truncate(reaction, max(node.log.base_index, merged.keep))
     added = request.entries[merged.skip :]
     if added:
+        log = node.change_log()
+        keep = log.last_index
         for entry in added:
             log.append(entry)
         reaction.events.append(EntriesAppended(node.id, keep + 1, log.last_index, log.last_term))
@@ -200,7 +201,8 @@ def on_append_entries_reply(reaction: Reaction, reply: AppendEntriesReply) -> No
 def note_acknowledgement(reaction: Reaction, progress: Progress, round_: int) -> None:
     """A peer answered in this term, and with it a round of heartbeats (6.2, 6.4 of the dissertation)."""
     progress.heard_at_us = reaction.now_us
-    progress.acknowledged_round = max(progress.acknowledged_round, round_)
+    if round_ > progress.acknowledged_round:
+        progress.acknowledged_round = round_
 
 
 def _advance_match(reaction: Reaction, leader: Leader, progress: Progress, reply: AppendEntriesReply) -> None:
@@ -217,7 +219,8 @@ def _advance_match(reaction: Reaction, leader: Leader, progress: Progress, reply
         progress.mode = REPLICATE
     if match > reaction.node.commit_index:
         advance_commit(reaction)
-    send_what_is_due(reaction, leader, reply.source)
+    if progress.next_index <= reaction.node.log.last_index:
+        send_what_is_due(reaction, leader, reply.source)
 
 
 def _go_back(reaction: Reaction, leader: Leader, progress: Progress, reply: AppendEntriesReply) -> None:

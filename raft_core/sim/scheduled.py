@@ -51,8 +51,11 @@ class ScheduledInterventions:
     @property
     def next(self) -> Planned | None:
         """What comes first."""
-        left = self.left
-        return left[0] if left else None
+        if self._plans:
+            for item in self._plans[-1].items:
+                if item.done_at is None:
+                    return item
+        return None
 
     def done(self, planned: Planned, position: int) -> None:
         """It happened, or was refused, at a position."""

@@ -96,7 +96,10 @@ class Step:
     @property
     def interesting(self) -> bool:
         """Whether any of its events is of a kind worth stopping at."""
-        return any(event.interesting for event in self.events)
+        for event in self.events:
+            if event.interesting:
+                return True
+        return False
 
 
 def advance(world: World) -> Step:
@@ -130,7 +133,7 @@ def settle_one(world: World, now_us: int) -> Step:
 
 def _carry_out(world: World, happening: Happening) -> Step:
     time_us, kind, who, what = happening
-    begin(world, max(time_us, world.time_us))
+    begin(world, max(world.time_us, time_us))
     if kind == MESSAGE and isinstance(what, Flight):
         cause = arrive(world, what)
     elif kind == TIMER:

@@ -60,6 +60,8 @@ class StepHistory(Sequence[Step]):
     def _between(self, numbers: slice) -> list[Step]:
         start, stop, stride = numbers.indices(len(self))
         first = self._forgotten
+        if first <= start <= stop and stride == 1:
+            return self._kept[start - first : stop - first]
         kept = self._kept[max(start - first, 0) : max(stop - first, 0)]
         found = [*self._take_again(start, min(stop, first)), *kept] if start < min(stop, first) else kept
         return found[::stride]

@@ -222,9 +222,9 @@ class Timeline:
 
         The worlds share what did not change.
         """
-        if all(position in branch.worlds for position in range(first, last + 1)):
-            steps = branch.steps[first - branch.fork_position : last - branch.fork_position]
-            return [branch.worlds[position] for position in range(first, last + 1)], steps
+        kept = [branch.worlds[position] for position in range(first, last + 1) if position in branch.worlds]
+        if len(kept) > last - first:
+            return kept, branch.steps[first - branch.fork_position : last - branch.fork_position]
         worlds, steps = [self.world(branch, first)], []
         for _ in range(first, last):
             world = worlds[-1].copy()

@@ -5,6 +5,7 @@ client until it writes to it.
 """
 
 from abc import ABC, abstractmethod
+from bisect import insort
 from collections.abc import Callable
 from dataclasses import replace
 from heapq import heapify, heappop, heappush
@@ -169,7 +170,7 @@ class World:
 
     def members(self) -> list[Server]:
         """Every server that exists, by number."""
-        return list(filter(None, self.servers))
+        return [server for server in self.servers if server is not None]
 
     def flights(self) -> list[Flight]:
         """The messages in flight, oldest first."""
@@ -247,8 +248,14 @@ class World:
 
     def unschedule(self, keep: Callable[[Happening], bool]) -> list[Happening]:
         """Take everything out of the queue that is not to be kept; returns what was taken, in order."""
-        taken = sorted([happening for happening in self.queue if not keep(happening)], key=lambda h: h[:3])
-        self.queue = [happening for happening in self.queue if keep(happening)]
+        kept: list[Happening] = []
+        taken: list[Happening] = []
+        for happening in self.queue:
+            (kept if keep(happening) else taken).append(happening)
+        if not taken:
+            return taken
+        taken.sort(key=lambda happening: happening[:3])
+        self.queue = kept
         heapify(self.queue)
         return taken
 
@@ -353,8 +360,7 @@ class World:
     def launch(self, flight: Flight) -> None:
         """Let a message travel to its time of arrival, or hold it when it has none."""
         if flight.deliver_at_us == NEVER:
-            self.held.append(flight)
-            self.held.sort(key=lambda held: held.order)
+            insort(self.held, flight, key=lambda held: held.order)
         else:
             heappush(self.queue, (flight.deliver_at_us, MESSAGE, flight.order, flight))
 

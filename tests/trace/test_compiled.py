@@ -14,6 +14,7 @@ import pytest
 
 from raft_core import log
 from raft_core.script import parse
+from raft_core.sim import chance
 from raft_core.trace.read import read_trace
 from raft_core.trace.verify import verify
 from tests.trace.test_determinism import ROOT, digest_of, scripts
@@ -29,6 +30,7 @@ MODULES = (
     "quorum.py",
     "reaction.py",
     "role.py",
+    "sim/chance.py",
     "sim/settings.py",
 )
 """What is compiled here: all of the package would take minutes."""
@@ -42,6 +44,10 @@ def main() -> None:
     # A search hands scenarios from one process to another, which needs the same as a copy.
     scenario = parse("cluster S1 S2 S3 seed=7").scenario
     sys.stdout.write(f"{copy(scenario) == scenario}\n")
+    # Compiled draws use machine words where the numbers fit, and long integers where they do not.
+    edges = (1, 3, 10_000, 2**32, 2**61 - 1, 2**61, 2**63, 2**64)
+    for seed in (0, -1, *edges):
+        sys.stdout.write(f"{[chance.below(limit, seed, 2, 13, count) for limit in edges for count in edges]}\n")
     for name, text in list(scripts().items())[::EVERY]:
         sys.stdout.write(f"{name} {digest_of(text)}\n")
     for number in range(1, EDITION + 1):

@@ -111,6 +111,6 @@ class DelayMessage(_OnMessage):
 def take_out(world: World, flight: Flight) -> None:
     """Remove a message from where it travels or waits."""
     if flight.deliver_at_us == NEVER:
-        world.held = [other for other in world.held if other is not flight]
+        world.held.remove(flight)
     else:
         world.unschedule(lambda happening: happening[3] is not flight)

@@ -22,6 +22,8 @@ VERSION: Final = 1
 BUSY_S: Final = 10.0
 TIDY_MS: Final = 100
 """How long a reader may block all writers while the log is emptied."""
+MOST_ROWS: Final = 150
+"""Rows in one statement. SQLite before 3.32 takes at most 999 values."""
 PROBE_BYTES: Final = 256 * 1024
 """So much must fit on the disk before a journal that was full takes anything again."""
 
@@ -38,6 +40,8 @@ CREATE TABLE IF NOT EXISTS record (
 );
 """
 COLUMNS: Final = "id, stream, number, written, kind, data, sum"
+
+Statement = tuple[str, list[object]]
 
 
 class Encoded(NamedTuple):
@@ -115,23 +119,40 @@ class Store:
 
     def write(self, doings: Iterable[tuple[str | None, tuple[Encoded, ...]]]) -> None:
         """Many things at once: records to be added, each after a stream that is dropped first, if one is named."""
-        last = dict(self._last)
+        last: dict[str, int] = {}
+        statements = list(self._statements(doings, last))
+        # After each statement this thread waits for the interpreter's lock, on a busy server for milliseconds. So
+        # there are as few as possible, and a single one is its own transaction.
+        if len(statements) > 1:
+            statements = [("BEGIN IMMEDIATE", []), *statements, ("COMMIT", [])]
         try:
-            self._connection.execute("BEGIN IMMEDIATE")
-            for dropped, records in doings:
-                if dropped is not None:
-                    self._connection.execute("DELETE FROM record WHERE stream = ?", (dropped,))
-                    last.pop(dropped, None)
-                self._connection.executemany(
-                    "INSERT INTO record (stream, number, written, kind, data, sum) VALUES (?, ?, ?, ?, ?, ?)",
-                    _numbered(records, last),
-                )
-            self._connection.execute("COMMIT")
+            for statement in statements:
+                self._connection.execute(*statement)
         except sqlite3.Error as error:
             if self._connection.in_transaction:
                 self._connection.execute("ROLLBACK")
             raise refused(error) from None
-        self._last = last
+        for stream, number in last.items():
+            if number < 0:
+                self._last.pop(stream, None)
+            else:
+                self._last[stream] = number
+
+    def _statements(
+        self, doings: Iterable[tuple[str | None, tuple[Encoded, ...]]], last: dict[str, int]
+    ) -> Iterator[Statement]:
+        """The statements for `write`. `last` gets the new last number of each stream that changes; -1 for none."""
+        now = int(time())
+        added: list[tuple[object, ...]] = []
+        for dropped, records in doings:
+            if dropped is not None:
+                yield from _inserts(added)
+                yield "DELETE FROM record WHERE stream = ?", [dropped]
+                added, last[dropped] = [], -1
+            for stream, kind, data in records:
+                number = last[stream] = last.get(stream, self._last.get(stream, -1)) + 1
+                added.append((stream, number, now, kind, data, checksum(stream, number, kind, data)))
+        yield from _inserts(added)
 
     def probe(self) -> None:
         """Find out whether there is space again."""
@@ -174,8 +195,9 @@ def refused(error: sqlite3.Error) -> JournalError:
     return JournalError(f"The journal cannot be written: {error}.")
 
 
-def _numbered(records: tuple[Encoded, ...], last: dict[str, int]) -> Iterator[tuple[str, int, int, str, bytes, int]]:
-    now = int(time())
-    for stream, kind, data in records:
-        number = last[stream] = last.get(stream, -1) + 1
-        yield stream, number, now, kind, data, checksum(stream, number, kind, data)
+def _inserts(added: list[tuple[object, ...]]) -> Iterator[Statement]:
+    for first in range(0, len(added), MOST_ROWS):
+        some = added[first : first + MOST_ROWS]
+        places = ", ".join(["(?, ?, ?, ?, ?, ?)"] * len(some))
+        statement = f"INSERT INTO record (stream, number, written, kind, data, sum) VALUES {places}"  # noqa: S608
+        yield statement, [value for row in some for value in row]

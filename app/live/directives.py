@@ -30,6 +30,9 @@ async def run_directive(room: Room, branch: Branch, action: Action) -> None:
             done = session.intervene(branch, action, WHO)
             if isinstance(done, Step):
                 room.take(done)
+            if room.clock.playing:
+                # The step follows from the durable note, and the clock notes its digest within a second.
+                room.log.needs_no_mark(branch)
         case Settle(count=count):
             await room.log.act(branch, DID, directive=action.directive, who=WHO)
             await _settle(room, branch, count)

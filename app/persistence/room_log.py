@@ -46,6 +46,9 @@ class NullRoomLog:
     def mark_soon(self, branch: Branch, *, at_once: bool = False) -> None:
         """Note that without waiting for the disk, unless it was done a moment ago and need not be done `at_once`."""
 
+    def needs_no_mark(self, branch: Branch) -> None:
+        """The notes lead to the edge of a branch as they are."""
+
     async def commit(self, branch: Branch | None = None) -> None:
         """Be durable, with how far a branch has come. Raises RequestError when the journal takes nothing."""
 
@@ -100,6 +103,10 @@ class RoomLog(NullRoomLog):
         records, self._pending = self._pending, []
         self._count(records)
         self._journal.write_soon(*records)
+
+    def needs_no_mark(self, branch: Branch) -> None:
+        """The notes lead to the edge of a branch as they are."""
+        self._marked, self._marked_at = (branch.id, branch.last_position, branch.now_us), monotonic()
 
     async def commit(self, branch: Branch | None = None) -> None:
         """Be durable. What the journal refuses stays noted, and goes with the next attempt."""

@@ -17,6 +17,7 @@ import pytest
 from app.journal import JournalError, JournalFull, Record, SqliteJournal
 from app.journal.journal import FILE, back_up
 from app.journal.lock import FolderLock, FolderTaken
+from app.journal.store import MOST_ROWS
 from tests.app.watching import timed
 
 Open = Callable[[], SqliteJournal]
@@ -375,3 +376,15 @@ def test_nobody_else_reads_the_file_or_what_lies_beside_it(tmp_path: Path) -> No
         journal.close()
     finally:
         os.umask(before)
+
+
+def test_one_commit_keeps_the_order_of_many_records_around_a_dropped_stream(open_journal: Open) -> None:
+    journal = open_journal()
+    many = [record("room:b", number) for number in range(2 * MOST_ROWS + 1)]
+    old, new, newer = (record("room:a", number) for number in range(3))
+    journal.write_soon(old, *many)
+    timed(journal.replace("room:a", new))
+    write(journal, newer)
+    journal = open_journal()
+    assert journal.read("room:a") == [new, newer]
+    assert journal.read("room:b") == many

@@ -10,6 +10,7 @@ import os
 import socket
 import sys
 import webbrowser
+from typing import cast
 
 import segno
 import uvicorn
@@ -24,7 +25,7 @@ from app.http.request_timeout import HttpConnection
 from app.http.websocket_frames import DIRECT, framed
 from app.journal.lock import FolderLock
 from app.main import create_app
-from app.memory import tune_garbage_collector
+from app.memory import ServerCollector, tune_garbage_collector
 from app.monitoring.logging_json import LOGGER, start_logging
 from app.own_raft.live import GuestProgram
 from app.settings import Settings
@@ -70,6 +71,15 @@ class Connection(WebSocketsSansIOProtocol):
 
 class LabServer(uvicorn.Server):
     """A server that tells viewers that it stops before it closes their connections."""
+
+    async def serve_alone(self, listener: socket.socket) -> None:
+        """Serve in a process that does nothing else, so the server may decide when garbage is collected."""
+        context: Context = cast(FastAPI, self.config.app).state.context
+        collector = asyncio.create_task(ServerCollector(context.rooms).run())
+        try:
+            await self.serve([listener])
+        finally:
+            collector.cancel()
 
     async def shutdown(self, sockets: list[socket.socket] | None = None) -> None:
         """Accept no more connections, say goodbye to all viewers, and stop. All of it has a time limit."""
@@ -134,7 +144,7 @@ def serve(
     if open_browser if open_browser is not None else has_screen():
         webbrowser.open(url)
     try:
-        asyncio.run(server.serve([listener]))
+        asyncio.run(server.serve_alone(listener))
     except KeyboardInterrupt:
         logging.getLogger(LOGGER).info("stopped by hand")
     finally:

@@ -49,11 +49,12 @@ class Cursor:
 
     def next(self) -> Outgoing | None:
         """What to send next; None when there is nothing new."""
-        branches = self._broadcast.news(self._seen_branches, BRANCHES)
-        if branches is not None:
-            self._seen_branches = branches.version
-            return Outgoing(branches.text)
-        outgoing = self._next_of(self._way) or self._next_of(self._aside)
+        if self._seen_branches != self._broadcast.version:
+            branches = self._broadcast.news(self._seen_branches, BRANCHES)
+            self._seen_branches = self._broadcast.version
+            if branches is not None:
+                return Outgoing(branches.text)
+        outgoing = (self._next_of(self._way) or self._next_of(self._aside)) if self._way or self._aside else None
         if outgoing is None and self._stream is not self._broadcast.active:
             self._follow(self._broadcast.active)
             outgoing = self._next_of(self._way)

@@ -2,33 +2,34 @@
 
 from __future__ import annotations
 
-import asyncio
-from collections.abc import Awaitable, Callable, Collection
-from contextlib import AbstractAsyncContextManager
+from collections.abc import Callable, Collection
 from dataclasses import dataclass
+from functools import partial
 from time import monotonic
-from typing import Final, Literal, Protocol, TypeVar
+from typing import Final, Literal, Protocol
 
 from app.errors import RequestError
 from app.lessons import Question
 from app.lessons.question import START
 from app.live.broadcast import Broadcast
 from app.live.guide import Guide
+from app.live.metronome import Metronome, Tick
 from app.wire.server import Pace
 from raft_core.script import View
 from raft_core.session import Session
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch
 
-T = TypeVar("T")
 Because = Literal["question", "violation", "limit", "in_vain"] | None
+Ending = Literal["reached", "stopped", "unfinished"]
+"""How a slice of computing ends: the time is reached, something stopped the run, or the slice is used up."""
 
-GATHER_S: Final = 0.06
+GATHER_S: Final = 0.05
 """So long after a step is due, it is taken together with what has followed. Browsers show it later than that."""
 LONGEST_WAIT_S: Final = 0.5
 """While nothing happens, the clock looks so often. Viewers know how long nothing will, and let time run themselves."""
-BUDGET_S: Final = 0.03
-"""So much of a tick may be computing. A run that needs more goes slower than was asked."""
+MOST_SLICES: Final = 8
+"""A tick computes for at most this many slices. A run that needs more goes slower than was asked."""
 MOST_LATE_S: Final = 0.25
 """After the machine was busy, time continues from where it was, and does not jump."""
 ALONE_S: Final = 30.0
@@ -61,8 +62,8 @@ class Played(Protocol):
     """What the clock needs of the room whose time it lets run."""
 
     @property
-    def id(self) -> str:
-        """Its name in the log."""
+    def is_over(self) -> bool:
+        """Whether the room has ended."""
 
     @property
     def session(self) -> Session:
@@ -94,24 +95,25 @@ class Played(Protocol):
     def tell_pace(self, because: Because) -> None:
         """Tell everybody whether time runs."""
 
-    def writing(self, *, tick: bool = False) -> AbstractAsyncContextManager[None]:
-        """The writer's lock."""
+    @property
+    def is_busy(self) -> bool:
+        """Whether somebody holds the writer's lock."""
 
-    async def run(self, until_us: int | None, stop: Callable[[Step], bool], budget_s: float | None = None) -> bool:
-        """Advance the branch."""
+    def run_slice(self, until_us: int | None, stop: Callable[[Step], bool]) -> Ending:
+        """Advance the branch for a few milliseconds at most."""
+
+    def publish_time(self) -> None:
+        """Let the journal and the viewers know how far time has run."""
 
     def next_due_us(self) -> int | None:
         """When the next step is due."""
 
-    def let_time_pass(self, until_us: int) -> bool:
-        """Advance the branch if that takes no step, and nobody writes. Returns whether it was done."""
-
-    async def guard(self, work: Callable[[], Awaitable[T]]) -> T | None:
-        """Do something with the session; a fault in it ends the room."""
+    def fail(self, fault: BaseException) -> None:
+        """End the room because of a bug."""
 
 
 class PlaybackClock:
-    """Whether time runs and how fast, and up to which moment; while it runs, the task that lets it.
+    """Whether time runs and how fast, and up to which moment; while it runs, the metronome calls `_tick`.
 
     A moment that was asked for stays wanted through pauses and changes of speed, until it has come.
     """
@@ -122,27 +124,23 @@ class PlaybackClock:
         self.because: Because = None
         self.moment: Moment | None = None
         self._interrupted = False
-        self._task: asyncio.Task[None] | None = None
-        # When time was last brought up to date, on the monotonic clock; and what ends the wait for the next time.
+        self.playing = False
+        self.metronome = Metronome()
+        self._timer: Tick | None = None
+        # When time was last brought up to date, on the monotonic clock; and how long the wait after that was to be.
         self._looked_at = 0.0
-        self._wait: asyncio.Future[None] | None = None
-
-    @property
-    def playing(self) -> bool:
-        """Whether time runs."""
-        return self._task is not None
+        self._planned_s = 0.0
 
     def play(self, speed: float) -> None:
         """Let time run, or run at another speed."""
-        if self.playing:
-            self.catch_up()
-            self.look_again()
+        self.catch_up()
         self.speed = speed
+        self.look_again()
         self.because = None
         self._interrupted = False
-        if self._task is None:
-            self._looked_at = monotonic()
-            self._task = asyncio.create_task(self._run(), name=f"pacer of {self._room.id}")
+        if not self.playing:
+            self.playing, self._looked_at = True, monotonic()
+            self._tick_in(GATHER_S)
         self._room.tell_pace(None)
 
     def play_until(self, speed: float, moment: Moment | None) -> None:
@@ -172,17 +170,27 @@ class PlaybackClock:
 
     def catch_up(self) -> None:
         """Bring time up to date, as far as that takes no step. What somebody does happens now, and not a moment ago."""
-        if not self.playing:
+        room = self._room
+        if not self.playing or room.is_busy:
             return
-        before, due_us = self._looked_at, self._next_us()
-        until_us = self._room.branch.now_us + self._passed_us(LONGEST_WAIT_S)
-        if not self._room.let_time_pass(until_us if due_us is None else min(until_us, due_us - 1)):
-            self._looked_at = before
+        until_us, due_us = room.branch.now_us + self._passed_us(LONGEST_WAIT_S), self._next_us()
+        room.session.advance(room.branch, until_us if due_us is None else min(until_us, due_us - 1))
+        # The time after the next step is left for the next tick. Otherwise every action would slow the run down.
+        self._looked_at -= (until_us - room.branch.now_us) / self.speed / 1_000_000
+        room.publish_time()
 
     def look_again(self) -> None:
         """Something may be due sooner than the clock knows."""
-        if self._wait is not None:
-            _end(self._wait)
+        if not self.playing:
+            return
+        if self.moment is not None:
+            # An action may have brought the moment about.
+            self._set_timer(self.metronome.call_soon(self._tick))
+        else:
+            self._planned_s = self._wait_s()
+            wait_s = self._planned_s - (monotonic() - self._looked_at)
+            if self._timer is None or wait_s < self._timer.left_s:
+                self._set_timer(self.metronome.call_later(max(wait_s, 0), self._tick))
 
     def hold(self, because: Because = None, *, comes_back: bool = False) -> None:
         """Let time stand still; what is being computed stops at its next step. `go_on` may let it run again."""
@@ -213,29 +221,17 @@ class PlaybackClock:
 
     def stop(self) -> None:
         """Let time stand still, without a word."""
-        self._task = None
-        self.look_again()
+        self.playing = False
+        self._set_timer(None)
 
-    async def _run(self) -> None:
-        room, mine = self._room, asyncio.current_task()
-        wait_s = GATHER_S
-        while self._task is mine:
-            await self._sleep(wait_s)
-            if not room.viewers and monotonic() - room.seen_at > ALONE_S:
-                self.hold()
-            if self._task is mine:
-                await self._tick(self._passed_us(wait_s), mine)
-                wait_s = self._wait_s()
+    def _set_timer(self, timer: Tick | None) -> None:
+        if self._timer is not None:
+            self._timer.cancel()
+        self._timer = timer
 
-    async def _sleep(self, wait_s: float) -> None:
-        """Wait, unless there is reason to look again."""
-        loop = asyncio.get_running_loop()
-        wait = self._wait = loop.create_future()
-        timer = loop.call_later(wait_s, _end, wait)
-        try:
-            await wait
-        finally:
-            timer.cancel()
+    def _tick_in(self, wait_s: float) -> None:
+        self._planned_s = wait_s
+        self._set_timer(self.metronome.call_later(wait_s, self._tick))
 
     def _passed_us(self, planned_s: float) -> int:
         """How much simulated time has passed since this was last asked, if a wait of so long was planned."""
@@ -256,28 +252,38 @@ class PlaybackClock:
         left_s = (due_us - self._room.branch.now_us) / self.speed / 1_000_000
         return min(max(left_s, 0) + GATHER_S, LONGEST_WAIT_S)
 
-    async def _tick(self, passed_us: int, mine: asyncio.Task[None] | None) -> None:
-        room = self._room
-
-        async def advance() -> None:
-            if self.moment is None and room.let_time_pass(room.branch.now_us + passed_us):
-                return
-            async with room.writing(tick=True):
-                if self._task is mine:
-                    until_us = room.branch.now_us + passed_us
-                    if self.moment is not None and self.moment.time_us is not None:
-                        until_us = min(until_us, self.moment.time_us)
-                    await room.run(until_us, lambda _: self._task is not mine or self._has_come(), BUDGET_S)
-                    moment = self.moment
-                    if moment is not None and self._task is mine and self._rests():
-                        self.hold("in_vain" if moment.is_missed(room.session, room.branch) else None)
-
-        try:
-            await room.guard(advance)
-        except RequestError:
+    def _tick(self, until_us: int | None = None, slices: int = 1) -> None:
+        """Bring time up to date, one slice at a time. A tick that takes several slices passes on where it is going."""
+        room, self._timer = self._room, None
+        if room.is_over:
             self.stop()
+        elif not room.viewers and monotonic() - room.seen_at > ALONE_S:
+            self.hold()
+        elif not room.is_busy:
+            # A writer calls `look_again` when it is done.
+            if until_us is None:
+                until_us = room.branch.now_us + self._passed_us(self._planned_s)
+            try:
+                self._advance(until_us, slices)
+            except RequestError:
+                self.stop()
+                room.publish_time()
+            except Exception as fault:  # noqa: BLE001 - whatever it is, the room's state can no longer be trusted
+                room.fail(fault)
 
+    def _advance(self, until_us: int, slices: int) -> None:
+        room, moment = self._room, self.moment
+        if moment is not None and moment.time_us is not None:
+            until_us = min(until_us, moment.time_us)
+        ending = room.run_slice(until_us, self._stops_after)
+        if ending == "unfinished" and slices < MOST_SLICES:
+            self._set_timer(self.metronome.call_soon(partial(self._tick, until_us, slices + 1)))
+            return
+        if moment is not None and self.playing and self._rests():
+            self.hold("in_vain" if moment.is_missed(room.session, room.branch) else None)
+        room.publish_time()
+        if self.playing:
+            self._tick_in(self._wait_s())
 
-def _end(wait: asyncio.Future[None]) -> None:
-    if not wait.done():
-        wait.set_result(None)
+    def _stops_after(self, _: Step) -> bool:
+        return not self.playing or self._has_come()

@@ -1,7 +1,8 @@
 """A room: one session with one writer, and everybody who watches it.
 
 Whatever changes the session happens under the writer's lock, in short slices, so that other rooms and all viewers are
-served in between. What changed is in the broadcast before the lock is given back.
+served in between. What changed is in the broadcast before the lock is given back. The clock alone needs no lock: it
+never waits within a slice, and takes none while somebody holds the lock.
 """
 
 from __future__ import annotations
@@ -20,7 +21,7 @@ from app.lessons import Lesson, Question
 from app.lessons import Scenario as LessonScenario
 from app.live.broadcast import Broadcast
 from app.live.guide import Guide
-from app.live.playback_clock import Because, PlaybackClock
+from app.live.playback_clock import Because, Ending, PlaybackClock
 from app.live.recording import header_of, script_of
 from app.live.viewer import Role, Viewer
 from app.monitoring.logging_json import LOGGER
@@ -225,25 +226,29 @@ class Room:
     async def writing(self, *, tick: bool = False) -> AsyncIterator[None]:
         """Hold the writer's lock. Afterwards everything that happened is in the room's log and in the broadcast.
 
-        After a `tick` of the clock in which nothing happened, viewers need not hear of it at once.
+        A `tick` does no more than the clock does, so it does not wait for the disk.
         """
-        if not tick:
-            self.clock.catch_up()
+        self.clock.catch_up()
         async with self._lock:
             if self.is_over:
                 raise RequestError("room_over", Errors.room_over())
             try:
+                # A long tick may have left steps that are in no frame yet, and the writer may turn to another branch.
+                self._send_news()
                 yield
                 if tick:
-                    self.log.mark_soon(self.branch, at_once=not self.clock.playing)
+                    self.publish_time()
                 else:
                     await self.log.commit(self.branch)
             finally:
-                stream = self.broadcast.active
-                if (stream.has_news() or not tick) and stream.flush():
+                if self.broadcast.active.flush():
                     self.announce()
-                if not tick:
-                    self.clock.look_again()
+                self.clock.look_again()
+
+    @property
+    def is_busy(self) -> bool:
+        """Whether somebody holds the writer's lock."""
+        return self._lock.locked()
 
     def rest(self) -> None:
         """Time stands still: how far it has come is noted, unless somebody writes and does so."""
@@ -265,51 +270,58 @@ class Room:
 
         Returns whether it stopped before the time was reached: `stop` said so, the room holds, or the budget is spent.
         """
-        stream = self.broadcast.active
-        began = slice_began = framed = monotonic()
+        began = framed = monotonic()
+        while (ending := self.run_slice(until_us, stop)) == "unfinished":
+            if budget_s is not None and monotonic() - began > budget_s:
+                return True
+            if monotonic() - framed > FRAME_S and self.broadcast.active.flush():
+                framed = monotonic()
+                self.announce()
+            await asyncio.sleep(0)
+        return ending == "stopped"
+
+    def run_slice(self, until_us: int | None, stop: Callable[[Step], bool]) -> Ending:
+        """Advance the active branch until other tasks need a turn."""
+        branch, deadline = self.branch, monotonic() + SLICE_S
         while True:
             self.check_steps()
             limit_us = self.next_due_us() if until_us is None else until_us
-            step = self.session.advance(stream.branch, limit_us) if limit_us is not None else None
+            step = self.session.advance(branch, limit_us) if limit_us is not None else None
             if step is None:
-                return False
+                return "reached"
             if self.take(step) or stop(step):
-                return True
-            now = monotonic()
-            if budget_s is not None and now - began > budget_s:
-                return True
-            if now - slice_began > SLICE_S:
-                self.log.follow(stream.branch)
-                if now - framed > FRAME_S and stream.flush():
-                    framed = now
-                    self.announce()
-                await asyncio.sleep(0)
-                slice_began = monotonic()
+                return "stopped"
+            if monotonic() > deadline:
+                self.log.follow(branch)
+                return "unfinished"
 
-    def let_time_pass(self, until_us: int) -> bool:
-        """Advance the active branch if that takes no step, and nobody else writes. Returns whether it was done."""
-        due_us = self.next_due_us()
-        if self.is_over or self._lock.locked() or (due_us is not None and due_us <= until_us):
-            return False
-        self.session.advance(self.branch, until_us)
-        self.log.mark_soon(self.branch)
+    def publish_time(self) -> None:
+        """Let the journal and the viewers know how far time has run. If nothing happened, that can wait."""
+        self.log.mark_soon(self.branch, at_once=not self.clock.playing)
+        self._send_news()
+
+    def _send_news(self) -> None:
         stream = self.broadcast.active
         if stream.has_news() and stream.flush():
             self.announce()
-        return True
 
     def take(self, step: Step) -> bool:
         """Take in the active branch's newest step. Whether playback has to hold here."""
         self.broadcast.add(step)
         self.steps_taken += 1
         self.metrics.steps.inc()
-        found = [finding for finding in self.session.checks(self.branch).findings if finding.position == step.position]
-        fresh = {finding.property for finding in found} - self._shown_violations
-        self._shown_violations |= fresh
         # where a lesson says up to which moment time runs, it runs that far
-        if stops := bool(fresh) and self.clock.moment is None:
+        if stops := self._breaks_something_new(step) and self.clock.moment is None:
             self.clock.hold("violation")
         return self.observe() or stops
+
+    def _breaks_something_new(self, step: Step) -> bool:
+        findings = self.session.checks(self.branch).findings
+        if not findings:
+            return False
+        fresh = {finding.property for finding in findings if finding.position == step.position} - self._shown_violations
+        self._shown_violations |= fresh
+        return bool(fresh)
 
     def expect_violation(self, name: str) -> None:
         """Do not stop for that property when it breaks; somebody asked for it."""

@@ -10,6 +10,7 @@ from typing import Final
 
 from app.errors import RequestError
 from app.journal import JournalError, JournalFull
+from app.live.metronome import Metronome
 from app.live.read_only import set_read_only
 from app.live.room import Room, RoomOwner
 from app.live.room_store import RoomStore
@@ -44,6 +45,8 @@ class Rooms:
         self._waking: dict[str, asyncio.Lock] = {}
         self._metrics = metrics
         self._rooms: dict[str, Room] = {}
+        self._metronome = Metronome(metrics.tick_lag.observe)
+        self.closed = 0
         self.hosts: dict[str, RoomOwner] = {}
         """The classes, by the ids of their rooms; a room that comes back belongs to its class again."""
         self._log = logging.getLogger(f"{LOGGER}.rooms")
@@ -123,6 +126,7 @@ class Rooms:
 
     def _admit(self, room: Room) -> None:
         self._rooms[room.id] = room
+        room.clock.metronome = self._metronome
         room.host = self.hosts.get(room.id)
         if self._store is not None:
             self._stand(room, self._store.journal.trouble)
@@ -162,6 +166,7 @@ class Rooms:
 
     def close(self, room: Room, code: str, says: str) -> None:
         """End a room."""
+        self.closed += 1
         self._rooms.pop(room.id, None)
         self._metrics.rooms.set(len(self._rooms))
         if not room.is_over:

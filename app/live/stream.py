@@ -214,16 +214,16 @@ class Stream:
     def write(self, frame: Frame) -> str:
         """The text of a frame. While time runs, the writer knows the world before it. Otherwise it computes that."""
         session, branch = self._session, self.branch
-        (before, *worlds), taken = session.timeline.stretch(branch, frame.first - 1, frame.last)
-        if self._writer.world is not before:
-            self._writer = DeltaWriter(before)
+        worlds, taken = session.timeline.stretch(branch, frame.first - 1, frame.last)
+        if self._writer.world is not worlds[0]:
+            self._writer = DeltaWriter(worlds[0])
         found: dict[int, list[Finding]] = {}
         for finding in session.checks(branch).findings:
             found.setdefault(finding.position, []).append(finding)
         verdicts = dict(self._verdicts[1:])
         steps: list[Document] = []
-        for world, step in zip(worlds, taken, strict=True):
-            position = world.position
+        for number, step in enumerate(taken, 1):
+            world, position = worlds[number], step.position
             document = step_document(step)
             document["delta"] = self._writer.delta(world, found.get(position, []), verdicts.get(position))
             steps.append(document)

@@ -4,8 +4,10 @@ from typing import Any
 
 import pytest
 
+from raft_core.explore.schedule import run_schedule
+from raft_core.session import Session
 from raft_core.trace.delta import DeltaWriter
-from raft_core.trace.document import state_document
+from raft_core.trace.document import server_fields, state_document
 from tests.sim.restless import restless_session
 
 Document = dict[str, Any]
@@ -57,3 +59,25 @@ def test_a_quiet_step_says_next_to_nothing() -> None:
     assert writer.delta(session.timeline.world(branch, branch.last_position), [], None) == {
         "time_us": branch.steps[-1].time_us
     }
+
+
+@pytest.mark.parametrize("seed", range(40))
+def test_no_field_of_a_server_changes_unnoticed_in_a_schedule_of_faults(seed: int) -> None:
+    """The writer skips most fields in most steps. The explorer brings leases, snapshots, clocks and new members."""
+    outcome = run_schedule(seed, converge=True)
+    session = Session(outcome.scenario)
+    branch, deeds = session.main, {deed.position: deed.intervention for deed in outcome.deeds}
+    writer = DeltaWriter(session.world(branch))
+    known = state_document(writer.world, [], "yes")["servers"]
+    for position in range(1, outcome.steps + 1):
+        if position in deeds:
+            session.intervene(branch, deeds[position])
+        else:
+            session.advance(branch, session.next_due_us(branch))
+        before, world = writer.world, session.world(branch)
+        for name, change in writer.delta(world, [], None).get("servers", {}).items():
+            known.setdefault(name, {}).update(change)
+        for server in world.members():
+            if server is not before.servers[server.id]:
+                fields = server_fields(server, world)
+                assert {key: known[server.node.name][key] for key in fields} == fields, f"position {position}"

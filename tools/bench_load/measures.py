@@ -208,12 +208,16 @@ class Cost:
         frames, cpu_s = spent["orbital_frames_sent_total"], spent["process_cpu_seconds_total"]
         turns = spent.get("orbital_loop_lag_seconds_count", 0)
         lag_ms = 1000 * spent.get("orbital_loop_lag_seconds_sum", 0) / turns if turns else 0
+        ticks = max(1, spent["orbital_tick_lag_seconds_count"])
+        late_ms = 1000 * spent["orbital_tick_lag_seconds_sum"] / ticks
+        smooth = spent['orbital_tick_lag_seconds_bucket{le="0.06"}'] / ticks
         stalled = spent["orbital_stalled_viewers_total"]
         return [
             Row("  the server: processor, of one core", "{:.0f} %", 100 * cpu_s / self._passed_s),
             Row("  the server: processor for a frame to a viewer", "{:.0f} us", 1e6 * cpu_s / max(1, frames)),
             Row("  the server: memory of the server", "{:.0f} MB", self._memory_mb),
             Row("  the server: steps a second", "{:.0f}", spent["orbital_steps_total"] / self._passed_s),
+            Row("  the server: lag of the clocks, mean", "{:.0f} ms", late_ms, remark=f"{smooth:.0%} within 60 ms"),
             Row(
                 "  the server: lag of the event loop, mean",
                 "{:.1f} ms",

@@ -1,7 +1,7 @@
 """The folder /static, out of memory, because a class opens the lab all at once.
 
 The lab has 140 modules. `scripts/live.js` is one file with all that `js/live.js` needs (`browser_bundles` makes it), so
-a page asks once and not 140 times.
+a page asks once and not 140 times. In the same way `sheets/lab,stage.css` is `css/lab.css` and `css/stage.css`.
 
 Addresses carry a version that follows from what the files hold, so a browser asks for each of them once and never
 again until one changes. Without a version they are served as well, and browsers ask for them each time.
@@ -15,7 +15,7 @@ import re
 from asyncio import to_thread
 from collections import OrderedDict
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cached_property, lru_cache
 from hashlib import blake2b
 from mimetypes import guess_type
 from pathlib import Path
@@ -36,7 +36,10 @@ PACKED: Final = re.compile(r"text/|application/json|image/svg")
 """What gets smaller when it is packed; fonts and pictures are packed already."""
 SCRIPTS: Final = "scripts/"
 """The folder of the linked scripts. It is not on the disk."""
+SHEETS: Final = "sheets/"
+"""The folder of the joined style sheets. It is not on the disk either."""
 MOST_SCRIPTS: Final = 32
+MOST_SHEETS: Final = 8
 MAP: Final = ".map"
 _PATH: Final = re.compile(r"/(?:v-(?P<version>[^/]+)/)?(?P<name>.*)")
 
@@ -87,6 +90,8 @@ class Files:
             raise HTTPException(404)
         if asked["name"].startswith(SCRIPTS):
             file = await to_thread(self._script, asked["name"].removeprefix(SCRIPTS))
+        elif asked["name"].startswith(SHEETS):
+            file = self._sheets(asked["name"].removeprefix(SHEETS))
         elif asked["name"] in self._files:
             file = self._fresh(asked["name"])
         else:
@@ -111,6 +116,13 @@ class Files:
             self._scripts.popitem(last=False)
         return known
 
+    def _sheets(self, name: str) -> File:
+        """Style sheets as one, each at most once."""
+        names = [f"css/{sheet}.css" for sheet in name.removesuffix(".css").split(",")]
+        if len(self._files.keys() & names) != len(names):
+            raise HTTPException(404)
+        return _joined(tuple(map(self._fresh, names)))
+
     def _module(self, path: str) -> str:
         return self._fresh(f"js/{path}").body.decode()
 
@@ -131,6 +143,11 @@ class Files:
         for name, file in self._files.items():
             digest.update(f"{name} {file.etag}\n".encode())
         return digest.hexdigest()
+
+
+@lru_cache(maxsize=MOST_SHEETS)
+def _joined(sheets: tuple[File, ...]) -> File:
+    return File(b"\n".join(sheet.body for sheet in sheets), "text/css", (0, 0))
 
 
 def _stamp(path: Path) -> tuple[int, int]:

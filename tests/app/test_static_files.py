@@ -122,7 +122,8 @@ def test_files_are_only_read(browser: Browser) -> None:
 def test_a_page_asks_for_all_its_files_by_their_version(client: Browser) -> None:
     page = client.get("/lab").text
     named = re.findall(r'(?:href|src)="(/static/[^"]+)"', page)
-    assert len(named) > 15
+    assert {Path(address).suffix for address in named} == {".svg", ".js", ".css"}
+    assert len(named) == 5
     assert len({address.split("/")[2] for address in named}) == 1
     for address in named:
         answer = client.get(address)
@@ -153,3 +154,11 @@ def test_a_script_follows_a_change_of_its_modules(browser: Browser, files: Files
 @pytest.mark.parametrize("name", ["b.js", "a.js+b.js", "", "a.js.map.map"])
 def test_no_script_is_made_of_what_is_not_there(browser: Browser, name: str) -> None:
     assert browser.get(f"/static/scripts/{name}").status_code == 404
+
+
+def test_style_sheets_are_joined_in_the_order_of_their_names(client: Browser) -> None:
+    joined = client.get("/static/sheets/top,base.css")
+    assert joined.headers["content-type"].startswith("text/css")
+    assert joined.text == "\n".join(client.get(f"/static/css/{name}.css").text for name in ("top", "base"))
+    for wrong in ("", "base,nothing.css", "base,base.css"):
+        assert client.get(f"/static/sheets/{wrong}").status_code == 404

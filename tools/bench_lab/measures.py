@@ -154,12 +154,12 @@ def load(bench: Bench, _: Wishes) -> list[Row]:
             shown.append(lab.page.evaluate("bench.shown_ms"))
             sizes = lab.page.evaluate(
                 "[...performance.getEntriesByType('navigation'), ...performance.getEntriesByType('resource')]"
-                ".map((one) => one.decodedBodySize)"
+                ".map((one) => one.transferSize)"
             )
             requests, kib = len(sizes), sum(sizes) / 1024
     spread = f"{min(paints):.0f} to {max(paints):.0f} ms"
     return [
-        Row("first visit: first paint", "{:.0f} ms", median(paints), 300, spread),
+        Row("first visit: first paint", "{:.0f} ms", median(paints), 200, spread),
         Row(
             "first visit: cluster on show", "{:.0f} ms", median(shown), None, f"{requests:.0f} requests, {kib:.0f} KiB"
         ),

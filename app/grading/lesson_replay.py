@@ -85,7 +85,8 @@ class LessonReplay:
         changes = self.progress.observe(self._view, world.position, world.time_us, step)
         if changes and step is not None:
             self.says[step.position] = headline(step)
-        self._answer(world.position)
+        if self.progress.held is not None:
+            self._answer(world.position)
 
     def refuse(self, world: World, checks: Checks, declined: Declined) -> None:
         """Let the lesson see that something was refused."""

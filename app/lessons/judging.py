@@ -69,13 +69,13 @@ class Judge:
     def holds(self, text: str, values: Values, view: View) -> bool:
         """Whether a predicate with its placeholders filled holds."""
         key = (text, *values.items())
-        if key not in self._predicates:
+        found = self._predicates.get(key)
+        if found is None and key not in self._predicates:
             try:
-                self._predicates[key] = predicate(text, values)
+                found = self._predicates[key] = predicate(text, values)
             except ScriptError:
                 # The remembered value makes no sense there: then it does not hold. `lessons check` finds such texts.
                 self._predicates[key] = None
-        found = self._predicates[key]
         return found is not None and found.holds(view)
 
     def ask(self, question: Question, values: Values, moment: Moment) -> Asked:

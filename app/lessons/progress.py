@@ -306,7 +306,10 @@ class Progress:
         if not required and question is not None:
             answer = self.answer_to(question.id)
             return answer is not None and answer.came_true is not None
-        return all(self.mark(goal.id).met for goal in required)
+        for goal in required:
+            if not self.mark(goal.id).met:
+                return False
+        return True
 
     def _is_decided(self) -> bool:
         """Whether the run has decided every question that was asked, and every goal that is optional."""

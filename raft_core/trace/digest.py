@@ -9,7 +9,7 @@ from hashlib import sha256
 from operator import attrgetter
 from typing import Any, Final, get_args
 
-from raft_core.event import Event, MessageDelivered, MessageSent
+from raft_core.event import Event, MessageDelivered, MessageSent, WriteCompleted, WriteStarted
 from raft_core.messages import MESSAGE_TYPES, AppendEntries, Message
 from raft_core.sim.step import Step
 
@@ -38,10 +38,15 @@ class Digest:
             self._hash_lines()
         lines.append(_STEP % (step.position, step.time_us, cause.kind, cause.server, cause.position, cause.number))
         for event in step.events:
+            # The most frequent kinds are written out. Their forms would give the same lines.
             if isinstance(event, MessageSent):
                 lines.append(f"MessageSent ({event.number}, {self._message(event.message)})\n")
             elif isinstance(event, MessageDelivered):
                 lines.append(f"MessageDelivered ({event.number}, {self._message(event.message)})\n")
+            elif isinstance(event, WriteStarted):
+                lines.append(f"WriteStarted ({event.server}, {event.write})\n")
+            elif isinstance(event, WriteCompleted):
+                lines.append(f"WriteCompleted ({event.server}, {event.write}, {event.durable_index})\n")
             else:
                 form = _FORMS[type(event)]
                 values = form.read(event)

@@ -124,7 +124,7 @@
  * @typedef {(
  *   {type: "shows", parts: string[]|null} |
  *   {type: "directive", text: string} | {type: "act", text: string, step: string, id: string} | {type: "show_end", step: string} |
- *   {type: "recall", step: string, acts: {id: string, text: string}[]} |
+ *   {type: "recall", step: string, acts: {id: string, text: string, ticked?: boolean}[]} |
  *   {type: "select", selection: Selection|null} | {type: "hover", selection: Selection|null} |
  *   {type: "seek", position: number, evidence?: boolean} | {type: "seek_time", time_us: number} |
  *   {type: "play"} | {type: "pause"} | {type: "step", by: 1|-1} | {type: "interesting", by: 1|-1} |

@@ -221,3 +221,35 @@ def _hidden_below(end: Locator) -> float:
         "end => end.getBoundingClientRect().bottom - end.closest('.lesson-body').getBoundingClientRect().bottom"
     )
     return found
+
+
+def test_on_a_phone_a_verdict_is_seen_before_the_next_button(new_context: NewContext, server: Server) -> None:
+    lab = Lab(new_context(390, 700).new_page()).open(server.url + WRITE_IT)
+    read_on(lab, steps=1)
+    lab.lesson.get_by_role("button", name="Next", exact=True).click()
+    lab.lesson.get_by_role("radio", name="S1 has to come back").check()
+    lab.lesson.get_by_role("button", name="Lock in answer").click()
+    lab.lesson.get_by_role("button", name="Write x = 1 without S1").click()
+    following = lab.lesson.locator(".act.next", has_text="Restart S1")
+    expect(following).to_be_visible()
+    more = lab.lesson.get_by_role("button", name="Read on")
+    expect(more).to_be_visible()
+    expect(lab.lesson.get_by_text("It went differently")).to_be_in_viewport()
+    expect(lab.lesson.locator(".feedback")).to_contain_text("You said: “S1 has to come back”.")
+    following.scroll_into_view_if_needed()
+    expect(more).to_be_hidden()
+
+
+def test_a_button_that_only_lets_time_run_keeps_its_tick_after_a_reload(page: Page, server: Server) -> None:
+    lab = Lab(page).open(f"{server.url}/lab?lesson=capstone&scenario=the-careless-voter")
+    read_on(lab, steps=1)
+    lab.lesson.get_by_role("button", name="Next", exact=True).click()
+    lab.lesson.get_by_role("button", name="Skip").click()
+    for name in ("Crash S1", "Let S3 commit an entry"):
+        lab.lesson.locator(".act.next", has_text=name).click()
+    following = lab.lesson.locator(".act.next", has_text="Restart S1")
+    expect(following).to_be_visible()
+    page.reload()
+    lab.ready()
+    expect(lab.lesson.get_by_role("button", name="Done: Let S3 commit an entry")).to_be_visible()
+    expect(following).to_be_visible()

@@ -49,6 +49,7 @@ def test_a_server_is_picked_on_the_stage_and_the_deciding_rule_is_told(page: Pag
     expect(lab.lesson.get_by_text("S2 has nothing that S3 lacks")).to_be_visible()
     decided = lab.lesson.get_by_role("group", name="What decided it")
     expect(decided).to_contain_text("S1 refused to vote for S3 in term 3")
+    decided.get_by_text("The rule behind it").click()
     expect(decided.get_by_role("listitem").last).to_contain_text(
         "No: Is the candidate's log at least as up to date? its last entry is (term 1, index 1), older than"
     )

@@ -134,6 +134,9 @@ Deno.test("a write is lost once its place is committed without it", () => {
   assert.equal(outcomesOf(state, 9)[0].kind, "okk");
   Object.assign(newer, { commit_index: 3 });
   assert.equal(outcomesOf(state, 9)[0].kind, "gone");
+  assert.equal(outcomesOf(state, 9)[0].note, "was done, and is lost");
+  Object.assign(older, { commit_index: 3 });
+  assert.equal(outcomesOf(state, 9)[0].note, "was done, but logs disagree");
 });
 
 Deno.test("of two requests at the same moment, the first client's is the older one", () => {

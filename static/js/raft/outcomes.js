@@ -55,18 +55,20 @@ function took({ invoked_at_us, completed_at_us }) {
 }
 
 /**
- * Whether a write that was acknowledged is lost: its place is committed without it, or nobody has it and another entry is there.
+ * What went wrong with a write that was acknowledged; "" when nothing did. It is lost when its place is committed without it, or
+ * nobody has it and another entry is there. It is disputed while other servers still have it as committed.
  * @param {string} client @param {Operation} operation @param {State} state
  */
-function isLost(client, { index, serial }, state) {
-  if (index === null) return false;
+function lossOf(client, { index, serial }, state) {
+  if (index === null) return "";
   const places = Object.values(state.servers).map(({ commit_index, log }) => {
     const entry = log.entries.find((one) => one.index === index);
     const { data } = entry ?? {};
     const has = index <= log.snapshot.index || Boolean(data && "serial" in data && data.serial === serial && data.client === client);
     return { has, isCommitted: commit_index >= index, isTaken: entry !== undefined && !has };
   });
-  return places.some(({ has, isCommitted }) => isCommitted && !has) || (places.every(({ has }) => !has) && places.some(({ isTaken }) => isTaken));
+  if (places.some(({ has, isCommitted }) => isCommitted && !has)) return places.some(({ has, isCommitted }) => isCommitted && has) ? words.disputed : words.lost;
+  return places.every(({ has }) => !has) && places.some(({ isTaken }) => isTaken) ? words.lost : "";
 }
 
 /** @param {string} client @param {Operation} operation @param {State} state @returns {Pick<Outcome, "kind"|"note">} */
@@ -81,7 +83,8 @@ function fate(client, operation, state) {
     const mode = read ? words.modes[read] : "";
     return { kind: "read", note: [mode, took(operation)].filter(Boolean).join(", ") };
   }
-  if (isLost(client, operation, state)) return { kind: "gone", note: words.lost };
+  const loss = lossOf(client, operation, state);
+  if (loss) return { kind: "gone", note: loss };
   return { kind: "okk", note: [index === null ? "" : words.index(index), took(operation)].filter(Boolean).join(", ") };
 }
 

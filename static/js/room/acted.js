@@ -27,6 +27,17 @@ export function withAct(acted, id) {
   return new Set(earlier).add(id);
 }
 
+/**
+ * How many actions of a text are done: all up to the last one that the run shows, and the ticked ones after it that only let time run.
+ * @param {{id: string, text: string, ticked?: boolean}[]} acts
+ * @param {string|undefined} last
+ */
+export function countDone(acts, last) {
+  let done = acts.findIndex(({ id }) => id === last) + 1;
+  while (acts[done]?.ticked && acts[done].text.startsWith("play")) done += 1;
+  return done;
+}
+
 /** A line of an action as it may stand in a run: a name in braces was somebody's. @param {string} line */
 function asDone(line) {
   const plain = line.replace(/^try /, "").replaceAll(/[.*+?^$()|[\]\\]/g, "\\$&").replace(/^lead /, "(timeout|transfer) ");

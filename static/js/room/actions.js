@@ -6,7 +6,7 @@
 import { copy } from "../input/clipboard.js";
 import { describe } from "../raft/describe.js";
 import { ask, WAIT } from "../lab.js";
-import { doneBefore, withAct } from "./acted.js";
+import { countDone, doneBefore, withAct } from "./acted.js";
 import { deedsOf, linesOf } from "./lines.js";
 import { pickedBy, pickingOf } from "../raft/picking.js";
 import { isProjecting, mayProject, project } from "../page/projector.js";
@@ -244,17 +244,17 @@ function showAgain(lab, id) {
 
 /**
  * Ticks the actions of a step that were done before the page was loaded, and those that come before them in the text.
- * @param {Lab} lab @param {string} step @param {{id: string, text: string}[]} acts
+ * @param {Lab} lab @param {string} step @param {{id: string, text: string, ticked?: boolean}[]} acts
  */
 function recall(lab, step, acts) {
   const { desk, playhead, store } = lab;
   const place = placeOf(lab, step);
   const [began = 0, ended = Infinity] = desk.began.slice(place);
   const found = doneBefore(acts, store.stepsOf(playhead.branch).filter(({ position }) => position > began && position <= ended));
-  const last = found.at(-1);
-  if (!last) return;
+  const done = countDone(acts, found.at(-1)?.id);
+  if (done === 0) return;
   for (const { id, from, to } of found) lab.done.set(id, { branch: playhead.branch, from, to });
-  desk.acted = new Set([...desk.acted, ...acts.slice(0, acts.findIndex(({ id }) => id === last.id) + 1).map(({ id }) => id)]);
+  desk.acted = new Set([...desk.acted, ...acts.slice(0, done).map(({ id }) => id)]);
 }
 
 /** Where a step of the lesson stands among the others. @param {Lab} lab @param {string} step */

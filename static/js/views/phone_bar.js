@@ -24,7 +24,7 @@ export function createPhoneBar(root, send) {
     update(vm) {
       if (vm.state && !begun) {
         begun = true;
-        showPanel(vm.lesson ? "lesson" : "logs");
+        showPanel(vm.lesson || vm.recorded?.imported?.program ? "lesson" : "logs");
       }
       // a tab that another view opened shows on the phone as well
       const shown = document.body.dataset.panel;

@@ -27,7 +27,7 @@ const logs = {
   size: "Cell size",
   sizes: { term: "Terms only", command: "Terms and commands", full: "Full commands" },
   sizeMarks: { term: "3", command: "3 a7", full: "3 a7=54" },
-  stages: { stored: "stored", committed: "committed", applied: "applied" },
+  stages: { writing: "in memory", stored: "stored", committed: "committed", applied: "applied" },
   match: "match",
   next: "next",
   nextBy: (/** @type {string} */ leader) => `next, as ${leader} believes`,
@@ -242,6 +242,8 @@ const lesson = {
   leaveIt: "Keep this one",
   tryAnother: "Try another design",
   decided: "What decided it",
+  ruleBehind: "The rule behind it",
+  youSaid: (/** @type {string} */ option) => `You said: “${option}”. `,
   pick: {
     label: "Your pick",
     servers: "Servers to pick from",

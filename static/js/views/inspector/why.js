@@ -65,7 +65,7 @@ export class WhyTab {
       ...present(drawPicture(why, step, vm)),
       ...present(why.bare ? el("p", { class: "why-bare muted" }, words.why.bare) : null),
       ...decisions(why.verdicts, why.server ? words.why.decided(why.server) : words.why.rules, why.source ?? ""),
-      ...(why.played ? drawPlayed(why.played, vm.recorded?.imported?.program ?? "") : []),
+      ...(why.played ? drawPlayed(why.played, vm.recorded?.imported?.program ?? "", step) : []),
       ...this.#chain(why, vm),
       ...(vm.recorded ? [] : [this.#footer(why)]),
     );

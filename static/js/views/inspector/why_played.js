@@ -5,9 +5,10 @@ import { el } from "../elements.js";
 import { decisions } from "./why_rules.js";
 
 /** @import { Compared, Played } from "../../frames.js" */
+/** @import { Step } from "../../state_types.js" */
 
-/** @param {Played} played @param {string} program its name; "" for the learner's own */
-export function drawPlayed(played, program) {
+/** @param {Played} played @param {string} program its name; "" for the learner's own @param {Step|null|undefined} step */
+export function drawPlayed(played, program, step) {
   const alone = played.compared.length === 0 && played.verdicts.length === 0;
   const lines = [
     ...line(words.why.played.told, played.told),
@@ -19,11 +20,20 @@ export function drawPlayed(played, program) {
   return [
     ...compared(played.compared, program),
     ...decisions(played.verdicts, words.why.played.reference, ""),
-    ...(alone ? [el("p", { class: "why-bare muted" }, words.why.played.alone)] : []),
+    ...(alone ? [el("p", { class: "why-bare muted" }, whyNotCompared(step))] : []),
     el("h3", {}, program || words.why.played.program),
     ...(played.waits ? [el("p", { class: "why-bare muted" }, words.why.played.waits)] : []),
     el("details", { class: "playedlines", open }, el("summary", {}, words.why.played.lines), ...lines),
   ];
+}
+
+/** What a program does beyond Figure 2 has nothing to stand beside, and that is the difference. @param {Step|null|undefined} step */
+function whyNotCompared(step) {
+  const has = (/** @type {string} */ kind) => step?.events.some((event) => event.kind === kind);
+  const aboutPreVotes = step?.events.some((event) => "message" in event && event.message.type.startsWith("PreVote"));
+  if (has("PreVoteStarted") || aboutPreVotes) return words.why.played.preVote;
+  const resigns = step?.events.some((event) => event.kind === "RoleChanged" && event.old === "leader");
+  return resigns && has("SteppedDown") && !has("TermChanged") ? words.why.played.resigns : words.why.played.alone;
 }
 
 /** Whether the two differ. The reference is empty where the program did not tell enough to decide. @param {Compared} row */

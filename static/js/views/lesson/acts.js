@@ -29,6 +29,8 @@ export class LessonActs {
   #told = "";
   /** @type {ReadonlySet<string>|undefined} */
   #acted;
+  /** What was ticked before the page was loaded. A button that only lets time run leaves no trace in the run. @type {{branch: string, ids: string[]}|undefined} */
+  #ticked = history.state?.ticked;
 
   /** @param {Send} send */
   constructor(send) {
@@ -84,10 +86,16 @@ export class LessonActs {
     return { id, says, button, mark };
   }
 
-  /** Looks in the run for those that were done before the page was loaded. @param {string} step */
-  recall(step) {
-    const acts = this.#acts.map(({ id, button }) => ({ id, text: button.dataset.do ?? "" }));
+  /** Looks in the run for those that were done before the page was loaded. @param {string} step @param {string} branch */
+  recall(step, branch) {
+    const ticked = this.#ticked?.branch === branch ? this.#ticked.ids : [];
+    const acts = this.#acts.map(({ id, button }) => ({ id, text: button.dataset.do ?? "", ticked: ticked.includes(id) }));
     if (acts.length > 0) this.send({ type: "recall", step, acts });
+  }
+
+  /** How many of them were pressed since the step came on show. */
+  get pressed() {
+    return this.#pressed.size;
   }
 
   /** Whether the text has any. */
@@ -120,10 +128,11 @@ export class LessonActs {
    * @param {boolean} open whether the step is still to come to what it is about
    * @returns {Element|null} the button of the next one, when it has just become its turn
    */
-  update({ acted, playing, rests, role, held, position, showing, shown }, open) {
+  update({ acted, branch, playing, rests, role, held, position, showing, shown }, open) {
     this.#open = open;
     this.#inOrder = Boolean(shown && !shown.has("tools"));
     this.#position = position;
+    if (acted?.size && acted !== this.#acted) history.replaceState({ ...history.state, ticked: { branch, ids: [...acted] } }, "");
     this.#acted = acted;
     const mayAct = role === "control";
     const busy = playing && rests === true && !showing;

@@ -62,7 +62,7 @@ class LessonPanel {
   #nextLabel = el("span", {}, words.lesson.next);
   #next = el("button", { class: "btn next", type: "button" }, this.#nextLabel, icon("chevr"));
   #why = el("p", { class: "nextwhy", role: "status" });
-  /** Over the lower edge of the text, when the rest of an open question or the end of a step cannot be seen. */
+  /** Over the lower edge of the text, when something that must not be missed lies below it. */
   #more = el("button", { class: "more", type: "button", hidden: true }, words.lesson.more, icon("chevd"));
   #links = new LessonLinks();
   /** Where the recordings of the scenario are; null in an offline page. @type {string|null} */
@@ -133,7 +133,7 @@ class LessonPanel {
     lightServers(this.#body, send);
     tellWords(this.#body);
     keepLinesWhole(this.#body, () => this.#end(), () => this.#tellMore());
-    this.#more.addEventListener("click", () => goOn(this.#body, this.#toRead(), Boolean(this.#vm?.calm)));
+    this.#more.addEventListener("click", () => goOn(this.#body, this.#toRead() ?? this.#end(), Boolean(this.#vm?.calm)));
     new ResizeObserver(() => this.#reveal.style.setProperty("--tall", `${this.#reveal.offsetHeight}px`)).observe(this.#reveal);
   }
 
@@ -160,7 +160,7 @@ class LessonPanel {
       this.#before = new Set(taken.map(({ id }) => id));
     }
     this.#lookAgain(scenario, vm);
-    if (this.#before?.delete(step.id)) this.#acts.recall(step.id);
+    if (this.#before?.delete(step.id)) this.#acts.recall(step.id, vm.branch);
     const question = questionOf(step, vm);
     const isDecided = question ? question.state === "right" || question.state === "wrong" : isDone(goalsOf(step, vm.goals));
     const turn = this.#acts.update(vm, !isDecided);
@@ -168,7 +168,7 @@ class LessonPanel {
     if (question && left && !this.#rest.firstChild && !vm.recorded && (question.state === "open" || this.#acts.begun)) moveRest(this.#narrative, this.#rest, left);
     const goals = goalsOf(step, vm.goals);
     // until the first action, the learner is still reading
-    this.#question.update(question, vm, isNew || (this.#acts.some && !this.#acts.begun), isDone(goals));
+    this.#question.update(question, vm, isNew || (this.#acts.some && !this.#acts.begun), isDone(goals), this.#acts.pressed);
     setAttribute(/** @type {Element} */ (this.#body.closest(".lab")), "data-asks", this.#question.asks);
     if (vm.judged === vm.branch && isDone(goals) && goals.some(({ required }) => required)) this.#doneOn.set(step.id, vm.branch);
     // what the cluster is to do would give the answer away
@@ -185,7 +185,8 @@ class LessonPanel {
     this.#drawNav(scenario, goals);
     this.#showReveal(Boolean(step.reveal) && (isDone(goals) || this.#doneElsewhere !== null) && !isAsked && !this.#acts.unfinished, vm.calm);
     // a new step is read from the top
-    if (turn && !isNew && this.#reveal.hidden) bring(turn, vm.calm);
+    if (turn && !isNew && this.#reveal.hidden) bring(this.#question.newVerdict ?? turn, vm.calm, turn);
+    if (turn || (!this.#more.hidden && !this.#toRead())) this.#tellMore();
     // what was done by hand, or before the page was loaded, may have put the end of the step out of reach, too
     const touched = this.#acts.begun || this.#touched.sync(vm.branch, vm.steps).last > Math.max(vm.actedAt ?? 0, vm.began?.[this.#at] ?? Infinity);
     // an open hint may ask for it even when the step is done
@@ -239,14 +240,17 @@ class LessonPanel {
     return [this.#reveal, this.#rest].find((part) => part.offsetHeight > 0) ?? this.#narrative;
   }
 
-  /** What must not be missed: a question that holds the run, or the end of a step that is done, since Next leads on. */
+  /** What must not be missed: a question that holds the run, the end of a step that is done, or else the next button. */
   #toRead() {
-    return this.#question.isOpen ? this.#question.node : this.#end();
+    if (this.#question.isOpen) return this.#question.node;
+    return this.#next.classList.contains("ready") ? this.#end() : this.#body.querySelector(".act.next");
   }
 
   #tellMore() {
-    const isDue = this.#question.isOpen || this.#next.classList.contains("ready");
-    this.#more.hidden = !isDue || hiddenBelow(this.#body, this.#toRead()) === 0;
+    const due = this.#toRead();
+    this.#more.hidden = !due || hiddenBelow(this.#body, due) === 0;
+    // Next does not call for attention while the conclusion is out of sight
+    this.#more.parentElement?.classList.toggle("has-more", !this.#more.hidden);
   }
 
   /**

@@ -58,6 +58,8 @@ export class QuestionBox {
   #brought = new Set();
   /** @type {HTMLButtonElement|null} */
   #lock = null;
+  /** How many buttons had been pressed when the verdict came; null once another one is. @type {number|null} */
+  #judgedAfter = null;
 
   /** @param {Send} send */
   constructor(send) {
@@ -70,8 +72,10 @@ export class QuestionBox {
    * @param {ViewModel} vm
    * @param {boolean} [unread] somebody has just turned to its step
    * @param {boolean} [later] its step is done, so that a later one decides it
+   * @param {number} [pressed] how many buttons of the text were pressed
    */
-  update(question, vm, unread = false, later = false) {
+  update(question, vm, unread = false, later = false, pressed = 0) {
+    if (pressed !== this.#judgedAfter) this.#judgedAfter = null;
     const vote = vm.inClass?.vote?.question === question?.id ? vm.inClass?.vote ?? null : null;
     const mayAnswer = (vm.role === "control" || vm.inClass?.votes === true) && !vote?.closes;
     const split = vm.inClass?.splits.get(question?.id ?? "") ?? null;
@@ -80,7 +84,9 @@ export class QuestionBox {
     this.#vm = vm;
     if (isSameRun && question === this.#shown && mayAnswer === this.#mayAnswer && picked === this.#picked && split === this.#split && vote === this.#vote && later === this.#later) return;
     if (question !== this.#shown) this.#again = null;
+    if (question?.id !== this.#shown?.id) this.#judgedAfter = null;
     const told = question !== null && question.id === this.#shown?.id && question.state !== "open" && question.state !== this.#shown.state;
+    if (told) this.#judgedAfter = question.state === "locked" ? null : pressed;
     this.#shown = question;
     this.#mayAnswer = mayAnswer;
     this.#isRecorded = Boolean(vm.recorded);
@@ -113,6 +119,11 @@ export class QuestionBox {
   /** The kind of the question that can be answered now; null while there is none. @returns {string|null} */
   get asks() {
     return this.node.matches(".open") && !this.node.hidden ? this.#shown?.kind ?? null : null;
+  }
+
+  /** The heading of a verdict that came after the last button: the reader may not have seen it yet. */
+  get newVerdict() {
+    return this.#judgedAfter === null ? null : this.node.querySelector(".predict-h");
   }
 
   /** Whether it waits for an answer. */
@@ -219,9 +230,11 @@ export class QuestionBox {
     const decided = drawDecided(question, isHere ? this.send : null);
     const link = position === null || decided || !isHere ? null : el("button", { type: "button", class: "evlink", on: { click: show } }, words.lesson.showEvent(position));
     const mayTry = question.again && this.#mayAnswer;
-    const again = mayTry ? el("button", { class: "btn sm again", type: "button", on: { click: () => this.#try(question.id) } }, icon("fork"), words.lesson.tryAnother) : null;
+    const again = mayTry ? el("button", { class: `btn sm again${question.state === "wrong" ? " primary" : ""}`, type: "button", on: { click: () => this.#try(question.id) } }, icon("fork"), words.lesson.tryAnother) : null;
     const split = this.#split && drawSplit(this.#split);
-    return [el("p", { class: "feedback" }, says, " ", link), split, decided, again].filter((node) => node !== null);
+    // the options may be out of sight by now, and the feedback answers the one that was chosen
+    const chosen = question.state === "wrong" && question.kind === "predict" ? question.options.find(({ id }) => id === question.chosen) : null;
+    return [el("p", { class: "feedback" }, chosen ? words.lesson.youSaid(chosen.says) : "", says, " ", link), split, decided, again].filter((node) => node !== null);
   }
 
   /** Another design is chosen, or it is left at the one there is. @param {string|null} id */

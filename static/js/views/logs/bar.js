@@ -51,7 +51,7 @@ function createLegend() {
   const marks = el("li", { class: "tk0" }, mark("mkkey m"), words.logs.match, mark("mkkey n"), next);
   const frontier = el("li", {}, mark("frontkey"), "commitIndex");
   const node = el("ul", { class: "legend", "aria-label": words.logs.key });
-  node.append(sample("stored"), sample("committed"), sample("applied"), frontier, marks);
+  node.append(sample("writing"), sample("stored"), sample("committed"), sample("applied"), frontier, marks);
   return {
     node,
     /**

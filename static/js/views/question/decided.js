@@ -5,7 +5,7 @@ import { words } from "../../words/en_panels.js";
 import { el } from "../elements.js";
 import { ruleItem } from "../inspector/rule_item.js";
 
-/** @import { Question } from "../../frames.js" */
+/** @import { Question, Verdict } from "../../frames.js" */
 /** @import { Send, ViewModel } from "../../view_types.js" */
 
 /**
@@ -36,6 +36,12 @@ export function drawDecided({ decided }, send) {
     send?.({ type: "select", selection: { kind: "event", id: String(position), position } });
   };
   const link = send ? el("button", { type: "button", class: "evlink", on: { click: show } }, words.lesson.showEvent(position)) : null;
-  const clauses = verdict?.clauses.length ? el("ol", { class: "rules" }, ...verdict.clauses.map((clause) => ruleItem(clause, verdict))) : null;
-  return el("div", { class: "decided", role: "group", "aria-label": words.lesson.decided }, el("p", {}, joining.next(headline), link), clauses);
+  return el("div", { class: "decided", role: "group", "aria-label": words.lesson.decided }, el("p", {}, joining.next(headline), link), verdict && drawRule(verdict));
+}
+
+/** The rule is folded: its ticks and crosses look like marks for the answer, and would push the verdict out of sight. @param {Verdict} verdict */
+function drawRule(verdict) {
+  if (verdict.clauses.length === 0) return null;
+  const clauses = el("ol", { class: "rules" }, ...verdict.clauses.map((clause) => ruleItem(clause, verdict)));
+  return el("details", {}, el("summary", {}, words.lesson.ruleBehind), el("p", {}, verdict.title), clauses);
 }

@@ -69,7 +69,7 @@ function says(question, ring, several) {
   const small = { vote: words.hubVotes(question.term), prevote: words.hubPreVotes, index: words.hubIndex(question.index) }[question.kind];
   const whose = words.hubFor(question.asker);
   const spoken = (circle.yes > circle.needed ? words.hubMore : words.hubOf)(circle.yes, circle.needed);
-  return { big, small: phone ? "" : several ? whose : small, label: `${small}${several ? ` ${whose}` : ""}: ${spoken}` };
+  return { big, small: phone ? words.hubCounts[question.kind] : several ? whose : small, label: `${small}${several ? ` ${whose}` : ""}: ${spoken}` };
 }
 
 export class Hub {
@@ -162,8 +162,8 @@ export class Hub {
     this.#art.replaceChildren(parts);
     this.#write(
       ring,
-      svg("text", { class: "hubbig", "aria-hidden": "true", y: small ? 2.2 : 4.5 }, big),
-      svg("text", { class: "hubsmall", "aria-hidden": "true", y: 15.8 }, small),
+      svg("text", { class: "hubbig", "aria-hidden": "true", y: ring.size === "phone" ? -0.5 : 2.2 }, big),
+      svg("text", { class: "hubsmall", "aria-hidden": "true", y: ring.size === "phone" ? 10.5 : 15.8 }, small),
     );
     setAttribute(this.#node, "class", `hub ${termClass(question.term)}`);
     setAttribute(this.#hit, "aria-label", label);

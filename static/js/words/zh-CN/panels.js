@@ -26,7 +26,7 @@ export default {
       size: "单元格大小",
       sizes: { term: "只显示任期", command: "任期与命令", full: "完整命令" },
       sizeMarks: { term: "3", command: "3 a7", full: "3 a7=54" },
-      stages: { stored: "已存储", committed: "已提交", applied: "已应用" },
+      stages: { writing: "在内存中", stored: "已存储", committed: "已提交", applied: "已应用" },
       match: "match",
       next: "next",
       nextBy: (leader) => `next，依 ${leader} 所信`,
@@ -192,6 +192,8 @@ export default {
       leaveIt: "保持不变",
       tryAnother: "试试另一个方案",
       decided: "由什么决定",
+      ruleBehind: "背后的规则",
+      youSaid: (option) => `你的回答：“${option}”。`,
       pick: {
         label: "你的选择",
         servers: "可选的服务器",

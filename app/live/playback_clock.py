@@ -252,19 +252,21 @@ class PlaybackClock:
         left_s = (due_us - self._room.branch.now_us) / self.speed / 1_000_000
         return min(max(left_s, 0) + GATHER_S, LONGEST_WAIT_S)
 
-    def _tick(self, until_us: int | None = None, slices: int = 1) -> None:
-        """Bring time up to date, one slice at a time. A tick that takes several slices passes on where it is going."""
+    def _tick(self, left_us: int | None = None, slices: int = 1) -> None:
+        """Bring time up to date, one slice at a time. A tick that takes several slices passes on how much is left.
+
+        It passes on no fixed time, because somebody may turn to another branch between two slices.
+        """
         room, self._timer = self._room, None
         if room.is_over:
             self.stop()
         elif not room.viewers and monotonic() - room.seen_at > ALONE_S:
             self.hold()
-        elif not room.is_busy:
-            # A writer calls `look_again` when it is done.
-            if until_us is None:
-                until_us = room.branch.now_us + self._passed_us(self._planned_s)
+        elif not room.is_busy:  # Otherwise the writer calls `look_again` when it is done.
+            if left_us is None:
+                left_us = self._passed_us(self._planned_s)
             try:
-                self._advance(until_us, slices)
+                self._advance(room.branch.now_us + left_us, slices)
             except RequestError:
                 self.stop()
                 room.publish_time()
@@ -277,7 +279,7 @@ class PlaybackClock:
             until_us = min(until_us, moment.time_us)
         ending = room.run_slice(until_us, self._stops_after)
         if ending == "unfinished" and slices < MOST_SLICES:
-            self._set_timer(self.metronome.call_soon(partial(self._tick, until_us, slices + 1)))
+            self._set_timer(self.metronome.call_soon(partial(self._tick, until_us - room.branch.now_us, slices + 1)))
             return
         if moment is not None and self.playing and self._rests():
             self.hold("in_vain" if moment.is_missed(room.session, room.branch) else None)

@@ -5,7 +5,7 @@ from functools import partial
 
 from app.live import metronome
 from app.live.metronome import Metronome
-from tests.app.watching import timed
+from tests.app.watching import ask, room_of, timed
 
 
 def test_ticks_come_in_order_and_not_early_unless_they_are_cancelled():
@@ -47,5 +47,28 @@ def test_a_tick_that_fails_stops_no_other_room():
         beats.call_soon(lambda: beats.call_soon(done.set))
         await done.wait()
         assert [type(fault) for fault in faults] == [ZeroDivisionError]
+
+    timed(story())
+
+
+def test_a_fork_in_the_middle_of_a_long_tick_does_not_jump_to_the_time_of_the_old_branch(make_settings, monkeypatch):
+    async def story():
+        room = room_of(make_settings())
+        teacher = room.enter("control")
+        await ask(room, teacher, type="intervene", request=1, directive="run 20s", branch="main", position=None)
+        # Each slice takes one step, and other tasks get a turn after it.
+        monkeypatch.setattr("app.live.room.SLICE_S", -1)
+        monkeypatch.setattr("app.live.playback_clock.MOST_SLICES", 1_000_000)
+        monkeypatch.setattr(metronome, "TURN_S", -1)
+        taken = room.steps_taken
+        room.clock.play(1)
+        while room.steps_taken == taken:  # noqa: ASYNC110 - it looks between two slices
+            await asyncio.sleep(0)
+        await ask(room, teacher, type="intervene", request=2, directive="crash S1", branch="main", position=1)
+        goals, went_on = [], asyncio.Event()
+        monkeypatch.setattr(room, "run_slice", lambda until_us, _: goals.append(until_us) or went_on.set())
+        await went_on.wait()
+        room.clock.stop()
+        assert goals[0] < room.branch.now_us + 1_000_000
 
     timed(story())

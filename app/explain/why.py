@@ -8,7 +8,7 @@ from typing import Final
 from app.errors import RequestError
 from app.explain.deciding import Reason, reason
 from app.explain.rulebook import source_words
-from app.explain.sentences import Steps, cause_sentence, headline
+from app.explain.sentences import Steps, about, cause_sentence, headline
 from app.languages import ENGLISH, Words
 from app.texts import Errors
 from app.wire.server import ChainLink, Clause, Compared, Decided, Played, Verdict, Why
@@ -162,6 +162,15 @@ def actors(step: Step) -> set[ServerId]:
         if isinstance(server, int):
             actors.add(server)
     return actors
+
+
+def sole_actor(step: Step, heard: list[RuleVerdict]) -> ServerId | None:
+    """The server whose account is that of the whole step, because nobody else acted or decided; or None."""
+    server, event = step.cause.server, about(step, None)
+    if actors(step) != {server} or event is not about(step, server):
+        return None
+    is_its_event = event is None or hasattr(event, "server")
+    return server if is_its_event and all(verdict.server in ("", server_name(server)) for verdict in heard) else None
 
 
 def _once(verdicts: list[RuleVerdict]) -> list[RuleVerdict]:

@@ -30,7 +30,7 @@ def page_of_trace(
     """The page of a trace that was read from a file, and where the trace differs from its replay."""
     source = "" if name == STDIN else name
     stem = source.removesuffix(".jsonl").removesuffix(".trace") or "session"
-    lesson = lesson_of(trace, load(data_folder("lessons")))
+    lesson = lesson_of(trace, load(data_folder("lessons"))) if trace.header.lesson else None
     told = tell(recording_of_trace(trace, stem, lesson), progress)
     script = script_of(told.session, told.session.main)
     files = [

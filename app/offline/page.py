@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import gzip
 import re
+import zlib
 from base64 import b64encode
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass
 from hashlib import sha256
 from html import unescape
@@ -28,6 +28,7 @@ POLICY: Final = (
 )
 """What the page may do: run its own modules, which it gives addresses that begin with blob:, and fetch nothing."""
 PACKING: Final = 9
+AS_GZIP: Final = 16 + zlib.MAX_WBITS
 
 
 class Reasons(Protocol):
@@ -96,8 +97,8 @@ class SavedFile:
 def offline_page(told: RenderedSession, origin: Origin, files: Sequence[SavedFile]) -> str:
     """The page."""
     static = data_folder("static")
-    modules = _packed(orjson.dumps(_modules(static / "js", told.words.tag)))
-    recording = _packed(b"\n".join(_lines(told, origin, files)))
+    modules = _packed([orjson.dumps(_modules(static / "js", told.words.tag))])
+    recording = _packed(_lines(told, origin, files))
     # Made from the content, so that the same recording makes the same page.
     nonce = b64encode(sha256(recording.encode()).digest()[:18]).decode()
     languages = Languages(data_folder("templates") / "words")
@@ -131,7 +132,7 @@ def _modules(folder: Path, tag: str) -> dict[str, str]:
     return {**modules, **bundle(folder, words)} if (folder / words).exists() else modules
 
 
-def _lines(told: RenderedSession, origin: Origin, files: Sequence[SavedFile]) -> list[bytes]:
+def _lines(told: RenderedSession, origin: Origin, files: Sequence[SavedFile]) -> Iterator[bytes]:
     """The recording: one JSON object per line, those of a viewer's frames as they would have been sent."""
     difference = told.difference
     about = {
@@ -149,17 +150,19 @@ def _lines(told: RenderedSession, origin: Origin, files: Sequence[SavedFile]) ->
         {"type": "file", "branch": file.branch, "format": file.format, "name": file.name, "text": file.text}
         for file in files
     ]
-    return [
-        orjson.dumps(about),
-        *[frame.encode() for frame in told.frames],
-        *told.reasons.lines(),
-        *[orjson.dumps(line) for line in saved],
-    ]
+    yield orjson.dumps(about)
+    yield from map(str.encode, told.frames)
+    yield from told.reasons.lines()
+    yield from map(orjson.dumps, saved)
 
 
-def _packed(content: bytes) -> str:
-    """Compressed, and written in letters that mean nothing to HTML."""
-    return b64encode(gzip.compress(content, PACKING, mtime=0)).decode()
+def _packed(lines: Iterable[bytes]) -> str:
+    """Lines compressed one by one, and written in letters that mean nothing to HTML."""
+    packer = zlib.compressobj(PACKING, wbits=AS_GZIP)
+    parts: list[bytes] = []
+    for line in lines:
+        parts += [packer.compress(b"\n" if parts else b""), packer.compress(line)]
+    return b64encode(b"".join([*parts, packer.flush()])).decode()
 
 
 def _text(path: Path) -> str:

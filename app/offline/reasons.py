@@ -8,7 +8,7 @@ from typing import Any, Final
 import orjson
 
 from app.explain.sentences import cause_sentence, headline
-from app.explain.why import Account, account, led_by
+from app.explain.why import Account, account, led_by, sole_actor
 from app.languages import ENGLISH, Words
 from raft_core.explain import Verdict
 from raft_core.sim.step import Step
@@ -26,7 +26,7 @@ class Reasons:
 
     def __init__(self, words: Words = ENGLISH) -> None:
         self._words = words
-        self._rows: dict[str, list[Row]] = {}
+        self._rows: dict[str, list[bytes]] = {}
         self._first: dict[str, int] = {}
         self._verdicts: dict[bytes, int] = {}
         self._told = 0
@@ -40,20 +40,25 @@ class Reasons:
         self._first.setdefault(branch, world.position)
         rows = self._rows.setdefault(branch, [])
         if step is not None and self._told >= EXPLAINED and not step.interesting:
-            rows.append({"headline": words(headline(step)), "text": words(cause_sentence(step)), "led": led_by(step)})
+            bare = {"headline": words(headline(step)), "text": words(cause_sentence(step)), "led": led_by(step)}
+            rows.append(_encoded(bare))
             return
         self._told += 1
         heard = listen() if step is not None else []
         row = self._row(account(world, step, None, heard, words))
-        of = {server.node.name: self._row(account(world, step, server.id, heard, words)) for server in world.members()}
         # Most often one server acts, and what is said of the step is what is said of it.
-        others = {server: said for server, said in of.items() if said != row}
-        rows.append({**row, "led": led_by(step) if step is not None else None, "of": others})
+        alone = sole_actor(step, heard) if step is not None else None
+        others: dict[str, Row] = {}
+        for server in world.members():
+            if server.id != alone and (said := self._row(account(world, step, server.id, heard, words))) != row:
+                others[server.node.name] = said
+        rows.append(_encoded({**row, "led": led_by(step) if step is not None else None, "of": others}))
 
     def lines(self) -> list[bytes]:
         """The lines of a page: one for each branch, and one for the verdicts."""
         branches = [
-            orjson.dumps({"type": "reasons", "branch": branch, "first": self._first[branch], "rows": rows})
+            b'{"type":"reasons","branch":%b,"first":%d,"rows":[%b]}'
+            % (orjson.dumps(branch), self._first[branch], b",".join(rows))
             for branch, rows in self._rows.items()
         ]
         verdicts = b",".join(self._verdicts)
@@ -61,7 +66,7 @@ class Reasons:
 
     def _row(self, told: Account) -> Row:
         verdicts = [
-            self._verdicts.setdefault(orjson.dumps(verdict.model_dump(mode="json")), len(self._verdicts))
+            self._verdicts.setdefault(verdict.model_dump_json().encode(), len(self._verdicts))
             for verdict in told.verdicts
         ]
         return {
@@ -71,3 +76,8 @@ class Reasons:
             "source": told.source,
             "verdicts": verdicts,
         }
+
+
+def _encoded(row: Row) -> bytes:
+    """A row as JSON, which takes far less memory than its phrases. The copy drops the room that orjson reserves."""
+    return bytes(memoryview(orjson.dumps(row)))

@@ -23,8 +23,8 @@ from raft_core.sim.timeline import Branch
 from raft_core.trace.digest import Digest
 from raft_core.trace.replay import ReplayError, replay
 
-KEPT_WORLDS: Final = 6_000
-"""Worlds that a branch keeps at most at full density: for the reasons, and to compare the steps."""
+KEPT_WORLDS: Final = 600
+"""Worlds that a branch keeps at most at full density: enough for the steps of one frame."""
 REPORT_EVERY: Final = 100
 
 Progress = Callable[[int, int], None]

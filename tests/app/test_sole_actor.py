@@ -1,0 +1,18 @@
+"""An offline page explains a step once where one server did all of it."""
+
+import pytest
+
+from app.explain.why import account, sole_actor
+from tests.sim.restless import restless_session
+
+
+@pytest.mark.parametrize("seed", range(1, 4))
+def test_the_account_of_a_sole_actor_is_that_of_the_step(seed):
+    session = restless_session(seed)
+    timeline, branch, found = session.timeline, session.main, 0
+    for step in timeline.steps(branch):
+        world, heard = timeline.world(branch, step.position), timeline.explain(branch, step.position)
+        if (server := sole_actor(step, heard)) is not None:
+            found += 1
+            assert account(world, step, server, heard) == account(world, step, None, heard)
+    assert found > branch.last_position / 2

@@ -9,13 +9,13 @@ from __future__ import annotations
 import io
 import shutil
 import subprocess
-import tarfile
 from collections.abc import Sequence
 from contextlib import ExitStack
 from pathlib import Path
 from statistics import median
 from tempfile import TemporaryDirectory
 from typing import Final
+from zipfile import ZipFile
 
 from app.bench.measurer import HERE, CannotRunError, Measurer
 from app.bench.workloads import WORKLOADS
@@ -59,8 +59,8 @@ def check_out(revision: str, folder: Path) -> str:
     """
     commit = _git("rev-parse", "--short", "--verify", "--quiet", "--end-of-options", f"{revision}^{{commit}}")
     name = commit.decode().strip()
-    with tarfile.open(fileobj=io.BytesIO(_git("archive", "--format=tar", name))) as archive:
-        archive.extractall(folder, filter="data")
+    with ZipFile(io.BytesIO(_git("archive", "--format=zip", name))) as archive:
+        archive.extractall(folder)
     here, there = HERE / "app" / "bench", folder / "app" / "bench"
     for file in here.glob("*.py"):
         if file.name == "workloads.py" or not (there / file.name).exists():

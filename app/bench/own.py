@@ -1,8 +1,9 @@
 """The same work by this project: the bare simulator, and everything that a live room does."""
 
-import json
 from collections.abc import Callable
 from time import process_time
+
+import orjson
 
 from app.bench.work import Driver, Work
 from raft_core.check import Checks
@@ -71,6 +72,6 @@ def _viewer(session: Session) -> Callable[[Step], None]:
     def show(step: Step) -> None:
         document = step_document(step)
         document["delta"] = writer.delta(session.world(branch), [], None)
-        json.dumps(document, separators=(",", ":"))
+        orjson.dumps(document).decode()
 
     return show

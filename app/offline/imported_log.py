@@ -168,7 +168,7 @@ def _row(seen: Seen, is_played: bool) -> Row:
     played = _played(line.note)
     if step.cause.kind == START and not step.events:
         says = _told(server, played) if played else f"{server} printed line {line.line}."
-    said = f"Line {line.line} of the log."
+    said = f"Line {line.line} of the recording."
     if not is_played:
         said = f"Line {line.line} of the log: {text}"
     elif not played:

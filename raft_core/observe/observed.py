@@ -216,14 +216,25 @@ class Observed:
         arrives_us = self._times[way.arrives_at - 1] if way.arrives_at is not None else NEVER
         flight = Flight(world.messages_sent, message, world.time_us, arrives_us, world.position)
         world.events.append(happened.MessageSent(flight.number, message))
-        if way.is_lost:
-            is_cut = max(sender.id, target) <= MAX_SERVERS and world.network.is_cut(sender.id, target)
-            world.events.append(happened.MessageDropped(flight.number, message, "cut" if is_cut else "loss"))
-        elif way.arrives_at is not None:
+        if way.arrives_at is not None:
             self._flights[id(letter)] = flight
             world.queue = [*world.queue, (arrives_us, MESSAGE, flight.order, flight)]
         elif self._post.counts_arrivals:
-            world.held = [*world.held, flight]
+            _never_arrives(world, flight, is_lost=way.is_lost)
+
+
+def _never_arrives(world: World, flight: Flight, *, is_lost: bool) -> None:
+    """Drop a message that no line receives, unless it may still be on its way when the log ends."""
+    message = flight.message
+    target = world.servers[message.target]
+    if max(message.source, message.target) <= MAX_SERVERS and world.network.is_cut(message.source, message.target):
+        world.events.append(happened.MessageDropped(flight.number, message, "cut"))
+    elif target is not None and not target.up:
+        world.events.append(happened.MessageDropped(flight.number, message, "down"))
+    elif is_lost:
+        world.events.append(happened.MessageDropped(flight.number, message, "loss"))
+    else:
+        world.held = [*world.held, flight]
 
 
 def _server(number: ServerId, voters: Configuration) -> Server:

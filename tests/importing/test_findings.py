@@ -160,6 +160,15 @@ def test_a_message_that_nobody_received_was_lost_if_its_target_goes_on() -> None
     assert [type(event).__name__ for event in steps[-2].events] == ["MessageSent", "MessageDropped"]
 
 
+def test_a_message_to_a_server_that_stays_down_does_not_hang_on_its_link() -> None:
+    crash: Line = {"node": "n2", "time": 0.3, "stop": True}
+    beat: Line = {"node": "n1", "time": 0.4, "send": ask("9", "n2", "AppendEntries", entries=0)}
+    *_, last = Observed(read_log(text_of(*GOOD, crash, beat))).play()
+    sent, dropped = last.step.events
+    assert dropped.reason == "down"
+    assert sent.number not in [flight.number for flight in last.world.held]
+
+
 def test_lines_are_believed_in_the_order_of_their_times_and_never_receive_before_they_send() -> None:
     shuffled = (CLUSTER, *sorted(GOOD[1:], key=lambda line: str(line["node"])))
     assert observed(*shuffled).findings == []

@@ -18,7 +18,11 @@ export const leaderToAsk = (state) => leadersOf(state).find(([, { paused }]) => 
 
 /** @param {State} state @param {string} id @returns {Configuration} */
 export function configurationFor(state, id) {
-  return (leaderOf(state)?.[1] ?? state.servers[id]).configuration;
+  const { configuration } = leaderOf(state)?.[1] ?? state.servers[id];
+  if (configuration.voters.length > 0) return configuration;
+  // a new server that nobody has reached yet does not know that the others count it
+  const others = Object.values(state.servers).map((server) => server.configuration);
+  return others.find(({ voters, learners }) => voters.includes(id) || learners.includes(id)) ?? configuration;
 }
 
 /** @param {State} state @param {string} id @returns {Standing} */

@@ -44,6 +44,7 @@ function emptyDesk(recorded) {
   return {
     pace: { playing: false, speed: 1 },
     rests: false,
+    paused: null,
     shown: partsShown(),
     acted: new Set(),
     actedAt: 0,

@@ -60,6 +60,7 @@
  * @property {boolean} playing
  * @property {number} speed
  * @property {ReadonlySet<string>|null} [shown] the parts of the lab that the lesson has brought in; null: all of them
+ * @property {string|null} [paused] the action in the text that somebody paused before its end
  * @property {boolean} [rests] time comes to rest by itself, where the lesson says
  * @property {ReadonlySet<string>} [acted] the actions in the text that were done, as step and number
  * @property {string|null} [showing] the action in the text that is being shown again

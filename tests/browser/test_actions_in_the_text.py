@@ -253,3 +253,25 @@ def test_a_button_that_only_lets_time_run_keeps_its_tick_after_a_reload(page: Pa
     lab.ready()
     expect(lab.lesson.get_by_role("button", name="Done: Let S3 commit an entry")).to_be_visible()
     expect(following).to_be_visible()
+
+
+def test_the_button_of_a_paused_action_lets_it_go_on_from_wherever_the_reader_looks(page: Page, server: Server) -> None:
+    lab = Lab(page).open(server.url + WRITE_IT)
+    read_on(lab, steps=1)
+    lab.lesson.get_by_role("button", name="Next", exact=True).click()
+    lab.lesson.get_by_role("button", name="Skip").click()
+    lab.lesson.get_by_role("button", name="Write x = 1 without S1").click()
+    expect(lab.lesson.locator(".act.goes")).to_be_visible()
+    page.keyboard.press("Home")
+    following = lab.lesson.locator(".act.next")
+    expect(following).to_have_text(re.compile("^Go on: Write x"))
+    lab.lesson.get_by_role("button", name="Go on", exact=True).click()
+    expect(lab.lesson.get_by_role("button", name="Done: Write x = 1 without S1")).to_be_visible()
+    expect(following).to_contain_text("Restart S1")
+
+
+def test_the_lab_stays_in_place_when_the_browser_scrolls_to_something(new_context: NewContext, server: Server) -> None:
+    lab = Lab(new_context(390, 600).new_page()).open(server.url + WRITE_IT)
+    read_on(lab, steps=2)
+    lab.lesson.locator(".lesson-body *").evaluate_all("all => all.forEach(one => one.scrollIntoView())")
+    assert lab.page.locator(".topbar").bounding_box()["y"] == 0

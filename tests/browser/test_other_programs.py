@@ -77,7 +77,7 @@ def test_a_log_that_is_dropped_is_shown_with_what_is_wrong_in_it(lab: Lab) -> No
     Lab(page).ready()
     expect(page.get_by_role("heading", name="mine.jsonl")).to_be_visible()
     expect(page.get_by_text("S1 is n1, S2 is n2, S3 is n3")).to_be_visible()
-    expect(page.get_by_text("2 findings, each on the Safety tab.")).to_be_visible()
+    expect(page.get_by_text("2 findings, each on the Safety tab once the run gets there.")).to_be_visible()
     expect(page.get_by_role("button", name="Save or share")).to_be_hidden()
     expect(page.get_by_text("PreVote off")).to_be_hidden()
     page.get_by_role("region", name="Timeline").get_by_role("button", name="End", exact=True).click()
@@ -122,7 +122,7 @@ def test_of_several_tests_in_a_log_one_is_picked(lab: Lab) -> None:
     assert barriers_in_both_themes(page) == []
     page.get_by_role("link", name=re.compile(r"^Test \(3A\): two")).click()
     Lab(page).ready()
-    expect(page.get_by_text("2 findings, each on the Safety tab.")).to_be_visible()
+    expect(page.get_by_text("2 findings, each on the Safety tab once the run gets there.")).to_be_visible()
 
 
 def test_a_page_of_a_log_needs_no_server(new_context: NewContext, tmp_path: Path) -> None:

@@ -11,7 +11,7 @@ import { deedsOf, linesOf } from "./lines.js";
 import { pickedBy, pickingOf } from "../raft/picking.js";
 import { isProjecting, mayProject, project } from "../page/projector.js";
 import { calmWanted, foldPanel, remember, rememberTheme, showPanel, showParts } from "../page/shell.js";
-import { mayAnswer, openQuestion } from "../state/view_model.js";
+import { mayAnswer, openQuestion, pausedAct } from "../state/view_model.js";
 import { toast as words } from "../words/en.js";
 import { share } from "../words/en_side.js";
 
@@ -166,7 +166,7 @@ export function interveneAt(lab, [directive, ...rest], branch, position) {
 function act(lab, { text, step: id, id: done }) {
   if (!mayAct(lab)) return;
   const { desk, playhead } = lab;
-  if (showAgain(lab, done)) return;
+  if (goOn(lab, done) || showAgain(lab, done)) return;
   playhead.stopShowing();
   lab.dismiss(WAIT);
   backToNewest(lab);
@@ -183,6 +183,18 @@ function act(lab, { text, step: id, id: done }) {
   if (request === null) return sayUnasked(lab);
   const lines = deedsOf(text).length;
   lab.acting.set(request, { id: done, tries: /(^|; )try /.test(text), lines });
+}
+
+/**
+ * Lets an action that was paused run to its end.
+ * @param {Lab} lab @param {string} id
+ * @returns {boolean} whether it was paused
+ */
+function goOn(lab, id) {
+  if (id !== pausedAct(lab.desk, lab.playhead.branch)) return false;
+  lab.playhead.toEdge();
+  play(lab);
+  return true;
 }
 
 /** What follows after "Go back in time" is done where that led, even if somebody has pressed Play since. @param {Lab} lab */
@@ -452,7 +464,10 @@ export function createSend(lab) {
     select: ({ selection }) => select(lab, selection),
     read: ({ step, turned }) => {
       desk.reading = step;
-      if (turned) lab.dismiss();
+      if (!turned) return;
+      lab.dismiss();
+      // Why would go on explaining the evidence of another step
+      if (desk.selection?.kind === "event" && desk.selection.position === lab.evidence) desk.selection = null;
     },
     hover: ({ selection }) => void (desk.hover = selection),
     seek: ({ position, evidence }) => {

@@ -129,9 +129,13 @@ function tellViolation(lab) {
 function pace(lab, frame) {
   lab.desk.pace = { playing: frame.playing, speed: frame.speed };
   lab.desk.rests = frame.rests === true;
-  // an action ends where time comes to rest, and not where a question interrupts it
-  const last = frame.playing || frame.rests ? undefined : [...lab.done.values()].at(-1);
-  if (last && "from" in last) last.to ??= lab.store.edge(last.branch).position;
+  lab.desk.paused = null;
+  const [id, last] = [...lab.done].at(-1) ?? [];
+  if (id && last && "from" in last && last.to === undefined && !frame.playing) {
+    // an action ends where time comes to rest, and not where a question or a pause interrupts it
+    if (!frame.rests) last.to = lab.store.edge(last.branch).position;
+    else if (frame.because === null) lab.desk.paused = { id, branch: last.branch };
+  }
   if (frame.because === "limit") lab.notify({ says: banner.limit });
   if (frame.because === "in_vain") endInVain(lab);
   if (frame.because === "violation") tellViolation(lab);
@@ -227,7 +231,7 @@ export function createReceive(lab) {
       const last = [...lab.done.values()].at(-1);
       if (act && last && "from" in last) last.to ??= Math.max(last.from, position - act.lines);
       if (act?.id) noteDone(lab, act.id, { branch, from: position - act.lines });
-      if (act) desk.actedAt = position;
+      if (act) Object.assign(desk, { actedAt: position, paused: null });
       if (act?.lines) lab.deeds.set(`${branch} ${position}`, act);
       const rest = lab.toFollow.get(request);
       lab.toFollow.delete(request);

@@ -15,6 +15,7 @@ import { pickingOf } from "../raft/picking.js";
  * @property {Selection|null} hover
  * @property {Tab} tab
  * @property {ReadonlySet<string>|null} shown the parts of the lab that the lesson has brought in; null: all of them
+ * @property {{id: string, branch: string}|null} paused the action in the text that somebody paused before its end
  * @property {boolean} rests time comes to rest by itself, where the lesson says
  * @property {ReadonlySet<string>} acted the actions in the text of the lesson that were done
  * @property {number} actedAt the position of the last of them
@@ -123,6 +124,7 @@ export function viewModel(store, playhead, desk, at_ms) {
     playing: playhead.live ? desk.pace.playing : playhead.replaying,
     speed: desk.pace.speed,
     rests: desk.rests,
+    paused: playhead.replaying ? null : pausedAct(desk, branch),
     shown: desk.shown,
     acted: desk.acted,
     showing: playhead.showing,
@@ -166,4 +168,9 @@ export function viewModel(store, playhead, desk, at_ms) {
     inClass: desk.inClass,
     behind: playhead.live ? 0 : Math.max(0, edge.position - desk.seen),
   };
+}
+
+/** The action in the text that waits to go on, unless it was taken back. @param {Desk} desk @param {string} branch */
+export function pausedAct({ paused, acted }, branch) {
+  return paused?.branch === branch && acted.has(paused.id) ? paused.id : null;
 }

@@ -140,7 +140,7 @@ export const why = {
     waits: "This answer takes effect once the program's data is on disk.",
     alone: "The lab does not compare this event with the paper.",
     preVote: "Figure 2 has no pre-votes. There, a server whose timer runs out begins a new term at once. This program first asks whether it could win (dissertation §9.6).",
-    resigns: "In Figure 2, a leader steps down only when it sees a newer term. This one stepped down without that.",
+    resigns: "In Figure 2, a leader steps down only when it sees a newer term. This one saw none. Many programs also step down when no majority answers (CheckQuorum, dissertation §6.2).",
     lines: "What the program read and printed",
     told: "It was told",
     said: "It answered",

@@ -163,12 +163,14 @@ const lesson = {
   eyebrow: (/** @type {string} */ title, /** @type {number|undefined} */ number, /** @type {number|undefined} */ of) =>
     number && of && of > 1 ? `${title}, scenario ${number} of ${of}` : title,
   optional: "optional",
+  goOn: "Go on",
   acts: {
     key: "Key Q does this",
     wait: "Wait until this has happened. Time pauses by itself, after some 20 seconds at the latest.",
     skips: (/** @type {string} */ act) => `“${act}” comes first. To do this one anyway, press it again.`,
     done: (/** @type {string} */ says) => `Done: ${says}`,
     again: "See it again",
+    goOn: (/** @type {string} */ says) => `Go on: ${says}`,
   },
   waits: (/** @type {number} */ step, /** @type {boolean} */ isNext) => isNext ? "The next step begins with a question." : `A question waits at step ${step}.`,
   source: {

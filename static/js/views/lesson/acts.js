@@ -1,14 +1,14 @@
 // The actions in the text of a lesson, as buttons: which one is next, which one is running, which are done.
 
 import { words } from "../../words/en_panels.js";
-import { el, icon, setAttribute } from "../elements.js";
+import { el, icon, setAttribute, setText } from "../elements.js";
 
 /** @import { Send, ViewModel } from "../../view_types.js" */
 
 /** The button that the key presses. */
 export const NEXT_ACT = "#lesson .act.next";
 
-/** @typedef {{id: string, says: string, button: HTMLButtonElement, mark: Element}} Act */
+/** @typedef {{id: string, says: string, button: HTMLButtonElement, mark: Element, label: Element}} Act */
 
 export class LessonActs {
   /** @type {Act[]} those of the text, in order, without those of hints */
@@ -29,6 +29,8 @@ export class LessonActs {
   #told = "";
   /** @type {ReadonlySet<string>|undefined} */
   #acted;
+  /** The one that somebody paused. It is not done, and its button lets it go on. @type {string|null} */
+  #paused = null;
   /** What was ticked before the page was loaded. A button that only lets time run leaves no trace in the run. @type {{branch: string, ids: string[]}|undefined} */
   #ticked = history.state?.ticked;
 
@@ -68,9 +70,10 @@ export class LessonActs {
     const says = place.textContent ?? "";
     const does = place.getAttribute("data-do") ?? "";
     const mark = el("span", { class: "actmark" }, icon("play"));
-    const button = el("button", { class: "act", type: "button", "data-do": does }, mark, el("span", {}, says));
+    const label = el("span", {}, says);
+    const button = el("button", { class: "act", type: "button", "data-do": does }, mark, label);
     button.addEventListener("click", () => {
-      const first = id && !this.#acted?.has(id) ? this.#acts.find((act) => !this.#acted?.has(act.id)) : null;
+      const first = id && !this.#isDone(id) ? this.#acts.find((act) => !this.#isDone(act.id)) : null;
       const skips = first && first.id !== id ? first.says : "";
       if (this.#busy) this.send({ type: "toast", says: words.lesson.acts.wait });
       else if (skips && this.#inOrder) this.send({ type: "toast", says: words.lesson.firstMissing(skips) });
@@ -83,7 +86,12 @@ export class LessonActs {
       }
     });
     place.replaceWith(button);
-    return { id, says, button, mark };
+    return { id, says, button, mark, label };
+  }
+
+  /** @param {string} id */
+  #isDone(id) {
+    return id !== this.#paused && Boolean(this.#acted?.has(id));
   }
 
   /** Looks in the run for those that were done before the page was loaded. @param {string} step @param {string} branch */
@@ -118,6 +126,11 @@ export class LessonActs {
     return this.#acts.find(({ id }) => !this.#acted?.has(id) && !this.#pressed.has(id))?.button ?? null;
   }
 
+  /** The button of the one that somebody paused; null when there is none. */
+  get paused() {
+    return this.#acts.find(({ id }) => id === this.#paused)?.button ?? null;
+  }
+
   /** What the button of the next one says; null when all are done. @returns {string|null} */
   get next() {
     return this.#acts.find(({ id }) => !this.#acted?.has(id))?.says ?? null;
@@ -128,30 +141,33 @@ export class LessonActs {
    * @param {boolean} open whether the step is still to come to what it is about
    * @returns {Element|null} the button of the next one, when it has just become its turn
    */
-  update({ acted, branch, playing, rests, role, held, position, showing, shown }, open) {
+  update({ acted, branch, playing, rests, paused, role, held, position, showing, shown }, open) {
     this.#open = open;
     this.#inOrder = Boolean(shown && !shown.has("tools"));
     this.#position = position;
     if (acted?.size && acted !== this.#acted) history.replaceState({ ...history.state, ticked: { branch, ids: [...acted] } }, "");
     this.#acted = acted;
+    this.#paused = paused ?? null;
     const mayAct = role === "control";
     const busy = playing && rests === true && !showing;
     this.#busy = busy;
     const waits = busy || held;
     const last = [...acted ?? []].at(-1);
     // what was left out on the way to the end is not offered any more
-    const from = open ? 0 : this.#acts.findLastIndex(({ id }) => acted?.has(id)) + 1;
-    const next = this.#acts.findIndex(({ id }, at) => at >= from && !acted?.has(id));
-    const key = JSON.stringify([next, last, busy, mayAct, held, showing, this.#inOrder, this.#acts.map(({ id }) => acted?.has(id))]);
+    const from = open ? 0 : this.#acts.findLastIndex(({ id }) => this.#isDone(id)) + 1;
+    const resumes = this.#acts.findIndex(({ id }) => id === paused);
+    const next = resumes >= 0 ? resumes : this.#acts.findIndex(({ id }, at) => at >= from && !this.#isDone(id));
+    const key = JSON.stringify([next, resumes, last, busy, mayAct, held, showing, this.#inOrder, this.#acts.map(({ id }) => acted?.has(id))]);
     if (key === this.#drawn) return null;
     this.#drawn = key;
-    this.#acts.forEach(({ id, says, button, mark }, at) => {
-      const done = acted?.has(id) ?? false;
+    this.#acts.forEach(({ id, says, button, mark, label }, at) => {
+      const done = this.#isDone(id);
       const goesOn = showing ? showing === id : busy && id === last;
       const state = goesOn ? "goes" : done ? "done" : at === next && mayAct && !waits ? "next" : "";
       button.className = `act ${state}`.trim();
       mark.replaceChildren(icon(done && !goesOn ? "check" : "play"));
       setAttribute(button, "aria-disabled", (waits || (this.#inOrder && at !== next)) && !done ? "true" : null);
+      setText(label, id === paused ? words.lesson.acts.goOn(says) : says);
       setAttribute(button, "aria-label", done ? words.lesson.acts.done(says) : null);
       setAttribute(button, "title", state === "next" ? words.lesson.acts.key : done && mayAct ? words.lesson.acts.again : null);
     });

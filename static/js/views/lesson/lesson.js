@@ -61,6 +61,8 @@ class LessonPanel {
   #back = el("button", { class: "btn ghost", type: "button" }, icon("chevl"), words.lesson.back);
   #nextLabel = el("span", {}, words.lesson.next);
   #next = el("button", { class: "btn next", type: "button" }, this.#nextLabel, icon("chevr"));
+  /** Stands in for a locked Next while an action is paused, because the action's own button may be out of sight. */
+  #goOn = el("button", { class: "btn primary", type: "button", hidden: true }, icon("play"), words.lesson.goOn);
   #why = el("p", { class: "nextwhy", role: "status" });
   /** Over the lower edge of the text, when something that must not be missed lies below it. */
   #more = el("button", { class: "more", type: "button", hidden: true }, words.lesson.more, icon("chevd"));
@@ -116,10 +118,11 @@ class LessonPanel {
     this.#anew.addEventListener("click", () => send({ type: "begin_anew" }));
     const head = el("div", { class: "lesson-head taught" }, el("div", { class: "eyebrow-row" }, this.#eyebrow, this.#anew), this.#title, this.#steps, this.#stepTitle);
     this.#body = el("div", { class: "lesson-body", tabindex: 0 }, this.#elsewhere, this.#then, this.#narrative, this.#question.node, this.#rest, this.#goalsHead, this.#goals, this.#late, this.#reveal, this.#hints, this.#again);
-    const nav = el("div", { class: "lesson-nav" }, this.#back, this.#pips, this.#next, this.#why, this.#more);
+    const nav = el("div", { class: "lesson-nav" }, this.#back, this.#pips, this.#next, this.#goOn, this.#why, this.#more);
     root.append(head, this.#body, nav);
     this.#back.addEventListener("click", () => this.#go(this.#at - 1));
     this.#next.addEventListener("click", () => this.#forward());
+    this.#goOn.addEventListener("click", () => this.#acts.paused?.click());
     this.#again.addEventListener("click", () => {
       const step = scenarioOf(this.#vm?.lesson ?? null)?.steps[this.#at];
       if (step) send({ type: "act", text: "rewind", step: step.id, id: "" });
@@ -482,7 +485,8 @@ class LessonPanel {
     const last = this.#at === scenario.steps.length - 1;
     // in a class, the way to the next scenario must not lead out of the class: the presenter takes everybody along
     const inClass = this.#vm?.inClass;
-    this.#next.hidden = (reads || Boolean(inClass && !inClass.goOn)) && last;
+    this.#goOn.hidden = done || !this.#acts.paused || Boolean(this.#vm?.held);
+    this.#next.hidden = !this.#goOn.hidden || ((reads || Boolean(inClass && !inClass.goOn)) && last);
     setText(this.#nextLabel, !last ? words.lesson.next : inClass?.goOnSays ?? (scenario.next || inClass ? words.lesson.nextScenario : words.lesson.finish));
     setAttribute(this.#next, "title", last && scenario.next && !inClass?.goOnSays ? scenario.next.title : null);
     setAttribute(this.#next, "aria-disabled", done ? null : "true");

@@ -228,7 +228,9 @@ export class QuestionBox {
     };
     const isHere = this.#vm === null || isPast(this.#vm, question.decided_on ?? null, position ?? 0);
     const decided = drawDecided(question, isHere ? this.send : null);
-    const link = position === null || decided || !isHere ? null : el("button", { type: "button", class: "evlink", on: { click: show } }, words.lesson.showEvent(position));
+    // a design that ran out of time fell by no event
+    const hasEvent = position !== null && !(question.kind === "design" && question.state === "wrong");
+    const link = !hasEvent || decided || !isHere ? null : el("button", { type: "button", class: "evlink", on: { click: show } }, words.lesson.showEvent(position));
     const mayTry = question.again && this.#mayAnswer;
     const again = mayTry ? el("button", { class: `btn sm again${question.state === "wrong" ? " primary" : ""}`, type: "button", on: { click: () => this.#try(question.id) } }, icon("fork"), words.lesson.tryAnother) : null;
     const split = this.#split && drawSplit(this.#split);

@@ -58,6 +58,7 @@ export class RecordingPanel {
     this.#eyebrow.textContent = imported && !imported.program ? words.log : words.eyebrow;
     const log = imported?.failed ? words.failed(imported.failed) : words.logText;
     this.#text.textContent = imported?.program ? words.played(imported.program) : imported ? log : words.text;
+    if (imported?.program && imported.findings) this.#text.append(" ", words.byThePaper);
     // only the text of a lesson leads there
     if (globalThis.location?.pathname.startsWith(at("/recordings/"))) this.#text.append(" ", words.back);
     this.#facts.replaceChildren(...facts.map(([name, says]) => el("div", {}, el("dt", {}, name), el("dd", {}, says))));

@@ -57,6 +57,14 @@ export const isPlain = ({ shown }) => shown !== null && shown !== undefined && !
 /** So many servers have room for their roles on a phone. */
 const FEW = 3;
 
+/** The ring leaves room for so much of what a beginner's server keeps. */
+const KEPT = "x = 1, y = 2";
+/** So many letters fit below a server on a phone. */
+const LETTERS = 20;
+
+/** @param {string} text */
+const shortened = (text) => text.length > LETTERS ? `${text.slice(0, LETTERS - 1)}…` : text;
+
 /** Where a person names the leader, nobody is a candidate. */
 const BY_HAND = "operator_failover";
 
@@ -65,8 +73,8 @@ function plainly(server, servers, { variant }) {
   const kept = Object.entries(server.up ? server.kv : {}).map(([key, value]) => `${key} = ${value}`).join(", ");
   const named = server.role === "candidate" && variant.includes(BY_HAND);
   const role = !server.up ? roles.down : named ? roles.named : roles[server.role];
-  // a phone has room for one line, and for a short one if there are many: the shape tells the role
-  const line = servers > FEW ? kept : [role, kept].filter(Boolean).join(", ");
+  // a phone has room for one line; where that gets tight, the shape tells the role
+  const line = servers > FEW || kept.length > KEPT.length ? shortened(kept) : [role, kept].filter(Boolean).join(", ");
   return { role: onPhone() ? line : role, name: "", vote: kept, progress: "" };
 }
 
@@ -96,9 +104,6 @@ export function tagOf(id, vm, server) {
     progress: words.progress(server.commit_index, server.last_applied),
   };
 }
-
-/** What a beginner's server keeps at most, in a lesson. */
-const KEPT = "x = 1, y = 2";
 
 /**
  * The room to keep for the words of a server, whatever it becomes, so that the ring stays where it is.

@@ -129,12 +129,14 @@ export default {
       stepOf: (at, all) => `第 ${at} 步，共 ${all} 步`,
       eyebrow: (title, number, of) => (number && of && of > 1 ? `${title}，场景 ${number}/${of}` : title),
       optional: "选做",
+      goOn: "继续",
       acts: {
         key: "按 Q 键执行这一步",
         wait: "等它发生完，到时会自动暂停，最迟约 20 秒。",
         skips: (act) => `“${act}”应当先做。仍要做这一个，请再按一次。`,
         done: (says) => `已完成：${says}`,
         again: "再看一遍",
+        goOn: (says) => `继续：${says}`,
       },
       waits: (step, isNext) => (isNext ? "下一步以一个问题开始。" : `第 ${step} 步有一个问题在等你。`),
       source: {

@@ -24,7 +24,11 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         description="Validates lessons, runs every solution, and proves that doing nothing passes no goal.",
     )
     check.add_argument(
-        "folder", metavar="DIR", nargs="?", type=Path, help="folder of lessons; the built-in ones if not given"
+        "folder",
+        metavar="DIR",
+        nargs="?",
+        type=Path,
+        help="folder of lessons, of one lesson or of one scenario; the built-in lessons if not given",
     )
     check.add_argument(
         "--only", metavar="NAME", help="check one scenario, or one lesson, by its name in addresses: an-election"

@@ -19,7 +19,7 @@ from app.lesson_tools.rehearsal import can_be_rehearsed, rehearse
 from app.lesson_tools.trial import IDLE_US, Trial, do_nothing, solution_place, solve
 from app.lesson_tools.wording import wording, wording_of
 from app.lessons.error import ScriptError
-from app.lessons.load import load, misnamed
+from app.lessons.load import FOLDER, LESSON_FILE, SCENARIO_FILE, load, misnamed
 from app.lessons.model import BrokenLesson, Catalogue, Lesson, Scenario, TranslationReport
 from raft_core.text import printable
 
@@ -40,9 +40,12 @@ class Report:
 def main(folder: Path, say: Callable[[str], None] | None = None, only: str | None = None) -> int:
     """Check every lesson of a folder and tell how it went: 0 when everything is right, else 1.
 
-    `only` names one scenario or one lesson.
+    `only` names one scenario or one lesson. So does the folder of one.
     """
     tell = say if say is not None else _print
+    for file in (SCENARIO_FILE, LESSON_FILE):
+        if (folder / file).is_file() and (named := FOLDER.fullmatch(folder.resolve().name)):
+            folder, only = folder.resolve().parent, only or named[2]
     try:
         catalogue = load(folder)
     except FileNotFoundError as error:

@@ -161,6 +161,16 @@ def test_one_scenario_can_be_checked_alone(tmp_path: Path) -> None:
     assert said[1].startswith("05-broken cannot be read: 05-broken/lesson.md:1:1")
 
 
+@pytest.mark.parametrize("file", ["lesson.md", "scenario.md"])
+def test_the_folder_of_one_lesson_or_scenario_can_be_checked(tmp_path: Path, file: str) -> None:
+    write(tmp_path)
+    [inside] = tmp_path.rglob(file)
+    write(tmp_path, lesson="nothing", name="05-broken")
+    said: list[str] = []
+    assert main(inside.parent, said.append) == 0, said
+    assert said[-1] == "1 lesson, 1 scenario, 5 goals, 1 question: all right"
+
+
 def test_a_source_of_the_introduction_and_a_prerequisite_must_exist(tmp_path: Path) -> None:
     wrong = replaced(LESSON, "See [FLP].", "See [PAXOS].").replace("teaches:", "prerequisites: [logs]\nteaches:")
     _, said = report(write(tmp_path, lesson=wrong))

@@ -275,3 +275,16 @@ def test_the_lab_stays_in_place_when_the_browser_scrolls_to_something(new_contex
     read_on(lab, steps=2)
     lab.lesson.locator(".lesson-body *").evaluate_all("all => all.forEach(one => one.scrollIntoView())")
     assert lab.page.locator(".topbar").bounding_box()["y"] == 0
+
+
+def test_a_recording_leads_back_to_its_lesson_on_a_phone(new_context: NewContext, server: Server) -> None:
+    context = new_context(390, 844)
+    lab = Lab(context.new_page()).open(f"{server.url}/lab?lesson=capstone&scenario=etcd-beside-the-paper")
+    with context.expect_page() as opened:
+        lab.lesson.get_by_role("link", name="Watch etcd").click()
+    back = opened.value.get_by_role("button", name="Back to the lesson")
+    expect(back).to_be_in_viewport()
+    with opened.value.expect_event("close"):
+        # a tab that closes cannot confirm the click
+        back.evaluate("button => setTimeout(() => button.click(), 100)")
+    assert context.pages[-1] == lab.page

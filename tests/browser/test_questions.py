@@ -240,6 +240,8 @@ def test_who_tries_another_design_does_the_step_again(page: Page, server: Server
     button(name="Choose this design").click()
     button(name="Cut the leader off here", exact=True).click()
     expect(lab.lesson.get_by_text("You were right")).to_be_visible()
+    # Next does not lead back to the design that failed
+    expect(button(name="Next")).to_have_attribute("aria-disabled", "true")
     # the run with the first design still has what was done in it
     lab.picker.click()
     page.get_by_role("group", name="Branches").get_by_role("button", name=re.compile("^main")).click()

@@ -166,7 +166,7 @@ const lesson = {
   goOn: "Go on",
   acts: {
     key: "Key Q does this",
-    wait: "Wait until this has happened. Time pauses by itself, after some 20 seconds at the latest.",
+    wait: "The last action is still running. Press again when time has stopped.",
     skips: (/** @type {string} */ act) => `“${act}” comes first. To do this one anyway, press it again.`,
     done: (/** @type {string} */ says) => `Done: ${says}`,
     again: "See it again",

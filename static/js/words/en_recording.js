@@ -30,7 +30,7 @@ export const recording = {
   played: (/** @type {string} */ program) =>
     `${program} played these servers, and this is what it did. Press Play on this page, and click anything that happens: Why shows what ${program} decided beside Figure 2.`,
   byThePaper: "The checks follow the paper. Red marks show where this program differs, which it may do on purpose.",
-  back: "Your lesson waits in the other tab.",
+  back: "Back to the lesson",
   judged: (/** @type {Imported} */ { findings, judged }) =>
     findings ? `${plural(findings, "finding")}, ${findings > 1 ? "each " : ""}on the Safety tab once the run gets there.` : `All ${judged.length} properties that can be checked here hold.`,
   nodes: (/** @type {Imported} */ { nodes, servers }) => {

@@ -173,7 +173,9 @@ class LessonPanel {
     // until the first action, the learner is still reading
     this.#question.update(question, vm, isNew || (this.#acts.some && !this.#acts.begun), isDone(goals), this.#acts.pressed);
     setAttribute(/** @type {Element} */ (this.#body.closest(".lab")), "data-asks", this.#question.asks);
-    if (vm.judged === vm.branch && isDone(goals) && goals.some(({ required }) => required)) this.#doneOn.set(step.id, vm.branch);
+    // Next must not lead back to a design that failed from one that the learner tries after it
+    const hasFailed = question?.kind === "design" && question.state === "wrong";
+    if (vm.judged === vm.branch && isDone(goals) && !hasFailed && goals.some(({ required }) => required)) this.#doneOn.set(step.id, vm.branch);
     // what the cluster is to do would give the answer away
     const secret = this.#keepsSecret(step);
     this.#goalsHead.hidden = goals.length === 0 || secret;
@@ -275,9 +277,10 @@ class LessonPanel {
   }
 
   /** If a prediction is decided after the reader has left its step, the reader learns it in the current step. @param {Question} question @param {Scenario} scenario */
-  #tellLate({ id, state, chosen }, scenario) {
-    const wasLocked = this.#locked.delete(id);
-    if (state === "locked" && chosen !== null) this.#locked.add(id);
+  #tellLate({ id, state, chosen, branch }, scenario) {
+    const asked = `${id} ${branch ?? ""}`;
+    const wasLocked = this.#locked.delete(asked);
+    if (state === "locked" && chosen !== null) this.#locked.add(asked);
     const at = scenario.steps.findIndex((step) => step.question === id);
     if (!wasLocked || state === "locked" || state === "open" || at === this.#at) return;
     const go = el("button", { type: "button", class: "evlink", on: { click: () => this.#go(at) } }, words.lesson.goToStep(at + 1));

@@ -44,7 +44,10 @@ export class RecordingPanel {
     const head = el("div", { class: "lesson-head" }, this.#eyebrow, this.#title);
     const body = el("div", { class: "lesson-body", tabindex: 0 }, this.#text, this.#facts);
     const keys = el("button", { class: "btn ghost", type: "button", on: { click: () => send({ type: "help" }) } }, icon("help"), words.keys);
-    root.append(head, body, el("div", { class: "lesson-nav" }, keys));
+    const back = el("button", { class: "btn", type: "button", on: { click: () => close() } }, icon("chevl"), words.back);
+    // the text of a lesson opens its recordings in a new tab, and only a tab without a history may close itself
+    const isSideTrip = globalThis.location?.pathname.startsWith(at("/recordings/")) && history.length === 1;
+    root.append(head, body, el("div", { class: "lesson-nav" }, isSideTrip ? back : keys));
   }
 
   /** @param {ViewModel} vm */
@@ -59,8 +62,6 @@ export class RecordingPanel {
     const log = imported?.failed ? words.failed(imported.failed) : words.logText;
     this.#text.textContent = imported?.program ? words.played(imported.program) : imported ? log : words.text;
     if (imported?.program && imported.findings) this.#text.append(" ", words.byThePaper);
-    // only the text of a lesson leads there
-    if (globalThis.location?.pathname.startsWith(at("/recordings/"))) this.#text.append(" ", words.back);
     this.#facts.replaceChildren(...facts.map(([name, says]) => el("div", {}, el("dt", {}, name), el("dd", {}, says))));
   }
 }

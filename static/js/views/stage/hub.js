@@ -18,6 +18,8 @@ const MET = 46;
 const GAP = 3.5;
 /** The second ring of a joint configuration stands outside the first. */
 const JOINT = 1.5;
+/** On a phone, a hub of a smaller scale has room for the count alone. */
+const WITH_WORD = 0.65;
 
 /** @param {number} degrees @param {number} r */
 function point(degrees, r) {
@@ -56,7 +58,8 @@ function circleParts(circle, ring, scale) {
 
 /** How far a majority is. Above it, the number is that of the ticks around it. @param {Circle} circle @param {boolean} phone */
 function count({ yes, needed }, phone) {
-  if (yes > needed) return `${yes} ✓`;
+  // "3/3 copies" would say that everybody has one
+  if (yes > needed || (phone && yes === needed)) return `${yes} ✓`;
   return phone ? `${yes}/${needed}` : words.hubOf(yes, needed);
 }
 
@@ -69,7 +72,8 @@ function says(question, ring, several) {
   const small = { vote: words.hubVotes(question.term), prevote: words.hubPreVotes, index: words.hubIndex(question.index) }[question.kind];
   const whose = words.hubFor(question.asker);
   const spoken = (circle.yes > circle.needed ? words.hubMore : words.hubOf)(circle.yes, circle.needed);
-  return { big, small: phone ? words.hubCounts[question.kind] : several ? whose : small, label: `${small}${several ? ` ${whose}` : ""}: ${spoken}` };
+  const counted = ring.hub < WITH_WORD ? "" : words.hubCounts[question.kind];
+  return { big, small: phone ? counted : several ? whose : small, label: `${small}${several ? ` ${whose}` : ""}: ${spoken}` };
 }
 
 export class Hub {
@@ -162,7 +166,7 @@ export class Hub {
     this.#art.replaceChildren(parts);
     this.#write(
       ring,
-      svg("text", { class: "hubbig", "aria-hidden": "true", y: ring.size === "phone" ? -0.5 : 2.2 }, big),
+      svg("text", { class: "hubbig", "aria-hidden": "true", y: !small ? 4.5 : ring.size === "phone" ? -0.5 : 2.2 }, big),
       svg("text", { class: "hubsmall", "aria-hidden": "true", y: ring.size === "phone" ? 10.5 : 15.8 }, small),
     );
     setAttribute(this.#node, "class", `hub ${termClass(question.term)}`);

@@ -28,7 +28,7 @@ export default {
     failed: (says) => `这次运行没有通过测试。${says} 点击一个事件：“原因”把你的程序的决定与图 2 并列。`,
     played: (program) => `这些服务器由 ${program} 扮演，这里是它所做的一切。在本页按播放，点击发生的任何事：“原因”把 ${program} 的决定与图 2 并列。`,
     byThePaper: "检查以论文为准。红色标记表示这个程序与论文不同之处，这可能是有意为之。",
-    back: "你的课程在另一个标签页里等着你。",
+    back: "回到课程",
     judged: ({ findings, judged }) =>
       findings ? `发现 ${count(findings)} 处问题，播放到那里后见“安全”标签页。` : `这里可以检查的 ${judged.length} 条性质全部成立。`,
     nodes: ({ nodes, servers }) => {

@@ -126,7 +126,7 @@ export class Hub {
     const question = questions[this.#turn % Math.max(1, questions.length)];
     const circles = question?.circles.map(({ needed, stands }) => [needed, ...stands]);
     const several = countingIn(state) > 1;
-    const look = JSON.stringify([ring.width, ring.height, several, question && { ...question, circles }]);
+    const look = JSON.stringify([ring.width, ring.height, ring.cy, ring.hub, [...ring.spots.keys()], several, question && { ...question, circles }]);
     if (look === this.#drawn) return;
     this.#drawn = look;
     for (const part of [this.#node, this.#words]) setAttribute(part, "transform", `translate(${ring.cx.toFixed(1)},${(ring.cy + 2).toFixed(1)})`);

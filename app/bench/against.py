@@ -22,6 +22,14 @@ from app.bench.workloads import WORKLOADS
 
 TURNS: Final = 8
 """How often each version does each workload in a round."""
+MOVED: Final = {
+    "app/live/broadcast.py": "from app.broadcast import Broadcast",
+    "app/live/directives.py": "from app.execution import carry_out as run_directive",
+    "app/live/room.py": "from app.room import Room",
+    "app/live/room_store.py": "from app.keeping.house import House as RoomStore",
+    "app/monitoring/metrics.py": "from app.metrics import Metrics",
+}
+"""The modules that the workloads import, and where the first release has the same."""
 
 
 class NoRevisionError(Exception):
@@ -66,6 +74,10 @@ def check_out(revision: str, folder: Path) -> str:
         if file.name == "workloads.py" or not (there / file.name).exists():
             there.mkdir(exist_ok=True)
             shutil.copy(file, there)
+    for module, source in MOVED.items():
+        if not (folder / module).exists():
+            (folder / module).parent.mkdir(exist_ok=True)
+            (folder / module).write_text(source, encoding="utf-8")
     return name
 
 

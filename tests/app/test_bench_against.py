@@ -10,6 +10,8 @@ import pytest
 
 from app.bench import against
 from app.bench.against import HERE, NoRevisionError, check_out
+from app.bench.measurer import Measurer
+from app.bench.workloads import WORKLOADS
 from app.cli import main
 
 needs_git = pytest.mark.skipif(
@@ -25,6 +27,17 @@ def test_each_workload_has_a_ratio(monkeypatch: pytest.MonkeyPatch, capsys: pyte
     told = capsys.readouterr().out
     assert re.search(r"^idle cluster( +\d+\.\d+){3}  \d+\.\d\d to \d+\.\d\d$", told, re.MULTILINE)
     assert "no such workload        cannot be compared: KeyError" in told
+
+
+@pytest.mark.slow
+@needs_git
+def test_the_first_release_does_every_workload(tmp_path: Path) -> None:
+    try:
+        check_out("695e81e", tmp_path)
+    except NoRevisionError:
+        pytest.skip("needs the history of the project")
+    with Measurer("app.bench.workloads", tmp_path) as release:
+        assert all(release.measure(name) > 0 for name in WORKLOADS)
 
 
 @needs_git

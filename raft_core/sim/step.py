@@ -116,6 +116,7 @@ def happen(world: World) -> Step:
 
 def settle_one(world: World, now_us: int) -> Step:
     """Deliver or persist whatever is first in flight, while every server's timers stand still."""
+    world.wait_until(now_us)
     from_us = max(now_us, world.time_us)
     happening = world.take_in_flight()
     if happening is None:

@@ -130,7 +130,8 @@ class Timeline:
 
     def next_due_us(self, branch: Branch) -> int:
         """When the next step is due, or NEVER."""
-        return branch.worlds[branch.last_position].next_us()
+        # Asking moves alarms, and a run must not depend on how often somebody asked.
+        return branch.worlds[branch.last_position].copy().next_us()
 
     def intervene(self, branch: Branch, intervention: Intervention, who: str = "") -> Step | Refusal:
         """Carry out an intervention at the branch's edge, now; a refused one leaves no trace."""

@@ -179,17 +179,11 @@ class World:
 
     def flights_on(self, source: ServerId, target: ServerId) -> list[Flight]:
         """The messages in flight from one server to another, oldest first."""
+        # Even a network that waits for a hand has some in the queue: those that a server finds when it resumes.
         found: list[Flight] = []
-        # A network that waits for a hand holds every message.
-        if self.settings.network != "manual":
-            found = [
-                what
-                for _, kind, _, what in self.queue
-                if kind == MESSAGE
-                and isinstance(what, Flight)
-                and what.message.target == target
-                and what.message.source == source
-            ]
+        for _, _, _, what in self.queue:
+            if isinstance(what, Flight) and what.message.target == target and what.message.source == source:
+                found.append(what)
         for flight in self.held:
             if flight.message.target == target and flight.message.source == source:
                 found.append(flight)
@@ -207,6 +201,14 @@ class World:
         return NEVER
 
     # Writing.
+
+    def wait_until(self, time_us: int) -> None:
+        """Forget the alarms that a run forgets while it waits. A replay jumps to the time of an action instead.
+
+        Otherwise a paused server would keep an alarm from the past, and act on it before it reads its messages.
+        """
+        if time_us > self.time_us:
+            self.next_us()
 
     def own(self, server: ServerId) -> Server:
         """A server for changing. Raises KeyError when it does not exist."""
@@ -317,7 +319,7 @@ class World:
             self.transmit(machine, message)
         if self.settings.timers == "manual":
             node.stop_timers()
-        elif reaction.timer_wanted or self.alarms[server] == NEVER:
+        elif reaction.timer_wanted or self.alarms[server] < self.time_us:  # It has no alarm, or an overdue one.
             if reaction.timer_wanted and not isinstance(node.role, Leader):
                 self._draw_election_timeout(node, now_us)
             self.set_alarm(machine)

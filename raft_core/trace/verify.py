@@ -103,6 +103,8 @@ class _Replay:
 
     def _intervene(self, record: Recorded, last_position: int) -> None:
         world = self.world
+        if (due := self._skipped(record.time_us)) is not None:
+            raise _DifferenceError(world.position + 1, f"something was due at {due} us, before {record.directive!r}")
         if record.intervention is None:
             now_us = record.time_us
             if record.count is not None:
@@ -111,13 +113,18 @@ class _Replay:
                 self._take(settle_one(world, now_us))
                 now_us = world.time_us
             return
-        due = world.next_us()
-        if due != NEVER and due < record.time_us:
-            raise _DifferenceError(world.position + 1, f"something was due at {due} us, before {record.directive!r}")
         done = perform(world, record.intervention, record.time_us, record.who)
         if isinstance(done, Refusal):
             raise _DifferenceError(world.position + 1, f"{record.directive!r} is refused: {done.says}")
         self._take(done)
+
+    def _skipped(self, time_us: int) -> int | None:
+        """When something is due that time would have to jump over to get there.
+
+        `settle` may leave a client's timer overdue. Whoever acts at that same instant skips nothing.
+        """
+        due = self.world.next_us() if time_us > self.world.time_us else NEVER
+        return due if NEVER < due < time_us else None
 
     def _take(self, step: Step) -> None:
         self.digest.update(step)
@@ -151,8 +158,7 @@ class _Replay:
 
     def _compare_end(self) -> None:
         world, end = self.world, self.trace.end
-        due = world.next_us()
-        if due != NEVER and due < end["time_us"]:
+        if (due := self._skipped(end["time_us"])) is not None:
             raise _DifferenceError(world.position + 1, f"something was due at {due} us, before the end")
         if end["digest"] != self.digest.hexdigest():
             raise _DifferenceError(world.position, "the digest of all events differs")

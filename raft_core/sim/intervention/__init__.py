@@ -78,6 +78,7 @@ def perform(world: World, intervention: Intervention, time_us: int, who: str = "
 
 def carry_out(world: World, intervention: Intervention, time_us: int, who: str = "") -> Step:
     """Carry out, in place, an intervention that is not refused."""
+    world.wait_until(time_us)
     begin(world, time_us)
     found = intervention.carry_out(world)
     if not world.is_recorded:

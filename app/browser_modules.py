@@ -1,7 +1,7 @@
 """What the browser's modules import: for the lab, which names them all at once, and for pages that have no addresses.
 
 In an offline page each module gets a bare name, by which the others import it. The page's import map leads from the
-names to where the page keeps the modules. Only the imports change; a module is otherwise what the server sends.
+names to where the page keeps the modules. Only the imports change, and the page leaves out the comments.
 """
 
 from __future__ import annotations
@@ -83,6 +83,16 @@ def rewritten(path: str, code: str) -> tuple[str, list[str]]:
         return f'{found["before"]}"{PREFIX}{target}"'
 
     return TOKEN.sub(rename, code), wanted
+
+
+def without_comments(code: str) -> str:
+    """A module without its comments and the types in them. Every line keeps its number, for error messages."""
+
+    def drop(found: re.Match[str]) -> str:
+        # A space keeps apart what stood on both sides.
+        return ("\n" * found[0].count("\n") or " ") if found["comment"] else found[0]
+
+    return TOKEN.sub(drop, code)
 
 
 def bundle(folder: Path, entry: str) -> dict[str, str]:

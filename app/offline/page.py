@@ -14,7 +14,7 @@ from typing import Final, Protocol
 
 import orjson
 
-from app.browser_modules import bundle
+from app.browser_modules import bundle, without_comments
 from app.data import data_folder
 from app.languages import Languages, Words
 from app.offline.recording import Difference
@@ -129,7 +129,9 @@ def _modules(folder: Path, tag: str) -> dict[str, str]:
     """The modules of the lab, and those that speak the page's language where that is not English."""
     modules = bundle(folder, ENTRY)
     words = f"words/{tag}.js"
-    return {**modules, **bundle(folder, words)} if (folder / words).exists() else modules
+    if (folder / words).exists():
+        modules |= bundle(folder, words)
+    return {name: without_comments(code) for name, code in modules.items()}
 
 
 def _lines(told: RenderedSession, origin: Origin, files: Sequence[SavedFile]) -> Iterator[bytes]:

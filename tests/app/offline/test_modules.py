@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from app.browser_modules import PREFIX, ModuleError, bundle, rewritten
+from app.browser_modules import PREFIX, ModuleError, bundle, rewritten, without_comments
 from app.data import data_folder
 
 SCRIPTS = data_folder("static") / "js"
@@ -57,6 +57,18 @@ def test_what_follows_a_pattern_or_a_string_is_seen_again() -> None:
     changed, wanted = rewritten("x.js", code)
     assert wanted == ["a.js"]
     assert changed == code.replace("./a.js", "lab/a.js")
+
+
+@pytest.mark.parametrize(
+    ("code", "becomes"),
+    [
+        ("/**\n * Why.\n */\nconst a = 1; // one\n", "\n\n\nconst a = 1;  \n"),
+        ("return/** @type {A} */a;", "return a;"),
+        ('const a = "// text", b = `/* text */`, c = /[/*]/;', 'const a = "// text", b = `/* text */`, c = /[/*]/;'),
+    ],
+)
+def test_comments_go_and_every_line_keeps_its_number(code: str, becomes: str) -> None:
+    assert without_comments(code) == becomes
 
 
 @pytest.mark.parametrize("specifier", ["react", "https://host.example/a.js", "../outside.js", "/static/js/a.js"])

@@ -86,7 +86,7 @@ def test_a_log_that_is_dropped_is_shown_with_what_is_wrong_in_it(lab: Lab) -> No
     page.get_by_role("tab", name=re.compile("^Safety")).click()
     inspector = page.get_by_role("complementary", name="Inspector")
     expect(inspector.get_by_text("S1 and S3 both lead term 1.")).to_be_visible()
-    expect(inspector.get_by_text("3 of 5 properties hold")).to_be_visible()
+    expect(inspector.get_by_text("3 of 5 main properties hold")).to_be_visible()
     expect(inspector.get_by_text("Linearizability")).to_be_hidden()
     inspector.get_by_role("button", name="Why").first.click()
     expect(inspector.get_by_text(re.compile(r'^Line 12 of the log: \{"node": "n3"'))).to_be_visible()

@@ -85,6 +85,22 @@ Deno.test("a leader that was left behind counts too, as long as it is up", () =>
   assert.equal(countingIn(state), 1);
 });
 
+Deno.test("a candidate that has lost is counted after the winner, and one of a newer term before it", () => {
+  const state = structuredClone(electionStory().states[7]);
+  const askers = () => questionsOf(state).map(({ asker }) => asker);
+  Object.assign(state.servers.S4, { role: "candidate", term: state.servers.S5.term });
+  assert.deepEqual(askers(), ["S5", "S4"]);
+  state.servers.S4.term += 1;
+  assert.deepEqual(askers(), ["S4", "S5"]);
+});
+
+Deno.test("a leader that was replaced is counted after the new one, even if that has nothing open", () => {
+  const { states } = electionStory();
+  const state = structuredClone(states[states.length - 1]);
+  state.servers.S1 = { ...structuredClone(states[7].servers.S5), term: state.servers.S5.term - 1 };
+  assert.deepEqual(questionsOf(state).map(({ asker, decided }) => [asker, decided]), [["S5", true], ["S1", false]]);
+});
+
 Deno.test("a joint configuration asks both majorities", () => {
   const state = structuredClone(electionStory().states[2]);
   state.servers.S5.configuration = { voters: ["S1", "S2", "S5"], outgoing_voters: ["S3", "S4", "S5"], learners: [] };

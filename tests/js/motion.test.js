@@ -3,10 +3,11 @@
 import assert from "node:assert/strict";
 import { ringLayout } from "../../static/js/views/stage/layout.js";
 import { flightPart, mannerOf, placeMessages } from "../../static/js/views/stage/motion.js";
+import { cargoOf } from "../../static/js/views/stage/shapes.js";
 import { outcomesOf } from "../../static/js/raft/outcomes.js";
 import { initialState } from "./fixtures/cluster_story.js";
 
-/** @import { Message, Operation } from "../../static/js/state_types.js" */
+/** @import { Entry, Message, Operation } from "../../static/js/state_types.js" */
 
 const ring = ringLayout(["S1", "S2", "S3", "S4", "S5"], 800, 364);
 
@@ -24,6 +25,15 @@ const message = (id, from, to, sent_ms, deliver_ms) => ({
 
 /** @param {Message[]} messages @param {number} time_ms */
 const placed = (messages, time_ms) => placeMessages({ ...initialState(), messages }, ring, time_ms * 1000);
+
+Deno.test("a message shows its one short write, or else how many entries it brings", () => {
+  const put = (/** @type {string} */ key) => /** @type {Entry} */ ({ index: 1, term: 1, kind: "command", data: { op: "put", key, value: "5" } });
+  const cargo = (/** @type {Entry[]} */ ...entries) => cargoOf({ ...message(1, "S1", "S2", 0, 1), type: "AppendEntries", entries });
+  assert.equal(cargo(put("x")), "x=5");
+  assert.equal(cargo(put("altitude")), "+1");
+  assert.equal(cargo({ index: 1, term: 1, kind: "noop", data: null }), "+1");
+  assert.equal(cargo(put("x"), put("y")), "+2");
+});
 
 Deno.test("a message is as far as its time", () => {
   const one = message(1, "S1", "S2", 100, 300);

@@ -84,7 +84,8 @@ const lastIndex = (server) => server.log.entries.at(-1)?.index ?? server.log.sna
 export const countingIn = (state) => Object.values(state.servers).filter(({ up, role }) => up && role !== "follower").length;
 
 /**
- * The open questions, the newest first; when none is open, the last thing that was decided.
+ * The open questions, the newest first; when none is open, the last thing that was decided. A candidate that has lost and
+ * a leader that was replaced come last, so that the count of a loser does not stand beside the winner.
  * @param {State} state
  * @returns {Question[]}
  */
@@ -99,8 +100,10 @@ export function questionsOf(state) {
     .filter(([, leader]) => lastIndex(leader) > leader.commit_index)
     .map(([id, leader]) => holding(state, id, leader, lastIndex(leader)));
   const asked = [...candidates, ...open];
-  if (asked.length > 0 || leaders.length === 0) return asked;
+  if (leaders.length === 0) return asked;
   const [id, leader] = leaders[0];
-  if (leader.commit_index > 0) return [holding(state, id, leader, leader.commit_index)];
-  return [election(state, id, leader)];
+  const isBeaten = (/** @type {Question} */ { kind, asker, term }) => kind === "index" ? state.servers[asker].term < leader.term : term <= leader.term;
+  const current = asked.filter((question) => !isBeaten(question));
+  if (current.length === 0) current.push(leader.commit_index > 0 ? holding(state, id, leader, leader.commit_index) : election(state, id, leader));
+  return [...current, ...asked.filter(isBeaten)];
 }

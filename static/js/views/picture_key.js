@@ -45,6 +45,7 @@ const logs = () => ({
   applied: box("applied"),
   conflict: box("stored conflict"),
   configuration: box("applied cfg"),
+  noop: box("applied noop"),
   frontier: el("span", { class: "frontkey" }),
 });
 

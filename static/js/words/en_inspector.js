@@ -178,7 +178,7 @@ const FIGURES = { 5: "five", 6: "six" };
 
 export const safety = {
   allHold: (/** @type {number} */ of) => `All ${FIGURES[of] ?? of} properties hold`,
-  someBroken: (/** @type {number} */ holding, /** @type {number} */ of) => `${holding} of ${of} properties hold`,
+  someBroken: (/** @type {number} */ holding, /** @type {number} */ of) => `${holding} of ${of} main properties hold`,
   finerBroken: (/** @type {number} */ of) => `The ${FIGURES[of] ?? of} main properties hold, a stricter check failed`,
   checked: (/** @type {number} */ events) => `checked after every event, ${count(events)} so far`,
   more: "More checks",

@@ -15,7 +15,7 @@ export const key = {
   },
   messages: {
     vote: "asks for a vote",
-    entries: "brings entries of the log",
+    entries: "brings entries of the log: one write, such as x=5, or +3 for three entries",
     heartbeat: "a sign of life from the leader",
     yes: "an answer: yes",
     no: "an answer: no",
@@ -26,7 +26,8 @@ export const key = {
     committed: "committed: a majority has it, so it counts",
     applied: "carried out: the server keeps the value",
     conflict: "differs from the leader's log, and will be replaced",
-    configuration: "config: who belongs to the cluster. no-op: an empty entry, with which a new leader begins",
+    configuration: "config: says who belongs to the cluster",
+    noop: "no-op: an empty entry. A new leader may begin with one.",
     frontier: "the line: all entries before it count, as far as the server knows",
   },
 };

@@ -299,7 +299,7 @@ const lesson = {
     eyebrow: "Sandbox",
     title: "Your own cluster",
     text:
-      "Five servers and a network, all yours. Nothing is scripted. Run them, break them, and ask why anything happened.",
+      "These servers and their network are all yours. Run them, break them, and ask why anything happened.",
     try: "Things to try",
     keys: "Keys",
     lessons: "Lessons",

@@ -19,12 +19,13 @@ import { createFold } from "../fold.js";
  * @property {Map<string, number>} leaders who leads which term, as far as they know themselves
  * @property {Map<number, Set<string>>} stood by term
  * @property {Set<number>} led terms that had a leader
+ * @property {Set<string>} reading the clients whose last request is a read
  * @property {boolean} fallen a leader crashed
  * @property {boolean} cut
  */
 
 /** @returns {Tried} */
-const begin = () => ({ done: new Map(), leaders: new Map(), stood: new Map(), led: new Set(), fallen: false, cut: false });
+const begin = () => ({ done: new Map(), leaders: new Map(), stood: new Map(), led: new Set(), reading: new Set(), fallen: false, cut: false });
 
 /** @type {{[Kind in import("../../state_types.js").Event["kind"]]?: (tried: Tried, event: any) => Deed[]}} */
 const deeds = {
@@ -49,7 +50,12 @@ const deeds = {
     const split = [...tried.stood].some(([earlier, stood]) => earlier < term && stood.size > 1 && !tried.led.has(earlier));
     return split ? ["split"] : [];
   },
-  ClientCompleted: (_, { outcome }) => (outcome === "ok" ? ["write"] : []),
+  ClientInvoked: ({ reading }, { client, words: request }) => {
+    if (request?.startsWith("get ")) reading.add(client);
+    else reading.delete(client);
+    return [];
+  },
+  ClientCompleted: ({ reading }, { client, outcome }) => (outcome === "ok" && !reading.has(client) ? ["write"] : []),
   LinkCut: (tried) => {
     tried.cut = true;
     return [];

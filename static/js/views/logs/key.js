@@ -7,7 +7,7 @@ import { logKey } from "../picture_key.js";
 
 const GAP = 6;
 /** Where the logs have each sign; the line is always there. @type {Record<string, string>} */
-const PLACES = { writing: ".writing", stored: ".stored", committed: ".committed", applied: ".applied", conflict: ".conflict", configuration: ":is(.cfg, .noop)" };
+const PLACES = { writing: ".writing", stored: ".stored", committed: ".committed", applied: ".applied", conflict: ".conflict", configuration: ".cfg", noop: ".noop" };
 
 /** Beginners read only of what they see. @param {Element} tip @param {Element|null} logs */
 function chooseSigns(tip, logs) {

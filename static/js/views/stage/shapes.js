@@ -5,6 +5,7 @@
 import { isHeartbeat, isReply, TAIL } from "./motion.js";
 import { messages as words } from "../../words/en.js";
 import { svg } from "../elements.js";
+import { shortText } from "../logs/model.js";
 
 /** @param {Message} message whether a reply says yes; null when it is not a reply */
 export function answerOf(message) {
@@ -73,6 +74,15 @@ function replyParts(message) {
   return [body, mark(yes, vote ? 3.1 : 3.4), text(4, `T${message.term}`, "mt out", 15)];
 }
 
+/** A command of so many letters fits on a message. */
+const SHORT_COMMAND = 4;
+
+/** What an AppendEntries brings: its one short command, or else how many entries. "×1" would be read as x = 1. @param {Message} message */
+export function cargoOf({ entries = [] }) {
+  const command = entries.length === 1 && entries[0].kind === "command" ? shortText(entries[0]) : "";
+  return command && command.length <= SHORT_COMMAND ? command : `+${entries.length}`;
+}
+
 /** @param {Message} message */
 function requestParts(message) {
   const term = `T${message.term}`;
@@ -81,7 +91,7 @@ function requestParts(message) {
     return [svg("circle", { class: "ring", r: 14.5 }), svg("circle", { class: "shape", r: 10.5 }), text(3.4, term, "mt sm")];
   }
   if (message.type === "AppendEntries") {
-    const says = `${term} ×${message.entries?.length ?? 0}`;
+    const says = `${term} ${cargoOf(message)}`;
     const half = Math.max(23, says.length * 3.4 + 5);
     return [
       svg("rect", { class: "stack", x: 5 - half, y: -15, width: 2 * half - 10, height: 21, rx: 3 }),

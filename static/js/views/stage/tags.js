@@ -70,11 +70,13 @@ const BY_HAND = "operator_failover";
 
 /** For a beginner: what it is, and what it keeps. @param {Server} server @param {number} servers @param {Settings} settings @returns {Tag} */
 function plainly(server, servers, { variant }) {
-  const kept = Object.entries(server.up ? server.kv : {}).map(([key, value]) => `${key} = ${value}`).join(", ");
+  const pairs = Object.entries(server.up ? server.kv : {}).map(([key, value]) => `${key} = ${value}`);
+  const kept = pairs.join(", ");
   const named = server.role === "candidate" && variant.includes(BY_HAND);
   const role = !server.up ? roles.down : named ? roles.named : roles[server.role];
   // a phone has room for one line; where that gets tight, the shape tells the role
-  const line = servers > FEW || kept.length > KEPT.length ? shortened(kept) : [role, kept].filter(Boolean).join(", ");
+  const fitting = [kept, `… ${pairs.at(-1)}`].find((text) => text.length <= KEPT.length);
+  const line = servers > FEW || fitting === undefined ? shortened(kept) : [role, fitting].filter(Boolean).join(", ");
   return { role: onPhone() ? line : role, name: "", vote: kept, progress: "" };
 }
 

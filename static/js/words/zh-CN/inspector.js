@@ -159,7 +159,7 @@ export default {
   },
   safety: {
     allHold: (of) => `${FIGURES[of] ?? of}条性质全部成立`,
-    someBroken: (holding, of) => `${of} 条性质中 ${holding} 条成立`,
+    someBroken: (holding, of) => `${of} 条主要性质中 ${holding} 条成立`,
     finerBroken: (of) => `${FIGURES[of] ?? of}条主要性质成立，但有一项更严格的检查没有通过`,
     checked: (events) => `每个事件后都检查，至今 ${count(events)} 个`,
     more: "更多检查",

@@ -16,7 +16,7 @@ export default {
     },
     messages: {
       vote: "请求投票",
-      entries: "带来日志条目",
+      entries: "带来日志条目：一次写入（如 x=5），或 +3 表示三个条目",
       heartbeat: "领导者报平安",
       yes: "回答：是",
       no: "回答：否",
@@ -27,7 +27,8 @@ export default {
       committed: "已提交：多数服务器有它，所以它算数",
       applied: "已执行：服务器保存了这个值",
       conflict: "与领导者的日志不同，将被替换",
-      configuration: "config：集群有哪些成员。no-op：空条目，新领导者由它开始",
+      configuration: "config：集群有哪些成员",
+      noop: "no-op：空条目。新领导者可以由它开始。",
       frontier: "竖线：据这台服务器所知，线前的条目都算数",
     },
   },

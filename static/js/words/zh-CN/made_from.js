@@ -908,7 +908,7 @@ export default {
   "properties.lease_exclusion": "9s2dzv np0gsw",
   "properties.liveness": "1b2tll5 1kc44vu",
   "safety.allHold": "3u40ic 1rqgry0",
-  "safety.someBroken": "f0pj2c 151isu0",
+  "safety.someBroken": "rnkq07 nexwac",
   "safety.finerBroken": "1kvtxab mzk0jl",
   "safety.checked": "5hizcg 1f1mshg",
   "safety.more": "14884ix 1vf2zt6",
@@ -1285,7 +1285,7 @@ export default {
   "words.lesson.authoring.lost": "1p3pv7p 1lepglj",
   "words.lesson.sandbox.eyebrow": "mmbrg2 fy6ekw",
   "words.lesson.sandbox.title": "1uqouz6 qjquye",
-  "words.lesson.sandbox.text": "1usi30y 1bl90iv",
+  "words.lesson.sandbox.text": "wa89h 1c6l5r7",
   "words.lesson.sandbox.try": "q43p9o fo5zd7",
   "words.lesson.sandbox.keys": "vnsn7h ag7704",
   "words.lesson.sandbox.lessons": "1i9ebjw 3mojx0",
@@ -1471,7 +1471,7 @@ export default {
   "key.servers.down": "wmq7vc yxmpkx",
   "key.servers.ring": "1l4gd6y 1h1h0x6",
   "key.messages.vote": "1uwnnvp 1tkl5wh",
-  "key.messages.entries": "1byixrc f10e8b",
+  "key.messages.entries": "lo6j5w cyxnqr",
   "key.messages.heartbeat": "15wwgx6 rdognh",
   "key.messages.yes": "1jxupy9 yxuds6",
   "key.messages.no": "u9qwbx 5kt5uz",
@@ -1480,7 +1480,8 @@ export default {
   "key.logs.committed": "osei5j s7vdfe",
   "key.logs.applied": "147uryd 1a1olzq",
   "key.logs.conflict": "1b8esou aqgiv",
-  "key.logs.configuration": "1kqk5c1 14ftxrt",
+  "key.logs.configuration": "zsjnsd 15y1iv7",
+  "key.logs.noop": "1fvxfoy 1q4r80d",
   "key.logs.frontier": "1g9x5yz 1k7on5p"
  }
 };

@@ -108,6 +108,28 @@ def test_on_a_phone_the_end_of_a_step_is_shown_whole_and_then_leaves_room_to_rea
     expect(end).to_be_in_viewport()
 
 
+def test_on_a_phone_the_reason_for_a_verdict_is_shown_whole_and_nothing_covers_it(
+    new_context: NewContext, server: Server
+) -> None:
+    page = new_context(390, 844, has_touch=True).new_page()
+    lab = Lab(page).open(server.url + RUNBOOK)
+    # This reader chooses the first option, which is wrong here.
+    read_on(lab, steps=2)
+    expect(lab.lesson.locator(".feedback")).to_be_in_viewport(ratio=1)
+    expect(lab.lesson.locator(".opt:visible")).to_have_text([re.compile("As soon as one"), re.compile("Only when")])
+    reason, end = (lab.lesson.locator(part).bounding_box() for part in (".feedback", ".reveal"))
+    assert end["y"] >= reason["y"] + reason["height"]
+
+
+def test_a_reload_stays_on_the_first_step_when_it_is_done(page: Page, server: Server) -> None:
+    lab = Lab(page).open(server.url + RUNBOOK)
+    read_on(lab, steps=1)
+    page.reload()
+    lab.ready()
+    expect(lab.lesson.locator(".btn.next.ready")).to_be_visible()
+    expect(lab.lesson.get_by_role("heading", name="Declared by hand")).to_be_visible()
+
+
 def test_a_side_trip_opens_beside_the_lesson_and_a_recording_is_ticked(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}/lab?lesson=capstone&scenario=etcd-beside-the-paper")
     watch = lab.lesson.get_by_role("link", name="Watch etcd")

@@ -2,7 +2,6 @@
 
 import { at } from "../../page/base.js";
 import { isProjecting } from "../../page/projector.js";
-import { onPhone } from "../../page/shell.js";
 import { words } from "../../words/en_panels.js";
 import { el, icon, setAttribute, setText } from "../elements.js";
 import { createFold } from "../fold.js";
@@ -137,7 +136,7 @@ class LessonPanel {
     tellWords(this.#body);
     keepLinesWhole(this.#body, () => this.#end(), () => this.#tellMore());
     this.#more.addEventListener("click", () => goOn(this.#body, this.#toRead() ?? this.#end(), Boolean(this.#vm?.calm)));
-    new ResizeObserver(() => this.#reveal.style.setProperty("--tall", `${this.#reveal.offsetHeight}px`)).observe(this.#reveal);
+    this.#body.addEventListener("scroll", () => this.#body.classList.toggle("scrolled", this.#body.scrollTop > 0), { passive: true });
   }
 
   /** @param {ViewModel} vm */
@@ -218,8 +217,7 @@ class LessonPanel {
   }
 
   /**
-   * The panel moves down to what a step comes to, and to the verdict of its question above it. On a phone the end stays in
-   * sight, and only shows how it begins while something above it is read.
+   * The panel moves down to what a step comes to, but not past a verdict that the reader has yet to see.
    * @param {boolean} shown
    * @param {boolean} calm
    */
@@ -227,9 +225,7 @@ class LessonPanel {
     if (!shown) this.#read = this.#drawn;
     if (this.#reveal.hidden === !shown) return;
     this.#reveal.hidden = !shown;
-    const phone = onPhone();
-    const first = this.#body.querySelector(".feedback") ? this.#body.querySelector(".predict-h") : phone ? this.#hints : this.#reveal;
-    if (shown && this.#drawn === this.#read) bring(first, calm, phone ? undefined : this.#reveal);
+    if (shown && this.#drawn === this.#read) bring(this.#question.newVerdict ?? this.#reveal, calm, this.#reveal);
     this.#read = this.#drawn;
   }
 
@@ -301,6 +297,7 @@ class LessonPanel {
     const isOver = open < 0 && !this.#vm?.recorded && goals.some(({ required }) => required);
     const next = isOver ? scenario.steps.length - 1 : open;
     if (next > 0 && this.#vm && this.#vm.edge.position > 0) this.#at = Math.min(next, stepBefore(scenario.id) ?? next);
+    rememberStep(scenario.id, this.#at);
   }
 
   /** In a class a page is turned for everybody who follows. @param {Scenario} scenario @param {string|null} reading */
@@ -314,7 +311,7 @@ class LessonPanel {
   /** @param {number} at */
   #turnTo(at) {
     this.#at = at;
-    history.replaceState({ ...history.state, step: { scenario: scenarioOf(this.#vm?.lesson ?? null)?.id, at } }, "");
+    rememberStep(scenarioOf(this.#vm?.lesson ?? null)?.id, at);
     // the pointer still rests on Next, and asks nothing
     this.#asksWhy = false;
     this.#begun = true;
@@ -498,6 +495,11 @@ class LessonPanel {
     this.#pips.classList.toggle("away", last);
     this.#explainNext(this.#asksWhy && !done);
   }
+}
+
+/** Notes the step on show, for a reload. @param {string|undefined} scenario @param {number} at */
+function rememberStep(scenario, at) {
+  history.replaceState({ ...history.state, step: { scenario, at } }, "");
 }
 
 /** Which step of a scenario was on show before the page was loaded again; null when that is not known. @param {string} scenario @returns {number|null} */

@@ -1,6 +1,5 @@
 // A question: open, chosen, locked, and then right or wrong. What is asked and answered differs from kind to kind.
 
-import { onPhone } from "../../page/shell.js";
 import { words } from "../../words/en_panels.js";
 import { el, icon } from "../elements.js";
 import { drawChoices, optionOf } from "../question/choices.js";
@@ -98,8 +97,8 @@ export class QuestionBox {
     if (question?.state === "open") this.#bring(question.id, vm.calm, unread);
     // what was waited for is seen, however long the question is, and with it what is to be done next
     const text = this.node.parentElement;
-    // or what the step comes to, which may be there before the verdict; on a phone it is in sight anyway
-    const next = text?.querySelector(".rest .act.next") ?? (onPhone() ? null : text?.querySelector(".reveal:not([hidden])"));
+    // or what the step comes to, which may be there before the verdict
+    const next = text?.querySelector(".rest .act.next") ?? text?.querySelector(".reveal:not([hidden])");
     if (told) bring(this.node.querySelector(".predict-h"), vm.calm, next ?? this.node.lastElementChild ?? undefined);
   }
 

@@ -44,8 +44,7 @@ export function bring(node, calm, last) {
   const text = node?.closest(".lesson-body");
   if (!node || !text) return;
   const view = text.getBoundingClientRect();
-  const covered = [...text.children].find((child) => child.matches(".reveal:not([hidden])") && !child.contains(node) && getComputedStyle(child).position === "sticky");
-  const bottom = (covered ? Math.min(view.bottom, covered.getBoundingClientRect().top) : view.bottom) - MARGIN;
+  const bottom = view.bottom - MARGIN;
   const top = node.getBoundingClientRect().top - view.top - MARGIN;
   const below = (last ?? node).getBoundingClientRect().bottom - bottom;
   const by = top < 0 ? top : Math.min(top, wholeLine(text, Math.max(0, below)));
@@ -77,12 +76,7 @@ export function hiddenBelow(text, end) {
 
 /** Moves a text on towards its end, by a page at most. @param {Element} text @param {Element} end @param {boolean} calm */
 export function goOn(text, end, calm) {
-  const { style } = /** @type {HTMLElement} */ (end);
-  // on a phone the end is held in sight, and its place is further down
-  style.position = "static";
-  const below = hiddenBelow(text, end);
-  style.position = "";
-  glide(text, Math.min(below + MARGIN, text.clientHeight - LINE), calm);
+  glide(text, Math.min(hiddenBelow(text, end) + MARGIN, text.clientHeight - LINE), calm);
 }
 
 /** The lines of a text, and its buttons. @param {Element} text */

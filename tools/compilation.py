@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, Final
 
 from tools import native_chance
 from tools.environment import ROOT, stop
-from tools.native_classes import dataclasses_in, written_out
+from tools.native_classes import dataclasses_in, plain_classes_in, written_out
 
 if TYPE_CHECKING:
     from setuptools.command.build_ext import build_ext  # type: ignore[import-untyped]
@@ -103,9 +103,10 @@ def _write_out(folder: Path, modules: tuple[str, ...] = ()) -> list[str]:
     chance = Path(native_chance.MODULE)
     sources[chance] = native_chance.in_machine_words(sources[chance])
     dataclasses = {name for source in sources.values() for name in dataclasses_in(source)}
+    plain = plain_classes_in(sources.values())
     for path, source in sources.items():
         (folder / path).parent.mkdir(parents=True, exist_ok=True)
-        (folder / path).write_text(written_out(source, dataclasses), encoding="utf-8")
+        (folder / path).write_text(written_out(source, dataclasses, plain), encoding="utf-8")
     names = [path.relative_to(PACKAGE).as_posix() for path in sorted(sources)]
     return [f"{PACKAGE}/{name}" for name in names if not name.startswith(LEFT_OUT) and name.startswith(modules or "")]
 

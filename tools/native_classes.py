@@ -8,7 +8,7 @@ lines that are empty, or at the end: every line keeps its number, and a tracebac
 from __future__ import annotations
 
 import ast
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from typing import Final, TypeAlias
 
 IMPORTS: Final = (
@@ -50,10 +50,20 @@ def dataclasses_in(module: str) -> set[str]:
     return {node.name for node in ast.parse(module).body if isinstance(node, ast.ClassDef) and _decorator(node)}
 
 
-def written_out(module: str, dataclasses: Collection[str]) -> str:
+def plain_classes_in(modules: Iterable[str]) -> set[str]:
+    """The names of the classes with a handwritten constructor, their own or that of a base among them."""
+    classes = [node for module in modules for node in ast.parse(module).body if isinstance(node, ast.ClassDef)]
+    found: set[str] = set()
+    while more := {node.name for node in classes if _is_plain(node, found)} - found:
+        found |= more
+    return found
+
+
+def written_out(module: str, dataclasses: Collection[str], plain: Collection[str]) -> str:
     """The module with a constructor in each dataclass.
 
-    `dataclasses` are those of the package. Raises ValueError for one that inherits from one of another module.
+    `dataclasses` and `plain` name the classes of the package. Raises ValueError for a dataclass that inherits from one
+    of another module.
     """
     body, lines, completed = ast.parse(module).body, module.splitlines(), []
     if len(body) < 2:
@@ -67,7 +77,8 @@ def written_out(module: str, dataclasses: Collection[str]) -> str:
         if not isinstance(node, ast.ClassDef):
             continue
         bases = [ast.unparse(base) for base in node.bases]
-        _open_to_subclasses(node, bases, lines, module)
+        _open_to_subclasses(node, bases, lines, plain)
+        completed += _slots(node)
         if elsewhere := set(bases) & set(dataclasses) - set(known):
             raise ValueError(f"{node.name} inherits from {', '.join(elsewhere)}, whose fields are in another module")
         inherited = [field for base in bases for field in known.get(base, [])]
@@ -95,15 +106,35 @@ def written_out(module: str, dataclasses: Collection[str]) -> str:
     return "\n".join([*lines, EPILOGUE, *completed, ""])
 
 
-def _open_to_subclasses(node: ast.ClassDef, bases: list[str], lines: list[str], module: str) -> None:
-    """Let a class have subclasses that are not compiled, if it is abstract, or makes copies by `__new__` alone.
+def _open_to_subclasses(node: ast.ClassDef, bases: list[str], lines: list[str], plain: Collection[str]) -> None:
+    """Let a class have subclasses that are not compiled, if it is abstract or has a constructor of its own.
 
-    `__new__` of any other compiled class calls the constructor. A subclass of ABC has a dictionary in each object.
+    `__new__` of any other compiled class calls the constructor, so neither pickle nor our copies could make an empty
+    object. (mypyc's `serializable` is meant for that, but then Python code can no longer call the constructor.) A
+    subclass of ABC has a dictionary in each object, so that base goes.
     """
     if "ABC" in bases:
         lines[node.lineno - 1] = lines[node.lineno - 1].replace("(ABC)", "")
-    if "ABC" in bases or f"{node.name}.__new__(" in module:
+    if "ABC" in bases or _is_plain(node, plain):
         _fill(lines, node.lineno - 2, "@mypyc_attr(allow_interpreted_subclasses=True)")
+
+
+def _slots(node: ast.ClassDef) -> list[str]:
+    """The statement that gives a class its `__slots__` back, if it reads them. mypyc drops them."""
+    if "self.__slots__" not in ast.unparse(node):
+        return []
+    values = [part.value for part in node.body if isinstance(part, ast.Assign) and "__slots__" in ast.unparse(part)]
+    return [f'setattr({node.name}, "__slots__", {ast.unparse(values[0])})']
+
+
+def _is_plain(node: ast.ClassDef, plain: Collection[str]) -> bool:
+    """Whether a class has a handwritten constructor, or inherits from one of the `plain` ones."""
+    bases = {ast.unparse(base).partition("[")[0] for base in node.bases} - {"ABC", "Generic"}
+    if node.decorator_list:
+        return False
+    if bases:
+        return all(base in plain for base in bases)
+    return any(isinstance(part, ast.FunctionDef) and part.name == "__init__" for part in node.body)
 
 
 def _fill(lines: list[str], row: int, text: str) -> None:

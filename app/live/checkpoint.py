@@ -31,14 +31,12 @@ from app.lessons.question import Design, Number, Order, Pick, Prediction
 from app.live.room import Room
 from app.persistence.notes import REACHED, Note, Place
 from raft_core import ENGINE_VERSION
-from raft_core.sim.world import World
+from raft_core.sim import world
 
 CODE: Final = ("raft_core", "app.lessons", "app.live", "app.wire")
 """The packages whose objects a checkpoint holds. With any change in them, it is worth nothing."""
 FUNCTIONS: Final = {("functools", "partial"), ("collections", "deque"), ("raft_core.edition", "rules_of")}
 PACKING: Final = 1
-IS_POSSIBLE: Final = hasattr(World, "__slots__")
-"""Pickle cannot take compiled objects apart. A compiled simulator opens every room from the journal."""
 
 
 def written(room: Room, place: Place) -> bytes:
@@ -84,7 +82,8 @@ def _is_behind(note: Note, room: Room) -> bool:
 @lru_cache(maxsize=1)
 def code_digest() -> str:
     """What the program consists of that writes and reads checkpoints."""
-    digest = hashlib.sha256(ENGINE_VERSION.encode())
+    # Compiled objects are saved in another form.
+    digest = hashlib.sha256(f"{ENGINE_VERSION} {Path(world.__file__).suffix}".encode())
     top = {"raft_core": Path(raft_core.__path__[0]), "app": Path(app.__path__[0])}
     for package in CODE:
         name, *inner = package.split(".")

@@ -118,8 +118,6 @@ class RoomStore:
     async def save_checkpoint(self, room: Room) -> None:
         """Save a room as it stands, so that it opens fast. Raises RequestError when the journal takes nothing."""
         room.saved_steps = room.steps_taken
-        if not checkpoint.IS_POSSIBLE:
-            return
         async with room.writing(tick=True):
             place = await room.log.checkpoint(room.branch, room.session.timeline.branches.values())
             content = self._try(room, partial(checkpoint.written, room, place))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import pickle
 import shutil
 import subprocess
 import sys
@@ -14,7 +15,9 @@ import pytest
 
 from raft_core import log
 from raft_core.script import parse
+from raft_core.script.run import run
 from raft_core.sim import chance
+from raft_core.trace.digest import Digest
 from raft_core.trace.read import read_trace
 from raft_core.trace.verify import verify
 from tests.trace.test_determinism import ROOT, digest_of, scripts
@@ -32,10 +35,21 @@ MODULES = (
     "role.py",
     "sim/chance.py",
     "sim/settings.py",
+    "sim/world.py",
 )
 """What is compiled here: all of the package would take minutes."""
 EVERY = 4
 """One in so many runs is looked at."""
+
+
+def digest_after_a_checkpoint() -> str:
+    """Save a session as the checkpoint of a room does, open it, and let it go on."""
+    outcome = run(parse("cluster S1 S2 S3 seed=7\nrun 1s\nclient c1 put x 1\nstep 3\n"))
+    session = pickle.loads(pickle.dumps(outcome.session))  # noqa: S301 - made here
+    digest = Digest()
+    while (step := session.advance(session.main, 2_000_000)) is not None:
+        digest.update(step)
+    return f"{session.main.last_position} {digest.hexdigest()}"
 
 
 def main() -> None:
@@ -48,6 +62,7 @@ def main() -> None:
     edges = (1, 3, 10_000, 2**32, 2**61 - 1, 2**61, 2**63, 2**64)
     for seed in (0, -1, *edges):
         sys.stdout.write(f"{[chance.below(limit, seed, 2, 13, count) for limit in edges for count in edges]}\n")
+    sys.stdout.write(f"{digest_after_a_checkpoint()}\n")
     for name, text in list(scripts().items())[::EVERY]:
         sys.stdout.write(f"{name} {digest_of(text)}\n")
     for number in range(1, EDITION + 1):

@@ -121,6 +121,22 @@ def test_on_a_phone_the_reason_for_a_verdict_is_shown_whole_and_nothing_covers_i
     assert end["y"] >= reason["y"] + reason["height"]
 
 
+def test_on_a_phone_a_verdict_stays_in_sight_when_the_step_ends_with_it(
+    new_context: NewContext, server: Server
+) -> None:
+    page = new_context(390, 844, has_touch=True).new_page()
+    lab = Lab(page).open(f"{server.url}/lab?lesson=capstone&scenario=hold-the-line")
+    read_on(lab, steps=1)
+    page.wait_for_timeout(1_000)
+    expect(lab.lesson.get_by_text("It went differently")).to_be_in_viewport(ratio=1)
+
+
+def test_a_hint_comes_into_sight_when_it_is_opened(new_context: NewContext, server: Server) -> None:
+    lab = Lab(new_context(1280, 600).new_page()).open(server.url + WRITE_IT)
+    lab.lesson.get_by_role("button", name="Hint").click()
+    expect(lab.lesson.locator(".hint")).to_be_in_viewport(ratio=1)
+
+
 def test_a_reload_stays_on_the_first_step_when_it_is_done(page: Page, server: Server) -> None:
     lab = Lab(page).open(server.url + RUNBOOK)
     read_on(lab, steps=1)
@@ -146,7 +162,8 @@ def test_a_side_trip_opens_beside_the_lesson_and_a_recording_is_ticked(page: Pag
 
 
 def test_a_step_that_asks_at_once_begins_with_its_first_line(new_context: NewContext, server: Server) -> None:
-    page = new_context(1280, 720).new_page()
+    # So low that the question does not fit below the text.
+    page = new_context(1280, 560).new_page()
     lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=an-election")
     expect(lab.lesson.get_by_text("Predict before you see it")).to_be_attached()
     page.wait_for_timeout(500)
@@ -206,7 +223,7 @@ def test_what_a_step_comes_to_is_in_sight_when_next_leads_on(
 
 
 def test_where_the_end_of_a_step_has_no_room_a_button_leads_to_it(new_context: NewContext, server: Server) -> None:
-    page = new_context(1280, 600).new_page()
+    page = new_context(1280, 480).new_page()
     lab = Lab(page).open(server.url + RUNBOOK)
     read_on(lab, steps=1)
     page.wait_for_timeout(1_000)

@@ -10,10 +10,12 @@ from pathlib import Path
 from typing import Final
 
 import pytest
+from playwright.sync_api import expect
 
 from tests.browser.conftest import NewContext, Server
 from tests.browser.lab import Lab
 from tests.browser.overlaps import overlaps
+from tests.browser.reader import read_on
 
 SIZES: Final = ((1280, 720), (1440, 900), (390, 844))
 ARRANGEMENTS: Final = ("stage terms", "logs clients timeline", "tools inspector")
@@ -100,3 +102,19 @@ def test_nothing_on_the_stage_lies_over_anything_else(n: int, stages: Server, ne
         if parts != ARRANGEMENTS[-1]:
             lab.lesson.get_by_role("button", name="Next", exact=True).click()
     assert found == []
+
+
+def test_the_longest_words_of_beginners_stay_on_the_stage(server: Server, new_context: NewContext) -> None:
+    page = new_context(*SIZES[0]).new_page()
+    lab = Lab(page).open(f"{server.url}/lab?lesson=why-consensus-is-hard&scenario=the-november-storm")
+    for _ in range(2):
+        lab.lesson.locator("button.act.next").click()
+    expect(lab.stage.get_by_text("Named to lead")).to_be_visible()
+    assert overlaps(page) == []
+
+    lab.open(f"{server.url}/lab?lesson=why-consensus-is-hard&scenario=two-generals")
+    read_on(lab)
+    expect(lab.stage.get_by_text("list = a").first).to_be_visible()
+    for width, height in SIZES:
+        page.set_viewport_size({"width": width, "height": height})
+        assert overlaps(page) == [], f"{width}x{height}"

@@ -30,9 +30,9 @@ Deno.test("a message shows its one short write, or else how many entries it brin
   const put = (/** @type {string} */ key) => /** @type {Entry} */ ({ index: 1, term: 1, kind: "command", data: { op: "put", key, value: "5" } });
   const cargo = (/** @type {Entry[]} */ ...entries) => cargoOf({ ...message(1, "S1", "S2", 0, 1), type: "AppendEntries", entries });
   assert.equal(cargo(put("x")), "x=5");
-  assert.equal(cargo(put("altitude")), "+1");
-  assert.equal(cargo({ index: 1, term: 1, kind: "noop", data: null }), "+1");
-  assert.equal(cargo(put("x"), put("y")), "+2");
+  assert.equal(cargo(put("altitude")), "[1]");
+  assert.equal(cargo({ index: 1, term: 1, kind: "noop", data: null }), "[1]");
+  assert.equal(cargo(put("x"), put("y")), "[2]");
 });
 
 Deno.test("a message is as far as its time", () => {

@@ -16,6 +16,7 @@ Deno.test("a write is lost when nobody has it, or another entry was committed in
   };
   assert.equal(kindWith({ S1: server(2, written), S2: server(2, written), S3: server(0, noop) }), "okk");
   assert.equal(kindWith({ S1: server(0, written), S2: server(1, noop), S3: server(1, noop) }), "okk");
-  assert.equal(kindWith({ S1: server(2, written), S2: server(1, noop), S3: server(2, noop) }), "gone");
+  assert.equal(kindWith({ S1: server(2, written), S2: server(1, noop), S3: server(2, noop) }), "disputed");
+  assert.equal(kindWith({ S1: server(1, written), S2: server(1, noop), S3: server(2, noop) }), "gone");
   assert.equal(kindWith({ S1: server(1, noop), S2: server(1, noop), S3: server(1, noop) }), "gone");
 });

@@ -8,7 +8,7 @@ import { client as words } from "../words/en.js";
  * @typedef {object} Outcome
  * @property {string} key
  * @property {string} client
- * @property {"okk"|"gone"|"pend"|"unk"|"redirected"|"differs"|"read"|"refusal"} kind
+ * @property {"okk"|"gone"|"disputed"|"pend"|"unk"|"redirected"|"differs"|"read"|"refusal"} kind
  * @property {string} what such as "x=1", or "x is 1" of a read
  * @property {string} note
  * @property {Operation} operation
@@ -55,20 +55,21 @@ function took({ invoked_at_us, completed_at_us }) {
 }
 
 /**
- * What went wrong with a write that was acknowledged; "" when nothing did. It is lost when its place is committed without it, or
+ * What went wrong with a write that was acknowledged; null when nothing did. It is lost when its place is committed without it, or
  * nobody has it and another entry is there. It is disputed while other servers still have it as committed.
  * @param {string} client @param {Operation} operation @param {State} state
+ * @returns {"gone"|"disputed"|null}
  */
 function lossOf(client, { index, serial }, state) {
-  if (index === null) return "";
+  if (index === null) return null;
   const places = Object.values(state.servers).map(({ commit_index, log }) => {
     const entry = log.entries.find((one) => one.index === index);
     const { data } = entry ?? {};
     const has = index <= log.snapshot.index || Boolean(data && "serial" in data && data.serial === serial && data.client === client);
     return { has, isCommitted: commit_index >= index, isTaken: entry !== undefined && !has };
   });
-  if (places.some(({ has, isCommitted }) => isCommitted && !has)) return places.some(({ has, isCommitted }) => isCommitted && has) ? words.disputed : words.lost;
-  return places.every(({ has }) => !has) && places.some(({ isTaken }) => isTaken) ? words.lost : "";
+  if (places.some(({ has, isCommitted }) => isCommitted && !has)) return places.some(({ has, isCommitted }) => isCommitted && has) ? "disputed" : "gone";
+  return places.every(({ has }) => !has) && places.some(({ isTaken }) => isTaken) ? "gone" : null;
 }
 
 /** @param {string} client @param {Operation} operation @param {State} state @returns {Pick<Outcome, "kind"|"note">} */
@@ -84,7 +85,7 @@ function fate(client, operation, state) {
     return { kind: "read", note: [mode, took(operation)].filter(Boolean).join(", ") };
   }
   const loss = lossOf(client, operation, state);
-  if (loss) return { kind: "gone", note: loss };
+  if (loss) return { kind: loss, note: loss === "gone" ? words.lost : words.disputed };
   return { kind: "okk", note: [index === null ? "" : words.index(index), took(operation)].filter(Boolean).join(", ") };
 }
 

@@ -46,6 +46,7 @@ const logs = () => ({
   conflict: box("stored conflict"),
   configuration: box("applied cfg"),
   noop: box("applied noop"),
+  term: el("b", { class: "num" }, String(TERM)),
   frontier: el("span", { class: "frontkey" }),
 });
 

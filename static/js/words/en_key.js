@@ -15,7 +15,7 @@ export const key = {
   },
   messages: {
     vote: "asks for a vote",
-    entries: "brings entries of the log: one write, such as x=5, or +3 for three entries",
+    entries: "brings entries of the log: one write, such as x=5, or [3] for three entries",
     heartbeat: "a sign of life from the leader",
     yes: "an answer: yes",
     no: "an answer: no",
@@ -24,10 +24,11 @@ export const key = {
     writing: "being written to disk",
     stored: "on disk. The server has not heard that it counts, or forgot that in a crash.",
     committed: "committed: a majority has it, so it counts",
-    applied: "carried out: the server keeps the value",
+    applied: "applied: the server has carried it out, or skipped it as a repeated request",
     conflict: "differs from the leader's log, and will be replaced",
     configuration: "config: says who belongs to the cluster",
     noop: "no-op: an empty entry. A new leader may begin with one.",
+    term: "the number in a box: the term in which the entry was written",
     frontier: "the line: all entries before it count, as far as the server knows",
   },
 };

@@ -468,6 +468,7 @@ class LessonPanel {
       this.#opened.set(step.id, opened + 1);
       this.#drawHints(step);
       if (this.#vm) this.update(this.#vm);
+      bring(this.#hints.children[opened], Boolean(this.#vm?.calm));
     });
     more.hidden = opened >= step.hints.length;
     this.#hints.replaceChildren(...shown, more);

@@ -43,22 +43,26 @@ export function moveRest(text, rest, next) {
 export function bring(node, calm, last) {
   const text = node?.closest(".lesson-body");
   if (!node || !text) return;
-  const view = text.getBoundingClientRect();
-  const bottom = view.bottom - MARGIN;
-  const top = node.getBoundingClientRect().top - view.top - MARGIN;
-  const below = (last ?? node).getBoundingClientRect().bottom - bottom;
-  const by = top < 0 ? top : Math.min(top, wholeLine(text, Math.max(0, below)));
-  if (by !== 0) glide(text, by, calm);
+  glide(text, () => (node.isConnected ? distanceTo(text, node, last?.isConnected ? last : node) : 0), calm);
 }
 
-/** Texts that are moving by themselves, and how far they are to come. @type {WeakMap<Element, number>} */
-const gliding = new WeakMap();
+/** How far a text has to move to show all from one node to another, or else the first. @param {Element} text @param {Element} first @param {Element} last */
+function distanceTo(text, first, last) {
+  const view = text.getBoundingClientRect();
+  const top = first.getBoundingClientRect().top - view.top - MARGIN;
+  const below = last.getBoundingClientRect().bottom - view.bottom + MARGIN;
+  return top < 0 ? top : Math.min(top, wholeLine(text, Math.max(0, below)));
+}
 
-/** @param {Element} text @param {number} by @param {boolean} calm */
-function glide(text, by, calm) {
-  const to = Math.max(0, Math.min(text.scrollTop + by, text.scrollHeight - text.clientHeight));
-  if (!calm && Math.abs(to - text.scrollTop) > TRIFLE) gliding.set(text, to);
-  text.scrollBy({ top: by, behavior: calm ? "instant" : "smooth" });
+/** Texts that are moving by themselves, and how far they still have to go. @type {WeakMap<Element, () => number>} */
+const gliding = new WeakMap();
+const GLIDES = "glides";
+
+/** The newest wish counts, even while the text is on its way to an earlier one. @param {Element} text @param {() => number} left @param {boolean} calm */
+function glide(text, left, calm) {
+  gliding.set(text, left);
+  text.scrollTo({ top: text.scrollTop + left(), behavior: calm ? "instant" : "smooth" });
+  text.dispatchEvent(new Event(GLIDES));
 }
 
 /** Another text begins at its first line. @param {HTMLElement} text */
@@ -76,7 +80,8 @@ export function hiddenBelow(text, end) {
 
 /** Moves a text on towards its end, by a page at most. @param {Element} text @param {Element} end @param {boolean} calm */
 export function goOn(text, end, calm) {
-  glide(text, Math.min(hiddenBelow(text, end) + MARGIN, text.clientHeight - LINE), calm);
+  const to = text.scrollTop + Math.min(hiddenBelow(text, end) + MARGIN, text.clientHeight - LINE);
+  glide(text, () => to - text.scrollTop, calm);
 }
 
 /** The lines of a text, and its buttons. @param {Element} text */
@@ -123,17 +128,17 @@ export function keepLinesWhole(text, end, rests) {
   const later = () => {
     clearTimeout(waiting);
     waiting = setTimeout(() => {
-      // a busy browser may not have begun to move it, or stand still on the way
-      const to = gliding.get(text);
+      // a busy browser may stand still on the way, and the panel may have changed its size meanwhile
+      const left = gliding.get(text);
       gliding.delete(text);
-      if (to !== undefined && !byHand) text.scrollTo({ top: to, behavior: "instant" });
+      if (left && !byHand) text.scrollBy({ top: left(), behavior: "instant" });
       if (!byHand && text.scrollTop > 0) settle(text, end());
       rests();
     }, REST_MS);
   };
   for (const type of ["wheel", "touchmove"]) text.addEventListener(type, () => void (byHand = true), { passive: true });
   text.addEventListener("click", () => void (byHand = false));
-  text.addEventListener("scroll", later, { passive: true });
+  for (const type of ["scroll", GLIDES]) text.addEventListener(type, later, { passive: true });
   const height = new ResizeObserver(later);
   for (const part of [text, ...text.children]) height.observe(part);
 }

@@ -17,6 +17,7 @@ function chooseSigns(tip, logs) {
     const row = tip.querySelector(`[data-sign="${sign}"]`);
     if (row instanceof HTMLElement) row.hidden = !all && !logs?.querySelector(`.mx-row .cell${place}`);
   }
+  tip.querySelector('[data-sign="term"]')?.toggleAttribute("hidden", !all && !shown.has("terms"));
 }
 
 export function createLogKey() {

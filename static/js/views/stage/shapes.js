@@ -77,10 +77,10 @@ function replyParts(message) {
 /** A command of so many letters fits on a message. */
 const SHORT_COMMAND = 4;
 
-/** What an AppendEntries brings: its one short command, or else how many entries. "×1" would be read as x = 1. @param {Message} message */
+/** What an AppendEntries brings: its one short command, or else how many entries. Readers take "×1" for x = 1, and "+1" for the next term. @param {Message} message */
 export function cargoOf({ entries = [] }) {
   const command = entries.length === 1 && entries[0].kind === "command" ? shortText(entries[0]) : "";
-  return command && command.length <= SHORT_COMMAND ? command : `+${entries.length}`;
+  return command && command.length <= SHORT_COMMAND ? command : `[${entries.length}]`;
 }
 
 /** @param {Message} message */

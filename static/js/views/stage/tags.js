@@ -57,13 +57,19 @@ export const isPlain = ({ shown }) => shown !== null && shown !== undefined && !
 /** So many servers have room for their roles on a phone. */
 const FEW = 3;
 
-/** The ring leaves room for so much of what a beginner's server keeps. */
-const KEPT = "x = 1, y = 2";
-/** So many letters fit below a server on a phone. */
-const LETTERS = 20;
+/** The ring leaves room for so many letters of what a beginner's server keeps. */
+const KEPT = 15;
+/** A phone has one line: so many letters fit beside a role, and so many without one. */
+const BESIDE_ROLE = 12;
+const ON_PHONE = 20;
+/** How wide a letter of a monospaced font is, as a part of its size. */
+const MONO = 0.61;
 
-/** @param {string} text */
-const shortened = (text) => text.length > LETTERS ? `${text.slice(0, LETTERS - 1)}…` : text;
+/** All pairs if there is room for them, else the newest. @param {string[]} pairs @param {number} letters */
+function fitted(pairs, letters) {
+  const text = [pairs.join(", "), pairs.at(-1) ?? ""].find(({ length }) => length <= letters);
+  return text ?? `${pairs.at(-1)?.slice(0, letters - 1)}…`;
+}
 
 /** Where a person names the leader, nobody is a candidate. */
 const BY_HAND = "operator_failover";
@@ -71,13 +77,11 @@ const BY_HAND = "operator_failover";
 /** For a beginner: what it is, and what it keeps. @param {Server} server @param {number} servers @param {Settings} settings @returns {Tag} */
 function plainly(server, servers, { variant }) {
   const pairs = Object.entries(server.up ? server.kv : {}).map(([key, value]) => `${key} = ${value}`);
-  const kept = pairs.join(", ");
   const named = server.role === "candidate" && variant.includes(BY_HAND);
   const role = !server.up ? roles.down : named ? roles.named : roles[server.role];
-  // a phone has room for one line; where that gets tight, the shape tells the role
-  const fitting = [kept, `… ${pairs.at(-1)}`].find((text) => text.length <= KEPT.length);
-  const line = servers > FEW || fitting === undefined ? shortened(kept) : [role, fitting].filter(Boolean).join(", ");
-  return { role: onPhone() ? line : role, name: "", vote: kept, progress: "" };
+  // where a phone has no room for the role, the shape tells it
+  const line = servers > FEW ? fitted(pairs, ON_PHONE) : [role, fitted(pairs, BESIDE_ROLE)].filter(Boolean).join(", ");
+  return { role: onPhone() ? line : role, name: "", vote: fitted(pairs, KEPT), progress: "" };
 }
 
 /**
@@ -118,7 +122,10 @@ export function widestTag(name, set, vm) {
   // on a phone, longer words would be cut at the edge
   const longest = onPhone() && vm.state?.settings.pre_vote ? roles.pre_candidate : roles.candidate;
   const role = textWidth(longest, set.role, set.name ? 680 : 620);
-  if (isPlain(vm)) return { role: onPhone() ? textWidth(`${roles.leader}, ${KEPT}`, set.role, 680) : role, name: 0, lines: [textWidth(KEPT, set.line, 600)] };
+  if (isPlain(vm)) {
+    const first = onPhone() ? `${roles.leader}, x = 1, y = 2` : roles.named;
+    return { role: Math.max(role, textWidth(first, set.role, 680)), name: 0, lines: [KEPT * MONO * set.line] };
+  }
   const lines = vm.projector ? [words.disk(999_900)] : [words.receives(99), words.progress(99, 99)];
   return { role, name: name ? textWidth(name, set.name, 450) : 0, lines: lines.map((line) => textWidth(line, set.line)) };
 }

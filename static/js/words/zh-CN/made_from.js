@@ -1471,17 +1471,18 @@ export default {
   "key.servers.down": "wmq7vc yxmpkx",
   "key.servers.ring": "1l4gd6y 1h1h0x6",
   "key.messages.vote": "1uwnnvp 1tkl5wh",
-  "key.messages.entries": "lo6j5w cyxnqr",
+  "key.messages.entries": "1j07pd1 1as81ko",
   "key.messages.heartbeat": "15wwgx6 rdognh",
   "key.messages.yes": "1jxupy9 yxuds6",
   "key.messages.no": "u9qwbx 5kt5uz",
   "key.logs.writing": "124ayn3 sufn15",
   "key.logs.stored": "169rapc 1afe49s",
   "key.logs.committed": "osei5j s7vdfe",
-  "key.logs.applied": "147uryd 1a1olzq",
+  "key.logs.applied": "uludbd gylhdc",
   "key.logs.conflict": "1b8esou aqgiv",
   "key.logs.configuration": "zsjnsd 15y1iv7",
   "key.logs.noop": "1fvxfoy 1q4r80d",
+  "key.logs.term": "fg8cmc pg84xr",
   "key.logs.frontier": "1g9x5yz 1k7on5p"
  }
 };

@@ -40,21 +40,25 @@ class Wishes:
 
 
 def idle(bench: Bench, wishes: Wishes) -> list[Row]:
-    """What a cluster costs that does nothing but send heartbeats."""
+    """What a cluster costs that does nothing but send heartbeats, and one that is paused."""
     rows = []
-    for tab, key in (("State", "Alt+1"), ("Why", "Alt+2")):
+    for name, key, plays, bound in (
+        ("idle, State open", "Alt+1", True, 0.6),
+        ("idle, Why open", "Alt+2", True, 0.6),
+        ("paused", "Alt+1", False, 0.01),
+    ):
         with bench.page() as lab:
             lab.open(bench.room(IDLE))
             lab.page.keyboard.press(key)
-            lab.play()
+            if plays:
+                lab.play()
             lab.page.wait_for_timeout(SETTLE_MS)
             before = lab.figures()
             lab.page.wait_for_timeout(1000 * wishes.idle_s)
             after = lab.figures()
         spent = {name: (after[name] - before[name]) * 10 / wishes.idle_s for name in ("ThreadTime", "TaskDuration")}
         remark = f"{spent['TaskDuration']:.2f} s with what it waited for others"
-        name = f"5 servers idle, {tab} open: main thread in 10 s"
-        rows.append(Row(name, "{:.2f} s", spent["ThreadTime"], 0.6, remark))
+        rows.append(Row(f"5 servers {name}: main thread in 10 s", "{:.2f} s", spent["ThreadTime"], bound, remark))
     return rows
 
 

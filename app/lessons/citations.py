@@ -10,8 +10,13 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Final
 
-PAPER: Final = "Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), 2014"
-DISSERTATION: Final = "Ongaro: Consensus: Bridging Theory and Practice, dissertation, Stanford, 2014"
+PAPER: Final = (
+    "Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), 2014, "
+    "raft.github.io/raft.pdf"
+)
+DISSERTATION: Final = (
+    "Ongaro: Consensus: Bridging Theory and Practice, dissertation, Stanford, 2014, github.com/ongardie/dissertation"
+)
 
 
 class Contents:

@@ -137,6 +137,14 @@ def test_a_hint_comes_into_sight_when_it_is_opened(new_context: NewContext, serv
     expect(lab.lesson.locator(".hint")).to_be_in_viewport(ratio=1)
 
 
+def test_the_logs_follow_their_newest_entries_when_the_tools_come_in(new_context: NewContext, server: Server) -> None:
+    page = new_context(1280, 720).new_page()
+    lab = Lab(page).open(f"{server.url}/lab?lesson=why-consensus-is-hard&scenario=one-log-three-views")
+    read_on(lab, steps=3)
+    expect(lab.logs.locator(".mx-row").last.locator(".cell", has_text="seq").last).to_be_in_viewport(ratio=1)
+    expect(lab.logs.get_by_role("button", name="Tail")).to_be_hidden()
+
+
 def test_a_reload_stays_on_the_first_step_when_it_is_done(page: Page, server: Server) -> None:
     lab = Lab(page).open(server.url + RUNBOOK)
     read_on(lab, steps=1)

@@ -125,7 +125,7 @@ Deno.test("the keyboard moves from cell to cell and stays inside each log", () =
 
 Deno.test("only what is in view, and eight columns more, is built of ten thousand", () => {
   const sizes = /** @type {Record<string, string>} */ ({ "--cell-w": "46px", "--g": "100px", "--snap-w": "70px", "--note-w": "30px" });
-  const wrap = /** @type {any} */ ({ clientWidth: 800, scrollLeft: 0 });
+  const wrap = /** @type {any} */ ({ clientWidth: 800, scrollWidth: 100 + 10_001 * 46, scrollLeft: 0 });
   globalThis.getComputedStyle = /** @type {any} */ (() => ({ getPropertyValue: (/** @type {string} */ name) => sizes[name] }));
   const window = new LogWindow(wrap);
   window.measure(/** @type {any} */ ({}));
@@ -140,6 +140,9 @@ Deno.test("only what is in view, and eight columns more, is built of ten thousan
   wrap.scrollLeft = window.furthest;
   assert.equal(window.adopt(), true);
   assert.equal(window.follow, true, "scrolled back to the end, it follows again");
+  Object.assign(wrap, { scrollWidth: 300_800, scrollLeft: 300_000 });
+  assert.equal(window.adopt(), true);
+  assert.equal(window.follow, true, "cells that shrink move the end, and it still follows");
 });
 
 Deno.test("twelve terms in a row look different, and the thirteenth begins again", () => {

@@ -102,6 +102,8 @@ class LogMatrix {
   update(vm) {
     const before = this.#vm;
     this.#vm = vm;
+    // cells get smaller when the tools of the lab come in
+    if (before !== null && vm.shown !== before.shown) return this.#measure();
     const sameDesk = before !== null && vm.selection === before.selection && vm.hover === before.hover &&
       vm.branch === before.branch && vm.questions === before.questions;
     if (sameDesk && (vm.state === before.state || this.#isSteady(vm, before))) return;

@@ -81,7 +81,8 @@ export class LogWindow {
   adopt() {
     if (Math.abs(this.wrap.scrollLeft - this.left) < 2) return false;
     this.left = this.wrap.scrollLeft;
-    this.follow = this.left >= this.furthest - AT_TAIL_PX;
+    // when cells shrink, the browser itself scrolls back to their new end
+    this.follow = this.left >= Math.min(this.furthest, this.wrap.scrollWidth - this.wrap.clientWidth) - AT_TAIL_PX;
     return true;
   }
 

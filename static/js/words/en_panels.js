@@ -214,7 +214,7 @@ const lesson = {
   answerFirst: "Answer the question first, or skip it.",
   goOnFirst: "First do what the text says.",
   firstMissing: (/** @type {string} */ act) => `First: ${act}`,
-  notYet: (/** @type {string} */ goal) => `Not yet: ${goal}`,
+  notYet: (/** @type {string} */ goal) => `Still to reach: ${goal}`,
   more: "Read on",
   hint: (/** @type {number} */ opened, /** @type {number} */ all) =>
     all === 1 ? "Hint" : `Hint ${Math.min(opened + 1, all)} of ${all}`,

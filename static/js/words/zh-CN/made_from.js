@@ -1212,7 +1212,7 @@ export default {
   "words.lesson.answerFirst": "1k3u3i7 1fmb1vv",
   "words.lesson.goOnFirst": "1m44ave 1ru9565",
   "words.lesson.firstMissing": "lt4x51 jx7guu",
-  "words.lesson.notYet": "s0f7la 1qfqyyz",
+  "words.lesson.notYet": "ea8wbf 1qfqyyz",
   "words.lesson.more": "r4rnee 1rg56gk",
   "words.lesson.hint": "18o2kt8 bwk0dl",
   "words.lesson.goalState.open": "1yc1b01 1dm3a4z",

@@ -20,7 +20,9 @@ MODULES = [
 @pytest.mark.parametrize(("earlier", "today", "renamed"), MODULES, ids=[earlier for earlier, *_ in MODULES])
 def test_a_module_is_found_under_its_earlier_name(earlier, today, renamed):
     module, moved = import_module(earlier), import_module(today)
-    offered = [name for name in vars(moved) if not name.startswith("_")]
+    # Once it is imported, a submodule that moved is a stand-in of its own, and has its own case here.
+    stand_ins = {name for name, *_ in MODULES}
+    offered = [name for name in vars(moved) if not name.startswith("_") and f"{earlier}.{name}" not in stand_ins]
     assert all(getattr(module, name) is getattr(moved, name) for name in offered)
     assert all(getattr(module, before) is getattr(moved, now) for before, now in renamed.items())
 

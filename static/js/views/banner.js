@@ -1,5 +1,5 @@
-// One line above the stage, the gravest that is true: connection, a room that is only
-// to be looked at, a replay that differs, being behind the live edge.
+// The banner above the stage. It shows the most serious condition that applies: a lost connection, a read-only room, a replay mismatch, or
+// a playhead behind the live edge.
 
 /** @import { Send, ViewModel } from "../view_types.js" */
 
@@ -8,11 +8,11 @@ import { replay } from "../words/en_side.js";
 import { recording } from "../words/en_recording.js";
 import { el, icon, setHidden } from "./elements.js";
 
-const BACK_MS = 3000;
+const RECONNECTED_MS = 3000;
 
 /**
  * @typedef {object} Line
- * @property {string} key what must change for the line to be drawn again
+ * @property {string} key the banner is redrawn when this changes
  * @property {"spin"|"dot"|"fault"|"none"} mark
  * @property {string} title
  * @property {string} text
@@ -42,7 +42,7 @@ class Banner {
   /** @type {number|null} */
   #caughtUp = null;
   /** @type {ReturnType<typeof setTimeout>|undefined} */
-  #ticking;
+  #timer;
   /** @type {ViewModel|null} */
   #last = null;
 
@@ -55,9 +55,9 @@ class Banner {
   /** @param {ViewModel} vm */
   update(vm) {
     this.#last = vm;
-    clearTimeout(this.#ticking);
+    clearTimeout(this.#timer);
     const line = vm.state || vm.connection.state === "lost" ? this.#line(vm) : null;
-    if (vm.connection.state === "lost") this.#again(500);
+    if (vm.connection.state === "lost") this.#scheduleUpdate(500);
     if (line?.key === this.#shown) return;
     this.#shown = line?.key ?? "";
     setHidden(this.#node, !line);
@@ -65,15 +65,15 @@ class Banner {
     else this.#node.replaceChildren();
   }
 
-  /** After reading that a recording is not verified, the user may look at it; the top bar still says so. @param {ViewModel} vm */
+  /** Dismiss the warning that a recording is not verified. The top bar still shows it. @param {ViewModel} vm */
   #close(vm) {
     this.#closed = true;
     this.update(vm);
   }
 
   /** @param {number} after_ms */
-  #again(after_ms) {
-    this.#ticking = setTimeout(() => {
+  #scheduleUpdate(after_ms) {
+    this.#timer = setTimeout(() => {
       if (this.#last) this.update(this.#last);
     }, after_ms);
   }
@@ -98,10 +98,10 @@ class Banner {
       const { reason, position } = vm.standing;
       return { key: `standing ${reason} ${position}`, mark: "fault", title: words.lookOnly, text: words.lookOnlyText(vm.standing) };
     }
-    if (caught_up !== null && caught_up !== this.#caughtUp) this.#backUntil = Date.now() + BACK_MS;
+    if (caught_up !== null && caught_up !== this.#caughtUp) this.#backUntil = Date.now() + RECONNECTED_MS;
     this.#caughtUp = caught_up;
     if (caught_up !== null && Date.now() < this.#backUntil) {
-      this.#again(BACK_MS);
+      this.#scheduleUpdate(RECONNECTED_MS);
       return { key: `back ${caught_up}`, mark: "dot", title: words.back(caught_up), text: "" };
     }
     if (vm.replay && !vm.replay.verified) {
@@ -115,7 +115,7 @@ class Banner {
 
   /** @param {Line} line */
   #draw({ mark, title, text, button }) {
-    const held = this.#node.querySelector("button") === document.activeElement;
+    const hadFocus = this.#node.querySelector("button") === document.activeElement;
     const parts = [el("b", {}, title), el("span", {}, text)];
     if (mark === "spin") parts.unshift(el("i", { class: "spin" }));
     if (mark === "dot") parts.unshift(el("i", { class: "livedot" }));
@@ -126,7 +126,7 @@ class Banner {
     if (button.icon) node.append(icon(button.icon));
     node.append(button.says);
     this.#node.append(node);
-    if (held) node.focus();
+    if (hadFocus) node.focus();
   }
 }
 

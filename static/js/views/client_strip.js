@@ -1,4 +1,4 @@
-// The clients: one line to write and read, and what became of the latest requests.
+// The client strip: a form for reads and writes, and the outcomes of the latest requests.
 
 /** @import { Client, State } from "../state_types.js" */
 /** @import { Send, ViewModel } from "../view_types.js" */
@@ -12,8 +12,8 @@ import { client as words, toast } from "../words/en.js";
 import { el, icon, setAttribute, setHidden, setText } from "./elements.js";
 import { createPopup } from "./popup.js";
 
-const OUTCOMES = 6;
-const CLIENTS = 3;
+const MAX_OUTCOMES = 6;
+const MIN_CLIENTS = 3;
 
 /** @typedef {"write"|"cas"|"read"} Kind */
 
@@ -22,17 +22,16 @@ const KINDS = /** @type {Kind[]} */ (["write", "cas", "read"]);
 const closeSheet = () => delete document.body.dataset.sheet;
 
 /**
- * Whom a request goes to when no server is fixed: the leader this client believes in, else the
- * lowest server that is up.
+ * Return the default target of a request: the client's last known leader, or else the first running server.
  * @param {Client|undefined} client
  * @param {State} state
  */
-function believed(client, state) {
+function defaultTarget(client, state) {
   if (client?.leader) return client.leader;
   return Object.entries(state.servers).find(([, server]) => server.up)?.[0] ?? null;
 }
 
-/** Words of the script that hold blanks or marks are quoted. @param {string} word */
+/** Quote a script argument if it contains spaces or special characters. @param {string} word */
 export function quoted(word) {
   return /^[\w.+-]+$/.test(word) ? word : `"${word.replace(/[\\"]/g, "\\$&")}"`;
 }
@@ -80,21 +79,21 @@ class ClientStrip {
   #how = choice("how", words.how, words.writes);
   #expected = field("expected", words.expected, "1");
   #mode = choice("read", words.mode, words.reads);
-  #go = el("button", { class: "btn go", type: "submit" }, words.send);
-  #aim = el("button", { class: "btn icon aim", type: "button", "aria-label": words.target, "aria-haspopup": "menu" }, icon("chevd"));
+  #submitButton = el("button", { class: "btn go", type: "submit" }, words.send);
+  #targetButton = el("button", { class: "btn icon aim", type: "button", "aria-label": words.target, "aria-haspopup": "menu" }, icon("chevd"));
   #form = el(
     "form",
     { class: "cform" },
     this.#picker,
     el("div", { class: "seg opseg", role: "group", "aria-label": words.operation }, ...this.#kinds),
     el("span", { class: "kv" }, this.#key, this.#how, this.#expected, el("span", {}, "→"), this.#value, this.#mode),
-    el("span", { class: "gos" }, this.#go, this.#aim),
+    el("span", { class: "gos" }, this.#submitButton, this.#targetButton),
   );
   #none = el("span", { class: "faint nothing" }, words.none);
-  /** Beginners have no form beside the list that says what it is. */
+  /** Labels the list in beginner mode, where the form is hidden. */
   #heading = el("span", { class: "faint requests", hidden: true }, words.requests);
   #list = el("ol", { class: "outcomes", "aria-label": words.outcomes });
-  #targets = createPopup(this.#aim, "targets");
+  #targets = createPopup(this.#targetButton, "targets");
   #joinOutcomes = createJoin(this.#list, {
     key: (/** @type {Outcome} */ outcome) => outcome.key,
     enter: () => el("li", {}, el("button", { type: "button" })),
@@ -103,8 +102,8 @@ class ClientStrip {
 
   /** @type {Kind} */
   #kind = "write";
-  /** @type {string|null} a server fixed by hand */
-  #only = null;
+  /** @type {string|null} the target server, if the user chose one */
+  #fixedTarget = null;
   /** @type {ViewModel|null} */
   #last = null;
 
@@ -122,13 +121,13 @@ class ClientStrip {
       event.preventDefault();
       this.#submit();
     });
-    this.#aim.addEventListener("click", () => this.#targets.toggle());
+    this.#targetButton.addEventListener("click", () => this.#targets.toggle());
     this.#targets.onopen = () => this.#fillTargets();
     this.#listenToSheet(root);
     this.#pick("write");
   }
 
-  /** On a phone the strip is a sheet that rises when it is wanted. @param {HTMLElement} root */
+  /** On a phone, open and close the strip as a bottom sheet. @param {HTMLElement} root */
   #listenToSheet(root) {
     root.addEventListener("wanted", () => {
       document.body.dataset.sheet = "client";
@@ -163,10 +162,10 @@ class ClientStrip {
   #submit() {
     const client = this.#last?.client;
     if (!client) return;
-    if (this.#go.getAttribute("aria-disabled") === "true") return this.send({ type: "toast", says: `${words.waits(client)}.` });
-    this.send({ type: "directive", text: `client ${client} ${this.#operation()}${this.#only ? ` to=${this.#only}` : ""}` });
+    if (this.#submitButton.getAttribute("aria-disabled") === "true") return this.send({ type: "toast", says: `${words.waits(client)}.` });
+    this.send({ type: "directive", text: `client ${client} ${this.#operation()}${this.#fixedTarget ? ` to=${this.#fixedTarget}` : ""}` });
     closeSheet();
-    // the next request is a different one, so that its entry can be distinguished
+    // Increment the value, so that the next request's log entry differs from this one.
     if (this.#kind === "read" || !/^\d+$/.test(this.#value.value)) return;
     if (this.#kind === "cas") this.#expected.value = this.#value.value;
     this.#value.value = String(Number(this.#value.value) + 1);
@@ -175,9 +174,9 @@ class ClientStrip {
   #fillTargets() {
     /** @param {string|null} id @param {string} says */
     const item = (id, says) => {
-      const chosen = this.#only === id ? icon("check") : el("i", { class: "ico" });
+      const chosen = this.#fixedTarget === id ? icon("check") : el("i", { class: "ico" });
       const node = el("li", { role: "menuitem", tabindex: -1 }, chosen, el("span", {}, says));
-      node.addEventListener("click", () => this.#aimAt(id));
+      node.addEventListener("click", () => this.#setTarget(id));
       return node;
     };
     const ids = Object.keys(this.#last?.state?.servers ?? {});
@@ -186,8 +185,8 @@ class ClientStrip {
   }
 
   /** @param {string|null} id */
-  #aimAt(id) {
-    this.#only = id;
+  #setTarget(id) {
+    this.#fixedTarget = id;
     this.#targets.close();
     if (this.#last) this.update(this.#last);
   }
@@ -202,7 +201,7 @@ class ClientStrip {
   /** @param {ViewModel} vm */
   #updatePicker(vm) {
     const ids = Object.keys(vm.state?.clients ?? {});
-    for (let i = 1; i <= CLIENTS; i++) if (!ids.includes(`c${i}`)) ids.push(`c${i}`);
+    for (let i = 1; i <= MIN_CLIENTS; i++) if (!ids.includes(`c${i}`)) ids.push(`c${i}`);
     if (ids.join() !== this.#picker.dataset.ids) {
       this.#picker.dataset.ids = ids.join();
       this.#picker.replaceChildren(...ids.map((id) => el("option", { value: id }, id)));
@@ -215,24 +214,24 @@ class ClientStrip {
     const before = this.#last;
     this.#last = vm;
     this.#form.hidden = Boolean(vm.recorded);
-    // no log of servers tells what clients asked
+    // Imported server logs contain no client requests.
     this.#root.hidden = Boolean(vm.recorded?.imported);
     if (!vm.state) return;
     const same = before?.state?.clients === vm.state.clients && steadyMark(before.state.servers) === steadyMark(vm.state.servers);
-    if (same && before.client === vm.client && this.#go.dataset.only === String(this.#only)) return;
-    this.#go.dataset.only = String(this.#only);
-    const target = this.#only ?? believed(vm.state.clients[vm.client], vm.state);
-    // who sees another server lead would not understand why the client asks this one
-    const strays = !this.#only && target !== null && vm.state.servers[target]?.role !== "leader" && leaderOf(vm.state) !== null;
-    setText(this.#go, this.#only ? words.sendOnly(this.#only) : target && !strays ? words.sendTo(target) : words.send);
+    if (same && before.client === vm.client && this.#submitButton.dataset.only === String(this.#fixedTarget)) return;
+    this.#submitButton.dataset.only = String(this.#fixedTarget);
+    const target = this.#fixedTarget ?? defaultTarget(vm.state.clients[vm.client], vm.state);
+    // If the client is about to contact a server that is not the leader, explain why in the tooltip.
+    const missesLeader = !this.#fixedTarget && target !== null && vm.state.servers[target]?.role !== "leader" && leaderOf(vm.state) !== null;
+    setText(this.#submitButton, this.#fixedTarget ? words.sendOnly(this.#fixedTarget) : target && !missesLeader ? words.sendTo(target) : words.send);
     const waits = vm.state.clients[vm.client]?.last === "pending";
-    setAttribute(this.#go, "aria-disabled", waits ? "true" : null);
-    setAttribute(this.#go, "title", waits ? words.waits(vm.client) : strays ? words.asksFirst(vm.client, target) : null);
+    setAttribute(this.#submitButton, "aria-disabled", waits ? "true" : null);
+    setAttribute(this.#submitButton, "title", waits ? words.waits(vm.client) : missesLeader ? words.asksFirst(vm.client, target) : null);
     this.#updatePicker(vm);
-    const outcomes = outcomesOf(vm.state, OUTCOMES);
+    const outcomes = outcomesOf(vm.state, MAX_OUTCOMES);
     setHidden(this.#none, outcomes.length > 0);
     setHidden(this.#heading, outcomes.length === 0);
-    // newest first: the order of the elements follows the order of the list
+    // Keep the elements in list order, newest first.
     this.#joinOutcomes(outcomes);
     outcomes.forEach((outcome, i) => {
       const node = this.#joinOutcomes.get(outcome.key);

@@ -1,4 +1,4 @@
-// Small makers of elements that the panels share. Nothing here knows what it draws.
+// Generic DOM helpers shared by all panels.
 
 const SVG = "http://www.w3.org/2000/svg";
 
@@ -12,7 +12,7 @@ const SVG = "http://www.w3.org/2000/svg";
  * @param {Element} node
  * @param {Attributes} attributes
  */
-function dress(node, attributes) {
+function applyAttributes(node, attributes) {
   for (const [name, value] of Object.entries(attributes)) {
     if (typeof value === "object" && value !== null) {
       for (const [event, listener] of Object.entries(value)) node.addEventListener(event, listener);
@@ -23,7 +23,7 @@ function dress(node, attributes) {
 }
 
 /**
- * An HTML element; `on` holds its listeners, null, undefined and false leave an attribute out.
+ * Create an HTML element. `on` maps event names to listeners. Attributes that are null, undefined or false are omitted.
  * @template {keyof HTMLElementTagNameMap} K
  * @param {K} tag
  * @param {Attributes} [attributes]
@@ -32,13 +32,13 @@ function dress(node, attributes) {
  */
 export function el(tag, attributes = {}, ...children) {
   const node = document.createElement(tag);
-  dress(node, attributes);
+  applyAttributes(node, attributes);
   for (const child of children) if (child) node.append(child);
   return node;
 }
 
 /**
- * An SVG element.
+ * Create an SVG element.
  * @template {keyof SVGElementTagNameMap} K
  * @param {K} tag
  * @param {Attributes} [attributes]
@@ -47,13 +47,13 @@ export function el(tag, attributes = {}, ...children) {
  */
 export function svg(tag, attributes = {}, ...children) {
   const node = document.createElementNS(SVG, tag);
-  dress(node, attributes);
+  applyAttributes(node, attributes);
   for (const child of children) if (child) node.append(child);
   return node;
 }
 
 /**
- * One of the page's symbols, hidden from screen readers: what it means is said beside it.
+ * Create an icon from the page's SVG symbols. It is hidden from screen readers, so it needs a label next to it.
  * @param {string} name
  */
 export function icon(name) {
@@ -61,7 +61,7 @@ export function icon(name) {
 }
 
 /**
- * Writes text only where it differs, so that an unchanged frame touches nothing.
+ * Set the text if it differs, so that an unchanged frame causes no DOM writes.
  * @param {Element} node
  * @param {string} text
  */
@@ -102,7 +102,7 @@ export function setProperty(node, name, value) {
 }
 
 /**
- * The classes that carry the colours of a term: six colours in a cycle, plain the first time and striped the next.
+ * Return the CSS classes that colour a term. Six colours repeat, and every second cycle is striped.
  * @param {number} term
  */
 export function termClass(term) {
@@ -118,7 +118,7 @@ export function termChip(term) {
 }
 
 /**
- * The outline that stands for a role: circle, diamond or square, dashed when the server is down.
+ * Create the glyph for a server's role: a circle, diamond or square, dashed if the server is down.
  * @param {import("../state_types.js").Server} server
  */
 export function roleGlyph(server) {

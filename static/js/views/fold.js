@@ -1,12 +1,12 @@
-// Indexes over the steps of a branch that grow with it instead of being computed again.
+// Incremental indexes over the steps of a branch.
 
 /**
  * @import { Step } from "../state_types.js"
  */
 
 /**
- * Folds a branch's steps into an index and looks at every step once. Steps are only ever
- * appended; a change of branch, or of the last step seen, starts over.
+ * Create an index that processes each step of a branch once. Steps are append-only, so the index is rebuilt only if the branch or the
+ * last processed step changes.
  * @template T
  * @param {() => T} begin
  * @param {(index: T, step: Step) => void} take
@@ -46,7 +46,7 @@ export function createFold(begin, take) {
 }
 
 /**
- * How many items of a list sorted by `key` have a key of at most `limit`.
+ * Count the items whose key is at most `limit`. The list must be sorted by `key`.
  * @template T
  * @param {T[]} list
  * @param {number} limit

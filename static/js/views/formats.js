@@ -1,6 +1,6 @@
-// What a run can be saved as. The titles are in `formats` of the words.
+// The export formats of a run. Their titles are in `formats` of words/en.js.
 
-/** How the file of each form ends. */
+/** The file extension of each format. */
 export const ENDINGS = {
   trace: ".trace.jsonl",
   script: ".raft",
@@ -15,13 +15,16 @@ export const ENDINGS = {
   jsonl: ".jsonl",
 };
 
-/** @typedef {keyof typeof ENDINGS} FileFormat "offline" is a page with all branches, "scenario" one of a lesson, "log" what a student's program did */
+/** @typedef {keyof typeof ENDINGS} FileFormat "offline" is a page with all branches, "scenario" a lesson scenario, "log" the log of a student's program */
 
 /** @type {readonly FileFormat[]} */
 export const SAVED = ["trace", "script", "offline", "scenario"];
-/** An offline page hands out what it was made of, and not itself. @type {readonly FileFormat[]} */
+/** The formats that an offline page can export. @type {readonly FileFormat[]} */
 export const FROM_OFFLINE = ["trace", "script"];
-/** A run of a student's program is no trace, which Figure 2's own servers repeat. @type {readonly FileFormat[]} */
+/**
+ * The formats for a run of a student's program. Traces are excluded, because they replay on the built-in servers.
+ * @type {readonly FileFormat[]}
+ */
 export const OF_PROGRAMS = ["script", "log", "offline"];
-/** What other programs read. @type {readonly FileFormat[]} */
+/** The formats for external tools. @type {readonly FileFormat[]} */
 export const FOR_TOOLS = ["svg", "shiviz", "tla", "mermaid", "perfetto", "jsonl"];

@@ -1,4 +1,4 @@
-// What the picture means, the list of keys, and what can be set about keys, motion and sound.
+// The help dialog: the legend, the keyboard shortcuts, and the settings for shortcuts, motion and sound.
 
 /** @import { Send } from "../view_types.js" */
 
@@ -7,7 +7,7 @@ import { help as words } from "../words/en_actions.js";
 import { el, icon, setText } from "./elements.js";
 import { pictureKey } from "./picture_key.js";
 
-/** @param {string} keys alternatives stand apart by a space */
+/** @param {string} keys alternative keys, separated by spaces */
 const keycaps = (keys) => el("dt", {}, ...keys.split(" ").map((key) => el("kbd", { class: "kbd" }, key)));
 
 /** @param {string} says @param {string} more @param {(on: boolean) => void} changed */
@@ -18,7 +18,7 @@ function setting(says, more, changed) {
   return { input, note, node: el("label", { class: "setting" }, input, el("span", {}, says), note) };
 }
 
-/** @param {Send} send @param {boolean} acts whether there is a cluster to act on; a recording is only looked at */
+/** @param {Send} send @param {boolean} acts whether the user can act on the cluster; false for a recording */
 function makeDialog(send, acts) {
   const close = el("button", { class: "btn ghost icon", type: "button", "aria-label": words.close }, icon("cross"));
   const shown = words.groups.map(({ title, keys }) => ({ title, keys: keys.filter(([, , does]) => acts || does !== "acts") }));

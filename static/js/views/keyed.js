@@ -1,20 +1,20 @@
-// Keyed join: one element per key, made once, updated while its item is there, taken away after.
+// A keyed join, as in d3-selection: each key has one element, which is created, updated and removed along with its item.
 
 /**
  * @template Item
  * @template {Element} Node
- * @typedef {object} Joining
+ * @typedef {object} JoinOptions
  * @property {(item: Item) => string} key
  * @property {(item: Item) => Node} enter
  * @property {(node: Node, item: Item) => void} update
- * @property {(node: Node, key: string) => void} [leave] takes the node away itself, at once or later
+ * @property {(node: Node, key: string) => void} [leave] must remove the node, immediately or later
  */
 
 /**
  * @template Item
  * @template {Element} Node
  * @param {Element} parent
- * @param {Joining<Item, Node>} joining
+ * @param {JoinOptions<Item, Node>} joining
  * @returns {{(items: Iterable<Item>): void, get(key: string): Node|undefined}}
  */
 export function createJoin(parent, { key, enter, update, leave }) {

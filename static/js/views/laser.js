@@ -1,4 +1,4 @@
-// The laser of the projector mode: a ring at the pointer, there while its key is held.
+// The laser pointer of projector mode: a ring that follows the mouse while a key is held.
 
 /** @import { ViewModel } from "../view_types.js" */
 
@@ -14,7 +14,7 @@ export function createLaser(root) {
   root.append(ring);
   const pointer = { x: innerWidth / 2, y: innerHeight / 2 };
   let allowed = false;
-  /** The key on the keyboard: with Shift it is let go of under another name. */
+  /** The physical key being held. `event.key` is unreliable here, because Shift can change it before the release. */
   let held = "";
 
   function place() {
@@ -40,7 +40,7 @@ export function createLaser(root) {
   addEventListener("keyup", ({ code }) => {
     if (code === held) off();
   });
-  // outside the window, the release of the key is not seen
+  // No keyup event arrives after the window loses focus.
   addEventListener("blur", off);
 
   return {

@@ -1,5 +1,5 @@
-// The menu of a server, a link or a message, at the pointer; on a phone a sheet. The line at its
-// foot is the script of the item in focus, so that the language is learned on the way.
+// The context menu of a server, link or message; a bottom sheet on a phone. Its footer shows the script of the focused item, which teaches
+// the script language.
 
 /** @import { MenuTarget, Send, ViewModel } from "../view_types.js" */
 /** @import { Item, Menu, Prompt } from "../input/menus.js" */
@@ -11,7 +11,7 @@ import { el, icon, setText } from "./elements.js";
 import { createPopup } from "./popup.js";
 
 /**
- * Whether a key press is the one that is printed.
+ * Return whether a key event matches a shortcut label.
  * @param {string} printed "C", "⇧C", ">"
  * @param {KeyboardEvent} event
  */
@@ -34,7 +34,7 @@ class ContextMenu {
   constructor(root, send) {
     this.send = send;
     this.#popup = createPopup(null, "context", root);
-    this.#popup.onkey = (event) => this.#key(event);
+    this.#popup.onkey = (event) => this.#onKey(event);
   }
 
   /** @param {MenuTarget} target @param {{x: number, y: number}} at */
@@ -47,10 +47,10 @@ class ContextMenu {
     this.#popup.open(at);
   }
 
-  /** Opens at one item's question. @param {MenuTarget} target @param {{x: number, y: number}} at @param {Prompt} prompt */
+  /** Open the menu directly at an item's prompt. @param {MenuTarget} target @param {{x: number, y: number}} at @param {Prompt} prompt */
   openPrompt(target, at, prompt) {
     this.open(target, at);
-    this.#ask(prompt);
+    this.#showPrompt(prompt);
   }
 
   /** @param {ViewModel} vm */
@@ -86,14 +86,14 @@ class ContextMenu {
   /** @param {Item} item */
   #choose(item) {
     if (item.why) return;
-    if (item.prompt) return this.#ask(item.prompt);
+    if (item.prompt) return this.#showPrompt(item.prompt);
     this.#popup.close();
     if (item.action) this.send(item.action);
     if (item.script) this.send({ type: "directive", text: item.script });
   }
 
   /** @param {Prompt} prompt */
-  #ask(prompt) {
+  #showPrompt(prompt) {
     const presets = prompt.presets.map(({ says, script }) => {
       const node = el("li", { role: "menuitem", tabindex: -1 }, el("span", { class: "mono" }, says));
       node.addEventListener("click", () => this.#run(script));
@@ -123,8 +123,8 @@ class ContextMenu {
     this.send({ type: "directive", text: script });
   }
 
-  /** The keys of the items work inside the menu as well. @param {KeyboardEvent} event */
-  #key(event) {
+  /** Handle the items' keyboard shortcuts while the menu is open. @param {KeyboardEvent} event */
+  #onKey(event) {
     const menu = this.#target && this.#last ? menuFor(this.#target, this.#last) : null;
     const item = menu?.groups.flat().find((one) => pressed(one.key, event));
     if (!item || event.target instanceof HTMLInputElement) return;

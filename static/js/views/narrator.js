@@ -1,4 +1,4 @@
-// Speaks what happens: each event while stepping, interesting ones at most every two seconds while playing.
+// Screen reader announcements: every event while stepping, and notable events at most every two seconds during playback.
 
 /** @import { Step } from "../state_types.js" */
 /** @import { ViewModel } from "../view_types.js" */
@@ -7,12 +7,15 @@ import { narrate } from "../raft/narrate.js";
 import { countUpTo } from "./fold.js";
 import { narrate as words } from "../words/en.js";
 
-const EVERY_MS = 2000;
-/** A jump over more steps than this is not read out step by step. */
-const FEW = 3;
-const SENTENCES = 3;
+const INTERVAL_MS = 2000;
+/** Jumps over more steps than this are not announced. */
+const MAX_STEPS = 3;
+const MAX_SENTENCES = 3;
 
-/** The steps between two pictures; after a jump, the one that is shown. @param {ViewModel} vm @param {ViewModel} before @returns {Step[]} */
+/**
+ * Return the steps passed between two frames. After a backward jump or a branch switch, return only the current step.
+ * @param {ViewModel} vm @param {ViewModel} before @returns {Step[]}
+ */
 export function passedSteps(vm, before) {
   if (vm.branch !== before.branch || vm.position <= before.position) return vm.step ? [vm.step] : [];
   const upTo = (/** @type {number} */ position) => countUpTo(vm.steps, position, (step) => step.position);
@@ -22,7 +25,7 @@ export function passedSteps(vm, before) {
 export class Narrator {
   /** @type {string[]} */
   #waiting = [];
-  #spoken_ms = -EVERY_MS;
+  #spoken_ms = -INTERVAL_MS;
   /** @type {ReturnType<typeof setTimeout>|undefined} */
   #timer;
   /** @type {ViewModel|null} */
@@ -40,12 +43,12 @@ export class Narrator {
   /** @param {string} says */
   speak(says) {
     this.#waiting.push(says);
-    const wait_ms = this.#spoken_ms + EVERY_MS - performance.now();
+    const wait_ms = this.#spoken_ms + INTERVAL_MS - performance.now();
     if (wait_ms <= 0) this.#flush();
     else this.#timer ??= setTimeout(() => this.#flush(), wait_ms);
   }
 
-  /** Answers at once what the user asked for or did. @param {string} says */
+  /** Announce the response to a user action immediately, dropping queued announcements. @param {string} says */
   answer(says) {
     this.#waiting = [says];
     this.#flush();
@@ -56,10 +59,10 @@ export class Narrator {
     this.#timer = undefined;
     if (this.#waiting.length === 0) return;
     this.#spoken_ms = performance.now();
-    // the latest sentences matter most; what was said before is stale by now
-    const says = this.#waiting.slice(-SENTENCES).join(" ");
+    // Announce only the latest sentences; older ones are out of date.
+    const says = this.#waiting.slice(-MAX_SENTENCES).join(" ");
     this.#waiting = [];
-    // a region that does not change is not read out again
+    // Screen readers ignore a live region whose text is unchanged, so vary it with a space.
     this.polite.textContent = this.polite.textContent === says ? `${says}\u00a0` : says;
   }
 
@@ -68,24 +71,24 @@ export class Narrator {
     const before = this.#last;
     this.#last = vm;
     if (!before || !vm.state || !before.state) return;
-    if (vm.position !== before.position || vm.branch !== before.branch) this.#tell(vm, before);
-    this.#tellRest(vm, before);
+    if (vm.position !== before.position || vm.branch !== before.branch) this.#announceSteps(vm, before);
+    this.#announceStatus(vm, before);
   }
 
   /** @param {ViewModel} vm @param {ViewModel} before */
-  #tell(vm, before) {
+  #announceSteps(vm, before) {
     const steps = passedSteps(vm, before);
     if (vm.playing) {
       for (const step of steps) if (step.interesting) for (const says of narrate(step, vm.state, vm.previous)) this.speak(says);
-    } else if (steps.length <= FEW && steps.length > 0) {
+    } else if (steps.length <= MAX_STEPS && steps.length > 0) {
       this.#waiting = [];
-      this.#spoken_ms = -EVERY_MS;
+      this.#spoken_ms = -INTERVAL_MS;
       this.speak(steps.flatMap((step) => narrate(step, vm.state, vm.previous)).join(" "));
     }
   }
 
   /** @param {ViewModel} vm @param {ViewModel} before */
-  #tellRest(vm, before) {
+  #announceStatus(vm, before) {
     for (const goal of vm.goals) {
       const was = before.goals.find(({ id }) => id === goal.id);
       if (!goal.met || !was || was.met) continue;

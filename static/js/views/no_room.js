@@ -1,22 +1,22 @@
-// Shown in place of the cluster when there is no room to show.
+// The error message that replaces the cluster when a room cannot be opened.
 
 import { at } from "../page/base.js";
 import { noRoom as words } from "../words/en.js";
 import { el } from "./elements.js";
 
-/** The address of this page without its seat: opening it makes a new room. */
+/** Return the page's URL without the fragment that identifies the room. Opening it creates a new room. */
 const freshAddress = () => location.pathname + location.search;
 
 /**
  * @param {HTMLElement} root
- * @param {string} says why; further lines are mistakes in a lesson, each with its place
- * @param {string} [address] where another room is opened; the same address when none is given
- * @param {string} [instead] what the way there is called
+ * @param {string} says the reason; any further lines are errors in a lesson, each with its location
+ * @param {string} [address] the URL that opens another room; defaults to the current one
+ * @param {string} [instead] the label of the link to `address`
  */
 export function showNoRoom(root, says, address, instead = words.again) {
   const [why, ...mistakes] = says.split("\n");
   const again = el("a", { class: "btn primary", href: address ?? freshAddress() }, mistakes.length > 0 ? words.retry : instead);
-  // the same address with another fragment is no new page to a browser
+  // Browsers do not reload when only the fragment changes.
   again.addEventListener("click", (event) => {
     event.preventDefault();
     history.replaceState(null, "", address ?? freshAddress());

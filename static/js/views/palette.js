@@ -1,4 +1,4 @@
-// One line in the script language, completed while it is typed.
+// The command palette: one line of Raft script, with autocompletion.
 
 /** @import { Send, ViewModel } from "../view_types.js" */
 
@@ -6,7 +6,7 @@ import { completions, PAGE_WORDS } from "../input/completions.js";
 import { palette as words, seconds } from "../words/en.js";
 import { el, setAttribute } from "./elements.js";
 
-const SHOWN = 8;
+const MAX_COMPLETIONS = 8;
 
 const INPUT = {
   class: "mono",
@@ -27,7 +27,7 @@ class Palette {
   /** @type {ViewModel|null} */
   #last = null;
   /** @type {import("../input/completions.js").Completion[]} */
-  #offers = [];
+  #completions = [];
   #picked = 0;
 
   /** @param {HTMLElement} root @param {Send} send */
@@ -38,7 +38,7 @@ class Palette {
       this.#picked = 0;
       this.#draw();
     });
-    this.#input.addEventListener("keydown", (event) => this.#key(event));
+    this.#input.addEventListener("keydown", (event) => this.#onKey(event));
     this.#dialog.addEventListener("click", (event) => {
       if (event.target === this.#dialog) this.#dialog.close();
     });
@@ -61,21 +61,21 @@ class Palette {
   }
 
   #draw() {
-    this.#offers = this.#last?.state ? completions(this.#input.value, this.#last.state).slice(0, SHOWN) : [];
-    this.#picked = Math.max(0, Math.min(this.#picked, this.#offers.length - 1));
-    this.#list.replaceChildren(...this.#offers.map(({ line, does }, i) => {
+    this.#completions = this.#last?.state ? completions(this.#input.value, this.#last.state).slice(0, MAX_COMPLETIONS) : [];
+    this.#picked = Math.max(0, Math.min(this.#picked, this.#completions.length - 1));
+    this.#list.replaceChildren(...this.#completions.map(({ line, does }, i) => {
       const chosen = i === this.#picked;
       const node = el("li", { id: `palette-${i}`, role: "option", class: chosen ? "on" : null, "aria-selected": String(chosen) });
       node.append(el("b", { class: "mono" }, line), el("span", {}, does));
-      node.addEventListener("click", () => this.#take(i));
+      node.addEventListener("click", () => this.#complete(i));
       return node;
     }));
-    setAttribute(this.#input, "aria-activedescendant", this.#offers.length ? `palette-${this.#picked}` : null);
+    setAttribute(this.#input, "aria-activedescendant", this.#completions.length ? `palette-${this.#picked}` : null);
   }
 
   /** @param {number} i */
-  #take(i) {
-    const offer = this.#offers[i];
+  #complete(i) {
+    const offer = this.#completions[i];
     if (!offer) return;
     this.#input.value = offer.whole ? offer.line : `${offer.line} `;
     this.#picked = 0;
@@ -91,15 +91,15 @@ class Palette {
   }
 
   /** @param {KeyboardEvent} event */
-  #key(event) {
+  #onKey(event) {
     const by = { ArrowDown: 1, ArrowUp: -1 }[event.key] ?? 0;
     if (event.key === "Enter") {
-      // Closing gives the focus back to a button, which would take this very key as a click.
+      // Closing returns focus to a button, which this same key press would then activate.
       event.preventDefault();
       return this.#run();
     }
-    if (event.key === "Tab") this.#take(this.#picked);
-    else if (by) this.#picked = (this.#picked + by + this.#offers.length) % Math.max(1, this.#offers.length);
+    if (event.key === "Tab") this.#complete(this.#picked);
+    else if (by) this.#picked = (this.#picked + by + this.#completions.length) % Math.max(1, this.#completions.length);
     else return;
     event.preventDefault();
     this.#draw();

@@ -1,4 +1,4 @@
-// Changes what is shown to what should be shown, and touches only what differs.
+// Minimal DOM patching: updates only the nodes and attributes that differ.
 
 /** @param {Element} shown @param {Element} wanted */
 function patchAttributes(shown, wanted) {
@@ -17,7 +17,7 @@ function patchNode(shown, wanted) {
 }
 
 /**
- * As `replaceChildren`, for nodes without listeners: equal ones stay.
+ * Replace the children of `parent`, reusing matching nodes. The new nodes must have no listeners.
  * @param {Element} parent
  * @param {(ChildNode|string)[]} wanted
  */

@@ -1,4 +1,4 @@
-// The five tabs at the foot of a phone.
+// The bottom tab bar of the phone layout.
 
 /** @import { Panel, Send, ViewModel } from "../view_types.js" */
 
@@ -26,7 +26,7 @@ export function createPhoneBar(root, send) {
         begun = true;
         showPanel(vm.lesson || vm.recorded?.imported?.program ? "lesson" : "logs");
       }
-      // a tab that another view opened shows on the phone as well
+      // Follow when another view switches the inspector tab.
       const shown = document.body.dataset.panel;
       const tab = vm.tab === "compare" ? "state" : vm.tab;
       if (shown !== "lesson" && shown !== "logs" && tab !== shown && tab !== "metrics") showPanel(tab);

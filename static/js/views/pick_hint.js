@@ -1,4 +1,4 @@
-// While a question waits for a pick, the stage says so and takes the answer, because the lesson may be out of sight.
+// A prompt on the stage for questions that are answered by picking. It can also submit the answer, because the lesson panel may be hidden.
 
 import { words } from "../words/en_panels.js";
 import { el, icon, setText } from "./elements.js";

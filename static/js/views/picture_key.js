@@ -1,4 +1,4 @@
-// What the shapes of the picture and of the logs mean, each beside a sample that is drawn like the real one.
+// The legend for the stage and the logs. Its samples use the same shapes and styles as the real elements.
 
 /** @import { Message, Server } from "../state_types.js" */
 
@@ -6,7 +6,7 @@ import { key as words } from "../words/en_key.js";
 import { el, roleGlyph, svg } from "./elements.js";
 import { classOf, shapeParts } from "./stage/shapes.js";
 
-/** The samples have the colour of one term. */
+/** The term whose colour the samples use. */
 const TERM = 3;
 
 /** @param {string} role @param {boolean} [up] */
@@ -21,7 +21,7 @@ function message(fields) {
   return svg("svg", { class: "keymsg", viewBox: "-26 -17 52 34" }, svg("g", { class: `msg ${classOf(sent)} tk${TERM}` }, ...shapeParts(sent, false)));
 }
 
-/** Three quarters of a timer are left. */
+/** Create an election timer ring with three quarters remaining. */
 const ring = () =>
   svg("svg", { class: "keymsg", viewBox: "-20 -20 40 40" }, svg("circle", { class: "timer-track", r: 16 }), svg("path", { class: "timer", d: "M0,-16A16,16 0 1 1 -16,0" }));
 
@@ -54,10 +54,10 @@ const logs = () => ({
 const list = (samples, says) =>
   el("dl", { class: "picturekey" }, ...Object.entries(says).map(([name, text]) => el("div", { "data-sign": name }, el("dt", { "aria-hidden": "true" }, samples[name]), el("dd", {}, text))));
 
-/** What the boxes of the logs mean. */
+/** Create the legend for log entries. */
 export const logKey = () => list(logs(), words.logs);
 
-/** The whole key, part by part. @returns {{title: string, node: HTMLElement}[]} */
+/** Create all sections of the legend. @returns {{title: string, node: HTMLElement}[]} */
 export const pictureKey = () => [
   { title: words.titles.servers, node: list(servers(), words.servers) },
   { title: words.titles.messages, node: list(messages(), words.messages) },

@@ -1,4 +1,4 @@
-// A list that opens at a button or at a point, takes the focus, and gives it back when it closes.
+// A popup menu anchored to a button or a point. It takes focus when it opens and restores it when it closes.
 
 import { scale } from "../page/projector.js";
 import { el } from "./elements.js";
@@ -17,7 +17,7 @@ function moveFocus(node, event) {
   const all = items(node);
   const here = all.indexOf(/** @type {HTMLElement} */ (document.activeElement));
   const [next, before] = [(here + 1) % all.length, (here - 1 + all.length) % all.length];
-  // in a field these keys move the cursor
+  // In a text field, Home and End move the caret.
   const ends = document.activeElement instanceof HTMLInputElement ? {} : { Home: 0, End: all.length - 1 };
   const places = { ArrowDown: next, ArrowUp: before, Tab: event.shiftKey ? before : next, ...ends };
   const place = places[/** @type {keyof typeof places} */ (event.key)];
@@ -28,15 +28,15 @@ function moveFocus(node, event) {
 
 export class Popup {
   isOpen = false;
-  /** Fills it, just before it opens. */
+  /** Called just before the popup opens, to fill it. */
   onopen = () => {};
-  /** Keys that are not its own. @type {(event: KeyboardEvent) => void} */
+  /** Called for keys that the popup does not handle. @type {(event: KeyboardEvent) => void} */
   onkey = () => {};
-  /** @type {Element|null} what had the focus before */
-  #before = null;
+  /** @type {Element|null} the element that had focus before the popup opened */
+  #previousFocus = null;
 
   /**
-   * @param {HTMLElement|null} anchor the button it belongs to; null: it opens at a point
+   * @param {HTMLElement|null} anchor the button that opens it, or null to open at a point
    * @param {string} kind
    * @param {HTMLElement} parent
    */
@@ -44,7 +44,7 @@ export class Popup {
     this.anchor = anchor;
     this.node = el("div", { class: `menu ${kind}`, role: "menu", hidden: true, tabindex: -1 });
     parent.append(this.node);
-    this.node.addEventListener("keydown", (event) => this.#key(event));
+    this.node.addEventListener("keydown", (event) => this.#onKey(event));
     this.node.addEventListener("focusin", () => this.#setTabStop());
     this.node.addEventListener("pointerover", ({ target, pointerType }) => {
       const item = target instanceof Element ? target.closest("[role=menuitem]") : null;
@@ -60,23 +60,23 @@ export class Popup {
   fill(label, ...children) {
     this.node.setAttribute("aria-label", label);
     this.node.replaceChildren(...children);
-    // a menu may hold nothing but items; with a field in it, it is a small dialog
-    this.node.setAttribute("role", this.#asks ? "dialog" : "menu");
+    // An ARIA menu may contain only menu items, so a popup with an input is a dialog.
+    this.node.setAttribute("role", this.#hasInput ? "dialog" : "menu");
   }
 
-  /** There is something to type in it. */
-  get #asks() {
+  /** Whether the popup contains an input. */
+  get #hasInput() {
     return this.node.querySelector("input") !== null;
   }
 
-  /** The one item that Tab would come to is the one in focus. */
+  /** Make the focused item the only tab stop. */
   #setTabStop() {
     for (const item of items(this.node)) item.tabIndex = item === document.activeElement ? 0 : -1;
   }
 
   /** @param {{x: number, y: number}} [at] */
   open(at) {
-    if (!this.isOpen) this.#before = document.activeElement;
+    if (!this.isOpen) this.#previousFocus = document.activeElement;
     this.isOpen = true;
     this.onopen();
     this.node.hidden = false;
@@ -88,12 +88,12 @@ export class Popup {
   close() {
     if (!this.isOpen) return;
     this.isOpen = false;
-    // what is hidden keeps the focus up to the next picture, and would take the keys that are pressed meanwhile
+    // A hidden element keeps focus until the next frame, and would swallow keys pressed in the meantime.
     if (this.node.contains(document.activeElement)) /** @type {HTMLElement} */ (document.activeElement).blur();
     this.node.hidden = true;
     this.anchor?.setAttribute("aria-expanded", "false");
-    const before = this.#before;
-    this.#before = null;
+    const before = this.#previousFocus;
+    this.#previousFocus = null;
     if (before instanceof HTMLElement || before instanceof SVGElement) before.focus({ preventScroll: true });
   }
 
@@ -102,7 +102,7 @@ export class Popup {
     else this.open();
   }
 
-  /** Keeps the list on the page. @param {{x: number, y: number}|undefined} at */
+  /** Position the popup within the viewport. @param {{x: number, y: number}|undefined} at */
   #place(at) {
     const z = scale();
     const box = this.anchor?.getBoundingClientRect();
@@ -114,9 +114,9 @@ export class Popup {
   }
 
   /** @param {KeyboardEvent} event */
-  #key(event) {
+  #onKey(event) {
     event.stopPropagation();
-    if (event.key === "Escape" || (event.key === "Tab" && !this.#asks)) this.close();
+    if (event.key === "Escape" || (event.key === "Tab" && !this.#hasInput)) this.close();
     else if (event.key === "Enter" || event.key === " ") {
       if (document.activeElement instanceof HTMLInputElement) return;
       /** @type {HTMLElement|null} */ (document.activeElement)?.click();

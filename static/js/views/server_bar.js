@@ -1,4 +1,4 @@
-// What can be done to the server that was clicked, above the stage: the first few of its actions, and the way to all.
+// The action bar for the selected server: its most common actions, and a button that opens the full menu.
 
 import { menuFor } from "../input/menus.js";
 import { stage as words } from "../words/en.js";
@@ -9,13 +9,13 @@ import { el, icon } from "./elements.js";
  * @import { Item } from "../input/menus.js"
  */
 
-/** Crash or restart, the timer or a heartbeat, the network, and pause. */
-const FIRST = [["C", "R"], ["E", "⇧E"], ["I"], ["P"]];
+/** The shortcuts of the actions to show: crash or restart, timeout or heartbeat, isolate, and pause. */
+const QUICK_KEYS = [["C", "R"], ["E", "⇧E"], ["I"], ["P"]];
 
-/** Of each pair the one that can be done now. @param {Item[]} items @returns {Item[]} */
-function firstOf(items) {
+/** Return the first enabled action of each group in `QUICK_KEYS`. @param {Item[]} items @returns {Item[]} */
+function quickActions(items) {
   const open = items.filter(({ why, script }) => !why && script);
-  return FIRST.flatMap((keys) => open.find(({ key }) => keys.includes(key)) ?? []);
+  return QUICK_KEYS.flatMap((keys) => open.find(({ key }) => keys.includes(key)) ?? []);
 }
 
 /**
@@ -46,7 +46,7 @@ export function createServerBar(stage, send) {
     update(vm) {
       const { selection, role, recorded, picking, view } = vm;
       const id = selection?.kind === "server" && role === "control" && !recorded && !picking && view !== "spacetime" ? selection.id : null;
-      const items = id ? firstOf(menuFor({ kind: "server", id }, vm)?.groups.flat() ?? []) : [];
+      const items = id ? quickActions(menuFor({ kind: "server", id }, vm)?.groups.flat() ?? []) : [];
       const look = id ? `${id} ${items.map(({ script }) => script).join()}` : "";
       if (look === drawn) return;
       drawn = look;

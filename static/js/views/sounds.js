@@ -1,4 +1,4 @@
-// A click for each commit and a low tone for each election, if the user turns sounds on.
+// Optional sounds: a click for each commit and a low tone for each election.
 
 /** @import { Step } from "../state_types.js" */
 /** @import { ViewModel } from "../view_types.js" */
@@ -12,13 +12,13 @@ import { soundWanted } from "../page/shell.js";
 const CLICK = { hertz: 1900, seconds: 0.03, loud: 0.09 };
 /** @type {Tone} */
 const LOW = { hertz: 150, seconds: 0.28, loud: 0.16 };
-/** What comes nearer than this to the last of its kind is not heard apart. */
-const APART_S = 0.09;
-/** After a jump, the events in between are not played. */
-const FEW = 40;
+/** The minimum gap between two tones of the same kind. Closer ones would blur together. */
+const MIN_GAP_S = 0.09;
+/** Jumps over more steps than this play no sound. */
+const MAX_STEPS = 40;
 
 /**
- * What a step sounds like: a leader's commit, and a candidate that stands.
+ * Return the tones for a step: one if an election starts, and one if a leader commits.
  * @param {Step} step
  * @param {(server: string) => boolean} leads
  * @returns {Tone[]}
@@ -41,8 +41,8 @@ class Sounds {
   update(vm) {
     const before = this.#before;
     this.#before = vm;
-    const goesOn = before?.state && vm.state && vm.branch === before.branch && vm.position > before.position;
-    if (!goesOn || !soundWanted() || vm.position - before.position > FEW) return;
+    const advanced = before?.state && vm.state && vm.branch === before.branch && vm.position > before.position;
+    if (!advanced || !soundWanted() || vm.position - before.position > MAX_STEPS) return;
     const leads = (/** @type {string} */ id) => vm.state?.servers[id]?.role === "leader";
     for (const step of passedSteps(vm, before)) for (const tone of tonesOf(step, leads)) this.#play(tone);
   }
@@ -51,7 +51,7 @@ class Sounds {
   #play(tone) {
     const audio = this.#audio ??= new AudioContext();
     const at_s = audio.currentTime;
-    if (at_s - (this.#last.get(tone) ?? -1) < APART_S) return;
+    if (at_s - (this.#last.get(tone) ?? -1) < MIN_GAP_S) return;
     this.#last.set(tone, at_s);
     const source = new OscillatorNode(audio, { frequency: tone.hertz });
     const volume = new GainNode(audio, { gain: tone.loud });

@@ -1,5 +1,5 @@
-// Short lines over the top bar: refusals, errors, what a fork did. Each stays six
-// seconds, longer while the pointer or the focus is on it; what was asked for stays until it is closed.
+// Toasts for refusals, errors and forks. A toast disappears after six seconds unless it is hovered or focused. One that the user requested
+// stays until it is closed.
 
 /** @import { Notice } from "../lab.js" */
 
@@ -7,7 +7,7 @@ import { toast as words } from "../words/en.js";
 import { el, icon } from "./elements.js";
 
 const STAY_MS = 6000;
-const AT_MOST = 3;
+const MAX_TOASTS = 3;
 
 /** @param {HTMLElement} root */
 export function createToasts(root) {
@@ -34,7 +34,7 @@ export function createToasts(root) {
   }
 
   return {
-    /** Closes what stays until it is closed: somebody who turns the page has read it. @param {string} [about] one thing only */
+    /** Close the persistent toasts, for example when the lesson page changes. @param {string} [about] only those on this topic */
     dismiss(about) {
       for (const one of /** @type {NodeListOf<HTMLElement>} */ (list.querySelectorAll(".toast.stays"))) if (!about || one.dataset.about === about) leave(one);
     },
@@ -59,7 +59,7 @@ export function createToasts(root) {
         el("button", { class: "btn ghost icon sm", type: "button", "aria-label": words.close, on: close }, icon("cross")),
       );
       list.append(toast);
-      while (list.children.length > AT_MOST) list.firstElementChild?.remove();
+      while (list.children.length > MAX_TOASTS) list.firstElementChild?.remove();
       if (!stays) leaveLater(toast);
     },
   };

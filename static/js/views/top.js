@@ -1,4 +1,4 @@
-// The bar at the top: where you are, whether the line is up, export, theme, help.
+// The top bar: breadcrumbs, connection status, export, theme and help.
 
 /** @import { FileFormat, Send, ViewModel } from "../view_types.js" */
 
@@ -26,14 +26,14 @@ function crumbs(vm) {
 }
 
 /**
- * What is said of the line to the room, or that this is a recording and has none.
+ * Return the connection status, or the details of the recording on an offline page.
  * @param {ViewModel} vm
  * @returns {(Node|string)[]}
  */
-function sessionLine({ recorded, connection, viewers, edge }) {
+function sessionStatus({ recorded, connection, viewers, edge }) {
   if (!recorded) return [connection.state === "open" && viewers > 1 ? words.viewers(viewers) : words.connection[connection.state]];
   const sign = el("span", { class: "rec-ok" }, icon(recorded.difference || recorded.imported?.findings ? "alert" : "check"), el("span", {}, recording.isVerified(recorded)));
-  // the page is made when somebody asks for it, which says nothing of the log
+  // For an imported log, the export date is meaningless, so show the log's duration.
   const when = recorded.imported ? recording.length(edge.time_us) : recording.date(recorded.recorded_s || recorded.exported_s);
   return [el("b", {}, recorded.imported && !recorded.imported.program ? recording.log : recording.eyebrow), el("span", { class: "rec-of" }, recorded.source), sign, el("span", { class: "rec-at faint" }, when)];
 }
@@ -49,18 +49,18 @@ export function createTop(root, send) {
   const said = el("span", {});
   const role = el("span", { class: "chip" }, words.watching);
   const session = el("div", { class: "session", role: "group", "aria-label": words.session }, dot, said, role);
-  const exporter = el("button", { class: "btn ghost exp", type: "button", "aria-haspopup": "menu", "aria-expanded": "false" });
-  exporter.append(icon("export"), el("span", { class: "lbl" }, words.exportTrace));
+  const exportButton = el("button", { class: "btn ghost exp", type: "button", "aria-haspopup": "menu", "aria-expanded": "false" });
+  exportButton.append(icon("export"), el("span", { class: "lbl" }, words.exportTrace));
   const projector = tool("cast", words.projector, () => send({ type: "projector" }));
   projector.classList.add("proj");
-  const themer = tool("theme", "", () => send({ type: "theme" }));
-  const helper = tool("help", words.help, () => send({ type: "help" }));
+  const themeButton = tool("theme", "", () => send({ type: "theme" }));
+  const helpButton = tool("help", words.help, () => send({ type: "help" }));
   const verified = el("span", { class: "chip ok", hidden: true }, icon("check"), el("span", {}, replay.verified));
   const edition = el("span", { class: "chip", hidden: true });
-  root.append(edition, verified, session, el("div", { class: "tools" }, exporter, projector, ...(language ? [language] : []), themer, helper));
+  root.append(edition, verified, session, el("div", { class: "tools" }, exportButton, projector, ...(language ? [language] : []), themeButton, helpButton));
 
-  const popup = createPopup(exporter, "exportm");
-  exporter.addEventListener("click", () => popup.toggle());
+  const popup = createPopup(exportButton, "exportm");
+  exportButton.addEventListener("click", () => popup.toggle());
   let drawn = "";
 
   /** @param {number} steps @param {boolean} offline @param {boolean} played */
@@ -102,9 +102,9 @@ export function createTop(root, send) {
       ));
       document.title = `${parts.at(-1)} | Orbital Raft`;
       setAttribute(session, "data-state", vm.connection.state);
-      said.replaceChildren(...sessionLine(vm));
+      said.replaceChildren(...sessionStatus(vm));
       setAttribute(session, "data-recorded", vm.recorded ? (vm.recorded.difference || vm.recorded.imported?.findings ? "differs" : "verified") : null);
-      exporter.hidden = Boolean(vm.recorded?.imported);
+      exportButton.hidden = Boolean(vm.recorded?.imported);
       setAttribute(session, "aria-label", vm.recorded ? recording.eyebrow : words.session);
       setAttribute(session, "title", vm.recorded ? recording.line(vm.recorded) : null);
       role.hidden = vm.role === "control" || Boolean(vm.recorded);
@@ -113,10 +113,10 @@ export function createTop(root, send) {
       edition.textContent = words.edition(vm.edition.own);
       setAttribute(edition, "title", words.editionText(vm.edition.newest));
       if (vm.replay) setAttribute(verified, "title", replay.of(vm.replay));
-      // quiet when all is well: one person at the controls needs no word about the line
+      // Hide the status when the only viewer is connected and in control.
       session.hidden = vm.connection.state === "open" && vm.viewers < 2 && vm.role === "control";
       setAttribute(projector, "aria-pressed", String(vm.projector === true));
-      setAttribute(themer, "aria-label", words.theme(vm.theme === "dark" ? "light" : "dark"));
+      setAttribute(themeButton, "aria-label", words.theme(vm.theme === "dark" ? "light" : "dark"));
     },
   };
 }

@@ -13,12 +13,12 @@ import { bring, keepEquations } from "./reading.js";
 /**
  * @import { Question } from "../../frames.js"
  * @import { Send, ViewModel } from "../../view_types.js"
- * @import { Asking } from "../question/asking.js"
+ * @import { QuestionContext } from "../question/asking.js"
  */
 
 const MARKS = /** @type {const} */ ({ open: "lock", locked: "lock", chosen: "lock", right: "check", wrong: "cross", skipped: "chevr", missed: "lock", closed: "lock", told: "eye" });
 
-/** @type {Record<Question["kind"], (asking: Asking) => (Node|null)[]>} */
+/** @type {Record<Question["kind"], (asking: QuestionContext) => (Node|null)[]>} */
 const KINDS = { predict: drawChoices, design: drawChoices, pick: drawPick, order: drawOrder, number: drawNumber };
 
 /**
@@ -130,7 +130,7 @@ export class QuestionBox {
     return this.#shown?.state === "open" && !this.#isRecorded;
   }
 
-  /** What the kind is drawn from. @param {Question} question @returns {Asking} */
+  /** What the kind is drawn from. @param {Question} question @returns {QuestionContext} */
   #asking(question) {
     return {
       question,

@@ -1,26 +1,26 @@
-// What the kinds of question have in common: what is drawn of each, and what it is given.
+// Types and helpers shared by all kinds of question.
 
 /** @import { Question } from "../../frames.js" */
 /** @import { Send, ViewModel } from "../../view_types.js" */
 
 /**
- * @typedef {object} Asking
+ * @typedef {object} QuestionContext
  * @property {Question} question
- * @property {string|null} draft what is chosen and not locked in yet, as the answer will be sent
- * @property {boolean} open it can be answered
- * @property {boolean} mayAnswer by this viewer
- * @property {(draft: string, focus?: string) => void} choose draws again, with the focus on what the selector finds
- * @property {(draft: string|null) => void} type takes what is being typed, and draws nothing
+ * @property {string|null} draft the answer chosen but not yet submitted, in the format in which it is sent
+ * @property {boolean} open whether the question still accepts an answer
+ * @property {boolean} mayAnswer whether this viewer is allowed to answer
+ * @property {(draft: string, focus?: string) => void} choose sets the draft, redraws, and focuses the element that matches the selector
+ * @property {(draft: string|null) => void} type sets the draft without redrawing, for use while typing
  * @property {() => void} lock
  * @property {Send} send
  * @property {ViewModel} vm
  */
 
 /**
- * The answer on show: the draft while it is open, then what was locked in.
- * @param {Asking} asking
+ * Return the answer to display: the draft while the question is open, otherwise the submitted answer.
+ * @param {QuestionContext} asking
  */
-export const onShow = ({ question, draft, open }) => open ? draft : question.chosen;
+export const shownAnswer = ({ question, draft, open }) => open ? draft : question.chosen;
 
-/** Whether the run has said what is right. @param {Question} question */
+/** Return whether the answer has been marked right or wrong. @param {Question} question */
 export const isJudged = ({ state }) => state === "right" || state === "wrong";

@@ -1,32 +1,32 @@
-// Options of which one is chosen: a prediction, or a design.
+// Single-choice questions: predictions and design choices.
 
 import { words } from "../../words/en_panels.js";
 import { el, icon } from "../elements.js";
-import { isJudged, onShow } from "./asking.js";
+import { isJudged, shownAnswer } from "./asking.js";
 
-/** @import { Asking } from "./asking.js" */
+/** @import { QuestionContext } from "./asking.js" */
 
 export const LETTERS = "abcd";
 
-/** @param {Asking} asking */
+/** @param {QuestionContext} asking */
 export function drawChoices(asking) {
   return asking.question.options.map((option, order) => drawOption(asking, option, order));
 }
 
 /**
- * @param {Asking} asking
+ * @param {QuestionContext} asking
  * @param {{id: string, says: string}} option
  * @param {number} order
  */
 function drawOption(asking, option, order) {
   const { question, open, mayAnswer } = asking;
-  const chosen = onShow(asking) === option.id;
+  const chosen = shownAnswer(asking) === option.id;
   const input = el("input", { type: "radio", name: `question-${question.id}`, value: option.id, checked: chosen, disabled: !open || !mayAnswer });
   input.addEventListener("change", () => asking.choose(option.id, `input[value="${CSS.escape(option.id)}"]`));
-  const told = !open && isJudged(question);
-  // of a design each branch tells how its own fared, and nothing of the others
-  const right = told && question.kind === "predict" && question.came_true === option.id;
-  const mark = right || (told && chosen) ? icon(right || question.state === "right" ? "check" : "cross") : null;
+  const revealed = !open && isJudged(question);
+  // For a design choice, each branch reveals only the result of its own option.
+  const right = revealed && question.kind === "predict" && question.came_true === option.id;
+  const mark = right || (revealed && chosen) ? icon(right || question.state === "right" ? "check" : "cross") : null;
   const label = el("label", { class: `opt${chosen ? " on" : ""}${open ? "" : " fixed"}${right ? " right" : ""}` }, input, el("span", {}, option.says), mark);
   if (right) label.append(el("span", { class: "vh" }, words.lesson.rightOne));
   label.title = open ? words.lesson.letter(LETTERS[order] ?? "") : "";
@@ -34,8 +34,8 @@ function drawOption(asking, option, order) {
 }
 
 /**
- * The option that a letter chooses.
- * @param {Asking} asking
+ * Return the ID of the option that a letter key selects, or null.
+ * @param {QuestionContext} asking
  * @param {string} key
  */
 export function optionOf({ question }, key) {

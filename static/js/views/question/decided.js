@@ -1,4 +1,4 @@
-// The step that decided a question: what happened in it, and the rule that it rests on, clause by clause.
+// Shows the step that decided a question, and the clauses of the rule behind it.
 
 import { joining } from "../../words/en.js";
 import { words } from "../../words/en_panels.js";
@@ -9,9 +9,9 @@ import { ruleItem } from "../inspector/rule_item.js";
 /** @import { Send, ViewModel } from "../../view_types.js" */
 
 /**
- * Whether a position of a branch belongs to the past of the branch on show.
+ * Return whether a position on the branch `of` is part of the current branch's history.
  * @param {Pick<ViewModel, "branch"|"branches">} vm
- * @param {string|null} of null: of the one on show
+ * @param {string|null} of a branch ID, or null for the current branch
  * @param {number} position
  */
 export function isPast({ branch, branches }, of, position) {
@@ -25,7 +25,7 @@ export function isPast({ branch, branches }, of, position) {
 
 /**
  * @param {Question} question
- * @param {Send|null} send null where another branch decided: there is nothing to show here
+ * @param {Send|null} send null if the step is on another branch, in which case no link to it is shown
  * @returns {HTMLElement|null}
  */
 export function drawDecided({ decided }, send) {
@@ -39,7 +39,10 @@ export function drawDecided({ decided }, send) {
   return el("div", { class: "decided", role: "group", "aria-label": words.lesson.decided }, el("p", {}, joining.next(headline), link), verdict && drawRule(verdict));
 }
 
-/** The rule is folded: its ticks and crosses look like marks for the answer, and would push the verdict out of sight. @param {Verdict} verdict */
+/**
+ * Draw the rule collapsed. Its ticks and crosses could be mistaken for marks on the answer, and would push the verdict out of view.
+ * @param {Verdict} verdict
+ */
 function drawRule(verdict) {
   if (verdict.clauses.length === 0) return null;
   const clauses = el("ol", { class: "rules" }, ...verdict.clauses.map((clause) => ruleItem(clause, verdict)));

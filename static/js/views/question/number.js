@@ -1,15 +1,15 @@
-// A number is typed, and compared with a value of the run.
+// Numeric questions: the answer is compared with a value from the run.
 
 import { words } from "../../words/en_panels.js";
 import { el, icon } from "../elements.js";
 import { isJudged } from "./asking.js";
 
-/** @import { Asking } from "./asking.js" */
+/** @import { QuestionContext } from "./asking.js" */
 
 const NUMBER = /^-?\d{1,9}(?:\.\d{1,6})?$/;
 
 /**
- * What was typed as an answer: a comma is a point, spaces mean nothing; null when it is no number.
+ * Normalize a typed number, or return null if it is invalid. Spaces are ignored and a decimal comma is accepted.
  * @param {string} typed
  */
 export function numberIn(typed) {
@@ -17,7 +17,7 @@ export function numberIn(typed) {
   return NUMBER.test(text) ? text : null;
 }
 
-/** @param {Asking} asking */
+/** @param {QuestionContext} asking */
 export function drawNumber(asking) {
   const { question, open, mayAnswer, draft } = asking;
   const unit = question.unit ? el("span", { class: "unit" }, question.unit) : null;

@@ -1,13 +1,13 @@
-// Steps are brought into an order: by dragging, by the two buttons of each, or by Alt with an arrow key.
+// Ordering questions. Items are moved by dragging, with their up and down buttons, or with Alt and an arrow key.
 
 import { words } from "../../words/en_panels.js";
 import { el, icon } from "../elements.js";
-import { isJudged, onShow } from "./asking.js";
+import { isJudged, shownAnswer } from "./asking.js";
 
-/** @import { Asking } from "./asking.js" */
+/** @import { QuestionContext } from "./asking.js" */
 
 /**
- * An order in which one item has another place.
+ * Return a copy of `order` with `item` moved to index `to`.
  * @param {string[]} order
  * @param {string} item
  * @param {number} to
@@ -19,13 +19,13 @@ export function moved(order, item, to) {
 }
 
 /**
- * Groups of items in the order in which they came true: "a,b=c" is a, then b and c together.
+ * Parse the actual order into groups of simultaneous items: "a,b=c" means a, then b and c together.
  * @param {string} came_true
  */
 export const groupsOf = (came_true) => came_true.split(",").map((group) => group.split("="));
 
 /**
- * The items of an answer that stand where the run has them.
+ * Return the items of an answer that are in the correct position.
  * @param {string[]} order
  * @param {string} came_true
  */
@@ -34,29 +34,29 @@ export function inPlace(order, came_true) {
   return order.filter((item, at) => places[at]?.includes(item));
 }
 
-/** @param {Asking} asking @returns {string[]} */
-const orderOf = (asking) => onShow(asking)?.split(",") ?? asking.question.options.map(({ id }) => id);
+/** @param {QuestionContext} asking @returns {string[]} */
+const orderOf = (asking) => shownAnswer(asking)?.split(",") ?? asking.question.options.map(({ id }) => id);
 
-/** @param {Asking} asking */
+/** @param {QuestionContext} asking */
 export function drawOrder(asking) {
   const { question, open } = asking;
   const order = orderOf(asking);
   const how = open ? el("p", { class: "how" }, words.lesson.order.how) : null;
   const right = isJudged(question) && question.chosen !== null ? inPlace(order, question.came_true ?? "") : null;
   const list = el("ol", { class: `order${open ? "" : " fixed"}`, "aria-label": words.lesson.order.label }, ...order.map((id, at) => drawItem(asking, order, id, at, right)));
-  const told = isJudged(question) && question.state === "wrong" && question.came_true ? cameTrue(asking) : [];
-  return [how, list, ...told];
+  const solution = isJudged(question) && question.state === "wrong" && question.came_true ? drawActualOrder(asking) : [];
+  return [how, list, ...solution];
 }
 
-/** What the run made of it. @param {Asking} asking */
-function cameTrue({ question }) {
+/** Draw the order in which the items actually happened. @param {QuestionContext} asking */
+function drawActualOrder({ question }) {
   const says = (/** @type {string} */ id) => question.options.find((option) => option.id === id)?.says ?? id;
   const items = groupsOf(question.came_true ?? "").map((group) => el("li", {}, group.map(says).join(words.lesson.order.together)));
   return [el("p", { class: "how" }, words.lesson.order.itWent), el("ol", { class: "order fixed went" }, ...items)];
 }
 
 /**
- * @param {Asking} asking
+ * @param {QuestionContext} asking
  * @param {string[]} order
  * @param {string} id
  * @param {number} at
@@ -86,7 +86,7 @@ function drawItem(asking, order, id, at, right) {
 
 /**
  * @param {HTMLElement} item
- * @param {Asking} asking
+ * @param {QuestionContext} asking
  * @param {string[]} order
  * @param {string} id
  * @param {number} at

@@ -1,4 +1,4 @@
-// How the class answered a question, once that is revealed.
+// The distribution of the class's answers to a question, shown once it is revealed.
 
 /** @import { Answered } from "../../view_types.js" */
 

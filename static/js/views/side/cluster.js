@@ -1,18 +1,18 @@
-// A cluster as its line of script, and whether its times let it keep a leader (paper 5.6). Pure.
+// Converts cluster settings to a line of script, and checks whether their timing allows a stable leader (paper 5.6). No DOM access.
 
 /**
  * @typedef {object} Cluster
  * @property {number} servers
  * @property {number} seed
  * @property {string} timing
- * @property {[number, number]} election_timeout in microseconds, as all times
+ * @property {[number, number]} election_timeout in microseconds, like all times here
  * @property {number} heartbeat
  * @property {[number, number]} latency
  * @property {[number, number]} fsync
  * @property {number} loss percent
  * @property {number} duplicate percent
  * @property {Record<string, boolean>} on
- * @property {number} snapshot_every 0 is never
+ * @property {number} snapshot_every 0 disables snapshots
  */
 
 /** @typedef {Pick<Cluster, "election_timeout"|"heartbeat"|"latency"|"fsync">} Times */
@@ -24,7 +24,7 @@ export const TIMINGS = {
   wan: { election_timeout: [1_000_000, 2_000_000], heartbeat: 150_000, latency: [40_000, 120_000], fsync: [1_000, 5_000] },
 };
 
-/** What can be on or off, and its default. @type {Record<string, boolean>} */
+/** The boolean options and their defaults. @type {Record<string, boolean>} */
 export const OPTIONS = { pre_vote: false, check_quorum: false, leader_stickiness: false, noop: true, parallel_disk: true };
 
 /** @returns {Cluster} */
@@ -51,7 +51,7 @@ const range = ([low, high]) => (low === high ? duration(low) : `${duration(low)}
 /** @param {unknown} one @param {unknown} other */
 const same = (one, other) => JSON.stringify(one) === JSON.stringify(other);
 
-/** The line of script; only what differs from the preset and the defaults is said. @param {Cluster} cluster */
+/** Return the `cluster` line of script, omitting values that match the preset or the defaults. @param {Cluster} cluster */
 export function clusterLine(cluster) {
   const preset = TIMINGS[cluster.timing];
   const words = ["cluster", ...Array.from({ length: cluster.servers }, (_, i) => `S${i + 1}`), `seed=${cluster.seed}`];
@@ -69,12 +69,12 @@ export function clusterLine(cluster) {
 /** @typedef {"steady"|"fair"|"slow"|"deaf"} Stability */
 
 /**
- * Whether an elected leader lasts: on average, a broadcast has to be much quicker than an election timeout (5.6).
+ * Estimate whether an elected leader will last. The mean broadcast time must be well below the election timeout (paper 5.6).
  * @param {Times} times
  * @returns {{broadcast_us: number, ratio: number, verdict: Stability}}
  */
 export function stability({ election_timeout: [least], heartbeat, latency, fsync }) {
-  // A request goes out, is written down, and its answer comes back.
+  // One round trip plus one fsync, both at their mean.
   const broadcast_us = latency[0] + latency[1] + (fsync[0] + fsync[1]) / 2;
   const ratio = least / broadcast_us;
   const verdict = heartbeat + latency[1] >= least ? "deaf" : ratio >= 10 ? "steady" : ratio >= 2 ? "fair" : "slow";

@@ -1,4 +1,5 @@
-// Break a rule: the rules in Figure 2's order, each with the ways to change it on this branch and to find the harm.
+// The "Break a rule" panel. It lists the rules in Figure 2's order, with buttons to enable each variant on this branch and to search for a
+// violation.
 
 /** @import { Box, Rule, Variant } from "../../raft/rulebook.js" */
 /** @import { Send, View, ViewModel } from "../../view_types.js" */
@@ -8,15 +9,15 @@ import { rules as words } from "../../words/en_side.js";
 import { el, icon, setAttribute } from "../elements.js";
 import { SearchBox } from "./search_box.js";
 
-/** @param {Rule} rule @param {string[]} sought words in lower case */
-function speaksOf(rule, sought) {
+/** @param {Rule} rule @param {string[]} terms lowercase search terms */
+function matchesFilter(rule, terms) {
   const said = [rule.title, ...rule.clauses.map((one) => one.question), ...rule.variants.flatMap((one) => [one.title, one.story, one.name])];
   const text = said.join(" ").toLowerCase();
-  return sought.every((word) => text.includes(word));
+  return terms.every((word) => text.includes(word));
 }
 
-/** How many ways there are to break it. @param {number} n */
-function waysNode(n) {
+/** Create the badge that shows a rule's number of variants. @param {number} n */
+function variantCount(n) {
   if (n === 0) return null;
   return el("span", { class: "faint num ways", title: words.ways(n) }, icon("scissors"), String(n), el("span", { class: "vh" }, ` ${words.ways(n)}`));
 }
@@ -29,7 +30,7 @@ class RulesPanel {
   #search;
   /** @type {{rule: Rule, node: HTMLElement}[]} */
   #rules = [];
-  /** @type {Map<string, HTMLButtonElement>} the switch of each variant */
+  /** @type {Map<string, HTMLButtonElement>} the toggle button of each variant */
   #switches = new Map();
   /** @type {string[]} */
   #variant = [];
@@ -40,13 +41,13 @@ class RulesPanel {
     this.send = send;
     this.#search = new SearchBox(send);
     root.append(this.#search.node, el("p", { class: "narr" }, words.text), this.#changed, this.#filter, this.#nothing, this.#boxes);
-    this.#filter.addEventListener("input", () => this.#choose());
-    this.#ask();
+    this.#filter.addEventListener("input", () => this.#applyFilter());
+    this.#load();
   }
 
-  #ask() {
+  #load() {
     rulebook().then((boxes) => this.#fill(boxes), () => {
-      const again = el("button", { class: "btn sm", type: "button", on: { click: () => this.#ask() } }, words.again);
+      const again = el("button", { class: "btn sm", type: "button", on: { click: () => this.#load() } }, words.again);
       this.#boxes.replaceChildren(el("p", {}, words.failed), again);
     });
   }
@@ -59,7 +60,7 @@ class RulesPanel {
     }));
     this.#drawn = "";
     this.#draw();
-    this.#choose();
+    this.#applyFilter();
   }
 
   /** @param {Rule} rule */
@@ -68,7 +69,7 @@ class RulesPanel {
     const node = el(
       "details",
       { class: "rule" },
-      el("summary", {}, el("span", {}, rule.title), waysNode(rule.variants.length)),
+      el("summary", {}, el("span", {}, rule.title), variantCount(rule.variants.length)),
       el("p", { class: "faint cite" }, rule.source),
       clauses.length > 0 ? el("ol", { class: "clauses" }, ...clauses) : null,
       ...rule.variants.map((one) => this.#variantNode(one)),
@@ -81,7 +82,7 @@ class RulesPanel {
   /** @param {Variant} variant */
   #variantNode(variant) {
     const { name } = variant;
-    const turn = el("button", { class: "btn sm", type: "button", "aria-pressed": "false", on: { click: () => this.#turn(name) } }, words.change);
+    const turn = el("button", { class: "btn sm", type: "button", "aria-pressed": "false", on: { click: () => this.#toggle(name) } }, words.change);
     this.#switches.set(name, turn);
     const find = el("button", { class: "btn sm", type: "button", on: { click: () => this.send({ type: "find_break", variant: name, seed: 1 }) } }, icon("search"), words.find);
     const facts = [words.breaks(variant.violates), variant.servers > 2 ? words.needs(variant.servers) : ""].filter(Boolean).join(", ");
@@ -95,27 +96,27 @@ class RulesPanel {
     );
   }
 
-  /** Changes a rule on the branch on show, or puts it back. @param {string} name */
-  #turn(name) {
+  /** Toggle a variant on the current branch. @param {string} name */
+  #toggle(name) {
     const rest = this.#variant.filter((one) => one !== name);
     const wanted = rest.length < this.#variant.length ? rest : [...rest, name];
     this.send({ type: "directive", text: `set variant=${wanted.join(",") || "none"}` });
   }
 
-  /** Shows the rules that speak of what was typed; of few, everything. */
-  #choose() {
+  /** Show only the rules that match the filter, and expand them if there are few. */
+  #applyFilter() {
     if (this.#rules.length === 0) return;
-    const sought = this.#filter.value.toLowerCase().split(/\s+/).filter(Boolean);
+    const terms = this.#filter.value.toLowerCase().split(/\s+/).filter(Boolean);
     let shown = 0;
     for (const { rule, node } of this.#rules) {
-      node.hidden = !speaksOf(rule, sought);
+      node.hidden = !matchesFilter(rule, terms);
       if (!node.hidden) shown++;
     }
     for (const box of this.#boxes.children) {
       /** @type {HTMLElement} */ (box).hidden = [...box.querySelectorAll("details")].every((node) => node.hidden);
     }
     this.#nothing.textContent = shown === 0 ? words.nothing(this.#filter.value.trim()) : "";
-    if (sought.length > 0 && shown <= 3) for (const { node } of this.#rules) node.toggleAttribute("open", !node.hidden);
+    if (terms.length > 0 && shown <= 3) for (const { node } of this.#rules) node.toggleAttribute("open", !node.hidden);
   }
 
   #draw() {
@@ -128,7 +129,7 @@ class RulesPanel {
       turn.textContent = on ? words.restore : words.change;
     }
     const chips = this.#variant.map((name) => {
-      const back = el("button", { class: "btn sm ghost", type: "button", on: { click: () => this.#turn(name) } }, words.putBack);
+      const back = el("button", { class: "btn sm ghost", type: "button", on: { click: () => this.#toggle(name) } }, words.putBack);
       return el("li", {}, icon("scissors"), el("span", {}, knownVariant(name)?.title ?? name), back);
     });
     this.#changed.replaceChildren(...(chips.length > 0

@@ -1,4 +1,4 @@
-// What the search for a break is doing, and what it found.
+// The progress and result of a search for a safety violation.
 
 /** @import { Search } from "../../frames.js" */
 /** @import { Send } from "../../view_types.js" */
@@ -34,11 +34,11 @@ export class SearchBox {
 
   /** @param {Search} search */
   #draw(search) {
-    const held = this.node.contains(document.activeElement);
+    const hadFocus = this.node.contains(document.activeElement);
     this.node.dataset.state = search.state;
     const title = knownVariant(search.variant)?.title ?? search.variant;
     this.node.replaceChildren(...(search.state === "running" ? this.#running(title) : this.#ended(search, title)));
-    if (held) this.node.querySelector("button")?.focus();
+    if (hadFocus) this.node.querySelector("button")?.focus();
   }
 
   /** @param {string} title */

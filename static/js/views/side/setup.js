@@ -1,4 +1,4 @@
-// Set up a cluster: size, pace, options, seed, as a form and as the script that it stands for.
+// The cluster setup panel: a form for size, timing, options and seed, and the equivalent script.
 
 /** @import { Send, View } from "../../view_types.js" */
 /** @import { Cluster } from "./cluster.js" */
@@ -20,14 +20,14 @@ const STOPS = {
   snapshot: [0, 5, 10, 20, 50, 100],
 };
 
-/** A range is chosen by its upper end; the lower end is this part of it. */
-const LEAST = 0.4;
+/** The ratio of a range's lower bound to its upper bound. The slider sets the upper bound. */
+const LOWER_BOUND_RATIO = 0.4;
 
 /** @param {number} longest @returns {[number, number]} */
-const upTo = (longest) => [Math.round(longest * LEAST), longest];
+const upTo = (longest) => [Math.round(longest * LOWER_BOUND_RATIO), longest];
 
 /**
- * A slider over fixed stops.
+ * Create a slider with fixed stops.
  * @param {string} label
  * @param {number[]} stops
  * @param {(value: number) => string} says
@@ -35,7 +35,7 @@ const upTo = (longest) => [Math.round(longest * LEAST), longest];
  */
 function dial(label, stops, says, chosen) {
   const input = el("input", { type: "range", class: "slider", min: 0, max: stops.length - 1, step: 1 });
-  // no output element: a label names the first control in it
+  // Not an <output>: the label would apply to it instead of the slider.
   const now = el("span", { class: "num", "aria-hidden": "true" });
   input.addEventListener("input", () => chosen(stops[Number(input.value)]));
   return {
@@ -71,7 +71,7 @@ class SetupPanel {
   #options = Object.keys(OPTIONS).map((key) => ({ key, ...option(key, (on) => this.#change({ on: { ...this.#cluster.on, [key]: on } })) }));
   #seed = el("input", { class: "input num", type: "number", min: 0, max: 2 ** 31, step: 1 });
   #script = el("textarea", { class: "input mono", rows: 6, spellcheck: "false", "aria-label": words.script });
-  #wrong = el("p", { class: "wrong", role: "alert" });
+  #error = el("p", { class: "wrong", role: "alert" });
   #start = el("button", { class: "btn primary", type: "button" }, icon("play"), words.start);
 
   /** @param {HTMLElement} root @param {Send} send */
@@ -101,7 +101,7 @@ class SetupPanel {
       el("h2", { class: "lh" }, words.script),
       this.#script,
       el("p", { class: "faint" }, words.scriptHint),
-      this.#wrong,
+      this.#error,
       el("div", { class: "sideacts start" }, this.#start, copy, file),
     );
     this.#show();
@@ -131,7 +131,7 @@ class SetupPanel {
     const before = clusterLine(this.#cluster);
     this.#cluster = { ...this.#cluster, ...to };
     const [first, ...rest] = this.#script.value.split("\n");
-    // Lines that the user added stay; a cluster line that the user changed is replaced by the form's.
+    // Replace the `cluster` line, even if the user edited it, and keep any lines they added.
     this.#script.value = [clusterLine(this.#cluster), ...(first === before || first.startsWith("cluster") ? rest : [])].join("\n");
     this.#show();
   }
@@ -162,16 +162,16 @@ class SetupPanel {
 
   #open() {
     this.#start.disabled = true;
-    this.#wrong.textContent = "";
+    this.#error.textContent = "";
     const failed = (/** @type {string} */ says) => {
       this.#start.disabled = false;
-      this.#wrong.textContent = says;
+      this.#error.textContent = says;
     };
     this.send({ type: "open", wanted: { script: this.#script.value }, failed });
   }
 
   update() {
-    // what is set up does not depend on the cluster on show
+    // The form does not depend on the current cluster.
   }
 }
 

@@ -1,4 +1,4 @@
-// Panels that take the lesson's place for a while. Each is fetched when it is first opened.
+// Side panels that temporarily replace the lesson. Each is loaded on first use.
 
 /** @import { Send, Side, View, ViewModel } from "../../view_types.js" */
 
@@ -13,7 +13,7 @@ const PANELS = {
 };
 
 /**
- * @param {HTMLElement} lesson the section of the lesson
+ * @param {HTMLElement} lesson the lesson's section element
  * @param {Send} send
  * @returns {View}
  */

@@ -1,6 +1,7 @@
 """Reading a trace back: its lines, checked one by one."""
 
 import json
+import re
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any, Final
@@ -13,6 +14,7 @@ from raft_core.sim.timeline import Recorded
 from raft_core.trace.record import TRACE_FORMAT, TRACE_VERSION, Answered, Declined, Header, Line
 
 MAX_TRACE_BYTES: Final = 100 * 1024 * 1024
+_REVISION: Final = re.compile(r"[0-9a-f]{0,64}")
 _SPACE: Final = " \t\r\n"
 _DECODE: Final[Callable[[str], tuple[Any, int]]] = json.JSONDecoder().raw_decode
 _FIELDS: Final[dict[str, dict[str, tuple[type, ...]]]] = {
@@ -123,7 +125,10 @@ def read_header(first_line: str) -> Header | None:
 
 def _whose(line: Line) -> Header:
     given_until = _optional(1, line, "given_until")
-    return Header(line["lesson"], line["participant"], line["room"], line["created"], given_until)
+    revision = line.get("revision", "")
+    if not isinstance(revision, str) or not _REVISION.fullmatch(revision):
+        raise TraceError(1, "the header line has no proper 'revision'")
+    return Header(line["lesson"], line["participant"], line["room"], line["created"], given_until, revision)
 
 
 def _is_header(line: Line) -> bool:

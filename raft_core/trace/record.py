@@ -29,7 +29,7 @@ class Header:
     """Who made the trace, of what, where and when (`created` in seconds since 1970; 0 when nobody says).
 
     A run may continue somebody else's, such as that of a class: up to the position `given_until` it is not the
-    participant's own.
+    participant's own. `revision` identifies the rules of the lesson at the time; traces of early versions have none.
     """
 
     lesson: str = ""
@@ -37,6 +37,7 @@ class Header:
     room: str = ""
     created: int = 0
     given_until: int | None = None
+    revision: str = ""
 
 
 @dataclass(slots=True, frozen=True)
@@ -110,6 +111,7 @@ def header_line(header: Header, script: str, edition: int = EDITION) -> Line:
         "room": header.room,
         "created": header.created,
         **({"given_until": header.given_until} if header.given_until is not None else {}),
+        **({"revision": header.revision} if header.revision else {}),
     }
 
 

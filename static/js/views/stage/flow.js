@@ -1,4 +1,4 @@
-// Messages too fast to follow: ticks that run along their link, and how many there were.
+// Flow mode, for messages too fast to follow: each link shows moving ticks and a message count.
 
 /** @import { Step } from "../../state_types.js" */
 /** @import { ViewModel } from "../../view_types.js" */
@@ -10,8 +10,8 @@ import { setAttribute, setText, svg, termClass } from "../elements.js";
 
 const WINDOW_MS = 600;
 const COUNT_EVERY_MS = 250;
-const ASIDE = 4;
-const STEPS_AT_MOST = 400;
+const SIDE_OFFSET = 4;
+const MAX_STEPS = 400;
 
 /** @typedef {{key: string, from: string, to: string, term: number, at_ms: number[]}} Stream */
 
@@ -20,7 +20,7 @@ function draw(node, { from, to, term, at_ms }, ring) {
   const way = wayBetween(ring, from, to);
   if (!way) return;
   const [line, text] = node.children;
-  const [a, b, at] = [along(way, 0, ASIDE), along(way, 1, ASIDE), along(way, 0.3, ASIDE + 11)];
+  const [a, b, at] = [along(way, 0, SIDE_OFFSET), along(way, 1, SIDE_OFFSET), along(way, 0.3, SIDE_OFFSET + 11)];
   setAttribute(node, "class", `flow ${termClass(term)}`);
   for (const [name, value] of Object.entries({ x1: a.x, y1: a.y, x2: b.x, y2: b.y })) {
     setAttribute(line, name, value.toFixed(1));
@@ -72,10 +72,10 @@ export class Flow {
     this.#join(this.#streams.values());
   }
 
-  /** Counts what was sent since the last picture. @param {ViewModel} vm @param {number} now_ms */
+  /** Count the messages sent since the previous frame. @param {ViewModel} vm @param {number} now_ms */
   #count(vm, now_ms) {
     this.#position = Math.min(this.#position, vm.position);
-    for (let i = vm.steps.length - 1, seen = 0; i >= 0 && seen < STEPS_AT_MOST; i--) {
+    for (let i = vm.steps.length - 1, seen = 0; i >= 0 && seen < MAX_STEPS; i--) {
       const step = vm.steps[i];
       if (step.position <= this.#position) break;
       if (step.position > vm.position) continue;

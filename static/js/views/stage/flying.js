@@ -1,67 +1,67 @@
-// One message on the stage: its drawing, and how it gets along its way.
+// The SVG elements and the movement of one message on the stage.
 
 /** @import { Message } from "../../state_types.js" */
 /** @import { Way } from "./layout.js" */
-/** @import { Corner, Moment } from "./message_animation.js" */
+/** @import { Waypoint, ClockReading } from "./message_animation.js" */
 
-import { flown } from "./layout.js";
+import { flightPoint } from "./layout.js";
 import { TAIL } from "./motion.js";
 import { svg } from "../elements.js";
 import { Ride } from "./message_animation.js";
 import { tailPart } from "./shapes.js";
 
-/** So much of its tail has a message as it leaves, in pixels. */
-const TAIL_SHOWS = 6;
+/** The length of a message's tail at departure, in pixels. */
+const INITIAL_TAIL = 6;
 const THIN = 0.6;
-/** Where one is that has not left yet, or has arrived. */
-const AWAY = "translate(-9999px,0px)";
+/** The off-screen transform for a message that has not been sent yet or has arrived. */
+const OFF_SCREEN = "translate(-9999px,0px)";
 
 /** @param {{x: number, y: number}} at */
-export const placed = ({ x, y }) => `translate(${x.toFixed(1)}px,${y.toFixed(1)}px)`;
+export const translateTo = ({ x, y }) => `translate(${x.toFixed(1)}px,${y.toFixed(1)}px)`;
 
-/** How long a tail is drawn, in parts of its own length. @param {number} travelled @param {number} longest */
-const tailScale = (travelled, longest) => Math.min(longest, Math.max(0, travelled + TAIL_SHOWS)) / TAIL;
+/** Return the scale factor of a tail. @param {number} travelled @param {number} longest */
+const tailScale = (travelled, longest) => Math.min(longest, Math.max(0, travelled + INITIAL_TAIL)) / TAIL;
 
 /**
- * The way of a message, out of sight before and after. It begins now at the latest: a browser does by
- * itself only what has begun.
+ * Return the waypoints of a message's animation, which keep it off screen before departure and after arrival. The first waypoint is
+ * never in the future, because browsers only accelerate animations that have started.
  * @param {Message} message
  * @param {Way} way
  * @param {number} until_us
  * @param {number} now_us
- * @returns {Corner[]}
+ * @returns {Waypoint[]}
  */
-function cornersOf({ sent_at_us, deliver_at_us }, way, until_us, now_us) {
+function waypointsOf({ sent_at_us, deliver_at_us }, way, until_us, now_us) {
   const flight_us = Math.max(1, (deliver_at_us ?? 0) - sent_at_us);
   const end_us = Math.max(sent_at_us + 2, Math.min(until_us, sent_at_us + flight_us));
-  const end = placed(flown(way, Math.min(1, (end_us - sent_at_us) / flight_us)));
+  const end = translateTo(flightPoint(way, Math.min(1, (end_us - sent_at_us) / flight_us)));
   const course = [
-    { time_us: Math.min(now_us, sent_at_us) - 1, transform: AWAY },
-    { time_us: sent_at_us - 1, transform: AWAY },
-    { time_us: sent_at_us, transform: placed(flown(way, 0)) },
+    { time_us: Math.min(now_us, sent_at_us) - 1, transform: OFF_SCREEN },
+    { time_us: sent_at_us - 1, transform: OFF_SCREEN },
+    { time_us: sent_at_us, transform: translateTo(flightPoint(way, 0)) },
     { time_us: end_us, transform: end },
   ];
   if (until_us === Infinity) return course;
-  // one that waits at its receiver is still seen there
+  // A message that is queued at its receiver stays visible there.
   const gone_us = Math.max(end_us + 1, until_us);
-  return [...course, { time_us: gone_us - 1, transform: end }, { time_us: gone_us, transform: AWAY }];
+  return [...course, { time_us: gone_us - 1, transform: end }, { time_us: gone_us, transform: OFF_SCREEN }];
 }
 
-export class Flying {
-  /** What is pressed and read out. */
+export class MessageSprite {
+  /** The click target, which also carries the accessible label. */
   hit = svg("circle", { class: "hit", r: 17, role: "button", tabindex: -1 });
   art = svg("g");
   node = svg("g", {}, this.hit, this.art);
   tail = tailPart();
   look = "";
   thin = false;
-  /** Its way while it goes by itself. @type {Corner[]} */
-  corners = [];
+  /** The waypoints of the running animation; empty if there is none. @type {Waypoint[]} */
+  waypoints = [];
   /** @type {{message: Message|null, way: Way|null, until_us: number}} */
   #planned = { message: null, way: null, until_us: 0 };
-  #ride = new Ride(this.node);
-  /** How the tail was last placed by hand. */
-  #tailed = { scale: NaN, degrees: NaN };
+  #animation = new Ride(this.node);
+  /** The most recent transform of the tail. */
+  #lastTail = { scale: NaN, degrees: NaN };
 
   /** @param {Message} message */
   constructor(message) {
@@ -69,72 +69,72 @@ export class Flying {
   }
 
   /** @param {Message} message @param {string} name */
-  carry(message, name) {
+  setMessage(message, name) {
     this.message = message;
     if (message.id >= 0) this.node.dataset.message = String(message.id);
     this.node.dataset.to = message.to;
     this.hit.setAttribute("aria-label", name);
   }
 
-  /** It has gone by itself, and waits out of sight for another message that looks like it. @param {number} time_us @returns {boolean} whether it can */
+  /** Keep a finished sprite off screen for reuse by a similar message. @param {number} time_us @returns {boolean} whether it can be reused */
   park(time_us) {
-    // the focus must not be lost with the message; it moves to the receiver
-    if (this.corners.length === 0 || this.#planned.until_us >= time_us || this.node.contains(document.activeElement)) return false;
+    // A focused sprite must be removed instead, so that focus moves to the receiver.
+    if (this.waypoints.length === 0 || this.#planned.until_us >= time_us || this.node.contains(document.activeElement)) return false;
     delete this.node.dataset.message;
     this.hit.removeAttribute("aria-label");
     return true;
   }
 
-  /** Draw the tail again: the look has changed. */
-  untail() {
-    this.#tailed = { scale: NaN, degrees: NaN };
+  /** Force a redraw of the tail after the appearance has changed. */
+  invalidateTail() {
+    this.#lastTail = { scale: NaN, degrees: NaN };
   }
 
   /** @param {{x: number, y: number}} at */
   move(at) {
-    this.#ride.stop();
-    this.corners = [];
-    this.node.style.transform = placed(at);
+    this.#animation.stop();
+    this.waypoints = [];
+    this.node.style.transform = translateTo(at);
   }
 
   /** @param {Way} way @param {number} travelled @param {number} longest */
   stretchTail(way, travelled, longest) {
     const scale = tailScale(travelled, longest);
     const { degrees } = way;
-    if (this.#tailed.degrees === degrees && Math.abs(this.#tailed.scale - scale) < 0.02) return;
-    this.#tailed = { scale, degrees };
-    this.tail.style.transform = this.#tailAs(way, scale);
+    if (this.#lastTail.degrees === degrees && Math.abs(this.#lastTail.scale - scale) < 0.02) return;
+    this.#lastTail = { scale, degrees };
+    this.tail.style.transform = this.#tailTransform(way, scale);
   }
 
   /** @param {Way} way @param {number} scale */
-  #tailAs({ degrees }, scale) {
+  #tailTransform({ degrees }, scale) {
     return `rotate(${degrees.toFixed(1)}deg) scale(${scale.toFixed(2)},${this.thin ? THIN : 1})`;
   }
 
   /**
-   * Goes on by itself, and is gone when its time is over.
+   * Start a browser animation that moves the message along `way` and hides it at `until_us`.
    * @param {Way} way
    * @param {number} until_us
-   * @param {number} longest tail
-   * @param {Moment} moment
+   * @param {number} longest the maximum tail length
+   * @param {ClockReading} moment
    */
-  ride(way, until_us, longest, moment) {
+  animate(way, until_us, longest, moment) {
     const { message } = this;
     const planned = this.#planned;
-    if (this.corners.length === 0 || planned.message !== message || planned.way !== way || planned.until_us !== until_us) {
+    if (this.waypoints.length === 0 || planned.message !== message || planned.way !== way || planned.until_us !== until_us) {
       this.#planned = { message, way, until_us };
-      this.corners = cornersOf(message, way, until_us, moment.time_us);
+      this.waypoints = waypointsOf(message, way, until_us, moment.time_us);
       this.stretchTail(way, way.length, longest);
     }
-    this.#ride.go(this.corners, moment);
+    this.#animation.go(this.waypoints, moment);
   }
 
   rest() {
-    this.#ride.rest();
+    this.#animation.rest();
   }
 
   remove() {
-    this.#ride.stop();
+    this.#animation.stop();
     this.node.remove();
   }
 }

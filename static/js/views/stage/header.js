@@ -1,4 +1,4 @@
-// The corner of the stage: the cluster's rules, what was changed in them, the key.
+// The stage header: the cluster's settings, the active variants, the tool buttons and the message legend.
 
 /** @import { State } from "../../state_types.js" */
 /** @import { Send, ViewModel } from "../../view_types.js" */
@@ -33,7 +33,10 @@ function messageKey() {
   );
 }
 
-/** A changed rule, by its title as soon as that is known. @param {string} name @param {Send} send */
+/**
+ * Create the chip for an active variant. It shows the variant's title once the rulebook has loaded.
+ * @param {string} name @param {Send} send
+ */
 function ruleChip(name, send) {
   const says = el("span", {}, words.ruleLeftOut(name));
   rulebook().then(() => button.title = says.textContent = knownVariant(name)?.title ?? words.ruleLeftOut(name), () => {});
@@ -65,14 +68,14 @@ export function createHeader(root, send) {
     document.getElementById("client")?.dispatchEvent(new CustomEvent("wanted"));
   });
   const tell = { click: () => send({ type: "describe" }) };
-  const teller = el("button", { class: "btn ghost icon sm describe", type: "button", "aria-label": words.describe, title: words.describe, on: tell }, icon("describe"));
+  const describeButton = el("button", { class: "btn ghost icon sm describe", type: "button", "aria-label": words.describe, title: words.describe, on: tell }, icon("describe"));
   const tools = TOOLS.map(([tool, name]) =>
     el("button", { type: "button", title: words.tools[tool], "aria-label": words.tools[tool], on: { click: () => send({ type: "tool", tool }) } }, icon(name), el("span", {}, words.tools[tool]))
   );
   const toolbar = el("div", { class: "seg sm handtools", role: "group", "aria-label": words.tools.label }, ...tools);
-  const breaker = el("button", { class: "btn sm breaker", type: "button", title: words.breakRule, "aria-label": words.breakRule }, icon("scissors"), el("span", {}, words.breakRule));
-  breaker.addEventListener("click", () => send({ type: "side", side: "rules" }));
-  const bar = el("div", { class: "stage-h" }, facts, rules, el("span", { class: "spacer" }), heal, breaker, toolbar, plus, teller);
+  const breakRuleButton = el("button", { class: "btn sm breaker", type: "button", title: words.breakRule, "aria-label": words.breakRule }, icon("scissors"), el("span", {}, words.breakRule));
+  breakRuleButton.addEventListener("click", () => send({ type: "side", side: "rules" }));
+  const bar = el("div", { class: "stage-h" }, facts, rules, el("span", { class: "spacer" }), heal, breakRuleButton, toolbar, plus, describeButton);
   root.append(bar, messageKey());
   /** @type {unknown[]} */
   let shown = [];
@@ -81,22 +84,22 @@ export function createHeader(root, send) {
     /** @param {ViewModel} vm */
     update({ state, tool, recorded }) {
       if (!state) return;
-      for (const acts of [plus, breaker, toolbar]) acts.hidden = Boolean(recorded);
+      for (const acts of [plus, breakRuleButton, toolbar]) acts.hidden = Boolean(recorded);
       TOOLS.forEach(([name], i) => setAttribute(tools[i], "aria-pressed", String(name === (tool ?? "select"))));
       const { settings, links } = state;
-      // a server that lost its disk knows of nobody
+      // Take the maximum, because a server that lost its disk has an empty configuration.
       const voters = Math.max(...Object.values(state.servers).map(({ configuration }) => configuration.voters.length));
       const now = [settings, links, voters];
       if (now.every((one, i) => one === shown[i])) return;
       shown = now;
       const said = [[words.voters(voters, majority(voters))]];
-      // another implementation's log does not tell its settings
+      // Logs imported from other implementations contain no settings.
       if (!recorded?.imported) said.push(...optionsOf(settings));
       facts.replaceChildren(...said.map(([text, means]) => el("li", { title: means ?? null }, text)));
       rules.replaceChildren(
         ...settings.variant.map((name) => (recorded ? el("li", { class: "chip fault" }, icon("scissors"), words.ruleLeftOut(name)) : ruleChip(name, send))),
       );
-      // a selector with :has() would make the browser look at the whole page again and again
+      // Use a class, because a :has() selector would trigger repeated style recalculation of the whole page.
       bar.classList.toggle("ruled", settings.variant.length > 0);
       heal.hidden = Boolean(recorded) || !anythingToHeal(state);
     },

@@ -1,4 +1,4 @@
-// The quorum hub: one segment for each voter, and each segment faces its voter.
+// The quorum hub at the centre of the stage. It has one segment per voter, which points at that voter.
 
 /** @import { State } from "../../state_types.js" */
 /** @import { Ring } from "./layout.js" */
@@ -12,14 +12,14 @@ import { setAttribute, svg, termClass } from "../elements.js";
 
 const OUTER = 41.8;
 const INNER = 30.2;
-/** Behind the words, where messages pass. */
+/** The radius of the plate behind the text, which hides passing messages. */
 const PLATE = 27;
 const MET = 46;
 const GAP = 3.5;
-/** The second ring of a joint configuration stands outside the first. */
+/** The scale of a joint configuration's second ring, which surrounds the first. */
 const JOINT = 1.5;
-/** On a phone, a hub of a smaller scale has room for the count alone. */
-const WITH_WORD = 0.65;
+/** The minimum hub scale at which a phone shows a caption below the count. */
+const MIN_CAPTION_SCALE = 0.65;
 
 /** @param {number} degrees @param {number} r */
 function point(degrees, r) {
@@ -56,15 +56,18 @@ function circleParts(circle, ring, scale) {
   });
 }
 
-/** How far a majority is. Above it, the number is that of the ticks around it. @param {Circle} circle @param {boolean} phone */
+/**
+ * Format the progress towards a majority. Beyond a majority, show the total, which matches the number of ticks.
+ * @param {Circle} circle @param {boolean} phone
+ */
 function count({ yes, needed }, phone) {
-  // "3/3 copies" would say that everybody has one
+  // "3/3 copies" would suggest that every server has one.
   if (yes > needed || (phone && yes === needed)) return `${yes} ✓`;
   return phone ? `${yes}/${needed}` : words.hubOf(yes, needed);
 }
 
-/** @param {Question} question @param {Ring} ring @param {boolean} several somebody else counts, too */
-function says(question, ring, several) {
+/** @param {Question} question @param {Ring} ring @param {boolean} several whether several servers are collecting a quorum */
+function captions(question, ring, several) {
   const phone = ring.size === "phone";
   const [circle] = question.circles;
   const of = count(circle, phone);
@@ -72,7 +75,7 @@ function says(question, ring, several) {
   const small = { vote: words.hubVotes(question.term), prevote: words.hubPreVotes, index: words.hubIndex(question.index) }[question.kind];
   const whose = words.hubFor(question.asker);
   const spoken = (circle.yes > circle.needed ? words.hubMore : words.hubOf)(circle.yes, circle.needed);
-  const counted = ring.hub < WITH_WORD ? "" : words.hubCounts[question.kind];
+  const counted = ring.hub < MIN_CAPTION_SCALE ? "" : words.hubCounts[question.kind];
   return { big, small: phone ? counted : several ? whose : small, label: `${small}${several ? ` ${whose}` : ""}: ${spoken}` };
 }
 
@@ -80,7 +83,7 @@ export class Hub {
   #hit = svg("circle", { class: "hubbg", r: HUB, role: "button", tabindex: -1 });
   #art = svg("g");
   #node = svg("g", { class: "hub" }, this.#hit, this.#art);
-  /** Above the messages, so that none covers the count. */
+  /** The text layer. It lies above the messages, so that they never cover the count. */
   #words;
   #turn = 0;
   #drawn = "";
@@ -94,17 +97,17 @@ export class Hub {
   constructor(layer, words) {
     layer.append(this.#node);
     this.#words = words;
-    this.#node.addEventListener("click", () => this.#turnOn());
+    this.#node.addEventListener("click", () => this.#showNext());
     this.#node.addEventListener("keydown", (event) => {
       if (event.key !== "Enter" && event.key !== " ") return;
       event.preventDefault();
       event.stopPropagation();
-      this.#turnOn();
+      this.#showNext();
     });
   }
 
-  /** To the next open question. */
-  #turnOn() {
+  /** Show the next open quorum. */
+  #showNext() {
     this.#turn += 1;
     this.#redraw();
   }
@@ -146,14 +149,14 @@ export class Hub {
     setAttribute(this.#hit, "aria-label", words.noLeader);
   }
 
-  /** Words are set at full size whatever the size of the ring. @param {Ring} ring @param {SVGElement[]} lines */
+  /** Draw the text at full size, regardless of the hub's scale. @param {Ring} ring @param {SVGElement[]} lines */
   #write(ring, ...lines) {
     this.#words.replaceChildren(svg("circle", { r: PLATE * ring.hub }), ...lines);
   }
 
   /** @param {Question} question @param {Ring} ring @param {boolean} several */
   #draw(question, ring, several) {
-    const { big, small, label } = says(question, ring, several);
+    const { big, small, label } = captions(question, ring, several);
     const joint = question.circles.length > 1;
     const parts = svg("g", { transform: `scale(${ring.hub})` });
     question.circles.forEach((circle, i) => parts.append(...circleParts(circle, ring, joint && i > 0 ? JOINT : 1)));

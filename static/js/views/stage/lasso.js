@@ -1,4 +1,4 @@
-// The Partition tool: what a line is drawn round becomes a group of its own.
+// The Partition tool: servers inside a freehand loop are split off into their own group.
 
 /** @import { Send, ViewModel } from "../../view_types.js" */
 /** @import { Point, Ring } from "./layout.js" */
@@ -9,7 +9,7 @@ import { setAttribute, svg } from "../elements.js";
 
 const STEP = 4;
 
-/** Whether a point lies within a line that is closed (even-odd rule). @param {Point} point @param {Point[]} line */
+/** Return whether a point is inside a closed polygon, by the even-odd rule. @param {Point} point @param {Point[]} line */
 export function isWithin({ x, y }, line) {
   let within = false;
   line.forEach((a, i) => {
@@ -20,11 +20,12 @@ export function isWithin({ x, y }, line) {
 }
 
 /**
- * The partition that a line makes: what is inside and the rest, or one more group beside those there are.
+ * Return the `partition` directive that splits off `inside`. With `more`, existing groups are kept; otherwise all other servers form
+ * one group.
  * @param {string[]} inside
- * @param {string[][]} groups as they are now
+ * @param {string[][]} groups the current groups
  * @param {boolean} more
- * @returns {string|null} null where nothing would be parted
+ * @returns {string|null} null if the loop contains no server or all of them
  */
 export function partitionOf(inside, groups, more) {
   const drawn = new Set(inside);
@@ -51,7 +52,7 @@ export class Lasso {
     this.send = send;
     this.now = now;
     drawing.append(this.#path);
-    // before anything else hears of it: with this tool a press on a server begins a line
+    // Listen in the capture phase, so that a press on a server starts a loop instead of selecting it.
     drawing.addEventListener("pointerdown", (event) => this.#down(event), { capture: true });
     drawing.addEventListener("pointermove", (event) => this.#move(event));
     drawing.addEventListener("pointerup", (event) => this.#up(event));

@@ -1,5 +1,5 @@
-// Where things stand on the stage: the ring of servers, their tags, the ways between them and the
-// outline of a partition. Pure geometry, in pixels of the drawing.
+// The geometry of the stage: the ring of servers, their tags, the paths between them and the outlines of partitions. Pure functions; all
+// lengths are in SVG pixels.
 
 /** @import { Form, Tag, Widths } from "./tag_places.js" */
 
@@ -8,21 +8,21 @@ import { formsOf, placeTags, reachOf } from "./tag_places.js";
 /** @typedef {{x: number, y: number}} Point */
 
 /**
- * @typedef {object} Spot a server's place
+ * @typedef {object} Spot the position of a server
  * @property {string} id
  * @property {number} x
  * @property {number} y
- * @property {Tag} tag its words
+ * @property {Tag} tag the placement of its text
  */
 
-/** How large the words on the stage are set, in pixels; 0: they are left out. @typedef {{role: number, name: number, line: number, label: number, small: number}} Words */
+/** Font sizes on the stage, in pixels; 0 hides that text. @typedef {{role: number, name: number, line: number, label: number, small: number}} FontSizes */
 
 /**
  * @typedef {object} Ring
  * @property {"full"|"snug"|"phone"|"projector"} size
  * @property {number} width
  * @property {number} height
- * @property {number} head how far the buttons reach down
+ * @property {number} head the height of the button bar at the top
  * @property {number} cx
  * @property {number} cy
  * @property {number} rx
@@ -32,16 +32,16 @@ import { formsOf, placeTags, reachOf } from "./tag_places.js";
  * @property {number} halo
  * @property {number} scale of messages
  * @property {number} hub scale of the quorum hub
- * @property {Words} words
+ * @property {FontSizes} words
  * @property {Map<string, Spot>} spots in ring order
  */
 
-/** Below this height the ring is drawn snug, with two lines to a tag. */
+/** Below this height the ring uses the compact "snug" size, with two lines per tag. */
 export const SNUG_HEIGHT = 330;
 const PHONE_WIDTH = 560;
-/** The buttons of the stage lie over this much of its top. */
+/** The height of the button bar that overlays the top of the stage. */
 const HEAD = 36;
-/** Links and messages keep this far off a timer arc. */
+/** The gap between a timer arc and the ends of links. */
 const CLEAR = 3;
 
 /** @param {number} servers @param {Ring["size"]} size */
@@ -52,8 +52,8 @@ function bodyRadius(servers, size) {
 }
 
 /**
- * Per size: how far the topmost server stands below the edge, under the buttons; what is left free below the timers of the
- * lowest; how much wider than high a ring may get; and how high.
+ * Layout limits for each size: the distance from the top edge to the top server, the margin below the lowest timers, the maximum ratio
+ * of width to height, and the maximum vertical radius.
  */
 const FRAMES = {
   full: { above: 74, below: 6, flat: 1.8, most: 190 },
@@ -62,40 +62,44 @@ const FRAMES = {
   projector: { above: 76, below: 8, flat: 1.5, most: 240 },
 };
 
-/** @type {Record<Ring["size"], Words>} */
-const WORDS = {
+/** @type {Record<Ring["size"], FontSizes>} */
+const FONT_SIZES = {
   full: { role: 14, name: 12, line: 11.5, label: 11.5, small: 10.5 },
   snug: { role: 13, name: 12, line: 11.5, label: 11.5, small: 10.5 },
   phone: { role: 12, name: 0, line: 0, label: 12, small: 10.5 },
   projector: { role: 18, name: 0, line: 16, label: 14.5, small: 13.5 },
 };
-/** Of messages, and of the hub. @type {Record<Ring["size"], [number, number]>} */
+/** The scale of messages and the scale of the hub. @type {Record<Ring["size"], [number, number]>} */
 const SCALES = { full: [1, 1], snug: [0.9, 0.88], phone: [0.9, 0.69], projector: [1.25, 1.12] };
 
-/** How far the hub reaches, unscaled. It gets smaller where a server stands close. */
+/** The hub's radius at scale 1. The hub shrinks if a server is close to it. */
 export const HUB = 45;
 
-/** A crowded ring is flatter, so that neighbours keep apart. */
-const WIDER = 1.3;
-/** Timers keep this far apart. */
-const APART = 6;
-/** A name goes below its role where the ring would else get narrower than this, as a part of its height or in pixels. */
+/** The factor that widens a crowded ring, to keep neighbours apart. */
+const CROWDED_STRETCH = 1.3;
+/** The minimum gap between timers. */
+const TIMER_GAP = 6;
+/** The width, relative to the ring's height or in pixels, below which names move under their roles to leave the ring more room. */
 const NARROW = { part: 1.7, at_most: 180, of_three: 0.95 };
 
-/** How low a ring reaches, as a part of its height: an even one has a server at the very bottom. @param {number} servers */
+/**
+ * Return how far the lowest server is below the centre, as a fraction of the vertical radius. An even ring has a server at the very
+ * bottom.
+ * @param {number} servers
+ */
 const lowestOf = (servers) => servers % 2 === 0 ? 1 : Math.cos(Math.PI / servers);
 
 /**
- * The ring fills the height that the buttons leave.
+ * Return the vertical radius and centre with which the ring fills the height below the buttons.
  * @param {number} height
  * @param {Ring["size"]} size
  * @param {number} servers
  * @param {number} timer
  * @param {boolean} plain
  */
-function upright(height, size, servers, timer, plain) {
+function verticalLayout(height, size, servers, timer, plain) {
   const { most } = FRAMES[size];
-  // more servers than that have no words on a phone
+  // A phone shows no tags for more than seven servers, so less margin is needed.
   const below = size === "phone" && servers > 7 ? 18 : FRAMES[size].below;
   const above = plain ? timer + PLAIN_ABOVE : FRAMES[size].above;
   if (servers === 1) return { ry: 0, cy: (height + above - timer - (size === "phone" ? below : 0)) / 2 };
@@ -108,19 +112,19 @@ function upright(height, size, servers, timer, plain) {
 /** @param {number} servers @returns {{cos: number, sin: number}[]} */
 const directions = (servers) =>
   Array.from({ length: servers }, (_, i) => {
-    // one server alone has its words beside it
+    // A single server has its tag at the side.
     const angle = servers === 1 ? 0 : -Math.PI / 2 + (2 * Math.PI * i) / servers;
     return { cos: Math.cos(angle), sin: servers === 1 ? 0 : Math.sin(angle) };
   });
 
 /**
- * How wide the ring is, and the richest form of words that it leaves room for at its sides.
+ * Return the ring's horizontal radius, and the index of the most detailed tag form that fits at its sides.
  * @param {{cos: number, sin: number}[]} ways
  * @param {Widths[]} widths
  * @param {{width: number, size: Ring["size"], timer: number, ry: number}} stage
  */
-function breadth(ways, widths, { width, size, timer, ry }) {
-  const wanted = FRAMES[size].flat * ry * (ways.length > 6 ? WIDER : 1);
+function horizontalLayout(ways, widths, { width, size, timer, ry }) {
+  const wanted = FRAMES[size].flat * ry * (ways.length > 6 ? CROWDED_STRETCH : 1);
   const least = ways.length > 3 ? Math.min(NARROW.part * ry, NARROW.at_most) : NARROW.of_three * ry;
   const forms = formsOf(size);
   /** @param {Form} form */
@@ -134,7 +138,7 @@ function breadth(ways, widths, { width, size, timer, ry }) {
     const narrow = form.name === "beside" && rx < least && widthFor(forms[from + 1]) > rx + 1;
     const crowded = ways.some(({ cos, sin }, i) => {
       const next = ways[(i + 1) % ways.length];
-      return ways.length > 1 && Math.hypot((next.cos - cos) * rx, (next.sin - sin) * ry) < 2 * timer + APART;
+      return ways.length > 1 && Math.hypot((next.cos - cos) * rx, (next.sin - sin) * ry) < 2 * timer + TIMER_GAP;
     });
     if (!narrow && !crowded) return { rx, from };
   }
@@ -150,15 +154,15 @@ export function sizeOf(width, height) {
   return width <= PHONE_WIDTH ? "phone" : height < SNUG_HEIGHT ? "snug" : "full";
 }
 
-/** Beginners read less, in larger letters, and have no buttons above the ring. */
+/** The font size in beginner mode, which has less text and no buttons above the ring. */
 const PLAIN = 16;
-/** What the top server keeps has room beside it. */
+/** Small enough on a phone for the top server's stored values to fit beside it. */
 const PLAIN_ON_PHONE = 14;
 const PLAIN_ABOVE = 24;
 
-/** @param {Ring["size"]} size @param {boolean} [plain] @returns {Words} */
-export function wordsOf(size, plain = false) {
-  const words = WORDS[size];
+/** @param {Ring["size"]} size @param {boolean} [plain] @returns {FontSizes} */
+export function fontSizesOf(size, plain = false) {
+  const words = FONT_SIZES[size];
   if (!plain || size === "projector") return words;
   return size === "phone" ? { ...words, role: PLAIN_ON_PHONE } : { ...words, role: PLAIN, name: 0, line: PLAIN };
 }
@@ -170,19 +174,19 @@ const NO_WORDS = { role: 0, name: 0, lines: [] };
  * @param {string[]} ids in ring order, the first at the top
  * @param {number} width
  * @param {number} height
- * @param {Map<string, Widths>} [tags] how wide the words of each server get
+ * @param {Map<string, Widths>} [tags] the maximum text widths of each server's tag
  * @param {Ring["size"]} [size]
- * @param {boolean} [plain] for beginners
+ * @param {boolean} [plain] whether beginner mode is on
  * @returns {Ring}
  */
 export function ringLayout(ids, width, height, tags = new Map(), size = sizeOf(width, height), plain = false) {
-  const words = wordsOf(size, plain);
+  const words = fontSizesOf(size, plain);
   const body = bodyRadius(ids.length, size);
   const timer = body + 11;
   const widths = ids.map((id) => tags.get(id) ?? NO_WORDS);
   const ways = directions(ids.length);
-  const { cy, ry: high } = upright(height, size, ids.length, timer, plain);
-  const { rx: wide, from } = breadth(ways, widths, { width, size, timer, ry: high });
+  const { cy, ry: high } = verticalLayout(height, size, ids.length, timer, plain);
+  const { rx: wide, from } = horizontalLayout(ways, widths, { width, size, timer, ry: high });
   const cx = width / 2;
   const [rx, ry] = ids.length === 1 ? [0, 0] : [wide, high];
   const places = ways.map(({ cos, sin }) => ({ cos, sin, x: cx + rx * cos, y: cy + ry * sin }));
@@ -209,7 +213,7 @@ export function ringLayout(ids, width, height, tags = new Map(), size = sizeOf(w
 }
 
 /**
- * The way from one server to another, between their timer arcs.
+ * The straight path from one server's timer arc to another's.
  * @typedef {object} Way
  * @property {number} x1
  * @property {number} y1
@@ -219,10 +223,10 @@ export function ringLayout(ids, width, height, tags = new Map(), size = sizeOf(w
  * @property {number} ux unit vector of travel
  * @property {number} uy
  * @property {number} degrees
- * @property {number} fan how much farther from its sender than others a message begins, in pixels
+ * @property {number} fan the extra distance from the sender at which messages start, in pixels
  */
 
-/** Messages begin the farther out the nearer their receiver is, so that those to several lie side by side. */
+/** Messages to nearer neighbours start further out, in steps of this many pixels, so that those of a broadcast do not overlap. */
 const FAN = 22;
 
 /** @param {Ring} ring @param {string} from @param {string} to */
@@ -239,7 +243,7 @@ const knownWays = new WeakMap();
  * @param {Ring} ring
  * @param {string} from
  * @param {string} to
- * @returns {Way|null} null when one of them has no place
+ * @returns {Way|null} null if either server is not on the ring
  */
 export function wayBetween(ring, from, to) {
   let ways = knownWays.get(ring);
@@ -288,24 +292,23 @@ export function along(way, part, aside = 0) {
   };
 }
 
-/** A message keeps this far off a timer, as it leaves and as it arrives, to be seen whole. */
-const WHOLE = 16;
+/** The gap between a timer and a departing or arriving message, which keeps the message fully visible. */
+const MESSAGE_GAP = 16;
 
 /**
- * Where a message is on its way. Those that leave together begin side by side.
+ * Return the position of a message in flight. Messages sent together start side by side.
  * @param {Way} way
- * @param {number} part of its flight
+ * @param {number} part the completed fraction of the flight
  * @param {number} [aside]
  */
-export function flown(way, part, aside) {
+export function flightPoint(way, part, aside) {
   const length = way.length || 1;
-  const [start, end] = [Math.min(0.4, (WHOLE + way.fan) / length), Math.min(0.2, WHOLE / length)];
+  const [start, end] = [Math.min(0.4, (MESSAGE_GAP + way.fan) / length), Math.min(0.2, MESSAGE_GAP / length)];
   return along(way, start + part * (1 - start - end), aside);
 }
 
 /**
- * Where each voter's segment of the hub begins and ends, in degrees: half way to its neighbours,
- * seen from the hub.
+ * Return the start and end angle of each voter's hub segment, in degrees. Segments meet halfway between neighbouring voters.
  * @param {Ring} ring
  * @param {string[]} voters
  * @returns {{id: string, from: number, to: number}[]}
@@ -331,7 +334,7 @@ const SAMPLES = 28;
 const turn = (o, a, b) => (a.x - o.x) * (b.y - o.y) - (a.y - o.y) * (b.x - o.x);
 
 /**
- * The convex outline of a set of circles.
+ * Return the convex hull of a set of circles.
  * @param {{x: number, y: number, r: number}[]} circles
  * @returns {Point[]}
  */
@@ -356,7 +359,7 @@ export function hull(circles) {
 }
 
 /**
- * Where a way leaves or enters an outline, as a part of the way; null where it does not.
+ * Return the fraction of `way` at which it crosses an outline, or null if it does not.
  * @param {Way} way
  * @param {Point[]} outline
  * @returns {number|null}

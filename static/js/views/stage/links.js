@@ -1,4 +1,4 @@
-// The links: line style is health, so no colour is needed to tell them apart.
+// The links between servers. Line style shows a link's health, so no colour is needed.
 
 /** @import { State } from "../../state_types.js" */
 /** @import { ViewModel } from "../../view_types.js" */
@@ -13,7 +13,7 @@ import { link as spoken, stage as words } from "../../words/en.js";
 import { setAttribute, setText, svg } from "../elements.js";
 import { textWidth } from "./measure.js";
 
-/** From this many servers on, healthy links are drawn only where they matter. */
+/** With this many servers or more, only the relevant healthy links are drawn. */
 const CROWDED = 7;
 const LABEL_AT = 0.88;
 
@@ -40,7 +40,7 @@ const place = ({ x, y }) => `translate(${x.toFixed(1)},${y.toFixed(1)})`;
 const cross = (at) => svg("path", { class: "xmark", transform: place(at), d: "M-4,-4L4,4M4,-4L-4,4" });
 
 /**
- * Where a cut is marked: at the edge of a region that the link crosses, else half way.
+ * Return the fraction of a link at which to mark its cut: where it crosses a region's edge, or else the midpoint.
  * @param {Way} way
  * @param {Point[][]} outlines
  */
@@ -54,7 +54,7 @@ function cutPart(way, outlines) {
 
 /** @param {Way} way @param {boolean} thereWorks */
 function oneWay(way, thereWorks) {
-  // each direction runs on its own right, so the dead line is where its messages would be
+  // Draw each direction to the right of its travel, so that the dead line is where its messages would be.
   const live = thereWorks ? 3 : -3;
   const turn = thereWorks ? way.degrees : way.degrees + 180;
   const chevron = along(way, thereWorks ? 0.7 : 0.3, live);
@@ -74,7 +74,10 @@ function labelOf({ odd, look }) {
   return odd.duplicate ? words.duplicates(odd.duplicate) : "";
 }
 
-/** The label stands off the line on its upper side, at the outer end. @param {Way} way @param {string} text @param {Ring} ring @returns {Point} */
+/**
+ * Return the position of a link's label: above the line, near its outer end.
+ * @param {Way} way @param {string} text @param {Ring} ring @returns {Point}
+ */
 function labelPlace(way, text, { cx, words: { small } }) {
   const outerIsEnd = Math.abs(way.x2 - cx) > Math.abs(way.x1 - cx) + 1;
   const at = along(way, outerIsEnd ? LABEL_AT : 1 - LABEL_AT);
@@ -90,8 +93,11 @@ function parts({ pair, way, outlines }) {
   return [line(way, "ln")];
 }
 
-/** The link that carries what is looked at: the selected message, or the message behind the step. @param {ViewModel} vm @param {State} state @param {string[]} ids */
-function hotLink(vm, state, ids) {
+/**
+ * Return the ID of the link to highlight: that of the selected message, or of the message that caused the current step.
+ * @param {ViewModel} vm @param {State} state @param {string[]} ids
+ */
+function highlightedLink(vm, state, ids) {
   const { selection } = vm;
   if (selection?.kind === "message") {
     const message = state.messages.find(({ id }) => String(id) === selection.id);
@@ -112,7 +118,7 @@ function isWorthDrawing({ a, b, look, id }, state, vm) {
   return [a, b].some((end) => state.servers[end].up && state.servers[end].role === "leader");
 }
 
-/** What stands beside links, above the messages. @param {SVGGElement} layer */
+/** Create the join for link labels, which are drawn above the messages. @param {SVGGElement} layer */
 function createLabels(layer) {
   return createJoin(layer, {
     key: (/** @type {{id: string, text: string, at: Point}} */ { id }) => id,
@@ -165,7 +171,7 @@ export function createLinks(layer, labels) {
      */
     update(vm, state, ring, outlines) {
       const ids = Object.keys(state.servers);
-      const hot = hotLink(vm, state, ids);
+      const hot = highlightedLink(vm, state, ids);
       const crowded = ids.length >= CROWDED;
       const roles = crowded ? ids.map((id) => state.servers[id].role).join() + (vm.hover?.id ?? "") : "";
       const as = `${hot} ${vm.selection?.kind} ${vm.selection?.id} ${roles}`;

@@ -1,5 +1,4 @@
-// Marks of messages that were lost: the dashed outline with a cross where it happened. It fades
-// while time goes on, and stays as long as the step that lost it is looked at.
+// Markers for dropped messages: a dashed outline with a cross. A marker fades during playback, and stays while its step is the current one.
 
 /** @import { Message, State, Step } from "../../state_types.js" */
 /** @import { ViewModel } from "../../view_types.js" */
@@ -12,15 +11,18 @@ import { countUpTo } from "../fold.js";
 import { classOf, crossPart, shapeParts } from "./shapes.js";
 
 const FADE_MS = 420;
-/** Where a message is marked that was lost as it was sent. */
+/** The fraction of the link at which to mark a message that was dropped when it was sent. */
 const LOST_AT = 0.3;
-/** So many steps may lie between two pictures; after more of them it was a jump. */
-const TOGETHER = 32;
+/** Advancing by more steps than this between two frames counts as a jump. */
+const MAX_STEPS_PER_FRAME = 32;
 
-/** The steps since the last picture while time runs; else the one on show. @param {ViewModel} vm @param {{branch: string, position: number}} last @returns {Step[]} */
+/**
+ * Return the steps since the previous frame during playback, otherwise only the current step.
+ * @param {ViewModel} vm @param {{branch: string, position: number}} last @returns {Step[]}
+ */
 function passed(vm, last) {
   const by = vm.position - last.position;
-  if (!vm.playing || vm.branch !== last.branch || by < 2 || by > TOGETHER) return vm.step ? [vm.step] : [];
+  if (!vm.playing || vm.branch !== last.branch || by < 2 || by > MAX_STEPS_PER_FRAME) return vm.step ? [vm.step] : [];
   const end = countUpTo(vm.steps, vm.position, (step) => step.position);
   return vm.steps.slice(end - by, end);
 }
@@ -31,7 +33,7 @@ export class Losses {
   #layer;
   #shown = "";
   #last = { branch: "", position: 0 };
-  /** What was under way in the picture before. @type {Message[]} */
+  /** The messages that were in flight in the previous frame. @type {Message[]} */
   #seen = [];
   /** @type {Ring|null} */
   #ring = null;

@@ -1,9 +1,9 @@
-// How wide a text is, without asking the page to lay anything out.
+// Measures text on a canvas, which avoids forcing a page layout.
 
 /** @type {CanvasRenderingContext2D|null} */
-let pen = null;
+let context = null;
 /** @type {Map<string, number>} */
-const known = new Map();
+const cache = new Map();
 
 /**
  * @param {string} text
@@ -12,13 +12,13 @@ const known = new Map();
  */
 export function textWidth(text, size, weight = 400) {
   const key = `${weight} ${size} ${text}`;
-  const before = known.get(key);
+  const before = cache.get(key);
   if (before !== undefined) return before;
-  pen ??= document.createElement("canvas").getContext("2d");
-  if (!pen) return text.length * size * 0.55;
-  pen.font = `${weight} ${size}px ${getComputedStyle(document.body).fontFamily}`;
-  const { width } = pen.measureText(text);
-  if (known.size > 2000) known.clear();
-  known.set(key, width);
+  context ??= document.createElement("canvas").getContext("2d");
+  if (!context) return text.length * size * 0.55;
+  context.font = `${weight} ${size}px ${getComputedStyle(document.body).fontFamily}`;
+  const { width } = context.measureText(text);
+  if (cache.size > 2000) cache.clear();
+  cache.set(key, width);
   return width;
 }

@@ -1,29 +1,29 @@
-// Messages in flight and replies held for the disk. While time runs by itself they get along by
-// themselves as well, leave and arrive; else only their transform changes from picture to picture.
+// Messages in flight, and replies that are waiting for a disk write. During playback the browser animates them from departure to arrival
+// where possible; otherwise their transforms are set on each frame.
 
 /** @import { Message, State } from "../../state_types.js" */
 /** @import { ViewModel } from "../../view_types.js" */
 /** @import { Ring } from "./layout.js" */
-/** @import { Manner } from "./motion.js" */
+/** @import { MessageStyle } from "./motion.js" */
 /** @import { Passage } from "./outlook.js" */
 
-import { flown, wayBetween } from "./layout.js";
-import { AHEAD_US, isRoomy, mannerOf, placeMessages } from "./motion.js";
+import { flightPoint, wayBetween } from "./layout.js";
+import { AHEAD_US, canMoveLinearly, mannerOf, placeMessages } from "./motion.js";
 import { link as linkWords, server as serverWords } from "../../words/en.js";
 import { setAttribute, svg, termClass } from "../elements.js";
 import { Ride } from "./message_animation.js";
-import { Flying, placed } from "./flying.js";
+import { MessageSprite, translateTo } from "./flying.js";
 import { Losses } from "./losses.js";
 import { textWidth } from "./measure.js";
 import { passagesOf } from "./outlook.js";
-import { classOf, clockBadge, diskBadge, saysOf, shapeParts } from "./shapes.js";
+import { classOf, clockBadge, diskBadge, describeMessage, shapeParts } from "./shapes.js";
 
 const LAND_MS = 240;
-/** A flight this much longer than the link's longest latency was delayed by hand. */
+/** A flight that exceeds the link's maximum latency by this factor was delayed by the user. */
 const LATE = 1.05;
 const SELECTED_SCALE = 1.12;
-/** So many drawings wait for another message. */
-const PARKED = 12;
+/** The maximum number of sprites kept for reuse. */
+const MAX_PARKED = 12;
 
 /** @param {Message} message @param {State} state */
 function isLate({ from, to, sent_at_us, deliver_at_us }, state) {
@@ -33,9 +33,9 @@ function isLate({ from, to, sent_at_us, deliver_at_us }, state) {
   return deliver_at_us - sent_at_us > longest * LATE + 1000;
 }
 
-/** @param {Message} message @param {number} size of its words */
+/** @param {Message} message @param {number} size the font size */
 function label(message, size) {
-  const says = saysOf(message);
+  const says = describeMessage(message);
   const half = textWidth(says, size, 600) / 2 + 10;
   const box = svg("rect", { x: -half, y: -10.5, width: 2 * half, height: 21, rx: 5 });
   return [
@@ -45,10 +45,10 @@ function label(message, size) {
 }
 
 /** @param {Message} message */
-const spoken = (message) => `${message.type}, ${linkWords.name(message.from, message.to)}, ${serverWords.term(message.term)}, ${saysOf(message)}`;
+const ariaLabel = (message) => `${message.type}, ${linkWords.name(message.from, message.to)}, ${serverWords.term(message.term)}, ${describeMessage(message)}`;
 
 /**
- * What waits for the disk, as messages that have not left.
+ * Return the replies that are waiting for a disk write, as unsent messages.
  * @param {State} state
  */
 function heldMessages(state) {
@@ -71,11 +71,11 @@ function heldMessages(state) {
   );
 }
 
-/** @param {Flying} one @param {Ring} ring one that was moved by hand is seen to land */
+/** Animate a manually delivered message to its receiver. @param {MessageSprite} one @param {Ring} ring */
 function land({ node, message }, ring) {
   const way = wayBetween(ring, message.from, message.to);
   if (!way) return node.remove();
-  const { x, y } = flown(way, 1);
+  const { x, y } = flightPoint(way, 1);
   node.removeAttribute("data-message");
   const there = [{ transform: node.style.transform }, { transform: `translate(${x}px,${y}px)` }];
   const gone = () => node.remove();
@@ -83,8 +83,8 @@ function land({ node, message }, ring) {
 }
 
 export class Messages {
-  /** @type {Map<string, Flying>} */
-  #flying = new Map();
+  /** @type {Map<string, MessageSprite>} */
+  #sprites = new Map();
   #layer;
   #labels;
   #losses;
@@ -97,32 +97,32 @@ export class Messages {
   #before = "";
   #manner = "";
   #small = false;
-  #labelRide;
-  /** Drawings of messages that arrived, out of sight. @type {Flying[]} */
+  #labelAnimation;
+  /** Off-screen sprites of delivered messages, kept for reuse. @type {MessageSprite[]} */
   #parked = [];
   #entered = false;
-  /** Whether they are placed by hand while time runs, and so want to be at every frame. */
-  byHand = false;
+  /** Whether messages are positioned by script during playback, which requires an update on every frame. */
+  needsEveryFrame = false;
 
   /**
    * @param {SVGGElement} layer
-   * @param {SVGGElement} labels stands above the servers, for the label of the selected message
+   * @param {SVGGElement} labels a layer above the servers, for the label of the selected message
    */
   constructor(layer, labels) {
     this.#layer = layer;
     this.#labels = labels;
     this.#losses = new Losses(layer);
-    this.#labelRide = new Ride(labels);
+    this.#labelAnimation = new Ride(labels);
   }
 
-  /** @param {ViewModel} vm @param {State} state @param {Ring} ring @returns {Manner} */
+  /** @param {ViewModel} vm @param {State} state @param {Ring} ring @returns {MessageStyle} */
   update(vm, state, ring) {
     const manner = mannerOf(state, vm.playing, vm.speed);
     const chosen = vm.selection?.kind === "message" ? vm.selection.id : "";
-    const rides = Boolean(vm.rate) && !manner.flow && isRoomy(state);
-    const now = `${manner.flow} ${manner.small} ${rides}`;
-    const passages = manner.flow ? [] : passagesOf(state, vm.steps, vm.time_us, rides ? vm.time_us + AHEAD_US * (vm.rate ?? 0) : -1);
-    if (rides || state !== this.#state || ring !== this.#ring || chosen !== this.#chosen || now !== this.#manner) {
+    const animated = Boolean(vm.rate) && !manner.flow && canMoveLinearly(state);
+    const now = `${manner.flow} ${manner.small} ${animated}`;
+    const passages = manner.flow ? [] : passagesOf(state, vm.steps, vm.time_us, animated ? vm.time_us + AHEAD_US * (vm.rate ?? 0) : -1);
+    if (animated || state !== this.#state || ring !== this.#ring || chosen !== this.#chosen || now !== this.#manner) {
       this.#chosen = chosen;
       this.#join(vm, state, ring, manner, passages);
       this.#setLabel(manner.flow ? "" : chosen, ring);
@@ -131,33 +131,33 @@ export class Messages {
       this.#manner = now;
     }
     this.#losses.update(vm, state, ring);
-    this.byHand = Boolean(vm.rate) && !rides && !manner.flow;
-    if (rides) this.#ride(passages, ring, vm, manner);
+    this.needsEveryFrame = Boolean(vm.rate) && !animated && !manner.flow;
+    if (animated) this.#animate(passages, ring, vm, manner);
     else if (!manner.flow) this.#place(state, ring, vm, manner);
     this.#position = vm.position;
     return manner;
   }
 
-  /** @param {string} key @param {Message} message @param {string} [look] @returns {Flying} */
+  /** @param {string} key @param {Message} message @param {string} [look] @returns {MessageSprite} */
   #enter(key, message, look) {
     const like = this.#parked.findIndex((one) => one.look === look);
-    const one = like < 0 ? new Flying(message) : this.#parked.splice(like, 1)[0];
+    const one = like < 0 ? new MessageSprite(message) : this.#parked.splice(like, 1)[0];
     if (like < 0) this.#layer.append(one.node);
-    one.carry(message, spoken(message));
-    this.#flying.set(key, one);
+    one.setMessage(message, ariaLabel(message));
+    this.#sprites.set(key, one);
     this.#entered = true;
     return one;
   }
 
-  /** @param {string} key @param {Message} message @param {Ring} ring @param {{small: boolean, selected: boolean, held: boolean, late: boolean}} how @returns {Flying} */
-  #dress(key, message, ring, { small, selected, held, late }) {
+  /** @param {string} key @param {Message} message @param {Ring} ring @param {{small: boolean, selected: boolean, held: boolean, late: boolean}} how @returns {MessageSprite} */
+  #updateSprite(key, message, ring, { small, selected, held, late }) {
     const classes = ["msg", classOf(message), termClass(message.term), small && "small", selected && "selected", held && "held"].filter(Boolean).join(" ");
     const look = [classes, late, ring.scale, message.term, message.entries?.length].join();
-    const one = this.#flying.get(key) ?? this.#enter(key, message, look);
-    if (one.message !== message) one.carry(message, spoken(message));
+    const one = this.#sprites.get(key) ?? this.#enter(key, message, look);
+    if (one.message !== message) one.setMessage(message, ariaLabel(message));
     if (one.look === look) return one;
     Object.assign(one, { look, thin: small });
-    one.untail();
+    one.invalidateTail();
     setAttribute(one.node, "class", classes);
     setAttribute(one.hit, "aria-pressed", String(selected));
     const scale = selected ? ring.scale * SELECTED_SCALE : ring.scale;
@@ -168,42 +168,42 @@ export class Messages {
     return one;
   }
 
-  /** @param {ViewModel} vm @param {State} state @param {Ring} ring @param {Manner} manner @param {Passage[]} passages */
+  /** @param {ViewModel} vm @param {State} state @param {Ring} ring @param {MessageStyle} manner @param {Passage[]} passages */
   #join(vm, state, ring, manner, passages) {
     /** @type {Set<string>} */
     const present = new Set();
-    const anew = ring !== this.#ring || manner.small !== this.#small || state.links !== this.#state?.links || this.#chosen !== this.#before;
+    const restyle = ring !== this.#ring || manner.small !== this.#small || state.links !== this.#state?.links || this.#chosen !== this.#before;
     this.#small = manner.small;
     this.#before = this.#chosen;
     for (const { message } of passages) {
       const key = String(message.id);
       present.add(key);
       const selected = key === this.#chosen;
-      const known = this.#flying.get(key);
-      if (known?.message === message && !anew && !selected) continue;
-      this.#dress(key, message, ring, { small: manner.small && !selected, selected, held: false, late: isLate(message, state) });
+      const known = this.#sprites.get(key);
+      if (known?.message === message && !restyle && !selected) continue;
+      this.#updateSprite(key, message, ring, { small: manner.small && !selected, selected, held: false, late: isLate(message, state) });
     }
     for (const held of manner.flow ? [] : heldMessages(state)) {
       present.add(held.key);
       this.#hold(held, ring);
     }
-    for (const [key, one] of this.#flying) {
+    for (const [key, one] of this.#sprites) {
       if (present.has(key)) continue;
-      this.#flying.delete(key);
+      this.#sprites.delete(key);
       if (this.#landed(one, vm)) land(one, ring);
-      else if (vm.rate && this.#parked.length < PARKED && one.park(vm.time_us)) this.#parked.push(one);
+      else if (vm.rate && this.#parked.length < MAX_PARKED && one.park(vm.time_us)) this.#parked.push(one);
       else one.remove();
     }
   }
 
   /** @param {ReturnType<typeof heldMessages>[number]} held @param {Ring} ring */
   #hold({ key, message, place }, ring) {
-    const one = this.#dress(key, message, ring, { small: false, selected: false, held: true, late: false });
+    const one = this.#updateSprite(key, message, ring, { small: false, selected: false, held: true, late: false });
     const way = wayBetween(ring, message.from, message.to);
-    if (way) one.move(flown(way, 0, place % 2 ? -9 : 9));
+    if (way) one.move(flightPoint(way, 0, place % 2 ? -9 : 9));
   }
 
-  /** Whether a message that waited to be moved by hand has just arrived. @param {Flying} one @param {ViewModel} vm */
+  /** Return whether a message has just been delivered manually. @param {MessageSprite} one @param {ViewModel} vm */
   #landed({ message }, vm) {
     if (vm.calm || message.id < 0 || message.deliver_at_us !== null || vm.position !== this.#position + 1) return false;
     return vm.step?.events.some((event) => event.kind === "MessageDelivered" && event.message.id === message.id) ?? false;
@@ -211,48 +211,51 @@ export class Messages {
 
   /** @param {string} chosen @param {Ring} ring */
   #setLabel(chosen, ring) {
-    const message = this.#flying.get(chosen)?.message;
-    const says = message ? `${chosen} ${saysOf(message)} ${ring.size}` : "";
+    const message = this.#sprites.get(chosen)?.message;
+    const says = message ? `${chosen} ${describeMessage(message)} ${ring.size}` : "";
     if (this.#labels.dataset.says === says) return;
     this.#labels.dataset.says = says;
     this.#labels.replaceChildren(...(message ? label(message, ring.words.label) : []));
   }
 
-  /** @param {State} state @param {Ring} ring @param {ViewModel} vm @param {Manner} manner */
+  /** @param {State} state @param {Ring} ring @param {ViewModel} vm @param {MessageStyle} manner */
   #place(state, ring, vm, manner) {
-    this.#labelRide.stop();
+    this.#labelAnimation.stop();
     for (const one of this.#parked.splice(0)) one.remove();
     for (const { message, way, part, aside } of placeMessages(state, ring, vm.time_us, vm.calm)) {
       const key = String(message.id);
-      const one = this.#flying.get(key);
+      const one = this.#sprites.get(key);
       if (!one) continue;
-      const at = flown(way, part, aside);
+      const at = flightPoint(way, part, aside);
       one.move(at);
-      if (key === this.#chosen) this.#labels.style.transform = placed(at);
+      if (key === this.#chosen) this.#labels.style.transform = translateTo(at);
       one.stretchTail(way, part * way.length, manner.tail);
     }
   }
 
-  /** Removes all messages while the stage is not visible. */
+  /** Remove all messages while the stage is hidden. */
   rest() {
     if (!this.#state) return;
     this.#state = null;
-    this.#labelRide.stop();
-    for (const one of [...this.#flying.values(), ...this.#parked.splice(0)]) one.remove();
-    this.#flying.clear();
+    this.#labelAnimation.stop();
+    for (const one of [...this.#sprites.values(), ...this.#parked.splice(0)]) one.remove();
+    this.#sprites.clear();
   }
 
-  /** Lets the messages move by themselves. @param {Passage[]} passages @param {Ring} ring @param {ViewModel} vm @param {Manner} manner */
-  #ride(passages, ring, vm, manner) {
+  /**
+   * Start or resynchronize the browser animations of the messages.
+   * @param {Passage[]} passages @param {Ring} ring @param {ViewModel} vm @param {MessageStyle} manner
+   */
+  #animate(passages, ring, vm, manner) {
     for (const { message, until_us } of passages) {
       const key = String(message.id);
-      const one = this.#flying.get(key);
+      const one = this.#sprites.get(key);
       const way = wayBetween(ring, message.from, message.to);
       if (!one || !way) continue;
-      one.ride(way, until_us, manner.tail, vm);
-      if (key === this.#chosen) this.#labelRide.go(one.corners, vm);
+      one.animate(way, until_us, manner.tail, vm);
+      if (key === this.#chosen) this.#labelAnimation.go(one.waypoints, vm);
     }
-    // every change of what moves by itself costs a picture more, so those that are done wait for others that begin
+    // Each change to an animation costs an extra frame, so pause finished ones only when a new one starts.
     if (this.#entered) for (const one of this.#parked) one.rest();
     this.#entered = false;
   }

@@ -1,26 +1,25 @@
-// Where messages are between two frames of the server: linear in simulated time, out of each
-// other's way, and fewer things to look at the faster it goes.
+// Message positions between steps. Messages move linearly in simulated time, avoid overlapping, and are drawn more simply at higher speeds.
 
 /** @import { Message, State } from "../../state_types.js" */
 /** @import { Ring, Way } from "./layout.js" */
 
 import { wayBetween } from "./layout.js";
 
-/** Two messages nearer than this on one link step aside; the step fades in over the rest. */
+/** Messages on one link that are closer than NEAR pixels move sideways. The offset fades in over FADE pixels. */
 const NEAR = 26;
 const FADE = 16;
 const ASIDE = 9;
 const CROWD = 12;
-/** A flight shorter than this, in real time, is seen as flow and not as messages. */
+/** If flights are shorter than this in real time, messages are drawn as a flow. */
 const FLOW_MS = 42;
 const LONG_TAIL_MS = 110;
 const FRAME_MS = 16.7;
 export const TAIL = 38;
-/** With motion reduced, a message is at one of five places on its way. */
+/** With reduced motion, a message jumps between five fixed positions. */
 const STOPS = 4;
-/** So far ahead, in real time, the ways of messages are laid: past the next picture. */
+/** The look-ahead for message animations, in real time. It must extend past the next update. */
 export const AHEAD_US = 290_000;
-/** Where messages moved by hand queue up, and how far apart, in pixels. */
+/** The start and spacing of the queue of messages that await manual delivery, in pixels. */
 const QUEUE_START = 10;
 const QUEUE_STEP = 30;
 
@@ -31,7 +30,7 @@ export const isReply = (message) => message.type.endsWith("Reply");
 export const isHeartbeat = (message) => message.type === "AppendEntries" && !message.entries?.length;
 
 /**
- * How far a message has come, from 0 to 1.
+ * Return the completed fraction of a message's flight, from 0 to 1.
  * @param {Message} message
  * @param {number} time_us
  */
@@ -42,18 +41,18 @@ export function flightPart({ sent_at_us, deliver_at_us }, time_us) {
 }
 
 /**
- * How messages are drawn at this pace.
- * @typedef {object} Manner
+ * The drawing style of messages at the current speed.
+ * @typedef {object} MessageStyle
  * @property {boolean} flow messages are ticks on their link
- * @property {boolean} small heartbeats and answers to entries are discs without text
- * @property {number} tail its length in pixels, when the way is long enough
+ * @property {boolean} small heartbeats and AppendEntries replies are discs without text
+ * @property {number} tail the maximum tail length in pixels
  */
 
 /**
  * @param {State} state
  * @param {boolean} playing
  * @param {number} speed
- * @returns {Manner}
+ * @returns {MessageStyle}
  */
 export function mannerOf(state, playing, speed) {
   const [low, high] = state.settings.latency;
@@ -75,7 +74,7 @@ export function mannerOf(state, playing, speed) {
  * @property {number} aside
  */
 
-/** @param {Placed} one @param {Placed} two how far apart in pixels, on one link */
+/** Return the distance in pixels between two messages on the same link. @param {Placed} one @param {Placed} two */
 function distance(one, two) {
   const same = one.message.from === two.message.from;
   const there = one.part * one.way.length;
@@ -83,8 +82,8 @@ function distance(one, two) {
   return Math.abs(there - other);
 }
 
-/** Messages near each other on one link give way to the right of their travel. @param {Placed[]} onLink @param {number} scale how large they are */
-function giveWay(onLink, scale) {
+/** Shift nearby messages on one link sideways, so that they do not overlap. @param {Placed[]} onLink @param {number} scale the scale of messages */
+function avoidOverlap(onLink, scale) {
   for (let i = 0; i < onLink.length; i++) {
     for (let j = i + 1; j < onLink.length; j++) {
       const [one, two] = [onLink[i], onLink[j]];
@@ -98,14 +97,14 @@ function giveWay(onLink, scale) {
   }
 }
 
-/** The name of a link, whichever way a message goes. @param {Message} message */
+/** Return a key for a message's link that is the same in both directions. @param {Message} message */
 const linkOf = ({ from, to }) => (from < to ? `${from}${to}` : `${to}${from}`);
 
 /**
- * Whether every message goes straight on at an even speed: few of them, and each alone on its link.
+ * Return whether all messages can move linearly: there are few, each has a delivery time, and no two share a link.
  * @param {State} state
  */
-export function isRoomy({ messages }) {
+export function canMoveLinearly({ messages }) {
   return messages.length <= CROWD && messages.every(({ deliver_at_us }) => deliver_at_us !== null) &&
     new Set(messages.map(linkOf)).size === messages.length;
 }
@@ -114,7 +113,7 @@ export function isRoomy({ messages }) {
  * @param {Pick<State, "messages">} state
  * @param {Ring} ring
  * @param {number} time_us
- * @param {boolean} [calm] motion is reduced
+ * @param {boolean} [calm] whether motion is reduced
  * @returns {Placed[]}
  */
 export function placeMessages(state, ring, time_us, calm = false) {
@@ -142,6 +141,6 @@ export function placeMessages(state, ring, time_us, calm = false) {
     if (others) others.push(one);
     else links.set(link, [one]);
   }
-  for (const onLink of links.values()) if (onLink.length > 1) giveWay(onLink, Math.max(1, ring.scale));
+  for (const onLink of links.values()) if (onLink.length > 1) avoidOverlap(onLink, Math.max(1, ring.scale));
   return placed;
 }

@@ -1,18 +1,18 @@
-// What the stage knows ahead: the steps that have come and are not yet shown say which messages leave
-// and which vanish until the next picture, so that each does so at its time.
+// Look-ahead for the stage. Steps that are received but not yet shown determine which messages appear and disappear before the next update,
+// so that the animations can be timed exactly.
 
 /** @import { Message, State, Step } from "../../state_types.js" */
 
 import { countUpTo } from "../fold.js";
 
 /**
- * @typedef {object} Passage a message on its way
+ * @typedef {object} Passage a message in flight
  * @property {Message} message
- * @property {number} until_us when it is seen no more: it arrives, or is lost
+ * @property {number} until_us the time at which it is delivered or dropped
  */
 
 /**
- * When a message is seen no more, as far as one knows: a server that is paused lets it wait.
+ * Estimate when a message disappears. Return Infinity if it has to wait, for example at a paused server.
  * @param {Message} message
  * @param {State} state
  * @param {number} now_us
@@ -23,7 +23,7 @@ function presumedEnd({ to, deliver_at_us }, state, now_us) {
 }
 
 /**
- * The messages of a state, and those that are sent after it and before a time.
+ * Return the messages in flight in `state`, plus those sent after it up to `until_us`.
  * @param {State} state
  * @param {Step[]} steps ascending
  * @param {number} now_us
@@ -37,7 +37,7 @@ export function passagesOf(state, steps, now_us, until_us) {
   for (let i = countUpTo(steps, state.position, (step) => step.position); i < steps.length && steps[i].time_us <= until_us; i++) {
     const { time_us, delta } = steps[i];
     const { add = [], remove = [] } = delta.messages ?? {};
-    // a message that was only changed keeps its number: it is shown again when its time comes
+    // A modified message is removed and added under the same ID. It is redrawn when its step is reached.
     const changed = new Set(add.map(({ id }) => id).filter((id) => remove.includes(id)));
     for (const id of remove) if (!changed.has(id)) ends.set(id, time_us);
     for (const message of add) if (!changed.has(message.id)) messages.push(message);

@@ -1,4 +1,4 @@
-// Where the name of a partition stands: in its region if there is room, else on its edge or beside it. It touches nothing.
+// Places a partition's label without overlapping anything: inside its region if it fits, otherwise on the edge or outside.
 
 /** @import { State } from "../../state_types.js" */
 /** @import { Point, Ring } from "./layout.js" */
@@ -7,17 +7,17 @@
 import { HUB, along, crossing, wayBetween } from "./layout.js";
 import { meet, touches } from "./tag_places.js";
 
-/** A name keeps this far off timers, off words, and off the marks where links cross the edge. */
+/** The minimum gaps between a label and timers, other text, and the marks where links cross the region's edge. */
 const OFF_TIMER = 5;
 const OFF_WORDS = 3;
 const OFF_MARK = 7;
 const EDGE = 4;
-/** A name begins so far right of its region's edge, if it can; it is looked for in steps of so many pixels. */
+/** The preferred indent from the region's left edge, and the step of the search grid, in pixels. */
 const INDENT = 20;
 const STEP = 4;
-/** What a place costs that lies on the edge of the region, and one outside. Inside, the one up and to the left is the best. */
+/** The cost of a position on the region's edge, and of one outside it. Inside the region, the top left is preferred. */
 const ON_EDGE = 60;
-const BEYOND = 90;
+const OUTSIDE = 90;
 
 /** @param {Point} point @param {Point[]} outline */
 function isInside({ x, y }, outline) {
@@ -27,7 +27,10 @@ function isInside({ x, y }, outline) {
   });
 }
 
-/** Where links cross the edge of a region; a mark stands there. @param {Point[]} outline @param {string[]} ids @param {State} state @param {Ring} ring */
+/**
+ * Return the points where links cross a region's edge. Each has a cut mark.
+ * @param {Point[]} outline @param {string[]} ids @param {State} state @param {Ring} ring
+ */
 function crossings(outline, ids, state, ring) {
   const others = Object.keys(state.servers).filter((id) => !ids.includes(id));
   return ids.flatMap((from) => others.flatMap((to) => {
@@ -41,12 +44,12 @@ function crossings(outline, ids, state, ring) {
 function costOf({ left, right, top, bottom }, outline) {
   const corners = [{ x: left, y: top }, { x: right, y: top }, { x: left, y: bottom }, { x: right, y: bottom }];
   const inside = corners.filter((corner) => isInside(corner, outline)).length;
-  return inside === corners.length ? 0 : inside > 0 ? ON_EDGE : BEYOND;
+  return inside === corners.length ? 0 : inside > 0 ? ON_EDGE : OUTSIDE;
 }
 
 /**
- * @param {{outline: Point[], ids: string[], width: number}} region with the width of its name
- * @param {Box[]} words of all servers
+ * @param {{outline: Point[], ids: string[], width: number}} region `width` is the width of the label
+ * @param {Box[]} words the boxes of all servers' tags
  * @param {State} state
  * @param {Ring} ring
  * @returns {Point} the left end of the baseline
@@ -61,7 +64,7 @@ export function placeName({ outline, ids, width }, words, state, ring) {
   const start = Math.max(EDGE, left - width - EDGE);
   const end = Math.min(ring.width - EDGE, right + EDGE + width) - width;
   /** @param {Point[]} marks */
-  const look = (marks) => {
+  const search = (marks) => {
     let best = { cost: Infinity, x: left + INDENT, y: Math.max(ring.head + 10, top - EDGE) };
     for (let y = best.y; y <= Math.min(ring.height - EDGE, bottom + 14); y += STEP) {
       for (let x = start; x <= end; x += STEP) {
@@ -76,7 +79,7 @@ export function placeName({ outline, ids, width }, words, state, ring) {
     }
     return best;
   };
-  const best = look(crossed);
-  // rather over a mark than over a server
-  return best.cost < Infinity ? best : look([]);
+  const best = search(crossed);
+  // If nothing is free, overlap a cut mark rather than a server.
+  return best.cost < Infinity ? best : search([]);
 }

@@ -1,4 +1,4 @@
-// Partitions: every group but the largest is a hatched region with its name.
+// Partitions. Every group except the largest is drawn as a hatched, labelled region.
 
 /** @import { State } from "../../state_types.js" */
 /** @import { ViewModel } from "../../view_types.js" */
@@ -14,7 +14,7 @@ import { placeName } from "./region_names.js";
 import { tagBox, tagOf } from "./tags.js";
 
 const EDGE_STAYS_MS = 1000;
-/** How far a region reaches round a server, past its body, and past the outer end of its tag. */
+/** The padding of a region around a server's body, and past the outer end of its tag. */
 const ROUND = 27;
 const PAST_TAG = 22;
 const EDGE = 4;
@@ -27,7 +27,10 @@ function boxOf(id, vm, state, ring) {
   return spot ? tagBox(tagOf(id, vm, state.servers[id]), spot, ring) : null;
 }
 
-/** A pill round each server and its tag, and one outline round them all. @param {string[]} ids @param {ViewModel} vm @param {State} state @param {Ring} ring */
+/**
+ * Return the convex outline around the given servers and their tags.
+ * @param {string[]} ids @param {ViewModel} vm @param {State} state @param {Ring} ring
+ */
 function outlineOf(ids, vm, state, ring) {
   const circles = ids.flatMap((id) => {
     const spot = ring.spots.get(id);

@@ -1,5 +1,5 @@
-// The servers: the outline is the role, the fill is the term, the ring is the timer. What is
-// pressed and read out is the bare circle beneath, so that its name is its own and no sum of texts.
+// The servers. Shape shows the role, fill the term, and the ring the timer. The click target is a separate circle underneath, so that its
+// accessible name does not include the visible texts.
 
 /** @import { Server, State } from "../../state_types.js" */
 /** @import { ViewModel } from "../../view_types.js" */
@@ -18,7 +18,7 @@ import { NAME_GAP } from "./tag_places.js";
 import { tagOf } from "./tags.js";
 
 const LOW = 0.2;
-/** An arc is drawn again when it has moved by this many degrees; with motion reduced, by a quarter. */
+/** An arc is redrawn after moving this many degrees, or a quarter turn with reduced motion. */
 const ARC_STEP = 1.5;
 const LABEL_EVERY_MS = 1000;
 
@@ -46,7 +46,7 @@ const LABEL_EVERY_MS = 1000;
  * @property {string} badgeKind
  */
 
-/** Half side, corner and turn of each outline, as parts of the body's radius. */
+/** The half side and corner radius of each shape, relative to the body's radius, and its rotation in degrees. */
 const OUTLINES = {
   circle: { half: 1, corner: 1, turn: 0 },
   diamond: { half: 0.86, corner: 0.2, turn: 45 },
@@ -85,13 +85,13 @@ function draw(id) {
   return { node, ...parts, tag, role, name, server: null, ring: null, arc: NaN, timerLook: null, badgeKind: "" };
 }
 
-/** A badge stands so far up and to the right, as a part of the timer's radius: it leaves the name free, in a small body too. */
+/** The badge's offset up and to the right, relative to the timer's radius. It keeps the ID visible even on a small body. */
 const BADGE = 0.68;
 
 /** @param {Drawn} drawn @param {Tag} tag @param {boolean} named */
-function placeWords({ tag: node, name, vote, progress }, { x, y, anchor, form, lines }, named) {
+function placeTag({ tag: node, name, vote, progress }, { x, y, anchor, form, lines }, named) {
   const below = form?.name === "below" && named;
-  // the lines below a name that is missing move up, and all of them stay in the middle
+  // Without a name, the following lines move up and the tag is re-centred.
   const down = form?.name === "below" && !named ? lines[0] / 2 : 0;
   setAttribute(node, "transform", `translate(${x.toFixed(1)},${(y + down).toFixed(1)})`);
   setAttribute(node, "text-anchor", anchor);
@@ -118,7 +118,10 @@ function place(drawn, ring, spot) {
   drawn.arc = NaN;
 }
 
-/** The body is one rectangle whose corners and turn change, so a role is seen to change. @param {Drawn} drawn @param {Ring} ring @param {Server} server @param {boolean} learner */
+/**
+ * Set the body's shape. It is a single rectangle with varying corners and rotation, so that role changes can be animated.
+ * @param {Drawn} drawn @param {Ring} ring @param {Server} server @param {boolean} learner
+ */
 function shape({ body, inner }, ring, server, learner) {
   const { half, corner, turn } = outlineOf(server, learner);
   const side = half * ring.body;
@@ -161,11 +164,11 @@ function arcPath(degrees, r) {
   return `M0,${-r}A${r},${r} 0 ${degrees > 180 ? 1 : 0} 1 ${(r * Math.sin(angle)).toFixed(1)},${(-r * Math.cos(angle)).toFixed(1)}`;
 }
 
-/** A part, as the label shows it. @param {number|null} part */
+/** Round a fraction to the tenths used in the accessible label. @param {number|null} part */
 const tenth = (part) => Math.round((part ?? -1) * 10);
 
 /** @param {string} id @param {Server} server @param {State} state @param {ViewModel} vm */
-function spoken(id, server, state, vm) {
+function ariaLabel(id, server, state, vm) {
   const part = timerPart(server.timer, vm.time_us);
   const flying = state.messages.filter(({ from, to }) => from === id || to === id).length;
   const standing = standingOf(state, id);
@@ -190,9 +193,9 @@ export class Servers {
   #all = new Map();
   #join;
   #labelled_ms = 0;
-  #unnamed = false;
+  #labelsStale = false;
   /** @type {{messages: State["messages"]|null, tenths: string}} */
-  #named = { messages: null, tenths: "" };
+  #labelled = { messages: null, tenths: "" };
   /** @type {{state: State|null, ring: Ring|null, selected: string, names: unknown, picks: string}} */
   #shown = { state: null, ring: null, selected: "", names: null, picks: "" };
 
@@ -230,18 +233,18 @@ export class Servers {
         if (sameLook && drawn.server === server && !touched) continue;
         const spot = ring.spots.get(id);
         if (drawn.ring !== ring && spot) place(drawn, ring, spot);
-        this.#dress(drawn, id, server, ring, vm);
+        this.#updateServer(drawn, id, server, ring, vm);
       }
     }
     this.#shown = { state, ring, selected, names: vm.names, picks };
     const tenths = this.#tick(vm);
-    const named = this.#named;
-    // what was put off while playing is made up for, even when nothing more happens
-    if (!same || this.#unnamed || named.messages !== state.messages || named.tenths !== tenths) this.#name(vm, state, tenths);
+    const named = this.#labelled;
+    // Catch up on label updates that were throttled during playback, even if nothing else changed.
+    if (!same || this.#labelsStale || named.messages !== state.messages || named.tenths !== tenths) this.#updateLabels(vm, state, tenths);
   }
 
   /** @param {Drawn} drawn @param {string} id @param {Server} server @param {Ring} ring @param {ViewModel} vm */
-  #dress(drawn, id, server, ring, vm) {
+  #updateServer(drawn, id, server, ring, vm) {
     const standing = vm.state ? standingOf(vm.state, id) : "voter";
     const learner = standing === "learner";
     const lost = !server.up && server.wiped;
@@ -256,7 +259,7 @@ export class Servers {
     setText(drawn.term, ring.body < 18 ? "" : lost ? stage.empty : `T${server.term}`);
     const tag = tagOf(id, vm, server);
     const spot = ring.spots.get(id);
-    if (spot) placeWords(drawn, spot.tag, tag.name !== "");
+    if (spot) placeTag(drawn, spot.tag, tag.name !== "");
     const form = spot?.tag.form;
     const first = ring.body < 18 ? `${tag.role} T${server.term}` : tag.role;
     setText(drawn.role, form ? first : "");
@@ -266,7 +269,7 @@ export class Servers {
     drawn.server = server;
   }
 
-  /** Moves the timers on. @param {ViewModel} vm @returns {string} how far they are, as their names say it */
+  /** Advance the timer arcs. @param {ViewModel} vm @returns {string} their progress in tenths, to detect stale labels */
   #tick(vm) {
     let tenths = "";
     for (const drawn of this.#all.values()) {
@@ -289,16 +292,19 @@ export class Servers {
     return tenths;
   }
 
-  /** Names for a screen reader: at every step, but while playing only now and then. @param {ViewModel} vm @param {State} state @param {string} tenths */
-  #name(vm, state, tenths) {
+  /**
+   * Update the accessible labels: on every step, but at most once a second during playback.
+   * @param {ViewModel} vm @param {State} state @param {string} tenths
+   */
+  #updateLabels(vm, state, tenths) {
     const now_ms = performance.now();
-    this.#unnamed = vm.playing && now_ms - this.#labelled_ms < LABEL_EVERY_MS;
-    if (this.#unnamed) return;
+    this.#labelsStale = vm.playing && now_ms - this.#labelled_ms < LABEL_EVERY_MS;
+    if (this.#labelsStale) return;
     this.#labelled_ms = now_ms;
-    this.#named = { messages: state.messages, tenths };
+    this.#labelled = { messages: state.messages, tenths };
     for (const [id, server] of Object.entries(state.servers)) {
       const drawn = this.#all.get(id);
-      if (drawn) setAttribute(drawn.hit, "aria-label", spoken(id, server, state, vm));
+      if (drawn) setAttribute(drawn.hit, "aria-label", ariaLabel(id, server, state, vm));
     }
   }
 }

@@ -1,4 +1,4 @@
-// Silhouettes of messages: the outline is the RPC, the fill is the term, an empty outline is a reply.
+// The shapes of messages. Shape shows the RPC type and fill the term; replies are hollow.
 
 /** @import { Message } from "../../state_types.js" */
 
@@ -7,7 +7,7 @@ import { messages as words } from "../../words/en.js";
 import { svg } from "../elements.js";
 import { shortText } from "../logs/model.js";
 
-/** @param {Message} message whether a reply says yes; null when it is not a reply */
+/** Return whether a reply is positive, or null for a request. @param {Message} message */
 export function answerOf(message) {
   if (!isReply(message)) return null;
   return message.vote_granted ?? message.success ?? message.installed ?? true;
@@ -40,8 +40,8 @@ export function classOf(message) {
   }
 }
 
-/** What a message says, for its label and for a screen reader. @param {Message} message */
-export function saysOf(message) {
+/** Describe a message, for its label and for screen readers. @param {Message} message */
+export function describeMessage(message) {
   if (isHeartbeat(message)) return words.heartbeat;
   const { entries, last_included_index, offset, done } = message;
   if (message.type === "InstallSnapshot" && last_included_index !== undefined) {
@@ -74,13 +74,17 @@ function replyParts(message) {
   return [body, mark(yes, vote ? 3.1 : 3.4), text(4, `T${message.term}`, "mt out", 15)];
 }
 
-/** A command of so many letters fits on a message. */
-const SHORT_COMMAND = 4;
+/** The maximum number of characters of a command shown on a message. */
+const MAX_COMMAND_LENGTH = 4;
 
-/** What an AppendEntries brings: its one short command, or else how many entries. Readers take "×1" for x = 1, and "+1" for the next term. @param {Message} message */
+/**
+ * Summarize an AppendEntries payload: the command if there is a single short one, otherwise the number of entries. The count is in
+ * brackets, because "×1" reads as x = 1 and "+1" as the next term.
+ * @param {Message} message
+ */
 export function cargoOf({ entries = [] }) {
   const command = entries.length === 1 && entries[0].kind === "command" ? shortText(entries[0]) : "";
-  return command && command.length <= SHORT_COMMAND ? command : `[${entries.length}]`;
+  return command && command.length <= MAX_COMMAND_LENGTH ? command : `[${entries.length}]`;
 }
 
 /** @param {Message} message */
@@ -109,7 +113,7 @@ function requestParts(message) {
   return [svg("path", { class: "shape", d: "M-11,-12.5L14,0L-11,12.5Z", "stroke-linejoin": "round" }), text(3.6, term, "mt", -2.5)];
 }
 
-/** In a crowd, votes are this small, and their colour alone tells the term. */
+/** The scale of vote messages on a crowded stage, where only their colour shows the term. */
 const SMALL_VOTE = 0.62;
 
 /** @param {Message} message @param {boolean} small */
@@ -122,7 +126,7 @@ export function shapeParts(message, small) {
   return [svg("g", { transform: `scale(${SMALL_VOTE})` }, ...parts.filter((part) => !part.classList.contains("mt")))];
 }
 
-/** The tail points back to the sender; its length is set where it is drawn. */
+/** Create the tail, which points back at the sender. The caller scales it to length. */
 export const tailPart = () => svg("path", { class: "tail", d: `M0,-4L${-TAIL},0L0,4Z` });
 
 export const crossPart = () => svg("path", { class: "dropx", d: "M-9,-9L9,9M9,-9L-9,9" });

@@ -1,11 +1,11 @@
-// The cluster stage: orbit, regions, links, hub, messages, servers, from bottom to top.
+// The cluster stage. Its layers, from bottom to top, are the orbit, regions, links, hub, messages and servers.
 
 /** @import { State } from "../../state_types.js" */
 /** @import { Send, ViewModel } from "../../view_types.js" */
 /** @import { Ring } from "./layout.js" */
 
 import { describe } from "../../raft/describe.js";
-import { ringLayout, sizeOf, wordsOf } from "./layout.js";
+import { ringLayout, sizeOf, fontSizesOf } from "./layout.js";
 import { stage as words } from "../../words/en.js";
 import { el, icon, setAttribute, setHidden, setText, svg } from "../elements.js";
 import { showNoRoom } from "../no_room.js";
@@ -21,14 +21,14 @@ import { isPlain, widestTag } from "./tags.js";
 import { StageTouch } from "./touch.js";
 import { Zoom } from "./zoom.js";
 
-/** A hatch at 45 degrees, for what was done to the cluster. */
+/** Create the 45-degree hatch pattern that marks injected faults. */
 function hatch() {
   const turned = { id: "hatch", width: 7, height: 7, patternUnits: "userSpaceOnUse", patternTransform: "rotate(45)" };
   return svg("defs", {}, svg("pattern", turned, svg("path", { d: "M0,0V7", class: "hatchline" })));
 }
 
-/** What a run that has not begun waits for. @param {ViewModel} vm */
-function waitsFor({ role, held, inClass }) {
+/** Return the hint shown before a run has started. @param {ViewModel} vm */
+function startHint({ role, held, inClass }) {
   if (role === "watch") return inClass?.begins || words.emptyWatch;
   if (!held) return words.emptyText;
   return inClass?.vote?.closes ? words.emptyVote : words.emptyHeld;
@@ -43,12 +43,12 @@ function emptyRun(send) {
     node,
     /** @param {ViewModel} vm @returns {boolean} whether it is shown */
     update(vm) {
-      // in a lesson the text says how to begin, and Play is not always the way
-      const toldHow = vm.lesson !== null && vm.role === "control" && !vm.inClass?.vote?.closes && !vm.recorded;
-      setHidden(node, vm.edge.position > 0 || vm.playing || toldHow);
+      // A lesson has its own instructions for starting, which may not involve Play.
+      const lessonExplains = vm.lesson !== null && vm.role === "control" && !vm.inClass?.vote?.closes && !vm.recorded;
+      setHidden(node, vm.edge.position > 0 || vm.playing || lessonExplains);
       if (node.hidden) return false;
       play.hidden = vm.held || vm.role === "watch";
-      setText(text, vm.recorded ? words.emptyRecorded : waitsFor(vm));
+      setText(text, vm.recorded ? words.emptyRecorded : startHint(vm));
       return true;
     },
   };
@@ -64,7 +64,7 @@ class Stage {
   #orbit = svg("ellipse", { class: "orbit" });
   #drawing = svg("svg", { class: "stage-svg", role: "group", hidden: true }, hatch(), this.#orbit, ...this.#layers);
   #wait = loading();
-  #story = el("p", { class: "vh" });
+  #description = el("p", { class: "vh" });
   #regions = createRegions(this.#layers[0]);
   #links = createLinks(this.#layers[1], this.#layers[8]);
   #flow = new Flow(this.#layers[2]);
@@ -91,7 +91,7 @@ class Stage {
     this.#box = { width: root.clientWidth, height: root.clientHeight };
     this.#empty = emptyRun(send);
     this.#header = createHeader(root, send);
-    root.append(this.#drawing, this.#empty.node, this.#wait, this.#story);
+    root.append(this.#drawing, this.#empty.node, this.#wait, this.#description);
     this.#zoom = new Zoom(root, this.#drawing);
     new Lasso(this.#drawing, send, () => ({ vm: this.#last, ring: this.#ring }));
     new StageTouch(this.#drawing, send, () => this.#last);
@@ -116,7 +116,7 @@ class Stage {
     this.#order = order;
     const { width, height } = this.#box;
     const size = projector ? "projector" : sizeOf(width, height);
-    const set = wordsOf(size, plain);
+    const set = fontSizesOf(size, plain);
     const tags = new Map(ids.map((id) => [id, widestTag(names[id] ?? "", set, vm)]));
     const ring = ringLayout(ids, width, height, tags, size, plain);
     this.#zoom.fit({ width, height });
@@ -155,23 +155,23 @@ class Stage {
     this.#servers.update(vm, state, ring);
     this.#layers[3].classList.toggle("away", this.#empty.update(vm) || ring.spots.size === 1);
     this.#setTabStop(vm);
-    if (held) this.#passFocusOn(held);
-    if (!vm.playing) setText(this.#story, describe(state));
-    return this.#messages.byHand;
+    if (held) this.#moveFocusToReceiver(held);
+    if (!vm.playing) setText(this.#description, describe(state));
+    return this.#messages.needsEveryFrame;
   }
 
-  /** The focus on a message that has arrived goes to its receiver, so that the keys stay on the stage. @param {Element} held */
-  #passFocusOn(held) {
+  /** Move focus from a delivered message to its receiver, so that keyboard navigation stays on the stage. @param {Element} held */
+  #moveFocusToReceiver(held) {
     const thing = held.parentElement;
     if (!thing || (thing.isConnected && thing.matches("[data-server], [data-link], [data-message], .hub"))) return;
     const id = thing.dataset.to ?? thing.dataset.link?.split("-")[0] ?? "";
-    const heir = this.#drawing.querySelector(`[data-server="${CSS.escape(id)}"] > .hit`);
-    if (!(heir instanceof SVGElement)) return;
-    heir.focus();
+    const receiver = this.#drawing.querySelector(`[data-server="${CSS.escape(id)}"] > .hit`);
+    if (!(receiver instanceof SVGElement)) return;
+    receiver.focus();
     this.#send({ type: "select", selection: { kind: "server", id } });
   }
 
-  /** The server that Tab comes to: the selected one, else the first. @param {ViewModel} vm */
+  /** Make the selected server, or else the first one, the stage's tab stop. @param {ViewModel} vm */
   #setTabStop(vm) {
     const chosen = vm.selection?.kind === "server" ? vm.selection.id : "";
     const now = `${this.#order} ${chosen}`;

@@ -1,4 +1,4 @@
-// The stage shows the ring or the space-time view. The latter is fetched when it is first opened.
+// Switches the stage between the ring and the space-time view, which is loaded on first use.
 
 /** @import { Send, ViewModel } from "../../view_types.js" */
 
@@ -8,14 +8,17 @@ import { el, icon, setAttribute } from "../elements.js";
 
 const VIEWS = /** @type {const} */ (["ring", "spacetime"]);
 const ICONS = { ring: "ring", spacetime: "st" };
-/** While time runs the drawing grows this often. */
-const GROWS_EVERY_MS = 30;
+/** The redraw interval of the space-time view during playback. */
+const REDRAW_EVERY_MS = 30;
 
-/** Fetches the view and its style sheet, and waits for both, so that nothing is seen undressed. @param {HTMLElement} stage @param {Element} header @param {Send} send */
+/**
+ * Load the view and its style sheet. Wait for both, to avoid a flash of unstyled content.
+ * @param {HTMLElement} stage @param {Element} header @param {Send} send
+ */
 async function fetchSpaceTime(stage, header, send) {
-  const dressed = fetchSheet("spacetime");
+  const styled = fetchSheet("spacetime");
   const { createSpaceTime } = await import("../spacetime/spacetime.js");
-  await dressed;
+  await styled;
   return createSpaceTime(stage, /** @type {HTMLElement} */ (header), send);
 }
 
@@ -30,20 +33,20 @@ export function createStageSwitch(stage, send) {
   );
   header.append(el("div", { class: "seg sm views", role: "group", "aria-label": words.views.label }, ...buttons));
   /** @type {import("../spacetime/spacetime.js").SpaceTime|null} */
-  let other = null;
+  let spaceTime = null;
   /** @type {Promise<void>|null} */
-  let coming = null;
+  let loading = null;
   /** @type {ViewModel|null} */
   let last = null;
   let drawn_ms = 0;
 
-  function bring() {
-    coming ??= fetchSpaceTime(stage, header, send).then((view) => {
-      other = view;
-      if (last?.view === "spacetime") other.update(last);
+  function load() {
+    loading ??= fetchSpaceTime(stage, header, send).then((view) => {
+      spaceTime = view;
+      if (last?.view === "spacetime") spaceTime.update(last);
     }, (error) => {
-      // the next wish tries again
-      coming = null;
+      // Allow a retry the next time the view is opened.
+      loading = null;
       send({ type: "view", view: "ring" });
       send({ type: "toast", says: words.views.failed });
       reportError(error);
@@ -54,15 +57,15 @@ export function createStageSwitch(stage, send) {
     /** @param {ViewModel} vm @returns {boolean} whether the next frame will look different */
     update(vm) {
       const grows = vm.view === "spacetime" && Boolean(vm.rate);
-      const soon = vm.at_ms !== undefined && vm.at_ms - drawn_ms < GROWS_EVERY_MS;
+      const soon = vm.at_ms !== undefined && vm.at_ms - drawn_ms < REDRAW_EVERY_MS;
       if (grows && soon && last?.view === vm.view && last?.selection === vm.selection) return true;
       drawn_ms = vm.at_ms ?? 0;
       last = vm;
       if (document.body.dataset.view !== vm.view) document.body.dataset.view = vm.view;
       buttons.forEach((button, i) => setAttribute(button, "aria-pressed", String(vm.view === VIEWS[i])));
       if (vm.view !== "spacetime") return false;
-      if (other) other.update(vm);
-      else bring();
+      if (spaceTime) spaceTime.update(vm);
+      else load();
       return grows;
     },
   };

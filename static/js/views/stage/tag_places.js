@@ -1,24 +1,24 @@
-// Where the words beside a server stand, and how many there is room for. Pure geometry: nothing may touch anything else.
+// Places the text tag of each server, with as much detail as fits without overlap. Pure geometry.
 
-/** @import { Ring, Words } from "./layout.js" */
+/** @import { Ring, FontSizes } from "./layout.js" */
 
-/** How wide the words of a server get: its role, its name, and each line that follows. @typedef {{role: number, name: number, lines: number[]}} Widths */
+/** The maximum widths of a tag's role, name and further lines. @typedef {{role: number, name: number, lines: number[]}} Widths */
 
-/** Which words are written: the name beside the role, below it or not at all, and how many lines then follow. @typedef {{name: "beside"|"below"|"", lines: number}} Form */
+/** A tag's level of detail: the position of the name, if any, and the number of further lines. @typedef {{name: "beside"|"below"|"", lines: number}} Form */
 
 /**
- * @typedef {object} Tag where words stand, relative to their server
+ * @typedef {object} Tag the position of a tag, relative to its server
  * @property {number} x
  * @property {number} y baseline of the first line
  * @property {"start"|"middle"|"end"} anchor
- * @property {Form|null} form null: there is no room for any
- * @property {number[]} lines baselines of the name and of the lines that follow, from the first line
+ * @property {Form|null} form null if no text fits
+ * @property {number[]} lines the baselines of the name and further lines, relative to the first line
  */
 
 /** @typedef {{left: number, right: number, top: number, bottom: number}} Box */
-/** @typedef {{x: number, y: number, cos: number, sin: number}} Place a server's, with its direction from the middle */
+/** @typedef {{x: number, y: number, cos: number, sin: number}} Place a server's position and its direction from the centre */
 
-/** The richest first. @type {Record<Ring["size"], Form[]>} */
+/** The tag forms for each size, most detailed first. @type {Record<Ring["size"], Form[]>} */
 const FORMS = {
   full: [
     { name: "beside", lines: 2 },
@@ -39,29 +39,29 @@ const FORMS = {
   projector: [{ name: "", lines: 1 }, { name: "", lines: 0 }],
 };
 
-/** Between a role and a name beside it. */
+/** The gap between the role and a name beside it. */
 export const NAME_GAP = 7;
-/** From one line to the next. */
+/** The line height for each size. */
 const LEADING = { full: 17, snug: 17, phone: 17, projector: 22 };
-/** With the name in a line of its own, the lines are closer. */
-const CLOSE = 15;
-/** Words keep this far off the edge of the stage, and off each other. */
+/** The tighter line height used when the name has its own line. */
+const TIGHT_LEADING = 15;
+/** The minimum gap between a tag and the edge of the stage. */
 const MARGIN = 7;
-/** Words begin this far from a timer. On a phone they stand below it. */
+/** The gap between a timer and its tag, which is beside it, or below it on a phone. */
 const ASIDE = 9;
 const BELOW = 2.4;
-/** How far letters rise above their baseline, as a part of their size. */
+/** The height of text above its baseline, relative to the font size. */
 const RISE = 0.8;
-/** The words of the topmost server begin as high as its outline, so that they are free of the links below. */
+/** The top server's tag is raised by this fraction of the timer's radius, to clear the links below. */
 const RAISED = 0.56;
 
 /** @param {Ring["size"]} size */
 export const formsOf = (size) => FORMS[size];
 
-/** Baselines of the lines after the first. @param {Form} form @param {Ring["size"]} size */
+/** Return the baselines of the lines after the first. @param {Form} form @param {Ring["size"]} size */
 function linesOf({ name, lines }, size) {
   const below = name === "below";
-  return Array.from({ length: lines + (below ? 1 : 0) }, (_, i) => (i + 1) * (below ? CLOSE : LEADING[size]));
+  return Array.from({ length: lines + (below ? 1 : 0) }, (_, i) => (i + 1) * (below ? TIGHT_LEADING : LEADING[size]));
 }
 
 /** @param {Form} form @param {Widths} widths */
@@ -70,19 +70,22 @@ export function widthOf({ name, lines }, widths) {
   return Math.max(first, name === "below" ? widths.name : 0, ...widths.lines.slice(0, lines));
 }
 
-/** How far the words at the sides of a ring reach from the middle of their server. @param {Form} form @param {Widths} widths @param {Ring["size"]} size @param {number} timer */
+/**
+ * Return how far a tag at the side of the ring extends from its server's centre.
+ * @param {Form} form @param {Widths} widths @param {Ring["size"]} size @param {number} timer
+ */
 export function reachOf(form, widths, size, timer) {
   return timer + MARGIN + (size === "phone" ? 0 : ASIDE + widthOf(form, widths));
 }
 
 /**
- * The places that the words of a server may have, the best first: at its outer side, or below it on a phone, where only the
- * topmost and the bottommost have room beside them.
+ * Return the candidate positions for a server's tag, best first. Tags go on the outer side. On a phone they go below, except for the
+ * top and bottom servers, which have room at the side.
  * @param {Place} place
  * @param {Form} form
  * @param {Ring["size"]} size
  * @param {number} timer
- * @param {Words} words
+ * @param {FontSizes} words
  * @returns {Tag[]}
  */
 function placesFor({ cos, sin }, form, size, timer, words) {
@@ -102,7 +105,10 @@ function placesFor({ cos, sin }, form, size, timer, words) {
   return isOuter ? [right, left, ...(size === "phone" ? [below] : [])] : [cos < 0 ? left : right];
 }
 
-/** The box that words take. @param {{x: number, y: number}} place @param {Tag} tag @param {number} width @param {Words} words @returns {Box} */
+/**
+ * Return the bounding box of a tag.
+ * @param {{x: number, y: number}} place @param {Tag} tag @param {number} width @param {FontSizes} words @returns {Box}
+ */
 export function boxOf(place, { x, y, anchor, lines }, width, words) {
   const left = place.x + x - { start: 0, middle: width / 2, end: width }[anchor];
   const top = place.y + y - RISE * words.role;
@@ -119,21 +125,21 @@ export function touches(box, centre, radius) {
 /** @param {Box} a @param {Box} b @param {number} [gap] */
 export const meet = (a, b, gap = 0) => a.left < b.right + gap && b.left < a.right + gap && a.top < b.bottom + gap && b.top < a.bottom + gap;
 
-/** Words below a server at the edge of a phone move inwards. @param {Tag} tag @param {Box} box @param {number} width of the stage */
+/** Shift a centred tag inwards if it crosses the stage's margin. @param {Tag} tag @param {Box} box @param {number} width of the stage */
 function movedIn(tag, { left, right }, width) {
   const by = Math.max(0, MARGIN - left) - Math.max(0, right + MARGIN - width);
   return tag.anchor === "middle" && by ? { ...tag, x: tag.x + by } : tag;
 }
 
 /** @type {Tag} */
-const NOTHING = { x: 0, y: 0, anchor: "start", form: null, lines: [] };
+const NO_TAG = { x: 0, y: 0, anchor: "start", form: null, lines: [] };
 
 /**
- * Gives every server as many words as stand free: of all servers, of other words, and of the edge.
+ * Give each server the most detailed tag that does not overlap a server, another tag or the edge.
  * @param {Place[]} places
  * @param {Widths[]} widths
- * @param {{width: number, height: number, size: Ring["size"], timer: number, words: Words}} stage
- * @param {number} from the richest form that the sides of the ring have room for
+ * @param {{width: number, height: number, size: Ring["size"], timer: number, words: FontSizes}} stage
+ * @param {number} from the index of the most detailed form that fits at the sides of the ring
  * @returns {Tag[]}
  */
 export function placeTags(places, widths, { width, height, size, timer, words }, from) {
@@ -152,8 +158,8 @@ export function placeTags(places, widths, { width, height, size, timer, words },
         return tag;
       }
     }
-    return NOTHING;
+    return NO_TAG;
   });
-  // words at some servers alone would look as if they meant something
-  return size === "phone" && tags.includes(NOTHING) ? tags.map(() => NOTHING) : tags;
+  // On a phone, show all tags or none. Tags on only some servers would look significant.
+  return size === "phone" && tags.includes(NO_TAG) ? tags.map(() => NO_TAG) : tags;
 }

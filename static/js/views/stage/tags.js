@@ -1,8 +1,8 @@
-// The words beside a server: role and station, vote, progress.
+// The text of a server's tag: role, station name, vote and progress.
 
 /** @import { Server, Settings } from "../../state_types.js" */
 /** @import { ViewModel } from "../../view_types.js" */
-/** @import { Ring, Spot, Words } from "./layout.js" */
+/** @import { Ring, Spot, FontSizes } from "./layout.js" */
 /** @import { Box, Widths } from "./tag_places.js" */
 
 import { standingOf } from "../../raft/members.js";
@@ -13,22 +13,25 @@ import { boxOf, widthOf } from "./tag_places.js";
 
 /** @typedef {{role: string, name: string, vote: string, progress: string}} Tag */
 
-/** In tens of milliseconds, so that it does not flicker. @param {number} us */
+/** Round to tens of milliseconds, so that the text does not flicker. @param {number} us */
 const lease = (us) => Math.max(10_000, Math.round(us / 10_000) * 10_000);
 
 /**
- * What a server does that matters more than its vote: it hands over, relies on a lease, receives a snapshot.
+ * Describe an activity that is shown instead of the vote: a leadership transfer, a snapshot download or a lease.
  * @param {Server} server
  * @param {number} time_us
  */
-function underWay({ transfer, lease_until_us, receiving }, time_us) {
+function activityOf({ transfer, lease_until_us, receiving }, time_us) {
   if (transfer) return words.handsOver(transfer.target);
   if (receiving) return words.receives(receiving.index);
   return lease_until_us !== null && lease_until_us > time_us ? words.lease(lease(lease_until_us - time_us)) : null;
 }
 
-/** What is odd about the machine itself: a clock that runs wrong, a slow disk. @param {Server} server @param {Settings} settings */
-function oddities(server, settings) {
+/**
+ * Describe a server's hardware faults: clock drift, and a slow, hanging or full disk.
+ * @param {Server} server @param {Settings} settings
+ */
+function hardwareFaults(server, settings) {
   const odd = [];
   if (server.clock_rate_percent !== 100) odd.push(words.clock(server.clock_rate_percent));
   if (server.disk === "hangs") odd.push(words.diskHangs);
@@ -39,49 +42,52 @@ function oddities(server, settings) {
 }
 
 /**
- * A room reads few words: what is odd, else the vote without its term, which stands in the body.
+ * Return the short tag for projector mode: a hardware fault, or else the vote. The term is already shown in the body.
  * @param {Server} server
  * @param {ReturnType<typeof standingOf>} standing
  * @param {string[]} odd
  * @returns {Tag}
  */
-function inShort(server, standing, [odd]) {
+function projectorTag(server, standing, [odd]) {
   const role = server.up ? (standing === "learner" ? roles.learner : roles[server.role]) : roles.down;
   const vote = server.wiped ? words.empty : words.standingShort[standing] || odd || short.vote(server.voted_for);
   return { role, name: "", vote, progress: "" };
 }
 
-/** Whether beginners look on, who read less, in larger letters. @param {ViewModel} vm */
+/** Return whether beginner mode is on, which shows less text in a larger font. @param {ViewModel} vm */
 export const isPlain = ({ shown }) => shown !== null && shown !== undefined && !shown.has("tools");
 
-/** So many servers have room for their roles on a phone. */
-const FEW = 3;
+/** The maximum number of servers for which a phone shows roles. */
+const MAX_PHONE_ROLES = 3;
 
-/** The ring leaves room for so many letters of what a beginner's server keeps. */
-const KEPT = 15;
-/** A phone has one line: so many letters fit beside a role, and so many without one. */
+/** The number of characters reserved for a server's stored values in beginner mode. */
+const VALUES_LENGTH = 15;
+/** The number of characters that fit on a phone's single line, with and without the role. */
 const BESIDE_ROLE = 12;
 const ON_PHONE = 20;
-/** How wide a letter of a monospaced font is, as a part of its size. */
+/** The width of a monospace character, relative to the font size. */
 const MONO = 0.61;
 
-/** All pairs if there is room for them, else the newest. @param {string[]} pairs @param {number} letters */
-function fitted(pairs, letters) {
-  const text = [pairs.join(", "), pairs.at(-1) ?? ""].find(({ length }) => length <= letters);
-  return text ?? `${pairs.at(-1)?.slice(0, letters - 1)}…`;
+/** Join all pairs if they fit. Otherwise return the newest, truncated if necessary. @param {string[]} pairs @param {number} maxLength */
+function fitted(pairs, maxLength) {
+  const text = [pairs.join(", "), pairs.at(-1) ?? ""].find(({ length }) => length <= maxLength);
+  return text ?? `${pairs.at(-1)?.slice(0, maxLength - 1)}…`;
 }
 
-/** Where a person names the leader, nobody is a candidate. */
-const BY_HAND = "operator_failover";
+/** The variant in which an operator appoints the leader, so the term "candidate" does not apply. */
+const MANUAL_FAILOVER = "operator_failover";
 
-/** For a beginner: what it is, and what it keeps. @param {Server} server @param {number} servers @param {Settings} settings @returns {Tag} */
-function plainly(server, servers, { variant }) {
+/**
+ * Return the tag for beginner mode: the role and the stored values.
+ * @param {Server} server @param {number} servers @param {Settings} settings @returns {Tag}
+ */
+function beginnerTag(server, servers, { variant }) {
   const pairs = Object.entries(server.up ? server.kv : {}).map(([key, value]) => `${key} = ${value}`);
-  const named = server.role === "candidate" && variant.includes(BY_HAND);
+  const named = server.role === "candidate" && variant.includes(MANUAL_FAILOVER);
   const role = !server.up ? roles.down : named ? roles.named : roles[server.role];
-  // where a phone has no room for the role, the shape tells it
-  const line = servers > FEW ? fitted(pairs, ON_PHONE) : [role, fitted(pairs, BESIDE_ROLE)].filter(Boolean).join(", ");
-  return { role: onPhone() ? line : role, name: "", vote: fitted(pairs, KEPT), progress: "" };
+  // If the role does not fit on a phone, the server's shape still shows it.
+  const line = servers > MAX_PHONE_ROLES ? fitted(pairs, ON_PHONE) : [role, fitted(pairs, BESIDE_ROLE)].filter(Boolean).join(", ");
+  return { role: onPhone() ? line : role, name: "", vote: fitted(pairs, VALUES_LENGTH), progress: "" };
 }
 
 /**
@@ -92,13 +98,13 @@ function plainly(server, servers, { variant }) {
  */
 export function tagOf(id, vm, server) {
   const state = /** @type {NonNullable<ViewModel["state"]>} */ (vm.state);
-  if (isPlain(vm)) return plainly(server, Object.keys(state.servers).length, state.settings);
-  const odd = oddities(server, state.settings);
-  // there is room for one of the two, and what is odd about a station says more than its name
+  if (isPlain(vm)) return beginnerTag(server, Object.keys(state.servers).length, state.settings);
+  const odd = hardwareFaults(server, state.settings);
+  // Only one of the two fits, and a fault matters more than the station name.
   const name = odd.join(" ") || (vm.names[id] ?? "");
   const standing = standingOf(state, id);
   const vote = words.standing[standing] || (server.voted_for ? words.voted(server.voted_for, server.term) : words.noVote(server.term));
-  if (vm.projector) return inShort(server, standing, odd);
+  if (vm.projector) return projectorTag(server, standing, odd);
   if (!server.up) {
     if (server.wiped) return { role: roles.down, name, vote: words.diskLost, progress: "" };
     return { role: roles.down, name, vote, progress: words.onDisk(server.durable_index) };
@@ -106,41 +112,41 @@ export function tagOf(id, vm, server) {
   return {
     role: standing === "learner" ? roles.learner : roles[server.role],
     name,
-    vote: underWay(server, vm.time_us) ?? vote,
+    vote: activityOf(server, vm.time_us) ?? vote,
     progress: words.progress(server.commit_index, server.last_applied),
   };
 }
 
 /**
- * The room to keep for the words of a server, whatever it becomes, so that the ring stays where it is.
+ * Return the widths to reserve for a server's tag in any state, so that the ring does not move.
  * @param {string} name
- * @param {Words} set
+ * @param {FontSizes} sizes
  * @param {ViewModel} vm
  * @returns {Widths}
  */
-export function widestTag(name, set, vm) {
-  // on a phone, longer words would be cut at the edge
+export function widestTag(name, sizes, vm) {
+  // Reserve room for the longest role, which would otherwise be clipped on a phone.
   const longest = onPhone() && vm.state?.settings.pre_vote ? roles.pre_candidate : roles.candidate;
-  const role = textWidth(longest, set.role, set.name ? 680 : 620);
+  const role = textWidth(longest, sizes.role, sizes.name ? 680 : 620);
   if (isPlain(vm)) {
     const first = onPhone() ? `${roles.leader}, x = 1, y = 2` : roles.named;
-    return { role: Math.max(role, textWidth(first, set.role, 680)), name: 0, lines: [KEPT * MONO * set.line] };
+    return { role: Math.max(role, textWidth(first, sizes.role, 680)), name: 0, lines: [VALUES_LENGTH * MONO * sizes.line] };
   }
   const lines = vm.projector ? [words.disk(999_900)] : [words.receives(99), words.progress(99, 99)];
-  return { role, name: name ? textWidth(name, set.name, 450) : 0, lines: lines.map((line) => textWidth(line, set.line)) };
+  return { role, name: name ? textWidth(name, sizes.name, 450) : 0, lines: lines.map((line) => textWidth(line, sizes.line)) };
 }
 
 /**
- * The box a tag takes, for the outline of a partition; null when there is no room for one.
+ * Return a tag's bounding box, for the outline of a partition, or null if the tag is hidden.
  * @param {Tag} tag
  * @param {Spot} spot
  * @param {Ring} ring
  * @returns {Box|null}
  */
-export function tagBox({ role, name, vote, progress }, spot, { words: set }) {
+export function tagBox({ role, name, vote, progress }, spot, { words: sizes }) {
   const { form } = spot.tag;
   if (!form) return null;
-  const lines = [vote, progress].map((text) => textWidth(text, set.line));
-  const widths = { role: textWidth(role, set.role, set.name ? 680 : 620), name: name ? textWidth(name, set.name, 450) : 0, lines };
-  return boxOf(spot, spot.tag, widthOf(form, widths), set);
+  const lines = [vote, progress].map((text) => textWidth(text, sizes.line));
+  const widths = { role: textWidth(role, sizes.role, sizes.name ? 680 : 620), name: name ? textWidth(name, sizes.name, 450) : 0, lines };
+  return boxOf(spot, spot.tag, widthOf(form, widths), sizes);
 }

@@ -1,13 +1,13 @@
-// Pointer and keys on the stage: select, open a menu, play to the next event of a thing, move on
-// from a server to its neighbours, down to its links and messages, up to the count in the middle.
+// Pointer and keyboard input on the stage: selection, context menus, and jumping to an item's next event. Left and Right move between
+// servers, Down moves to links and messages, and Up to the hub.
 
 /** @import { Selection, Send, ViewModel } from "../../view_types.js" */
 
 const LONG_PRESS_MS = 450;
-const SLIP = 10;
+const MAX_PRESS_MOVE = 10;
 
 /** @param {EventTarget|null} target @returns {{selection: Selection, node: SVGElement}|null} */
-function thingAt(target) {
+function itemAt(target) {
   const node = target instanceof Element ? target.closest("[data-server], [data-link], [data-message]") : null;
   if (!(node instanceof SVGElement)) return null;
   const { server, link, message } = node.dataset;
@@ -29,13 +29,13 @@ function concerns(selection, step) {
 
 const RELEASED_MS = 500;
 
-/** What opens under a finger that rests is not pressed by lifting it: the next press is the first that counts. */
+/** Ignore the click caused by lifting the finger after a long press, so that it does not activate the menu that just opened. */
 function ignoreRelease() {
   const stop = (/** @type {Event} */ event) => {
     event.preventDefault();
     event.stopPropagation();
   };
-  // the press of a mouse that a touch also makes would take the focus away from what has opened
+  // The mousedown emulated for a touch would take focus away from the menu.
   const presses = ["mousedown", "click"];
   const end = () => {
     for (const name of presses) document.removeEventListener(name, stop, true);
@@ -66,15 +66,15 @@ export class StageTouch {
     this.model = model;
     drawing.addEventListener("pointerdown", (event) => this.#down(event));
     drawing.addEventListener("pointermove", ({ clientX, clientY }) => {
-      if (Math.hypot(clientX - this.#pressed.x, clientY - this.#pressed.y) > SLIP) clearTimeout(this.#press);
+      if (Math.hypot(clientX - this.#pressed.x, clientY - this.#pressed.y) > MAX_PRESS_MOVE) clearTimeout(this.#press);
     });
     for (const name of ["pointerup", "pointercancel"]) drawing.addEventListener(name, () => clearTimeout(this.#press));
     drawing.addEventListener("click", (event) => this.#click(event));
     drawing.addEventListener("dblclick", (event) => this.#toNextEvent(event));
     drawing.addEventListener("contextmenu", (event) => this.#contextMenu(event));
-    drawing.addEventListener("pointerover", (event) => this.#hover(thingAt(event.target)?.selection ?? null));
+    drawing.addEventListener("pointerover", (event) => this.#hover(itemAt(event.target)?.selection ?? null));
     drawing.addEventListener("pointerleave", () => this.#hover(null));
-    drawing.addEventListener("keydown", (event) => this.#key(event));
+    drawing.addEventListener("keydown", (event) => this.#onKey(event));
   }
 
   /** @param {Selection} selection @param {{x: number, y: number}} at */
@@ -92,12 +92,12 @@ export class StageTouch {
   #down(event) {
     this.#menuOpened = false;
     this.#pressed = point(event);
-    const thing = thingAt(event.target);
-    if (!thing || event.pointerType === "mouse") return;
+    const item = itemAt(event.target);
+    if (!item || event.pointerType === "mouse") return;
     this.#press = setTimeout(() => {
       this.#menuOpened = true;
       ignoreRelease();
-      this.#openMenu(thing.selection, this.#pressed);
+      this.#openMenu(item.selection, this.#pressed);
     }, LONG_PRESS_MS);
   }
 
@@ -106,31 +106,31 @@ export class StageTouch {
     if (this.#menuOpened) return;
     const region = event.target instanceof Element ? event.target.closest("[data-region]") : null;
     if (region instanceof SVGElement) return this.#openRegion(region, point(event));
-    const thing = thingAt(event.target);
-    if (!thing) {
+    const item = itemAt(event.target);
+    if (!item) {
       if (event.target === this.drawing) this.send({ type: "select", selection: null });
       return;
     }
-    const again = isSame(thing.selection, this.model()?.selection ?? null);
+    const again = isSame(item.selection, this.model()?.selection ?? null);
     const touched = event instanceof PointerEvent && event.pointerType === "touch";
-    if (again && touched) this.#openMenu(thing.selection, point(event));
-    else this.send({ type: "select", selection: thing.selection });
+    if (again && touched) this.#openMenu(item.selection, point(event));
+    else this.send({ type: "select", selection: item.selection });
   }
 
   /** @param {MouseEvent} event */
   #contextMenu(event) {
-    const thing = thingAt(event.target);
-    if (!thing) return;
+    const item = itemAt(event.target);
+    if (!item) return;
     event.preventDefault();
-    if (!this.#menuOpened) this.#openMenu(thing.selection, point(event));
+    if (!this.#menuOpened) this.#openMenu(item.selection, point(event));
   }
 
-  /** A double click leads to the next event of a thing. @param {MouseEvent} event */
+  /** Jump to the next event of the double-clicked item. @param {MouseEvent} event */
   #toNextEvent(event) {
-    const thing = thingAt(event.target);
+    const item = itemAt(event.target);
     const vm = this.model();
-    if (!thing || !vm) return;
-    const next = vm.steps.find((step) => step.position > vm.position && concerns(thing.selection, step));
+    if (!item || !vm) return;
+    const next = vm.steps.find((step) => step.position > vm.position && concerns(item.selection, step));
     this.send(next ? { type: "seek", position: next.position } : { type: "step", by: 1 });
   }
 
@@ -141,30 +141,30 @@ export class StageTouch {
   }
 
   /** @param {KeyboardEvent} event */
-  #key(event) {
+  #onKey(event) {
     const next = neighbour(this.drawing, event.key);
     if (!next) return;
     event.preventDefault();
     /** @type {SVGElement|null} */ (next.querySelector("[role=button]"))?.focus();
-    const thing = thingAt(next);
-    if (thing) this.send({ type: "select", selection: thing.selection });
+    const item = itemAt(next);
+    if (item) this.send({ type: "select", selection: item.selection });
   }
 }
 
 /** @param {SVGSVGElement} drawing @param {string} selector */
 const all = (drawing, selector) => /** @type {SVGElement[]} */ ([...drawing.querySelectorAll(selector)]);
 
-/** The links and then the messages of a server, as a list to go down. @param {SVGSVGElement} drawing @param {string} id */
-function belongings(drawing, id) {
+/** Return a server's links, followed by the messages, in keyboard navigation order. @param {SVGSVGElement} drawing @param {string} id */
+function linksAndMessages(drawing, id) {
   const links = all(drawing, "[data-link]").filter((node) => node.dataset.link?.split("-").includes(id));
   return [...links, ...all(drawing, "[data-message]")];
 }
 
-/** Whose links the focus goes through: the server it came from. @type {WeakMap<SVGSVGElement, string>} */
+/** The server whose links are being navigated. @type {WeakMap<SVGSVGElement, string>} */
 const cameFrom = new WeakMap();
 
 /**
- * Where an arrow key leads from the thing in focus.
+ * Return the element that an arrow key moves focus to.
  * @param {SVGSVGElement} drawing
  * @param {string} key
  * @returns {SVGElement|null}
@@ -179,12 +179,12 @@ function neighbour(drawing, key) {
   if (id && !down) return servers[(servers.indexOf(here) + by + servers.length) % servers.length];
   if (id) {
     cameFrom.set(drawing, id);
-    return by > 0 ? belongings(drawing, id)[0] ?? null : drawing.querySelector(".center:not(.away) > .hub");
+    return by > 0 ? linksAndMessages(drawing, id)[0] ?? null : drawing.querySelector(".center:not(.away) > .hub");
   }
   const from = cameFrom.get(drawing) ?? servers[0]?.dataset.server ?? "";
   const origin = servers.find((node) => node.dataset.server === from) ?? null;
   if (here.classList.contains("hub")) return by > 0 ? origin : null;
-  const list = belongings(drawing, from);
+  const list = linksAndMessages(drawing, from);
   const place = list.indexOf(here) + by;
   return place < 0 ? origin : list[Math.min(place, list.length - 1)] ?? null;
 }

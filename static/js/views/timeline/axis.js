@@ -1,23 +1,23 @@
-// The axis of the timeline: which stretch of simulated time is in view, and where on it a time stands.
+// The timeline's axis: the visible range of simulated time, and conversion between times and pixels.
 
 import { words } from "../../words/en_panels.js";
 
-const LEAST_SPAN_US = 4_000;
-const ZOOM_STEP = 1.0016; // per pixel of wheel
-const GROW_MS = 300; // the axis makes room in so long
+const MIN_SPAN_US = 4_000;
+const ZOOM_STEP = 1.0016; // zoom factor per pixel of wheel movement
+const GROW_MS = 300; // duration of the expansion animation
 
 export class Axis {
   width = 1;
   from_us = 0;
   to_us = 2_000_000;
   #reach_us = 2_000_000;
-  /** Where the reach is going. */
-  #aim_us = 2_000_000;
-  /** Where it set out, and when. */
+  /** The target of `#reach_us` during an expansion. */
+  #target_us = 2_000_000;
+  /** The reach and the real time at the start of the expansion. */
   #from = { reach_us: 2_000_000, ms: 0 };
-  /** The whole run is in view, and stays so as it grows. */
+  /** Whether the whole run is visible. If so, the view expands with the run. */
   #whole = true;
-  /** Grows with every change of what is in view. */
+  /** Incremented whenever the visible range or the width changes. */
   changes = 0;
 
   get span_us() {
@@ -28,9 +28,9 @@ export class Axis {
     return this.#whole;
   }
 
-  /** It makes room, and has not come to an end with it. */
+  /** Whether the axis is still expanding. */
   get isGrowing() {
-    return this.#reach_us !== this.#aim_us;
+    return this.#reach_us !== this.#target_us;
   }
 
   /** @param {number} time_us @returns {number} pixels from the left */
@@ -51,20 +51,20 @@ export class Axis {
   }
 
   /**
-   * Makes room for the live edge. A zoomed view that held the edge moves on by pages.
+   * Expand the axis to include the live edge. A zoomed view that was following the edge pages forward.
    * @param {number} edge_us
    * @param {boolean} live
-   * @param {boolean} gently little by little
+   * @param {boolean} animate whether to animate the expansion
    * @param {number} [now_ms]
    */
-  grow(edge_us, live, gently, now_ms = 0) {
-    const aim_us = axisReach(edge_us, this.#aim_us);
-    if (aim_us !== this.#aim_us) this.#from = { reach_us: this.#reach_us, ms: now_ms };
-    this.#aim_us = aim_us;
+  grow(edge_us, live, animate, now_ms = 0) {
+    const target_us = axisReach(edge_us, this.#target_us);
+    if (target_us !== this.#target_us) this.#from = { reach_us: this.#reach_us, ms: now_ms };
+    this.#target_us = target_us;
     if (this.isGrowing) {
       const part = (now_ms - this.#from.ms) / GROW_MS;
-      const there = !gently || part >= 1 || aim_us < this.#reach_us || edge_us > this.#reach_us;
-      this.#reach_us = there ? aim_us : aim_us - (aim_us - this.#from.reach_us) * (1 - part) ** 3;
+      const there = !animate || part >= 1 || target_us < this.#reach_us || edge_us > this.#reach_us;
+      this.#reach_us = there ? target_us : target_us - (target_us - this.#from.reach_us) * (1 - part) ** 3;
       if (this.#whole) this.#view(0, this.#reach_us);
     }
     if (this.#whole || !live || edge_us <= this.to_us || edge_us - this.to_us > this.span_us) return;
@@ -72,12 +72,12 @@ export class Axis {
   }
 
   /**
-   * @param {number} x where the pointer is
-   * @param {number} pixels of wheel; down zooms out
+   * @param {number} x the pointer position
+   * @param {number} pixels the wheel movement; positive zooms out
    */
   zoom(x, pixels) {
     const at = this.time(x);
-    const span = Math.max(LEAST_SPAN_US, Math.min(this.#reach_us, this.span_us * ZOOM_STEP ** pixels));
+    const span = Math.max(MIN_SPAN_US, Math.min(this.#reach_us, this.span_us * ZOOM_STEP ** pixels));
     const from = at - x / this.width * span;
     this.#view(from, from + span);
   }
@@ -92,7 +92,7 @@ export class Axis {
     this.#view(0, this.#reach_us);
   }
 
-  /** Brings a time into view. @param {number} time_us */
+  /** Scroll a time into view. @param {number} time_us */
   reveal(time_us) {
     if (time_us >= this.from_us && time_us <= this.to_us) return;
     this.#view(time_us - this.span_us / 2, time_us + this.span_us / 2);
@@ -114,9 +114,9 @@ export class Axis {
 }
 
 /**
- * How far the axis reaches: past the live edge, in jumps, so that it stands still while time runs.
+ * Return the end of the axis. It moves ahead of the live edge in jumps, so that the scale is stable during playback.
  * @param {number} edge_us
- * @param {number} reach_us what it reached so far
+ * @param {number} reach_us the current end
  */
 export function axisReach(edge_us, reach_us) {
   const least = 2_000_000;
@@ -127,9 +127,9 @@ export function axisReach(edge_us, reach_us) {
 const STEPS = [1, 2, 5];
 
 /**
- * A round distance between ruler marks, in microseconds.
+ * Return a round interval between ruler marks, in microseconds.
  * @param {number} span_us
- * @param {number} marks about how many fit
+ * @param {number} marks the approximate number of marks that fit
  */
 export function rulerStep(span_us, marks) {
   const least = Math.max(1, span_us / Math.max(1, marks));
@@ -139,7 +139,7 @@ export function rulerStep(span_us, marks) {
 }
 
 /**
- * A mark of the ruler with as many decimals as its distance needs.
+ * Format a ruler label with as many decimals as the interval requires.
  * @param {number} time_us
  * @param {number} step_us
  */

@@ -1,10 +1,10 @@
-// Branches: their lane, and the picker that shows, chooses and renames them.
+// The timeline's branch lane, and the picker for switching and renaming branches.
 
 import { createJoin } from "../keyed.js";
 import { words } from "../../words/en_panels.js";
 import { el, icon, setAttribute, setHidden, setText } from "../elements.js";
 import { stepAt } from "../fold.js";
-import { Future } from "./future.js";
+import { FutureCover } from "./future.js";
 
 /**
  * @import { Branch } from "../../frames.js"
@@ -12,17 +12,17 @@ import { Future } from "./future.js";
  * @import { Axis } from "./axis.js"
  */
 
-const ROWS = 4;
+const MAX_ROWS = 4;
 const PITCH = 7;
 
 /**
- * Whether a branch's history holds a position of another branch.
+ * Return whether the history of `branch` includes a position on the branch `holder`.
  * @param {Map<string, Branch>} all
  * @param {string} branch
  * @param {string} holder
  * @param {number} position
  */
-function holds(all, branch, holder, position) {
+function includesPosition(all, branch, holder, position) {
   let at = all.get(branch);
   while (at && at.id !== holder) {
     if (at.parent === null || position > at.fork_position) return false;
@@ -31,7 +31,7 @@ function holds(all, branch, holder, position) {
   return at !== undefined;
 }
 
-/** Remembers when each branch was forked, which only a branch with that history can tell. */
+/** A cache of fork times. A fork's time can only be read while viewing a branch whose history includes it. */
 export class Forks {
   /** @type {Map<string, number>} */
   #known = new Map();
@@ -42,7 +42,7 @@ export class Forks {
     const all = new Map(vm.branches.map((branch) => [branch.id, branch]));
     for (const branch of vm.branches) {
       if (branch.parent === null || this.#known.has(branch.id)) continue;
-      if (!holds(all, vm.branch, branch.parent, branch.fork_position) && vm.branch !== branch.id) continue;
+      if (!includesPosition(all, vm.branch, branch.parent, branch.fork_position) && vm.branch !== branch.id) continue;
       const step = stepAt(vm.steps, branch.fork_position);
       if (step || branch.fork_position === 0) this.#known.set(branch.id, step?.time_us ?? 0);
     }
@@ -68,7 +68,7 @@ export function inOrder(branches) {
 export class BranchLane {
   track = el("div", { class: "tr" });
   label = el("span", { class: "lg" }, words.time.lanes.branches);
-  future = new Future();
+  future = new FutureCover();
   node = el("div", { class: "lane lb" }, this.label, this.track, this.future.node);
   #lines = createJoin(this.track, {
     key: (/** @type {{branch: Branch}} */ item) => item.branch.id,
@@ -112,15 +112,15 @@ export class BranchLane {
    * @param {number} edge x of the live edge
    */
   draw(axis, vm, forks, edge) {
-    const told = vm.branches.map(({ id, name, time_us }) => `${id} ${name} ${id === vm.branch ? "" : time_us}`);
-    const key = `${axis.changes} ${edge} ${vm.branch} ${told}`;
+    const summary = vm.branches.map(({ id, name, time_us }) => `${id} ${name} ${id === vm.branch ? "" : time_us}`);
+    const key = `${axis.changes} ${edge} ${vm.branch} ${summary}`;
     if (key === this.#drawn) return;
     this.#drawn = key;
     this.#axis = axis;
     this.#edge = edge;
     const ordered = inOrder(vm.branches);
     const rows = new Map(ordered.map((branch, row) => [branch.id, row]));
-    const items = ordered.slice(0, ROWS).map((branch, row) => ({
+    const items = ordered.slice(0, MAX_ROWS).map((branch, row) => ({
       branch,
       row,
       parentRow: branch.parent === null ? row : rows.get(branch.parent) ?? 0,
@@ -130,13 +130,13 @@ export class BranchLane {
       labelled: ordered.length > 1 && branch.parent !== null,
     }));
     this.#lines(items);
-    setText(this.label, words.time.lanes.branches + (ordered.length > ROWS ? ` +${ordered.length - ROWS}` : ""));
+    setText(this.label, words.time.lanes.branches + (ordered.length > MAX_ROWS ? ` +${ordered.length - MAX_ROWS}` : ""));
     setAttribute(this.node, "data-rows", String(Math.max(2, items.length)));
   }
 }
 
 /**
- * The picker: a button that names the branch, and a list that opens above it.
+ * Create the branch picker: a button with the current branch's name, and a list that opens above it.
  * @param {Send} send
  */
 export function createPicker(send) {

@@ -1,49 +1,49 @@
-// What is not yet. While time runs, the lanes are drawn some way beyond the live edge, and a cover that the
-// browser carries along leaves free what has come: they need not be drawn again for every picture.
+// Hides the future on the timeline. During playback the lanes are drawn past the live edge, and an animated cover reveals them, so they
+// need no redraw on each frame.
 
 /**
  * @import { ViewModel } from "../../view_types.js"
- * @import { Corner } from "../stage/message_animation.js"
+ * @import { Waypoint } from "../stage/message_animation.js"
  * @import { Axis } from "./axis.js"
  */
 
 import { el } from "../elements.js";
 import { Ride } from "../stage/message_animation.js";
 
-/** Lanes are drawn again when they reach less far beyond the edge than this, in real time, and then so far. */
-const LEAST_US = 400_000;
-const MOST_US = 2_000_000;
-/** Where nothing moves, half a mark stands beyond the edge. */
+/** The minimum and maximum look-ahead of the lanes, in real time. At the minimum, they are redrawn up to the maximum. */
+const MIN_AHEAD_US = 400_000;
+const MAX_AHEAD_US = 2_000_000;
+/** The offset of a stationary cover, which leaves a mark on the live edge fully visible. */
 const MARK_PX = 6;
 
-export class Future {
+export class FutureCover {
   #cover = el("span", { class: "future" });
   node = el("div", { class: "ahead", "aria-hidden": "true" }, this.#cover);
-  #ride = new Ride(this.#cover);
+  #animation = new Ride(this.#cover);
 
-  /** @param {ViewModel} vm @param {Corner[]|null} way of the edge; null: it stands, or is moved by hand @param {number} edge its x */
+  /** @param {ViewModel} vm @param {Waypoint[]|null} way the live edge's path, or null if it is not animated @param {number} edge its x position */
   update(vm, way, edge) {
-    if (way) return this.#ride.go(way, vm);
-    this.#ride.stop();
+    if (way) return this.#animation.go(way, vm);
+    this.#animation.stop();
     this.#cover.style.transform = `translateX(${(edge + MARK_PX).toFixed(1)}px)`;
   }
 }
 
-/** How far lanes are drawn under a cover that is carried along. */
+/** Tracks how far the lanes are drawn beneath the animated cover. */
 export class Reach {
   #x = 0;
   #key = "";
 
   /**
-   * @param {string} key what must change for everything to be drawn again
+   * @param {string} key everything is redrawn when this changes
    * @param {Axis} axis
    * @param {number} edge_us
    * @param {number} rate
    */
   beyond(key, axis, edge_us, rate) {
-    const least = axis.x(edge_us + LEAST_US * rate);
-    const most = axis.x(edge_us + MOST_US * rate);
-    if (key !== this.#key || this.#x < least || this.#x > most) this.#x = most;
+    const min = axis.x(edge_us + MIN_AHEAD_US * rate);
+    const max = axis.x(edge_us + MAX_AHEAD_US * rate);
+    if (key !== this.#key || this.#x < min || this.#x > max) this.#x = max;
     this.#key = key;
     return Math.min(this.#x, axis.width);
   }

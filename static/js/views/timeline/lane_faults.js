@@ -1,4 +1,4 @@
-// The faults of a run as bars: crash to restart, pause to resume, cut to heal.
+// The faults of a run as bars: from crash to restart, pause to resume, and cut to heal.
 
 import { words } from "../../words/en_panels.js";
 
@@ -11,15 +11,15 @@ import { words } from "../../words/en_panels.js";
  * @property {"down"|"paused"|"cut"} kind
  * @property {string} says
  * @property {number} from_us
- * @property {number|null} to_us null: not over yet
- * @property {number} row the first that was free
+ * @property {number|null} to_us null while the fault is active
+ * @property {number} row the first row that was free when the fault began
  * @property {number} position
  * @property {Set<string>} links directions that are still cut, "S1>S2"
  *
  * @typedef {ReturnType<typeof createFaults>} Faults
  */
 
-/** The bars, and which of them are not over yet. */
+/** The fault bars, with an index of the active ones. */
 class Bars {
   /** @type {Fault[]} */
   all = [];
@@ -55,7 +55,7 @@ class Bars {
   }
 
   /**
-   * A bar of links ends when the last of them is healed.
+   * Mark a link as healed, and end any bar whose links are now all healed.
    * @param {Step} step
    * @param {string} link
    */
@@ -68,7 +68,7 @@ class Bars {
  * @param {Bars} bars
  * @param {Step} step
  * @param {Event} event
- * @returns {boolean} whether it was a server's fault, or the end of one
+ * @returns {boolean} whether the event began or ended a server fault
  */
 function takeServer(bars, step, event) {
   switch (event.kind) {
@@ -90,25 +90,25 @@ function takeServer(bars, step, event) {
 }
 
 /**
- * Links cut together are one bar; a partition takes over whatever lies between its groups. It may consist of one cut, if the
- * same step healed other links.
+ * Begin one bar for the links that a step cut. A partition's bar absorbs all earlier cuts between its groups. A single cut can form a
+ * partition if the same step healed other links.
  * @param {Bars} bars
  * @param {Step} step
- * @param {string[]} links what the step cut
+ * @param {string[]} links the directions that the step cut
  * @param {Set<string>} servers
  * @param {Set<string>} dead every direction that is cut now
  * @param {boolean} healed whether the step healed any
  */
 function cut(bars, step, links, servers, dead, healed) {
-  const parted = links.length > 2 || healed ? newlyParted(servers, dead, links) : [];
-  const across = parted.length > 0 ? [...dead].filter((link) => leaves(link, parted)) : links;
+  const parted = links.length > 2 || healed ? newlySeparated(servers, dead, links) : [];
+  const across = parted.length > 0 ? [...dead].filter((link) => crossesGroups(link, parted)) : links;
   for (const link of across) bars.heal(step, link);
-  const says = parted.length > 0 ? words.time.partition(parted.flat().sort()) : sayCut(links);
+  const says = parted.length > 0 ? words.time.partition(parted.flat().sort()) : describeCut(links);
   bars.begin(step, `cut ${step.position}`, "cut", says, across);
 }
 
 /**
- * @param {Set<string>} servers who there is
+ * @param {Set<string>} servers the IDs of all servers
  */
 export function createFaults(servers) {
   const bars = new Bars();
@@ -140,7 +140,7 @@ export function createFaults(servers) {
 }
 
 /**
- * The groups of servers that can still reach each other, at least one way.
+ * Return the groups of servers that are connected in at least one direction.
  * @param {Set<string>} servers
  * @param {Set<string>} dead
  */
@@ -163,12 +163,12 @@ function groupsOf(servers, dead) {
 }
 
 /**
- * The groups that a step parted from the largest one: who a partition is named after.
+ * Return the groups that a step split off from the largest one. The partition is labelled with their servers.
  * @param {Set<string>} servers
  * @param {Set<string>} dead
- * @param {string[]} links what the step cut
+ * @param {string[]} links the directions that the step cut
  */
-function newlyParted(servers, dead, links) {
+function newlySeparated(servers, dead, links) {
   const before = groupsOf(servers, new Set([...dead].filter((link) => !links.includes(link)))).map(String);
   const groups = groupsOf(servers, dead);
   const largest = groups.reduce((a, b) => (b.length > a.length ? b : a), []);
@@ -179,16 +179,16 @@ function newlyParted(servers, dead, links) {
  * @param {string} link
  * @param {string[][]} groups
  */
-function leaves(link, groups) {
+function crossesGroups(link, groups) {
   const [from, to] = link.split(">");
   return groups.some((group) => group.includes(from) !== group.includes(to));
 }
 
 /**
- * Names what one step cut without parting anybody from all others.
+ * Describe cuts that did not create a partition.
  * @param {string[]} links
  */
-function sayCut(links) {
+function describeCut(links) {
   const [from, to] = links[0].split(">");
   if (links.length === 1) return words.time.oneWay(from, to);
   const ends = new Set(links.flatMap((link) => link.split(">")));

@@ -1,4 +1,4 @@
-// What the timeline's lanes show, gathered from the steps as they arrive and never computed again.
+// The data of the timeline's lanes, built incrementally as steps arrive.
 
 import { createFaults } from "./lane_faults.js";
 
@@ -8,9 +8,9 @@ import { createFaults } from "./lane_faults.js";
  */
 
 /**
- * @typedef {object} Slice a stretch of time in which the same servers led
+ * @typedef {object} Slice an interval with a constant set of leaders
  * @property {number} from_us
- * @property {number|null} to_us null: still so at the live edge
+ * @property {number|null} to_us null if it extends to the live edge
  * @property {{server: string, term: number, from_us: number}[]} leaders
  *
  * @typedef {{time_us: number, position: number}} Mark
@@ -18,23 +18,23 @@ import { createFaults } from "./lane_faults.js";
  * @typedef {{client: string, from_us: number, to_us: number|null, outcome: "pending"|"ok"|"refused"|"timeout", operation: Operation|null, position: number}} Call
  *
  * @typedef {object} Lanes
- * @property {number} unread_us what happened before was not received
+ * @property {number} unread_us steps before this time were not received
  * @property {Mark[]} interesting
  * @property {(Mark & {says: string})[]} violations
  * @property {Slice[]} slices
  * @property {Candidacy[]} candidacies
  * @property {Faults} faults
- * @property {Mark[]} commits the first time anyone learned of each
+ * @property {Mark[]} commits each advance of the highest commit index
  * @property {Call[]} calls
  * @property {Map<string, Call>} open by client
- * @property {Map<string, number>} leading server to the time it began
+ * @property {Map<string, number>} leading the time at which each current leader took office
  * @property {number} commit the highest index known to be committed
- * @property {number} changes grows with every change, to tell when to draw
+ * @property {number} changes incremented on every change, to trigger a redraw
  */
 
 /**
- * @param {Set<string>} servers who there is; may grow while steps are taken
- * @param {State|null} [origin] the cluster before the first of the steps, where it is known
+ * @param {Set<string>} servers the IDs of all servers; may grow as steps are added
+ * @param {State|null} [origin] the state before the first step, if known
  * @returns {Lanes}
  */
 export function emptyLanes(servers, origin = null) {
@@ -55,7 +55,7 @@ export function emptyLanes(servers, origin = null) {
   };
   for (const [id, server] of Object.entries(origin?.servers ?? {})) {
     lanes.commit = Math.max(lanes.commit, server.commit_index);
-    if (origin && server.up && server.role === "leader") lead(lanes, origin.time_us, id, server.term);
+    if (origin && server.up && server.role === "leader") addLeader(lanes, origin.time_us, id, server.term);
   }
   return lanes;
 }
@@ -88,14 +88,14 @@ function takeEvent(lanes, step, event) {
   const { time_us, position } = step;
   switch (event.kind) {
     case "BecameLeader":
-      lead(lanes, time_us, event.server, event.term);
+      addLeader(lanes, time_us, event.server, event.term);
       break;
     case "SteppedDown":
     case "ServerCrashed":
-      follow(lanes, time_us, event.server);
+      removeLeader(lanes, time_us, event.server);
       break;
     case "RoleChanged":
-      if (event.old === "leader") follow(lanes, time_us, event.server);
+      if (event.old === "leader") removeLeader(lanes, time_us, event.server);
       break;
     case "ElectionStarted":
       lanes.candidacies.push({ time_us, position, server: event.server, term: event.term });
@@ -108,10 +108,10 @@ function takeEvent(lanes, step, event) {
       lanes.changes++;
       break;
     case "ClientInvoked":
-      call(lanes, step, event.client);
+      beginCall(lanes, step, event.client);
       break;
     case "ClientCompleted":
-      answer(lanes, time_us, event.client, event.outcome);
+      endCall(lanes, time_us, event.client, event.outcome);
       break;
   }
 }
@@ -122,7 +122,7 @@ function takeEvent(lanes, step, event) {
  * @param {string} server
  * @param {number} term
  */
-function lead(lanes, time_us, server, term) {
+function addLeader(lanes, time_us, server, term) {
   const leaders = endSlice(lanes, time_us).filter((leader) => leader.server !== server);
   lanes.slices.push({ from_us: time_us, to_us: null, leaders: [...leaders, { server, term, from_us: time_us }] });
   lanes.leading.set(server, time_us);
@@ -134,7 +134,7 @@ function lead(lanes, time_us, server, term) {
  * @param {number} time_us
  * @param {string} server
  */
-function follow(lanes, time_us, server) {
+function removeLeader(lanes, time_us, server) {
   if (!lanes.leading.delete(server)) return;
   const leaders = endSlice(lanes, time_us).filter((leader) => leader.server !== server);
   if (leaders.length > 0) lanes.slices.push({ from_us: time_us, to_us: null, leaders });
@@ -142,7 +142,7 @@ function follow(lanes, time_us, server) {
 }
 
 /**
- * Ends the slice that is open; one without length never was.
+ * Close the open slice and return its leaders. A slice of zero length is discarded.
  * @param {Lanes} lanes
  * @param {number} time_us
  */
@@ -159,7 +159,7 @@ function endSlice(lanes, time_us) {
  * @param {Step} step
  * @param {string} client
  */
-function call(lanes, step, client) {
+function beginCall(lanes, step, client) {
   const operation = step.delta.clients?.[client]?.operation ?? null;
   /** @type {Call} */
   const made = { client, from_us: step.time_us, to_us: null, outcome: "pending", operation, position: step.position };
@@ -174,7 +174,7 @@ function call(lanes, step, client) {
  * @param {string} client
  * @param {"ok"|"refused"|"timeout"} outcome
  */
-function answer(lanes, time_us, client, outcome) {
+function endCall(lanes, time_us, client, outcome) {
   const open = lanes.open.get(client);
   if (!open) return;
   open.to_us = time_us;

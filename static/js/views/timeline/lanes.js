@@ -1,11 +1,11 @@
-// Draws the lanes of the timeline. What is in view is bounded by pixels, not by the number of events.
+// Draws the lanes of the timeline. The number of elements is bounded by the width in pixels, not by the number of events.
 
 import { createJoin } from "../keyed.js";
 import { words } from "../../words/en_panels.js";
 import { el, setAttribute, setText, svg, termClass } from "../elements.js";
 import { countUpTo } from "../fold.js";
 import { rulerStep, rulerText } from "./axis.js";
-import { Future } from "./future.js";
+import { FutureCover } from "./future.js";
 
 /**
  * @import { Axis } from "./axis.js"
@@ -13,30 +13,30 @@ import { Future } from "./future.js";
  * @import { Fault } from "./lane_faults.js"
  */
 
-const MARK_GAP = 6; // marks closer than this are one
+const MARK_GAP = 6; // marks closer than this are merged
 const TICK_GAP = 2;
-const RULER_PX = 110; // between the marks of the ruler; less where there is little room
+const RULER_PX = 110; // spacing of ruler labels; the next value applies to narrow screens
 const RULER_NARROW_PX = 54;
-const RULER_EDGE_PX = 26; // a number needs this much room before the edge
+const RULER_EDGE_PX = 26; // minimum space for a label before the right edge
 const FAULT_ROWS = 3;
 
 /**
- * A mark placed on a lane; `key` names it among those of its kind.
+ * A mark or bar on a lane. `key` is unique among pieces of the same kind.
  * @typedef {object} Piece
  * @property {string} key
  * @property {number} x
- * @property {number|null} end null: it reaches to the live edge
+ * @property {number|null} end null if it extends to the live edge
  * @property {string} look
  * @property {string} title
  * @property {number|null} position the event it selects
  * @property {string} strong
  * @property {string} text
- * @property {number} [part] of a lane that is split
+ * @property {number} [part] its row, if the lane is split
  * @property {number} [parts]
  */
 
 /**
- * A lane's pieces: absolutely placed elements, one for each.
+ * Create a renderer that draws each piece as an absolutely positioned element.
  * @param {Element} parent
  */
 function pieces(parent) {
@@ -71,10 +71,10 @@ function pieces(parent) {
       open.length = 0;
       join(list);
     },
-    /** What is not over reaches to the live edge. @param {number} x */
+    /** Extend unfinished pieces to the live edge. @param {number} x */
     stretch(x) {
       for (const each of open) {
-        const width = Math.max(2, Math.round(x - each.x)); // whole pixels: most frames change nothing
+        const width = Math.max(2, Math.round(x - each.x)); // rounded, so that most frames change nothing
         if (width === each.width) continue;
         each.width = width;
         each.node.style.width = `${width}px`;
@@ -99,7 +99,7 @@ export class LaneDrawing {
   faults = createLane(words.time.lanes.faults, "lf");
   commits = createLane(words.time.lanes.commits, "lc");
   clients = createLane(words.time.lanes.clients, "lo");
-  future = new Future();
+  future = new FutureCover();
   #numbers = pieces(this.ruler.track);
   #stars = pieces(this.ruler.track);
   #flags = pieces(this.ruler.track);
@@ -182,14 +182,14 @@ export class LaneDrawing {
 }
 
 /**
- * The marks in view, thinned where they would lie on top of each other.
+ * Return the visible marks, skipping those that would overlap.
  * @template {Mark} M
  * @param {Axis} axis
  * @param {M[]} list
- * @param {(mark: M) => [key: string, look: string, title: string, position: number]} dress
+ * @param {(mark: M) => [key: string, look: string, title: string, position: number]} describe
  * @returns {Piece[]}
  */
-function marks(axis, list, dress) {
+function marks(axis, list, describe) {
   /** @type {Piece[]} */
   const drawn = [];
   let last = -Infinity;
@@ -198,7 +198,7 @@ function marks(axis, list, dress) {
     const x = axis.x(list[i].time_us);
     if (x - last < MARK_GAP) continue;
     last = x;
-    const [key, look, title, position] = dress(list[i]);
+    const [key, look, title, position] = describe(list[i]);
     drawn.push({ key, x, end: NaN, look, title, position, strong: "", text: "" });
   }
   return drawn;
@@ -220,7 +220,7 @@ function rulerMarks(axis) {
 }
 
 /**
- * Bands of leadership; where several lead at once, the lane is split between them.
+ * Return the leadership bands. If several servers lead at once, the lane is split between them.
  * @param {Axis} axis
  * @param {Slice[]} slices
  * @returns {Piece[]}
@@ -230,7 +230,7 @@ function bands(axis, slices) {
   const drawn = [];
   let last = -Infinity;
   /** @type {Set<string>} */
-  const introduced = new Set();
+  const labelled = new Set();
   slices.forEach((slice, order) => {
     const end = slice.to_us === null ? null : axis.x(slice.to_us);
     const x = Math.max(axis.x(slice.from_us), -8);
@@ -239,18 +239,18 @@ function bands(axis, slices) {
     const after = slices[order + 1]?.from_us === slice.to_us ? slices[order + 1].leaders : [];
     slice.leaders.forEach((leader, part) => {
       const begins = leader.from_us === slice.from_us;
-      const goesOn = after.some((other) => other.server === leader.server && other.term === leader.term);
+      const continues = after.some((other) => other.server === leader.server && other.term === leader.term);
       const wide = end === null || end - x > 24;
       const roomy = slice.leaders.length === 1 && (end === null || end - x > 60);
-      // a leader whose first band is too narrow for its name has it on the next
+      // If a leader's first band is too narrow for its label, label the next one.
       const office = `${leader.server}T${leader.term}`;
-      const named = wide && (begins || x < 0 || roomy || !introduced.has(office));
-      if (named) introduced.add(office);
+      const named = wide && (begins || x < 0 || roomy || !labelled.has(office));
+      if (named) labelled.add(office);
       drawn.push({
         key: `${slice.from_us}${office}`,
         x,
         end: end === null ? null : Math.max(end, x + 1),
-        look: `band ${termClass(leader.term)}${begins ? "" : " goes"}${goesOn ? " goes-on" : ""}${slice.leaders.length > 1 ? " thin" : ""}`,
+        look: `band ${termClass(leader.term)}${begins ? "" : " goes"}${continues ? " goes-on" : ""}${slice.leaders.length > 1 ? " thin" : ""}`,
         title: words.time.leads(leader.server, leader.term),
         position: null,
         strong: named ? leader.server : "",
@@ -294,7 +294,7 @@ function faultBars(axis, bars) {
 }
 
 /**
- * All ticks of a lane as one path.
+ * Return all ticks of a lane as one SVG path.
  * @param {Axis} axis
  * @param {Mark[]} list
  */

@@ -1,4 +1,4 @@
-// The timeline: transport above, lanes below. The lanes are one slider over simulated time.
+// The timeline: playback controls above, lanes below. The lanes act as one slider over simulated time.
 
 import { scale } from "../../page/projector.js";
 import { words } from "../../words/en_panels.js";
@@ -15,12 +15,12 @@ import { createTransport } from "./transport.js";
 /**
  * @import { Send, View, ViewModel } from "../../view_types.js"
  * @import { Lanes } from "./lane_model.js"
- * @import { Corner } from "../stage/message_animation.js"
+ * @import { Waypoint } from "../stage/message_animation.js"
  */
 
 const DRAG_PX = 3;
-const SPOKEN_EVERY_MS = 250; // how often the slider's value is read out while time runs
-const AIMS_MS = 2000; // after such a recent movement of the pointer on the timeline, a click there is likely
+const SPOKEN_EVERY_MS = 250; // interval between updates of the slider's ARIA value during playback
+const HOVER_FREEZE_MS = 2000; // a click is likely for this long after the pointer moves on the timeline
 
 /** @param {number} x */
 const shifted = (x) => `translateX(${x.toFixed(1)}px)`;
@@ -39,17 +39,17 @@ class Timeline {
   #branches = new BranchLane();
   #transport;
   #playhead = el("span", { class: "playhead" });
-  #ride = new Ride(this.#playhead);
-  /** @type {Corner[]} */
-  #way = [];
-  #wayOf = -1;
-  #reach = new Reach();
+  #animation = new Ride(this.#playhead);
+  /** @type {Waypoint[]} */
+  #waypoints = [];
+  #waypointsVersion = -1;
+  #lookAhead = new Reach();
   #slider = el("div", { class: "lanes", role: "slider", tabindex: 0, "aria-label": words.time.label, "aria-valuemin": 0 });
   /** @type {{x: number, position: number|null, branch: string|null, moved: boolean}|null} */
   #press = null;
   #drawn = "";
   #spoken = 0;
-  #aimed = -AIMS_MS;
+  #pointerMoved_ms = -HOVER_FREEZE_MS;
   /**
    * @param {HTMLElement} root
    * @param {Send} send
@@ -67,11 +67,11 @@ class Timeline {
     const slider = this.#slider;
     slider.addEventListener("pointerdown", (event) => this.#pressed(event));
     slider.addEventListener("pointermove", (event) => {
-      this.#aimed = performance.now();
+      this.#pointerMoved_ms = performance.now();
       this.#dragged(event);
     });
     slider.addEventListener("pointerleave", () => {
-      this.#aimed = -AIMS_MS;
+      this.#pointerMoved_ms = -HOVER_FREEZE_MS;
     });
     slider.addEventListener("pointerup", (event) => this.#released(event));
     slider.addEventListener("pointercancel", () => {
@@ -82,7 +82,7 @@ class Timeline {
       this.#axis.showWhole();
       this.#draw();
     });
-    slider.addEventListener("keydown", (event) => this.#keyed(event));
+    slider.addEventListener("keydown", (event) => this.#onKey(event));
   }
 
   /** @param {ViewModel} vm */
@@ -93,12 +93,12 @@ class Timeline {
     this.#forks.learn(vm);
     this.#transport.update(vm, this.#forks);
     const now = performance.now();
-    // nothing moves away from under the pointer
-    if (now - this.#aimed >= AIMS_MS) this.#axis.grow(this.#furthest(vm), vm.live, vm.playing && !vm.calm, now);
+    // Freeze the axis while the user is pointing at it, so that click targets do not move.
+    if (now - this.#pointerMoved_ms >= HOVER_FREEZE_MS) this.#axis.grow(this.#furthest(vm), vm.live, vm.playing && !vm.calm, now);
     this.#draw();
   }
 
-  /** The latest time any branch has reached. @param {ViewModel} vm */
+  /** Return the latest time that any branch has reached. @param {ViewModel} vm */
   #furthest(vm) {
     return vm.branches.reduce((most, branch) => Math.max(most, branch.time_us), vm.edge.time_us);
   }
@@ -118,10 +118,10 @@ class Timeline {
     const key = `${vm.branch} ${lanes.changes} ${axis.changes}`;
     if (key !== this.#drawn) this.#drawing.draw(axis, lanes);
     this.#drawn = key;
-    const way = vm.rate && !axis.isGrowing ? this.#wayAlong(axis) : null;
+    const way = vm.rate && !axis.isGrowing ? this.#waypointsAlong(axis) : null;
     const ahead = vm.live ? way : null;
-    const reach = ahead ? this.#reach.beyond(key, axis, edge_us, vm.rate ?? 0) : Math.min(edge, axis.width);
-    // other branches may continue beyond the edge of this one
+    const reach = ahead ? this.#lookAhead.beyond(key, axis, edge_us, vm.rate ?? 0) : Math.min(edge, axis.width);
+    // Other branches may extend past this branch's live edge.
     const alone = vm.branches.length === 1;
     this.#drawing.stretch(reach);
     this.#branches.draw(axis, vm, this.#forks, Math.round(alone ? reach : edge));
@@ -129,30 +129,30 @@ class Timeline {
     setHidden(this.#branches.future.node, !alone);
     this.#branches.future.update(vm, ahead, edge);
     this.#drawPlayhead(vm, axis, way);
-    this.#speak(vm);
+    this.#updateAria(vm);
   }
 
-  /** The way of whatever time carries along the axis; the same list while the axis stays the same. @param {Axis} axis */
-  #wayAlong(axis) {
-    if (this.#wayOf !== axis.changes) {
-      this.#way = [{ time_us: axis.from_us, transform: shifted(0) }, { time_us: axis.to_us, transform: shifted(axis.width) }];
+  /** Return the waypoints for following time along the axis. The array is reused until the axis changes. @param {Axis} axis */
+  #waypointsAlong(axis) {
+    if (this.#waypointsVersion !== axis.changes) {
+      this.#waypoints = [{ time_us: axis.from_us, transform: shifted(0) }, { time_us: axis.to_us, transform: shifted(axis.width) }];
     }
-    this.#wayOf = axis.changes;
-    return this.#way;
+    this.#waypointsVersion = axis.changes;
+    return this.#waypoints;
   }
 
-  /** @param {ViewModel} vm @param {Axis} axis @param {Corner[]|null} way */
+  /** @param {ViewModel} vm @param {Axis} axis @param {Waypoint[]|null} way */
   #drawPlayhead(vm, axis, way) {
     const x = axis.x(vm.time_us);
     const hidden = x < -1 || x > axis.width + 1;
     setHidden(this.#playhead, hidden);
-    if (way && !hidden) return this.#ride.go(way, vm);
-    this.#ride.stop();
+    if (way && !hidden) return this.#animation.go(way, vm);
+    this.#animation.stop();
     this.#playhead.style.transform = shifted(x);
   }
 
   /** @param {ViewModel} vm */
-  #speak(vm) {
+  #updateAria(vm) {
     const now = performance.now();
     if (vm.playing && now - this.#spoken < SPOKEN_EVERY_MS) return;
     this.#spoken = now;
@@ -185,7 +185,7 @@ class Timeline {
     if (press.moved) this.#scrub(event);
   }
 
-  /** A mark that was clicked, not dragged, selects its event. @param {PointerEvent} event */
+  /** Handle a pointer release. Clicking a mark without dragging selects its event. @param {PointerEvent} event */
   #released(event) {
     const press = this.#press;
     this.#press = null;
@@ -216,7 +216,7 @@ class Timeline {
   }
 
   /** @param {KeyboardEvent} event */
-  #keyed(event) {
+  #onKey(event) {
     if (event.ctrlKey || event.altKey || event.metaKey) return;
     const by = event.key === "ArrowLeft" || event.key === "PageDown" ? -1 : 1;
     if (event.key === "ArrowLeft" || event.key === "ArrowRight") {

@@ -1,4 +1,4 @@
-// The row above the lanes: step, play, speed, clock, branch, live edge.
+// The playback controls above the lanes: step, play, speed, clock, branch and live edge.
 
 import { words } from "../../words/en_panels.js";
 import { el, icon, setAttribute, setHidden, setProperty, setText } from "../elements.js";
@@ -12,7 +12,7 @@ import { createPicker } from "./branches.js";
 export const SPEEDS = [0.1, 0.25, 0.5, 1, 2, 5, 10, 20];
 
 /**
- * The stop nearest to a speed; the stops are about evenly far apart on a log scale.
+ * Return the index of the slider stop nearest to a speed, on a log scale.
  * @param {number} speed
  */
 export function nearestStop(speed) {
@@ -83,7 +83,7 @@ export function createTransport(send) {
   const edge = el("span");
   const live = el("button", { class: "btn live", type: "button", on: { click: () => send({ type: "live" }) } }, icon("live"), edge);
   const compare = el("button", { class: "btn ghost compare", type: "button", title: words.time.compareKey, on: { click: () => send({ type: "compare", branch: "previous" }) } }, icon("compare"), words.tabs.compare);
-  // the sides share the room evenly, so that the clock stays where it is whatever they hold
+  // Both sides have equal width, so the clock stays centred whatever they contain.
   const node = el(
     "div",
     { class: "transport" },
@@ -104,14 +104,14 @@ export function createTransport(send) {
       picker.update(next, forks);
       setHidden(compare, next.branches.length < 2);
       setAttribute(compare, "aria-pressed", String(Boolean(next.compare)));
-      // the presenter gives no answer, and closes the vote
+      // The presenter resumes by closing the vote, not by answering.
       setText(heldFor, next.inClass?.vote?.closes ? words.time.heldVote : words.time.held);
       const look = `${next.position} ${next.playing} ${next.held} ${next.speed} ${next.live}`;
       if (look === shown) return;
       shown = look;
       setText(event, words.time.event(next.position));
       setAttribute(/** @type {Element} */ (playIcon.firstChild), "href", next.playing ? "#i-pause" : "#i-play");
-      // the past can be played again while a question is open
+      // Recorded steps can still be replayed while a question is open.
       const waits = next.held && next.live && !next.playing;
       for (const one of [play, ...onward]) setAttribute(one, "aria-disabled", waits ? "true" : null);
       const label = next.playing ? words.time.pause : waits ? words.time.playHeld : words.time.play;

@@ -1,4 +1,4 @@
-// The pages of text: the theme's button, and on the catalogue what this browser knows of its learner.
+// Script of the text pages: the theme button, and the learner's locally saved progress in the catalogue.
 
 import { listenToLanguage } from "./page/language.js";
 import { forgetProgress, isUnderWay, listenToProgress, readProgress, underWay } from "./room/progress.js";
@@ -19,7 +19,7 @@ const symbol = (name) => {
 };
 
 /**
- * One scenario of the catalogue: done, under way, or open.
+ * Mark a scenario in the catalogue as done, in progress or not started.
  * @param {HTMLElement} item
  * @param {Taken|undefined} taken
  */
@@ -36,7 +36,7 @@ function showScenario(item, taken) {
   says.textContent = look === "done" ? words.done(Number(item.dataset.minutes)) : look === "now" && taken ? words.stepOf(taken.step + 1, taken.steps) : plain;
 }
 
-/** How many scenarios of a lesson are done, once one of them was begun. @param {Element} row */
+/** Show how many of a lesson's scenarios are done, once any of them has been started. @param {Element} row */
 function showCount(row) {
   const count = row.querySelector(".lr-c");
   const items = [...row.querySelectorAll("[data-scenario]")];
@@ -49,7 +49,7 @@ function showCount(row) {
 }
 
 /**
- * The first button continues where the user left, or leads to the first scenario that is not done.
+ * Point the main button at the scenario in progress, or else at the first unfinished one.
  * @param {Progress} progress
  * @param {HTMLElement[]} items
  */
@@ -75,7 +75,7 @@ function showProgress() {
   if (forget instanceof HTMLElement) forget.hidden = Object.keys(progress.scenarios).length === 0;
 }
 
-/** What is forgotten is gone, so it takes two clicks. @param {Element} button */
+/** Ask for a second click before deleting progress, because that cannot be undone. @param {Element} button */
 function listenToForgetting(button) {
   const plain = button.textContent;
   const calm = () => void (button.textContent = plain);
@@ -100,7 +100,7 @@ function listen() {
   if (forget) listenToForgetting(forget);
   listenToProgress(showProgress);
   listenToLanguage();
-  // after the browser's Back button, the page shows what happened meanwhile
+  // Refresh when the browser restores the page after Back.
   addEventListener("pageshow", showProgress);
 }
 

@@ -1,4 +1,4 @@
-// What the lab holds while it is open, and what one part of it asks of another.
+// Types for the state of an open lab and for the interfaces between its parts.
 
 /** @import { Playhead } from "./state/playhead.js" */
 /** @import { Store } from "./state/store.js" */
@@ -7,25 +7,25 @@
 /** @import { Action, Connection, FileFormat, MenuTarget, Send } from "./view_types.js" */
 
 /**
- * A line at the bottom of the stage.
+ * A notification at the bottom of the stage.
  * @typedef {object} Notice
  * @property {string} says
- * @property {string} [rule] what refused, or where the input was wrong
- * @property {{says: string, does: () => void}} [action] what can be done about it
- * @property {string} [about] the thing whose state it tells; an earlier notice about the same thing disappears
- * @property {boolean} [stays] until it is closed, or until another one that stays
- * @property {boolean} [silent] a screen reader hears of it elsewhere
+ * @property {string} [rule] the rule that refused the action, or the location of an input error
+ * @property {{says: string, does: () => void}} [action] a button in the notification
+ * @property {string} [about] the subject; the notice replaces an earlier one with the same subject
+ * @property {boolean} [stays] keep it until it is closed or another persistent notice replaces it
+ * @property {boolean} [silent] do not announce it, because screen readers are notified in another way
  */
 
 /**
- * Where frames come from and where wishes go: the line to a room, or a recording.
+ * The source of server frames and the target of requests: a room's socket, or a recording.
  * @typedef {object} Source
- * @property {() => void} connect lets the frames come
+ * @property {() => void} connect start delivering frames
  * @property {() => void} retry
- * @property {(frame: BrowserFrame) => number|null} send the number of the request, 0 for a frame that has none, null for what cannot be had
- * @property {(format: FileFormat, branch: string) => {href: string, name: string}} file where a branch can be downloaded
- * @property {number|null} begins the position to be shown first
- * @property {Doors|null} doors ways to other rooms; a recording has none
+ * @property {(frame: BrowserFrame) => number|null} send return the request number, 0 for an unnumbered frame, or null if it cannot be sent
+ * @property {(format: FileFormat, branch: string) => {href: string, name: string}} file return the download link for a branch
+ * @property {number|null} begins the position to show first
+ * @property {Doors|null} doors actions that share the run or open another room; null for a recording
  */
 
 /**
@@ -34,8 +34,8 @@
  * @property {(lab: Lab) => Promise<void>} copyLink
  * @property {(send: Send) => void} pickFile
  * @property {(wanted: Record<string, string>, failed: (says: string) => void) => Promise<void>} open
- * @property {(file: File, failed: (says: string) => void) => Promise<void>} openLog shows another implementation's log
- * @property {() => void} beginAnew takes the lesson from its beginning
+ * @property {(file: File, failed: (says: string) => void) => Promise<void>} openLog open a log from another Raft implementation
+ * @property {() => void} beginAnew restart the lesson
  */
 
 /**
@@ -44,10 +44,10 @@
  * @property {(connection: Connection) => void} connection
  */
 
-/** An action in the text of the lesson: its place there, and what it does. @typedef {{id: string, tries: boolean, lines: number}} Deed */
+/** An action button in the lesson text: its ID, whether it expects a refusal, and its number of interventions. @typedef {{id: string, tries: boolean, lines: number}} Deed */
 
 /**
- * What came of an action in the text: a part of a branch, or a notice of why it was refused. `to` is known once time has come to rest.
+ * The result of a lesson action: a range of a branch, or the notice of its refusal. `to` is set once playback stops.
  * @typedef {{branch: string, from: number, to?: number}|Notice} Done
  */
 
@@ -58,37 +58,38 @@
  * @property {Desk} desk
  * @property {Source} source
  * @property {(action: Action) => void} send
- * @property {() => void} changed asks for a frame
- * @property {() => void} grown the history has grown: it is drawn when its time comes
+ * @property {() => void} changed request a redraw
+ * @property {() => void} grown signal new steps, which are drawn when the playhead reaches them
  * @property {(notice: Notice) => void} notify
- * @property {(about?: string) => void} dismiss closes the notices that stay, or that about one thing
- * @property {(says: string) => void} speak to a screen reader, politely
+ * @property {(about?: string) => void} dismiss close the persistent notices, or the notice about one subject
+ * @property {(says: string) => void} speak announce text in the polite live region
  * @property {(target: MenuTarget, at: {x: number, y: number}) => void} openMenu
  * @property {(target: MenuTarget, at: {x: number, y: number}, prompt: import("./input/menus.js").Prompt) => void} openPrompt
  * @property {() => void} openHelp
  * @property {() => void} openPalette
- * @property {Map<number, string[]>} toFollow lines of script to be sent once a request is accepted
- * @property {Map<number, Deed>} acting actions in the text of the lesson that were asked for, by request
- * @property {Map<string, Deed>} deeds those that were done, by branch and position of their last line
- * @property {Map<string, Done>} done what came of each of them, by its place in the text
- * @property {{branch: string, position: number, deed: number|undefined}|null} rewound the moment that the last action of the text went back to, and where somebody had last acted then
- * @property {number|null} evidence what a question, a goal, Why or Safety has led to; who looks at that does not act there
- * @property {number|null} newRunFrom where a step was started again; Play begins a new run there
+ * @property {Map<number, string[]>} toFollow script lines to send once a request is accepted, by request number
+ * @property {Map<number, Deed>} acting pending lesson actions, by request number
+ * @property {Map<string, Deed>} deeds accepted lesson actions, by branch and position of their last line
+ * @property {Map<string, Done>} done the result of each lesson action, by its ID
+ * @property {{branch: string, position: number, deed: number|undefined}|null} rewound the position that the last lesson action rewound to, and the position of the last intervention at that time
+ * @property {number|null} evidence the position that a question, a goal, Why or Safety linked to; lesson actions do not fork there
+ * @property {number|null} newRunFrom the position at which a lesson step was restarted; Play forks a new run there
  * @property {boolean} undoing whether the next branch comes from an undo
- * @property {number|null} sought a position asked of the server, to be shown when it comes
- * @property {number|null} soughtTime_us an instant whose past was asked of the server, to be shown when it comes
- * @property {number} joined the position at which the run stood when one came
- * @property {boolean} playOn the run continues when the replay of the past reaches the edge
- * @property {{branch: string, position: number}|null} resumeFrom up to where all was received before the line broke
+ * @property {number|null} sought a position requested from the server, shown when it arrives
+ * @property {number|null} soughtTime_us a time whose history was requested from the server, shown when it arrives
+ * @property {number} joined the run's last position when this viewer joined
+ * @property {boolean} playOn resume the live run when replay reaches the edge
+ * @property {{branch: string, position: number}|null} resumeFrom the last position received before the connection was lost
  */
 
-/** What a notice is about that says that an action waited for nothing. */
+/** The subject of the notice that a lesson action timed out while waiting for an event. */
 export const WAIT = "wait";
 
 /**
+ * Send a frame to the source.
  * @param {Lab} lab
  * @param {BrowserFrame} frame
- * @returns {boolean} false when it cannot be had, as when the line is down
+ * @returns {boolean} false if it cannot be sent, for example while disconnected
  */
 export function ask(lab, frame) {
   return lab.source.send(frame) !== null;

@@ -1,4 +1,4 @@
-// The lab of a room on the server.
+// Entry point of the lab for a live room.
 
 /** @import { Lab, Listeners, Source } from "./lab.js" */
 /** @import { Seat } from "./room/session.js" */
@@ -16,7 +16,7 @@ import { Socket } from "./room/socket.js";
 import { goneOn } from "./words/en.js";
 import { showNoRoom } from "./views/no_room.js";
 
-/** The files of a lesson that is being written are looked after. @param {import("./frames.js").Lesson|null} lesson */
+/** Watch the files of a lesson that is being edited. @param {import("./frames.js").Lesson|null} lesson */
 async function watchLesson(lesson) {
   const { createAuthoring } = await import("./views/lesson/authoring.js");
   createAuthoring(landmark("lesson")).watch(lesson);
@@ -24,7 +24,7 @@ async function watchLesson(lesson) {
 
 /** @typedef {import("./class/attending.js").Attending|import("./homework/working.js").Working} Attending */
 
-/** The user's class or homework, if the address names one. Its scripts are loaded only then. @returns {Promise<Attending|null>} */
+/** Load the user's class or homework if the URL names one. Its scripts are loaded on demand. @returns {Promise<Attending|null>} */
 async function attend() {
   const fields = new URLSearchParams(location.search);
   const [id, homework] = [fields.get("class"), fields.get("homework")];
@@ -35,7 +35,7 @@ async function attend() {
 
 /** @param {Seat} seat @param {Attending|null} attending @returns {(lab: Lab, listeners: Listeners) => Source} */
 const roomOf = (seat, attending) => (lab, listeners) => {
-  // what is done in a class is kept by the class
+  // In a class, the server saves progress.
   const keep = attending ? () => {} : createKeeper(lab, seat);
   if (attending) listeners = attending.between(listeners);
   const frame = (/** @type {import("./frames.js").ServerFrame} */ frame) => {
@@ -43,7 +43,7 @@ const roomOf = (seat, attending) => (lab, listeners) => {
     keep(frame);
     if (frame.type !== "welcome") return;
     if (document.body.dataset.authoring) watchLesson(frame.lesson);
-    // the same run in another language would be one that the class knows nothing of
+    // Reopening the run in another language would create a room outside the class.
     if (!attending) offerLanguage(lab, seat, frame);
   };
   const socket = new Socket(() => socketUrl(seat, lab.resumeFrom, lab.desk.life), { ...listeners, frame });
@@ -73,7 +73,7 @@ async function start() {
     const lab = openLab(roomOf(seat, attending), null, attending?.views);
     attending?.begin(lab);
     listenToDrops(lab.send);
-    // the address of a class names no room
+    // A class URL contains no room ID.
     if (!attending) leaveWithTheAddress(seat);
     if (seat.resumed) lab.notify({ says: goneOn.back, action: { says: goneOn.anew, does: beginAnew } });
     if (seat.anew) lab.notify({ says: goneOn.over, action: { says: goneOn.before, does: () => history.back() }, stays: true });

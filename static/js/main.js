@@ -1,4 +1,4 @@
-// Runs the lab: frames come in from a source, views are updated once per animation frame.
+// Assembles the lab: frames arrive from a source, and views update at most once per animation frame.
 
 /** @import { Connection, Recorded, Send, View, ViewModel } from "./view_types.js" */
 /** @import { Lab, Listeners, Source } from "./lab.js" */
@@ -81,7 +81,7 @@ function emptyDesk(recorded) {
     calm: calmWanted(),
     projector: isProjecting(),
     viewers: 1,
-    // of a recording nothing is new
+    // A recording has no unseen steps.
     seen: recorded ? Infinity : 0,
   };
 }
@@ -95,7 +95,7 @@ function tellConnection(lab, connection) {
   lab.changed();
 }
 
-/** Views that others ask something of, besides being updated. @param {Send} send @param {boolean} acts */
+/** Create the views that also have methods for other code to call. @param {Send} send @param {boolean} acts */
 function makeServants(send, acts) {
   const overlay = landmark("overlay");
   return {
@@ -126,7 +126,7 @@ const makeViews = (send) => [
   createSounds(),
 ];
 
-/** What the system asks for and how large the window is may change at any time. @param {Lab} lab */
+/** Track changes of the window size and of the reduced-motion preference. @param {Lab} lab */
 function followTheScreen(lab) {
   const follow = () => {
     fit();
@@ -141,8 +141,8 @@ function followTheScreen(lab) {
 
 /**
  * @param {(lab: Lab, listeners: Listeners) => Source} makeSource
- * @param {Recorded|null} [recorded] what a recording says of itself; null where there is a cluster to act on
- * @param {View[]} [more] views besides those of every lab
+ * @param {Recorded|null} [recorded] the recording's metadata; null for a live cluster
+ * @param {View[]} [more] additional views
  * @returns {Lab}
  */
 export function openLab(makeSource, recorded = null, more = []) {

@@ -1,4 +1,4 @@
-// The only script of a report: its button changes the theme. Without scripts the page follows the system.
+// The theme button of a report. Without JavaScript, the report uses the system theme.
 (() => {
   const button = document.getElementById("theme");
   if (!button) return;

@@ -1,4 +1,4 @@
-// Runs before the page is painted, so that what was chosen on an earlier visit never flashes its opposite.
+// Applies saved preferences before the first paint, to avoid a flash of the wrong theme.
 (() => {
   const legal = { theme: ["light", "dark"], keys: ["off"], motion: ["reduce"], sound: ["on"] };
   try {
@@ -9,6 +9,6 @@
     const projects = location.pathname === `${document.documentElement.dataset.base ?? ""}/lab` && sessionStorage.getItem("orbital-raft.mode") === "projector";
     if (projects) document.documentElement.dataset.mode = "projector";
   } catch {
-    // a browser that keeps nothing, or a page opened from a file, has nothing to put back
+    // Storage is disabled or the page was opened from a file, so there is nothing to restore.
   }
 })();

@@ -1,14 +1,14 @@
-// Types of what the views are given, and of what they ask for. Nothing here runs.
+// Types of the view model and of the actions that views send. This module has no runtime code.
 
 /**
  * @import { Branch, Goal, Lesson, Question, Replay, Search, Standing, Why } from "./frames.js"
  * @import { State, Step, Violation } from "./state_types.js"
  */
 
-/** @typedef {"rules"|"setup"} Side a panel that takes the lesson's place */
+/** @typedef {"rules"|"setup"} Side a panel that replaces the lesson panel */
 
 /**
- * What is selected. A link's id is "S1-S2", the lower server first.
+ * The selected object. A link's ID has the form "S1-S2", with the lower server first.
  * @typedef {(
  *   {kind: "server", id: string} | {kind: "link", id: string} | {kind: "message", id: string} |
  *   {kind: "entry", id: string, server: string, index: number} |
@@ -16,41 +16,44 @@
  * )} Selection
  */
 
-/** What a menu is of: something that can be selected, or a part of a cluster that was cut off, as "S1,S5". @typedef {Selection|{kind: "region", id: string}} MenuTarget */
+/**
+ * The target of a context menu: a selectable object, or a network partition such as "S1,S5".
+ * @typedef {Selection|{kind: "region", id: string}} MenuTarget
+ */
 
-/** @typedef {"compare"|"state"|"why"|"safety"|"metrics"} Tab `compare` stands in the place of `state` while two branches are compared */
+/** @typedef {"compare"|"state"|"why"|"safety"|"metrics"} Tab `compare` replaces `state` while two branches are compared */
 
 /** @typedef {import("./views/formats.js").FileFormat} FileFormat */
 
 /**
- * What a recording says of itself, in a page that has no room behind it.
+ * The metadata of a recording in an offline page.
  * @typedef {object} Recorded
- * @property {string} source the file, or the room, that it was made of
- * @property {{position: number, says: string}|null} difference where it parts from its replay; null: it was executed again and is the same
- * @property {number} recorded_s seconds since 1970; 0 when nobody says
+ * @property {string} source the file or room that it was made from
+ * @property {{position: number, says: string}|null} difference the first difference between the recording and its replay; null if they match
+ * @property {number} recorded_s Unix time in seconds; 0 if unknown
  * @property {number} exported_s
  * @property {string} engine
  * @property {number} steps
- * @property {Imported|null} [imported] it is the log of another implementation, and nothing was executed
+ * @property {Imported|null} [imported] set for a log from another implementation, which is not replayed
  */
 
 /**
- * A log of another implementation: its form, what it calls each server, what it was checked for, and how much of that is broken.
- * Of more than nine servers only those with a name here are drawn. `waits` says why nothing more happens at the end.
- * `program` is what a lesson calls the program that printed it; "" elsewhere.
+ * An imported log from another implementation: its format, its server names, the properties checked and the number of violations.
+ * If it has more than nine servers, only those in `nodes` are drawn. `waits` explains why the run makes no progress at its end.
+ * `program` is the lesson's name for the program that wrote the log, or "" outside a lesson.
  * @typedef {{program: string, form: string, nodes: Record<string, string>, judged: string[], findings: number, servers: number, waits: string[], failed?: string}} Imported
  */
 
 /**
- * Everything a view is given. Objects keep their identity while they do not change, so a
- * view compares references; `steps` only ever grows, so compare its length as well.
+ * The input of every view. Unchanged objects keep their identity, so views can compare references. `steps` is appended to in place, so
+ * compare its length too.
  * @typedef {object} ViewModel
  * @property {State|null} state the cluster at `position`; null until the first keyframe
- * @property {State|null} previous the cluster one step before, where it is known
- * @property {State|null} [origin] the cluster before the first of the steps, where it is known
+ * @property {State|null} previous the cluster one step earlier, if known
+ * @property {State|null} [origin] the cluster before the first of `steps`, if known
  * @property {number} time_us display time, between the time of this step and of the next
- * @property {number} [rate] simulated time in real time, while it runs by itself; 0: it stands, or is moved by hand
- * @property {number} [at_ms] when it is `time_us`, on the clock of the page
+ * @property {number} [rate] simulated time per real time during playback; 0 while paused or scrubbing
+ * @property {number} [at_ms] the page clock time that corresponds to `time_us`
  * @property {number} position
  * @property {string} branch
  * @property {Branch[]} branches
@@ -59,61 +62,61 @@
  * @property {{position: number, time_us: number}} edge
  * @property {boolean} playing
  * @property {number} speed
- * @property {ReadonlySet<string>|null} [shown] the parts of the lab that the lesson has brought in; null: all of them
- * @property {string|null} [paused] the action in the text that somebody paused before its end
- * @property {boolean} [rests] time comes to rest by itself, where the lesson says
- * @property {ReadonlySet<string>} [acted] the actions in the text that were done, as step and number
- * @property {string|null} [showing] the action in the text that is being shown again
- * @property {number} [actedAt] the position of the last action in the text
- * @property {number[]} [began] where each step of the lesson began on this branch
+ * @property {ReadonlySet<string>|null} [shown] the parts of the lab that the lesson has introduced; null for all
+ * @property {string|null} [paused] the lesson action that was paused before it finished
+ * @property {boolean} [rests] playback will stop automatically at a point set by the lesson
+ * @property {ReadonlySet<string>} [acted] the completed lesson actions, as "step/number"
+ * @property {string|null} [showing] the lesson action that is being replayed
+ * @property {number} [actedAt] the position of the last lesson action
+ * @property {number[]} [began] the start position of each lesson step on this branch
  * @property {boolean} live
- * @property {boolean} held a question holds playback
+ * @property {boolean} held an open question blocks playback
  * @property {Selection|null} selection
  * @property {Selection|null} hover
  * @property {Tab} tab
- * @property {"ring"|"spacetime"} [view] what the stage shows
- * @property {string|null} [reading] the step of the lesson that is read, if the user turned to one
- * @property {"select"|"partition"} [tool] what a press on the stage does
+ * @property {"ring"|"spacetime"} [view] the stage's current view
+ * @property {string|null} [reading] the lesson step that the user navigated to, if any
+ * @property {"select"|"partition"} [tool] the active pointer tool on the stage
  * @property {{branch: string, steps: Step[]}|null} [compare] the branch that this one is compared with
- * @property {Side|null} [side] the panel that stands in the lesson's place
+ * @property {Side|null} [side] the panel that replaces the lesson panel
  * @property {Search|null} [search]
  * @property {Replay|null} [replay]
- * @property {boolean} [played] a student's program plays the servers
- * @property {{own: number, newest: number}} edition of the rules: this run's, and that of new runs
- * @property {Standing|null} [standing] why nothing can be done to the cluster
+ * @property {boolean} [played] the servers are run by a student's program
+ * @property {{own: number, newest: number}} edition the edition of the rules for this run, and for new runs
+ * @property {Standing|null} [standing] the reason why the cluster accepts no actions
  * @property {Why|null} why
  * @property {Goal[]} goals
- * @property {string} [judged] the branch whose goals these are
- * @property {Question|null} question the open one, else the one that was told last
- * @property {ReadonlyMap<string, Question>} [questions] every one that was asked, by id
- * @property {import("./raft/picking.js").Picking|null} [picking] what is to be picked on the stage or in the logs
+ * @property {string} [judged] the branch that `goals` refers to
+ * @property {Question|null} question the open question, or else the last one received
+ * @property {ReadonlyMap<string, Question>} [questions] all questions asked so far, by ID
+ * @property {import("./raft/picking.js").Picking|null} [picking] the servers or entries that can be picked as an answer
  * @property {Lesson|null} lesson
  * @property {string} title
- * @property {Record<string, string>} names server to station
+ * @property {Record<string, string>} names station names by server ID
  * @property {"control"|"watch"} role
- * @property {Recorded|null} [recorded] this is a recording: nothing can be done to the cluster
+ * @property {Recorded|null} [recorded] set for a recording, which accepts no actions on the cluster
  * @property {"light"|"dark"} theme
  * @property {string} client the client picked in the strip
  * @property {Connection} connection
- * @property {{says: string, script: string|null}|null} [ending] why the room is over; with its script when a fault of the program ended it
+ * @property {{says: string, script: string|null}|null} [ending] the reason why the room ended; includes its script after an internal error
  * @property {Violation[]} violations
- * @property {boolean} calm motion is reduced
- * @property {boolean} [projector] laid out for a room: large, and with little beside the cluster
+ * @property {boolean} calm reduced motion
+ * @property {boolean} [projector] projector mode: large text and few panels
  * @property {number} viewers
  * @property {InClass|null} [inClass]
- * @property {number} behind steps received after `position` that were never shown
+ * @property {number} behind the number of received steps after `position` that have not been shown yet
  */
 
 /**
- * What being in a class changes in the lab.
+ * Changes to the lab while the user is in a class.
  * @typedef {object} InClass
- * @property {boolean} votes questions are answered without having the control
- * @property {string} whyNot why nothing can be done now
- * @property {string} begins who lets the run begin, in words for who cannot
- * @property {(() => void)|null} goOn takes the class to another scenario; null for who may not
- * @property {{question: string, node: HTMLElement, closes: boolean}|null} [vote] an open vote; who may close it does not answer
- * @property {string} [goOnSays] where that leads, if it is no other scenario
- * @property {ReadonlyMap<string, Answered>} splits how the class answered, by question, once the presenter reveals it
+ * @property {boolean} votes the user may answer questions without having control
+ * @property {string} whyNot the reason why the user cannot act now
+ * @property {string} begins a message that names who can start the run, for users who cannot
+ * @property {(() => void)|null} goOn move the class to another scenario; null if the user is not allowed to
+ * @property {{question: string, node: HTMLElement, closes: boolean}|null} [vote] the open vote; a user who can close it does not answer
+ * @property {string} [goOnSays] the label for `goOn` when it does not lead to another scenario
+ * @property {ReadonlyMap<string, Answered>} splits the class's answers by question, once the presenter reveals them
  */
 
 /** @typedef {{answered: number, bars: {says: string, count: number, right: boolean|null}[]}} Answered */
@@ -121,7 +124,7 @@
 /** @typedef {{state: "open"|"lost"|"ended", retry_at_ms: number|null, caught_up: number|null, restarting?: boolean}} Connection */
 
 /**
- * What a view may ask for.
+ * An action that a view can send.
  * @typedef {(
  *   {type: "shows", parts: string[]|null} |
  *   {type: "directive", text: string} | {type: "act", text: string, step: string, id: string} | {type: "show_end", step: string} |
@@ -152,6 +155,6 @@
 
 /** @typedef {(action: Action) => void} Send */
 
-/** @typedef {{update: (vm: ViewModel) => boolean|void}} View it says true when it wants the next frame as well */
+/** @typedef {{update: (vm: ViewModel) => boolean|void}} View `update` returns true to request the next animation frame too */
 
 export {};

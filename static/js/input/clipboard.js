@@ -1,10 +1,10 @@
-// What leaves the lab by the clipboard.
+// Copies text to the clipboard.
 
 /** @import { Lab } from "../lab.js" */
 
 import { share as words } from "../words/en_side.js";
 
-/** @param {Lab} lab @param {string} text @param {string} says when it is there */
+/** @param {Lab} lab @param {string} text @param {string} says the notice to show on success */
 export async function copy(lab, text, says) {
   try {
     await navigator.clipboard.writeText(text);

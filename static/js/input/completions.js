@@ -1,5 +1,4 @@
-// Lines of Raft script that a typed beginning may become, each with what it does. A few words beside
-// them are no script: they concern the page.
+// Completions for the command palette: lines of Raft script with descriptions, and a few commands for the page itself.
 
 /** @import { State } from "../state_types.js" */
 /** @import { Action } from "../view_types.js" */
@@ -11,7 +10,7 @@ import { completions as words } from "../words/en_actions.js";
  * @typedef {object} Completion
  * @property {string} line
  * @property {string} does
- * @property {boolean} whole the line can be run as it is
+ * @property {boolean} whole the line is complete and can be run
  */
 
 /** @type {Readonly<Record<string, Action>>} */
@@ -71,7 +70,7 @@ function everyLine(state) {
   return lines;
 }
 
-/** One line for each first word, to begin with. @param {Completion[]} lines */
+/** Return one completion for each command word. @param {Completion[]} lines */
 function beginnings(lines) {
   const seen = new Set();
   return lines.filter(({ line }) => {

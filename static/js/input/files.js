@@ -1,4 +1,4 @@
-// Scripts, traces and logs of other implementations from the person's own disk: dropped on the lab, or picked.
+// Opens local scripts, traces and logs from other implementations, by drag and drop or with a file picker.
 
 /** @import { Send } from "../view_types.js" */
 
@@ -6,13 +6,13 @@ import { share as words } from "../words/en_side.js";
 import { el } from "../views/elements.js";
 import { textOf } from "./text_of_file.js";
 
-/** As much as the server takes of a trace, and of a log. */
+/** Maximum file sizes that the server accepts. */
 const LARGEST = { script: 3 * 1024 * 1024, trace: 3 * 1024 * 1024, log: 8 * 1024 * 1024 };
-/** Enough to see what a file is. */
+/** The number of bytes read to detect a file's type. */
 const HEAD = 64 * 1024;
 
 /**
- * Lines of a trace have a type, whatever its name, and a script begins with its cluster; everything else is a log.
+ * Detect a file's type. A trace's lines have a `type` field, a script starts with `cluster`, and anything else is a log.
  * @param {string} head the beginning of a file
  * @param {string} [name]
  * @returns {"script"|"trace"|"log"}
@@ -57,7 +57,7 @@ export function pickFile(send) {
   input.click();
 }
 
-/** A file that is dropped anywhere on the lab is opened. @param {Send} send */
+/** Open files that are dropped anywhere on the page. @param {Send} send */
 export function listenToDrops(send) {
   const carriesFile = (/** @type {DragEvent} */ event) => event.dataTransfer?.types.includes("Files") === true;
   const sign = el("div", { class: "dropsign", hidden: true }, words.drop);

@@ -1,4 +1,4 @@
-// The keyboard: transport, selection, and what can be done to what is selected.
+// Keyboard shortcuts for playback, selection, and actions on the selected object.
 
 /** @import { Action, Selection, Tab } from "../view_types.js" */
 /** @import { Lab } from "../lab.js" */
@@ -27,7 +27,7 @@ function playOrPause(lab) {
 }
 
 /**
- * Keys that mean the same wherever the focus is.
+ * Return the shortcuts that work regardless of focus.
  * @param {Lab} lab
  * @returns {Record<string, () => Action>}
  */
@@ -59,14 +59,17 @@ function everywhere(lab) {
   };
 }
 
-/** Out of the panel that is open, then of what is selected, then of the projector mode. @param {Lab} lab @returns {Action} */
+/**
+ * Return the action for Escape: close the side panel, else clear the selection, else leave projector mode.
+ * @param {Lab} lab @returns {Action}
+ */
 function leave(lab) {
   const { side, projector, selection } = lab.desk;
   if (side) return { type: "side", side: null };
   return projector && !selection ? { type: "projector" } : { type: "select", selection: null };
 }
 
-/** Why of the selected event, or of the step on show. @param {Lab} lab @returns {Action} */
+/** Return the action that explains the selected event, or else the current step. @param {Lab} lab @returns {Action} */
 function why(lab) {
   const { selection } = lab.desk;
   const position = selection?.kind === "event" ? selection.position : lab.playhead.position;
@@ -81,10 +84,13 @@ function nameOf(event) {
   return /^[A-Z]$/.test(event.key) ? event.key.toLowerCase() : event.key;
 }
 
-/** The button that was clicked last with the mouse or a finger, until the keyboard is used there. @type {Element|null} */
+/** The button last clicked with a pointer. Reset when Tab moves the focus. @type {Element|null} */
 let clicked = null;
 
-/** Space and Enter belong to the control in focus. But after a click on a button, Space means playback. @param {KeyboardEvent} event */
+/**
+ * Return whether the focused control should handle a key. After a pointer click on a button, Space controls playback instead.
+ * @param {KeyboardEvent} event
+ */
 function belongsToControl(event) {
   if (!(event.target instanceof Element)) return false;
   if (event.key === " " && event.target === clicked && event.target instanceof HTMLButtonElement) {
@@ -106,7 +112,7 @@ function middleOf(selection) {
   return box ? { x: box.right, y: box.top } : { x: innerWidth / 2, y: innerHeight / 3 };
 }
 
-/** The number keys choose servers in ring order. @param {Lab} lab @param {string} key @returns {Action|null} */
+/** Select a server by its number key, in ring order. @param {Lab} lab @param {string} key @returns {Action|null} */
 function pickServer(lab, key) {
   const { store, playhead } = lab;
   const ids = Object.keys(store.stateAt(playhead.branch, playhead.position)?.servers ?? {});
@@ -114,7 +120,7 @@ function pickServer(lab, key) {
   return id ? { type: "select", selection: { kind: "server", id } } : null;
 }
 
-/** What the menu of the selection has under this key. @param {Lab} lab @param {KeyboardEvent} event */
+/** Run the item of the selection's menu that has this shortcut. @param {Lab} lab @param {KeyboardEvent} event */
 function doToSelection(lab, event) {
   const { selection } = lab.desk;
   if (!selection) return false;
@@ -133,7 +139,7 @@ function doToSelection(lab, event) {
 }
 
 /**
- * With the keys turned off, what is left is what any button does: it is pressed while the focus is on it.
+ * Handle a key while shortcuts are turned off. Only Escape, and Enter on a focused stage element, still work.
  * @param {Lab} lab
  * @param {KeyboardEvent} event
  */
@@ -143,7 +149,7 @@ function handleFocused(lab, event) {
   return onStage && event.key === "Enter" && doToSelection(lab, event);
 }
 
-/** @param {Lab} lab @param {KeyboardEvent} event @returns {boolean} whether the key was one of ours */
+/** @param {Lab} lab @param {KeyboardEvent} event @returns {boolean} whether the key was handled */
 function handle(lab, event) {
   if ((event.ctrlKey || event.metaKey) && event.key.toLowerCase() === "k") {
     lab.send({ type: "palette" });
@@ -177,7 +183,7 @@ function handle(lab, event) {
 
 /** @param {Lab} lab */
 export function listenToKeys(lab) {
-  // a click that a key makes has no count
+  // Clicks triggered by the keyboard have `detail` 0.
   document.addEventListener("click", ({ detail, target }) => {
     clicked = detail > 0 && target instanceof Element ? target.closest("button") : null;
   }, true);

@@ -1,5 +1,5 @@
-// What can be done to a server, a link, a message: the same list for the menu, for the keys and
-// for the help. Every item is a line of Raft script; one that is impossible keeps its place and says why.
+// The actions available for a server, link or message, shared by the context menu, the shortcuts and the help. Most items send Raft script.
+// Unavailable items stay in the list and give the reason.
 
 /** @import { Message, Range, Server, State } from "../state_types.js" */
 /** @import { Action, MenuTarget, Selection, ViewModel } from "../view_types.js" */
@@ -14,17 +14,17 @@ import { menus as words } from "../words/en_actions.js";
  * @typedef {object} Item
  * @property {string} icon
  * @property {string} says
- * @property {string} key as printed: "C", "⇧C"
- * @property {string} [script] what it does, one or more lines joined by "; "
- * @property {Action} [action] for what is not script
- * @property {string} [why] the reason it cannot be done now
- * @property {Prompt} [prompt] what it still needs to know
+ * @property {string} key the shortcut as displayed: "C", "⇧C"
+ * @property {string} [script] one or more script lines, joined by "; "
+ * @property {Action} [action] for items that do not send script
+ * @property {string} [why] the reason why the item is disabled
+ * @property {Prompt} [prompt] asks for a value before running
  */
 
 /**
  * @typedef {object} Prompt
  * @property {string} title
- * @property {string} [note] what to know before choosing
+ * @property {string} [note] a hint shown with the choices
  * @property {{says: string, script: string}[]} presets
  * @property {string} example
  * @property {(value: string) => string} script
@@ -33,7 +33,7 @@ import { menus as words } from "../words/en_actions.js";
 /** @typedef {{title: string, name: string, note: string, groups: Item[][]}} Menu */
 
 /**
- * A length of time as the script writes it, rounded so that it reads well.
+ * Format a duration in script syntax, rounded to two significant digits.
  * @param {number} us
  */
 export function scriptTime(us) {
@@ -75,7 +75,7 @@ function lifeOf(id, server) {
   ];
 }
 
-/** Why nothing runs on a server. @param {string} id @param {Server} server */
+/** Return why a server is not running, or undefined if it is. @param {string} id @param {Server} server */
 const stillness = (id, { up, paused }) => (!up ? words.isDown(id) : paused ? words.isPaused(id) : undefined);
 
 /** @param {string} id @param {Server} server @returns {Item[]} */
@@ -136,7 +136,7 @@ function surroundingsOf(id, state) {
   ];
 }
 
-/** Why the membership cannot be changed now. @param {State} state */
+/** Return why the membership cannot be changed now, or undefined if it can. @param {State} state */
 function noChange(state) {
   const leader = leaderToAsk(state);
   if (!leader) return words.noLeader;
@@ -291,7 +291,7 @@ function linkMenu(id, state) {
 }
 
 /**
- * The script names a message by link and type and takes the oldest, so only the oldest can be meant.
+ * Return why a message cannot be targeted. Scripts identify messages by link and type, and always match the oldest.
  * @param {Message} message
  * @param {State} state
  */
@@ -342,7 +342,7 @@ function messageMenu(id, state, recorded) {
 }
 
 /**
- * What can be done about a part of the cluster that was cut off.
+ * Build the menu for a network partition.
  * @param {string} id "S1,S5"
  * @param {State} state
  * @returns {Menu|null}
@@ -366,7 +366,8 @@ function regionMenu(id, state) {
 }
 
 /**
- * Of a recording the items that only look. @param {Menu|null} menu
+ * Keep only the read-only items of a menu, for recordings.
+ * @param {Menu|null} menu
  * @returns {Menu|null}
  */
 function looking(menu) {
@@ -377,7 +378,7 @@ function looking(menu) {
 /**
  * @param {MenuTarget|null} selection
  * @param {ViewModel} vm
- * @returns {Menu|null} null where nothing can be done
+ * @returns {Menu|null} null if there are no actions
  */
 export function menuFor(selection, vm) {
   const menu = fullMenu(selection, vm);

@@ -1,9 +1,9 @@
-// The text of a person's file, however a spreadsheet or an editor saved it.
+// Decodes text files saved by editors and spreadsheets.
 
 /**
- * The text of a file: UTF-8, or UTF-16 as PowerShell writes it, which a mark or the zero byte of the first letter tells.
+ * Decode a file as UTF-8, or as UTF-16 (which PowerShell writes) if it starts with a byte order mark or a zero byte.
  * @param {Blob} blob
- * @param {boolean} [fatal] whether to throw a TypeError for bytes of another encoding, or to replace them
+ * @param {boolean} [fatal] throw a TypeError for invalid bytes instead of replacing them
  */
 export async function textOf(blob, fatal = false) {
   const bytes = new Uint8Array(await blob.arrayBuffer());

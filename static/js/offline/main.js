@@ -1,4 +1,4 @@
-// The lab of an offline page: what it shows is in the page itself.
+// Entry point of the lab in an offline page, which embeds its recording.
 
 /** @import { Lab } from "../lab.js" */
 
@@ -6,7 +6,7 @@ import { openLab } from "../main.js";
 import { Recording } from "./recording.js";
 
 /**
- * Where to begin: at the start, or at the event that the address names, such as #event=412 or #branch=A&event=31.
+ * Parse the initial branch and position from a URL fragment such as #event=412 or #branch=A&event=31.
  * @param {string} fragment
  */
 export function placeIn(fragment) {
@@ -15,7 +15,7 @@ export function placeIn(fragment) {
   return { branch: fields.get("branch"), position: /^\d{1,9}$/.test(event) ? Number(event) : null };
 }
 
-/** @param {string} text the recording, as the page carries it */
+/** @param {string} text the recording embedded in the page */
 export function open(text) {
   const recording = new Recording(text);
   const lab = openLab((lab, listeners) => recording.playedTo(lab, listeners), recording.about);

@@ -1,4 +1,4 @@
-// Why things went as they did, read from a recording: one row for each event, verdicts kept once.
+// Answers Why requests from a recording, which has one row per step and stores each distinct verdict once.
 
 /** @import { Branch, ChainLink, Played, Verdict, Why } from "../frames.js" */
 /** @import { Store } from "../state/store.js" */
@@ -6,13 +6,13 @@
 const LONGEST_CHAIN = 40;
 
 /**
- * The explanation of a step, or of one server in it; without verdicts where the recording leaves them out.
+ * The explanation of a step, or of one server's part in it. `verdicts` is absent if the recording omits them.
  * @typedef {{server?: string|null, headline: string, text: string, source?: string|null, verdicts?: number[], played?: Played}} Said
  */
 
-/** @typedef {Said & {led: number|null, of?: Record<string, Said>}} Row `led` is the step that led to this one */
+/** @typedef {Said & {led: number|null, of?: Record<string, Said>}} Row `led` is the position of the step that caused this one */
 
-/** @typedef {{branch: string, first: number, rows: Row[]}} Rows those of one branch after its fork */
+/** @typedef {{branch: string, first: number, rows: Row[]}} Rows the rows of one branch after its fork */
 
 export class Reasons {
   /** @type {Map<string, Rows>} */
@@ -21,7 +21,7 @@ export class Reasons {
   /**
    * @param {Rows[]} rows
    * @param {Verdict[]} verdicts
-   * @param {Pick<Store, "stepAt">} store where the steps are
+   * @param {Pick<Store, "stepAt">} store
    * @param {Branch[]} branches
    */
   constructor(rows, verdicts, store, branches) {
@@ -32,7 +32,7 @@ export class Reasons {
   }
 
   /**
-   * The row of a position, in the branch itself or in the one that it was forked from.
+   * Return the row for a position, from the branch itself or from an ancestor.
    * @param {string} id
    * @param {number} position
    * @returns {Row|null}
@@ -59,12 +59,12 @@ export class Reasons {
   }
 
   /**
-   * The answer that a room would give.
+   * Build the `why` frame that a live room would send.
    * @param {string} branch
    * @param {number} position
    * @param {string|null} server
    * @param {number} request
-   * @returns {{type: "why"} & Why|null} null for a position that the recording does not have
+   * @returns {{type: "why"} & Why|null} null if the recording does not contain the position
    */
   why(branch, position, server, request) {
     const row = this.#row(branch, position);

@@ -1,4 +1,4 @@
-// A recording as a source of frames: it has them all, answers what looks, and knows nothing of what acts.
+// A frame source backed by a recording. It answers read-only requests and rejects all others.
 
 /** @import { Branch, BrowserFrame, ServerFrame, Verdict } from "../frames.js" */
 /** @import { FileFormat, Recorded } from "../view_types.js" */
@@ -10,7 +10,7 @@ import { Reasons } from "./reasons.js";
 /** @typedef {{branch: string, format: FileFormat, name: string, text: string}} SavedFile */
 
 /**
- * The lines of a recording: what it says of itself, the frames that a viewer would have got, and what else a room answers with.
+ * A line of a recording: its metadata, a frame that a viewer would have received, or data for answering requests.
  * @typedef {(
  *   {type: "recorded"} & Recorded |
  *   {type: "reasons"} & Rows |
@@ -31,10 +31,10 @@ export class Recording {
   #files = [];
   /** @type {Branch[]} */
   #branches = [];
-  /** What it says of itself. @type {Recorded} */
+  /** The recording's metadata. @type {Recorded} */
   about = { source: "", difference: null, recorded_s: 0, exported_s: 0, engine: "", steps: 0 };
 
-  /** @param {string} text one line of JSON each */
+  /** @param {string} text JSON Lines */
   constructor(text) {
     for (const line of text.split("\n")) if (line) this.#take(JSON.parse(line));
   }
@@ -52,7 +52,7 @@ export class Recording {
   }
 
   /**
-   * The source of a lab that shows this recording; all frames come at once.
+   * Return a source that delivers all frames of this recording on connect.
    * @param {Lab} lab
    * @param {Listeners} listeners
    * @returns {Source}

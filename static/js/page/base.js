@@ -1,4 +1,4 @@
-// Where the lab lies on its server: at the root, or under the path that a proxy gives it. The page knows.
+// The base path under which the lab is served: empty, or a prefix set by a reverse proxy.
 
-/** The address of something of ours. @param {string} path such as "/lab" */
+/** Return the URL of a path in this application. @param {string} path such as "/lab" */
 export const at = (path) => (globalThis.document?.documentElement?.dataset?.base ?? "") + path;

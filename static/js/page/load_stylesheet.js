@@ -1,10 +1,10 @@
-// Style sheets that come with the views that need them.
+// Loads style sheets on demand.
 
 import { el } from "../views/elements.js";
 
-/** Resolves when the sheet is there or has failed, so that nothing shows without its style. @param {string} name */
+/** Load a style sheet. Resolves once it has loaded or failed, so that callers can avoid showing unstyled content. @param {string} name */
 export async function fetchSheet(name) {
-  // an offline page has all of them in itself
+  // Offline pages have all style sheets inline.
   if (document.querySelector(`style[data-sheet="${name}"]`)) return;
   const { href } = new URL(`../../css/${name}.css`, import.meta.url);
   const sheet = el("link", { rel: "stylesheet", href });

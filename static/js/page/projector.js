@@ -1,4 +1,4 @@
-// Projector mode: the lab as a room can read it, laid out for 1280 by 720 and scaled up from there.
+// Projector mode: a layout for lecture halls, designed for 1280×720 and scaled up to the window.
 
 const KEY = "orbital-raft.mode";
 const WIDTH = 1280;
@@ -6,12 +6,15 @@ const HEIGHT = 720;
 
 const root = () => document.documentElement;
 
-/** Whether this screen can be a projector's; what is narrower is held in the hand. */
+/** Return whether the window is wide enough for projector mode. */
 export const mayProject = () => matchMedia("(min-width: 1001px)").matches;
 
 export const isProjecting = () => root().dataset.mode === "projector" && mayProject();
 
-/** Remembered for this tab alone: the next lab that is opened is for a desk. @param {boolean} on */
+/**
+ * Turn projector mode on or off. The choice applies to this tab only, so that other labs open in the normal layout.
+ * @param {boolean} on
+ */
 export function project(on) {
   if (on) root().dataset.mode = "projector";
   else delete root().dataset.mode;
@@ -19,15 +22,15 @@ export function project(on) {
     if (on) sessionStorage.setItem(KEY, "projector");
     else sessionStorage.removeItem(KEY);
   } catch {
-    // a browser that keeps nothing still changes this page
+    // Without storage, the change still applies to this page.
   }
   fit();
 }
 
-/** How many pixels of the screen one pixel of the layout takes. */
+/** Return the number of screen pixels per layout pixel. */
 export const scale = () => Number(root().style.getPropertyValue("--z")) || 1;
 
-/** Scales the layout to the window. */
+/** Scale the layout to fit the window. */
 export function fit() {
   const z = isProjecting() ? Math.max(1, Math.min(innerWidth / WIDTH, innerHeight / HEIGHT)) : 1;
   if (z !== scale()) root().style.setProperty("--z", String(z));

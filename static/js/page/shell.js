@@ -1,12 +1,12 @@
-// The page around the panels: choices that are remembered, folded panels, the phone's five tabs.
+// The page around the panels: saved preferences, folded panels, and the five tabs on phones.
 
 /** @import { Panel } from "../view_types.js" */
 
 const root = () => document.documentElement;
 
 /**
- * Keeps a choice as an attribute of the page and for the next visit; null is what the page does by itself.
- * `theme.js` puts the attribute back before anything is painted.
+ * Set a preference as an attribute of the page and save it for the next visit; null restores the default.
+ * `theme.js` reapplies saved preferences before the first paint.
  * @param {"theme"|"keys"|"motion"|"sound"} name
  * @param {string|null} value
  */
@@ -17,7 +17,7 @@ export function remember(name, value) {
     if (value === null) localStorage.removeItem(`orbital-raft.${name}`);
     else localStorage.setItem(`orbital-raft.${name}`, value);
   } catch {
-    // a browser that keeps nothing still changes this page
+    // Without storage, the change still applies to this page.
   }
 }
 
@@ -31,15 +31,15 @@ export function currentTheme() {
 /** @param {"light"|"dark"} theme */
 export const rememberTheme = (theme) => remember("theme", theme);
 
-/** Keys that work wherever the focus is; a person whose hands or voice press keys by accident turns them off. */
+/** Return whether global keyboard shortcuts are on. Users of speech input or with limited dexterity can turn them off. */
 export const keysWanted = () => root().dataset.keys !== "off";
 
-/** The system asks for calm; nothing on the page overrules that. */
+/** Return whether the system prefers reduced motion. The page's own setting cannot override this. */
 export const systemIsCalm = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
 export const calmWanted = () => systemIsCalm() || root().dataset.motion === "reduce";
 
-/** Sounds are off until the user turns them on. */
+/** Return whether sounds are on. They are off by default. */
 export const soundWanted = () => root().dataset.sound === "on";
 
 /** @param {Panel} panel */
@@ -47,13 +47,16 @@ export function showPanel(panel) {
   document.body.dataset.panel = panel;
 }
 
-/** The parts that the page was made with; null: all. @returns {ReadonlySet<string>|null} */
+/** Return the parts of the lab that the page shows, or null for all. @returns {ReadonlySet<string>|null} */
 export function partsShown() {
   const { shown } = document.body.dataset;
   return shown ? new Set(shown.split(" ")) : null;
 }
 
-/** A lesson for beginners brings in the parts of the lab one by one; null: all are there. @param {string[]|null} parts */
+/**
+ * Show only the given parts of the lab, or all for null. Beginners' lessons introduce the parts one at a time.
+ * @param {string[]|null} parts
+ */
 export function showParts(parts) {
   if (parts) document.body.dataset.shown = parts.join(" ");
   else delete document.body.dataset.shown;
@@ -66,10 +69,10 @@ export function foldPanel(side) {
   document.body.dataset.fold = [...folded].join(" ");
 }
 
-/** A phone shows one panel at a time. */
+/** Return whether the phone layout, which shows one panel at a time, is active. */
 export const onPhone = () => matchMedia("(max-width: 640px)").matches;
 
-/** A field takes every key for itself. @param {EventTarget|null} target */
+/** Return whether an event target is a field that takes keyboard input. @param {EventTarget|null} target */
 export function isTyping(target) {
   if (target instanceof HTMLInputElement) return !["radio", "checkbox", "range", "button"].includes(target.type);
   return target instanceof HTMLTextAreaElement || target instanceof HTMLSelectElement ||

@@ -1,4 +1,4 @@
-// The whole cluster in a few sentences: who stands, who leads, who is missing, what is under way.
+// Describes the cluster in a few sentences: candidates, leaders, unavailable servers and messages in flight.
 
 /** @import { Server, State } from "../state_types.js" */
 
@@ -8,7 +8,7 @@ import { list, narrate as words } from "../words/en.js";
 /** @param {State} state @returns {(says: (id: string, server: Server) => string|false) => string[]} */
 const ofEach = (state) => (says) => Object.entries(state.servers).flatMap(([id, server]) => says(id, server) || []);
 
-/** Everybody but the largest group. @param {State} state */
+/** Describe every partition except the largest. @param {State} state */
 function cutOff(state) {
   const [, ...groups] = groupsOf(state);
   return groups.map((ids) => words.isCutOff(list(ids), ids.length));

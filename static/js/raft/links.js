@@ -1,9 +1,9 @@
-// What the two directions between a pair of servers are worth together, and who is parted from whom.
+// Combines the two directions of each link, and finds network partitions.
 
 /** @import { Link, Settings, State } from "../state_types.js" */
 
 /**
- * One pair of servers, the one that comes first on the ring as `a`.
+ * A pair of servers. `a` is the one that comes first on the ring.
  * @typedef {object} Pair
  * @property {string} id "S1-S2"
  * @property {string} a
@@ -18,7 +18,7 @@
 const middle = (range) => (range[0] + range[1]) / 2;
 
 /**
- * What differs from the cluster's settings, the worse of the two directions.
+ * Return the link settings that differ from the cluster's, using the worse of the two directions.
  * @param {Link[]} links
  * @param {Settings} settings
  * @returns {Pair["odd"]}
@@ -75,7 +75,7 @@ export function pairId(a, b, ids) {
 }
 
 /**
- * The groups that no message passes between, the largest first; one group when all is well.
+ * Return the network partitions, largest first. A connected cluster has exactly one.
  * @param {State} state
  * @returns {string[][]}
  */
@@ -112,7 +112,7 @@ function groupsBy(pairs, ids) {
   return groups.sort((one, two) => two.length - one.length);
 }
 
-/** Whether anything between servers is not as the cluster was set up. @param {State} state */
+/** Return whether any link is cut or differs from the cluster's settings. @param {State} state */
 export function anythingToHeal(state) {
   return pairsOf(state).some((pair) => pair.look !== "up");
 }

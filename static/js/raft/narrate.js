@@ -1,4 +1,4 @@
-// Steps as sentences, in the words of the paper: for the live region and for labels.
+// Describes steps in the paper's terms, for the live region and for labels.
 
 /** @import { Event, MessageRef, State, Step } from "../state_types.js" */
 
@@ -13,7 +13,7 @@ function lastEntry(state, id) {
 }
 
 /**
- * Why a vote was refused, as far as the logs and the votes before the step tell.
+ * Explain a refused vote from the logs and votes before the step.
  * @param {string} voter
  * @param {string} candidate
  * @param {number} term
@@ -32,7 +32,7 @@ function whyRefused(voter, candidate, term, { step, state, previous }) {
 }
 
 /**
- * The terms of a range of a server's entries, when there is just one.
+ * Return the term of a range of a server's entries, or null if they have different terms.
  * @param {State|null} state
  * @param {string} id
  * @param {number} first
@@ -49,7 +49,7 @@ function termOf(state, id, first, last) {
  * @typedef {{[Kind in Event["kind"]]?: (event: any, told: Told) => string|null}} Tellings
  */
 
-/** The range of entries that an event is about. @param {number} first @param {number} last */
+/** Format a range of log indices. @param {number} first @param {number} last */
 const span = (first, last) => (first === last ? say("phrases.index", { index: first }) : say("phrases.indices", { first, last }));
 
 /** @param {{voters: string[], outgoing_voters: string[], learners: string[]}} configuration */
@@ -58,11 +58,11 @@ function members({ voters, outgoing_voters, learners }) {
   return learners.length ? say("phrases.with_learners", { voters: deciding, learners: list(learners) }) : deciding;
 }
 
-/** What became of a message. @param {string} key @param {MessageRef} message */
+/** Format a sentence about a message. @param {string} key @param {MessageRef} message */
 const ofMessage = (key, { type, from, to }) => say(key, { message: type, source: from, target: to });
 
 /**
- * Says what an event has in the fields of the text.
+ * Return a formatter that fills a template with the event's fields.
  * @param {string} key
  * @returns {Tellings[Event["kind"]]}
  */
@@ -73,7 +73,8 @@ const ENDED = { ok: "events.answered", refused: "events.refused", timeout: "even
 const READ = { index: "events.read_by_leader", follower: "events.read_by_follower", lease: "events.read_under_lease", local: "events.read_from_own_state" };
 
 /**
- * The texts are those of `raft_core/telling`. Where the browser has a sentence of its own, it knows more than the event says.
+ * Formatters by event kind. The templates come from `raft_core/telling`. The browser uses its own text where it can add details from
+ * the state.
  * @type {Tellings}
  */
 const tellings = {
@@ -144,7 +145,7 @@ function partition(groups) {
 const CHANGED = { LinkCut: "cut", LinkHealed: "healed", LinkChanged: "changed" };
 
 /**
- * Both directions of a link make one sentence. Cuts that split the cluster are described by the groups that they make.
+ * Describe link changes, with one sentence for both directions. Cuts that partition the cluster are described by the resulting groups.
  * @param {Event[]} events
  * @param {keyof CHANGED} kind
  * @param {State|null} state
@@ -167,7 +168,7 @@ function ofLinks(events, kind, state) {
   return [say(`links.${change}_both_ways`, { one, other })];
 }
 
-/** Events worth a sentence of their own, the weightiest first; the rest only when nothing else happened. */
+/** Event kinds in order of importance. Kinds that are not listed come last. */
 const WEIGHT = [
   "BecameLeader",
   "SteppedDown",
@@ -207,7 +208,7 @@ function weight(event) {
 }
 
 /**
- * What a step tells: a sentence for each event that says something new.
+ * Describe a step, with one sentence per notable event. Minor events are only mentioned if there are no others.
  * @param {Step} step
  * @param {State|null} [state]
  * @param {State|null} [previous]

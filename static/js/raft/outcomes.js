@@ -1,4 +1,4 @@
-// What became of the clients' requests, newest first.
+// The outcomes of client requests, newest first.
 
 /** @import { Operation, State, Step } from "../state_types.js" */
 
@@ -9,7 +9,7 @@ import { client as words } from "../words/en.js";
  * @property {string} key
  * @property {string} client
  * @property {"okk"|"gone"|"disputed"|"pend"|"unk"|"redirected"|"differs"|"read"|"refusal"} kind
- * @property {string} what such as "x=1", or "x is 1" of a read
+ * @property {string} what such as "x=1", or "x is 1" for a read
  * @property {string} note
  * @property {Operation} operation
  */
@@ -24,7 +24,7 @@ function what({ op, key, value, result, outcome }) {
 }
 
 /**
- * On how many voters the entry is, among how many are needed.
+ * Describe how many voters have an operation's entry, and how many are needed.
  * @param {Operation} operation
  * @param {State} state
  */
@@ -55,8 +55,8 @@ function took({ invoked_at_us, completed_at_us }) {
 }
 
 /**
- * What went wrong with a write that was acknowledged; null when nothing did. It is lost when its place is committed without it, or
- * nobody has it and another entry is there. It is disputed while other servers still have it as committed.
+ * Return what went wrong with an acknowledged write, or null if nothing did. It is "gone" if another entry is committed at its index,
+ * or if it has been overwritten and no server has it. It is "disputed" if other servers still have it as committed.
  * @param {string} client @param {Operation} operation @param {State} state
  * @returns {"gone"|"disputed"|null}
  */
@@ -76,7 +76,7 @@ function lossOf(client, { index, serial }, state) {
 function fate(client, operation, state) {
   const { outcome, op, result, index, read, expected, redirects } = operation;
   if (outcome === "pending") return { kind: redirects > 0 && index === null ? "redirected" : "pend", note: pendingNote(operation, state) };
-  // a read changes nothing, so there is nothing to be unsure about
+  // A read has no effect, so a timeout leaves nothing uncertain.
   if (outcome === "timeout") return { kind: "unk", note: op === "get" ? words.noAnswer : words.unknown };
   if (outcome === "refused") return { kind: "refusal", note: words.refused };
   if (op === "cas" && result === false) return { kind: "differs", note: words.wasNot(expected ?? words.noValue) };
@@ -103,7 +103,7 @@ export function outcomesOf(state, atMost) {
       if (!found.has(key)) found.set(key, { key, client, what: what(one), operation: one, ...fate(client, one, state) });
     }
   }
-  // at the same moment the first client comes first
+  // Break ties by client order.
   const order = Object.keys(state.clients);
   return [...found.values()]
     .sort((one, two) => two.operation.invoked_at_us - one.operation.invoked_at_us || order.indexOf(two.client) - order.indexOf(one.client))
@@ -111,7 +111,7 @@ export function outcomesOf(state, atMost) {
 }
 
 /**
- * The step that ended an operation, or, while it is open, the one that began it.
+ * Return the step that completed an operation, or the one that invoked it if it is still pending.
  * @param {Outcome} outcome
  * @param {Step[]} steps
  * @returns {Step|undefined}

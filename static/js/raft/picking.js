@@ -1,4 +1,4 @@
-// What is to be picked on the stage or in the logs, while a question asks for it. Pure.
+// Picking a server or a log entry as the answer to a question. Pure functions.
 
 /** @import { Question } from "../frames.js" */
 /** @import { Selection } from "../view_types.js" */
@@ -11,7 +11,7 @@
  * @property {string|null} chosen
  */
 
-/** @typedef {{question: string, choice: string}|null} Pick what is picked and not locked in yet */
+/** @typedef {{question: string, choice: string}|null} Pick a choice that has not been submitted yet */
 
 /**
  * @param {Question|null} open the open question
@@ -25,7 +25,7 @@ export function pickingOf(open, pick) {
 }
 
 /**
- * What a selection means as an answer: a server, or an entry as S1:4.
+ * Convert a selection to an answer: a server ID, or an entry such as S1:4.
  * @param {Selection|null} selection
  */
 export function choiceOf(selection) {
@@ -36,7 +36,7 @@ export function choiceOf(selection) {
 /**
  * @param {Picking|null} picking
  * @param {Selection|null} selection
- * @returns {Pick} what the selection picks; null when it picks nothing
+ * @returns {Pick} null if the selection is not a candidate
  */
 export function pickedBy(picking, selection) {
   const choice = choiceOf(selection);
@@ -45,7 +45,7 @@ export function pickedBy(picking, selection) {
 }
 
 /**
- * Whether a server can be picked, or is picked.
+ * Return whether a server is picked, can be picked, or neither.
  * @param {Picking|null} picking
  * @param {string} server
  * @returns {"picked"|"pickable"|""}
@@ -56,10 +56,10 @@ export function pickLook(picking, server) {
 }
 
 /**
- * The indices that may be picked in one server's log.
+ * Return the indices that can be picked in a server's log.
  * @param {Picking|null} picking
  * @param {string} server
- * @returns {string} for quick comparison: indices with commas, the chosen one marked
+ * @returns {string} comma-separated for cheap comparison, with "!" after the chosen one
  */
 export function pickableIn(picking, server) {
   if (picking?.of !== "entries") return "";

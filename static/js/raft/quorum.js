@@ -1,4 +1,4 @@
-// The questions that need a majority: who is elected, what is committed.
+// Tallies for the decisions that need a majority: elections and commitment.
 
 /** @import { Server, State } from "../state_types.js" */
 
@@ -13,7 +13,7 @@ import { pairId, pairsOf } from "./links.js";
  * @typedef {object} Question
  * @property {"vote"|"prevote"|"index"} kind
  * @property {string} asker
- * @property {number} term the term whose colour it has
+ * @property {number} term the term that determines its colour
  * @property {number} index
  * @property {Circle[]} circles one, or two while the configuration is joint: old, new
  * @property {boolean} decided
@@ -22,7 +22,10 @@ import { pairId, pairsOf } from "./links.js";
 /** @param {number} voters */
 export const majority = (voters) => Math.floor(voters / 2) + 1;
 
-/** Whether two servers cannot hear each other at all, one way at least. @param {State} state @param {string} a @param {string} b */
+/**
+ * Return whether server `b` is down, or the link between `a` and `b` is cut in either direction.
+ * @param {State} state @param {string} a @param {string} b
+ */
 function isOutOfReach(state, a, b) {
   if (!state.servers[b]?.up) return true;
   const id = pairId(a, b, Object.keys(state.servers));
@@ -33,7 +36,7 @@ function isOutOfReach(state, a, b) {
 /**
  * @param {State} state
  * @param {string} asker
- * @param {(voter: string) => Stand} stand where yes and no go before out of reach
+ * @param {(voter: string) => Stand} stand a voter's answer; "wait" becomes "cut" if the voter is unreachable
  */
 function circles(state, asker, stand) {
   const { voters, outgoing_voters } = state.servers[asker].configuration;
@@ -57,15 +60,21 @@ const isDecided = (all) => all.every(({ yes, needed }) => yes >= needed);
 function election(state, id, server) {
   const all = circles(state, id, (voter) =>
     server.votes.granted.includes(voter) ? "yes" : server.votes.refused.includes(voter) ? "no" : "wait");
-  // who asks for pre-votes would begin the next term
+  // Pre-votes are requested for the next term.
   const asks = server.role === "pre_candidate";
   return { kind: asks ? "prevote" : "vote", asker: id, term: server.term + Number(asks), index: 0, circles: all, decided: isDecided(all) };
 }
 
-/** Whether a server has an entry. The log of another implementation does not tell what its leader knows of that. @param {Server|undefined} server @param {number} index @param {number} term */
+/**
+ * Return whether a server has an entry. Used for imported logs, which do not contain the leader's `match_index`.
+ * @param {Server|undefined} server @param {number} index @param {number} term
+ */
 const has = (server, index, term) => server !== undefined && (server.log.snapshot.index >= index || server.log.entries.some((one) => one.index === index && one.term === term));
 
-/** Who holds an index, as its leader believes. @param {State} state @param {string} id @param {Server} leader @param {number} index @returns {Question} */
+/**
+ * Tally the servers that have an index, according to the leader.
+ * @param {State} state @param {string} id @param {Server} leader @param {number} index @returns {Question}
+ */
 function holding(state, id, leader, index) {
   const entry = leader.log.entries.find((one) => one.index === index);
   const term = entry?.term ?? leader.term;
@@ -80,12 +89,12 @@ function holding(state, id, leader, index) {
 /** @param {Server} server */
 const lastIndex = (server) => server.log.entries.at(-1)?.index ?? server.log.snapshot.index;
 
-/** How many servers lead or want to lead: each counts for itself. @param {State} state */
+/** Count the leaders and candidates, each of which has its own tally. @param {State} state */
 export const countingIn = (state) => Object.values(state.servers).filter(({ up, role }) => up && role !== "follower").length;
 
 /**
- * The open questions, the newest first; when none is open, the last thing that was decided. A candidate that has lost and
- * a leader that was replaced come last, so that the count of a loser does not stand beside the winner.
+ * Return the open tallies, newest first, or the last decided one if none is open. Those of defeated candidates and deposed leaders come
+ * last, so that they are not shown next to the winner.
  * @param {State} state
  * @returns {Question[]}
  */

@@ -1,4 +1,4 @@
-// The rules in Figure 2's order with the ways to break each, fetched once, when they are first wanted.
+// The rules in Figure 2's order, with the variants that break each one. Fetched on first use and cached.
 
 /**
  * @typedef {object} Variant
@@ -6,15 +6,15 @@
  * @property {string} title
  * @property {string} story
  * @property {string} section
- * @property {string[]} violates empty for one that is only slower
- * @property {number} servers the smallest cluster in which it does harm
+ * @property {string[]} violates empty if the variant only makes the cluster slower
+ * @property {number} servers the smallest cluster in which it causes harm
  *
  * @typedef {{name: string, question: string, section: string}} RuleClause
  * @typedef {{name: string, title: string, source: string, clauses: RuleClause[], variants: Variant[]}} Rule
  * @typedef {{title: string, source: string, rules: Rule[]}} Box
  */
 
-/** Where it comes from; a recording has no server to ask. @type {() => Promise<Box[]>} */
+/** The function that fetches the rules. Offline pages do not set one. @type {() => Promise<Box[]>} */
 let ask = () => Promise.reject(new Error("there is no server to ask"));
 /** @type {Promise<Box[]>|null} */
 let coming = null;
@@ -38,5 +38,5 @@ export function rulebook() {
   return coming;
 }
 
-/** A variant that is known by now. @param {string} name */
+/** Return a variant by name, or null if the rules have not been loaded yet. @param {string} name */
 export const knownVariant = (name) => variants.get(name) ?? null;

@@ -1,12 +1,12 @@
-// How far the timers of the servers have run.
+// The progress of the servers' timers.
 
 /** @import { State, Timer } from "../state_types.js" */
 
-/** With less than this left, an election timer is watched. */
+/** An election timer with less than this fraction left is about to expire. */
 const NEAR = 0.3;
 
 /**
- * What is left of a timer, or, for a leader, how full its heartbeat interval is.
+ * Return the remaining fraction of an election timer, or the elapsed fraction of a heartbeat interval.
  * @param {Timer|null} timer
  * @param {number} time_us
  * @returns {number|null}
@@ -20,7 +20,7 @@ export function timerPart(timer, time_us) {
 }
 
 /**
- * Whether an election is near: a timer runs out, or runs while nobody leads. Timers are then worth watching.
+ * Return whether an election is imminent: a timer is about to expire, or is running while there is no leader.
  * @param {State} state
  * @param {number} time_us
  */

@@ -1,4 +1,4 @@
-// Which actions in the text of a lesson are done. Each is named by its step and its number there.
+// Tracks which lesson actions are done. An action's ID consists of its step and its number within the step.
 
 import { deedsOf } from "./lines.js";
 
@@ -11,8 +11,7 @@ function placeOf(id) {
 }
 
 /**
- * Adds an action that was done. If it is done a second time from a moment before it, the actions after it in the text count as
- * not done.
+ * Mark an action as done. Repeating an action from an earlier position unmarks the later actions of its step.
  * @param {ReadonlySet<string>} acted
  * @param {string} id
  * @returns {Set<string>}
@@ -28,7 +27,8 @@ export function withAct(acted, id) {
 }
 
 /**
- * How many actions of a text are done: all up to the last one that the run shows, and the ticked ones after it that only let time run.
+ * Count the completed actions of a step: all up to the last one found in the run, plus any directly following `play` actions that are
+ * ticked.
  * @param {{id: string, text: string, ticked?: boolean}[]} acts
  * @param {string|undefined} last
  */
@@ -38,17 +38,20 @@ export function countDone(acts, last) {
   return done;
 }
 
-/** A line of an action as it may stand in a run: a name in braces was somebody's. @param {string} line */
+/**
+ * Return a pattern that matches a line of an action as it appears in a run. Placeholders in braces match any name.
+ * @param {string} line
+ */
 function asDone(line) {
   const plain = line.replace(/^try /, "").replaceAll(/[.*+?^$()|[\]\\]/g, "\\$&").replace(/^lead /, "(timeout|transfer) ");
   return new RegExp(`^${plain.replaceAll(/\{[^}]*\}/g, ".+")}$`);
 }
 
 /**
- * The actions of a step that a run contains, one after the other. They are ticked again after a reload.
+ * Find the actions of a lesson step that a run contains, in order, so that they can be ticked again after a reload.
  * @param {{id: string, text: string}[]} acts in the order of the text
- * @param {Step[]} steps those since the step of the lesson began
- * @returns {{id: string, from: number, to: number}[]} where each began, and where it was followed by the next
+ * @param {Step[]} steps the simulation steps since the lesson step began
+ * @returns {{id: string, from: number, to: number}[]} the position at which each action began, and at which the next one began
  */
 export function doneBefore(acts, steps) {
   const deeds = steps.filter(({ cause }) => cause.kind === "intervention");

@@ -16,6 +16,7 @@ import { toast as words } from "../words/en.js";
 import { share } from "../words/en_side.js";
 
 /**
+ * Return whether the user has control, and show a notice if not.
  * @param {Lab} lab
  * @returns {boolean}
  */
@@ -25,7 +26,7 @@ function mayAct(lab) {
   return false;
 }
 
-/** Whether the run can be taken further than it is. @param {Lab} lab */
+/** Return whether the run can advance beyond its edge, and show a notice if not. @param {Lab} lab */
 function mayGoOn(lab) {
   const { desk, playhead } = lab;
   if (desk.recorded) lab.notify({ says: words.recordedEnd });
@@ -43,7 +44,7 @@ function askOrSay(lab, frame) {
   if (!ask(lab, frame)) sayUnasked(lab);
 }
 
-/** Going back pauses a running cluster, if the user may do that, because nobody watches the edge then. @param {Lab} lab */
+/** Pause a running cluster when its controller seeks into the past, because the live edge is then off screen. @param {Lab} lab */
 function leaveEdge(lab) {
   lab.playOn = false;
   if (!lab.playhead.live || !lab.desk.pace.playing || lab.desk.role !== "control") return;
@@ -56,13 +57,13 @@ function seek(lab, position, glide = false) {
   const { playhead } = lab;
   lab.soughtTime_us = null;
   if (position < playhead.edge.position) leaveEdge(lab);
-  // a newcomer may go back before the rest of the run has come
+  // A viewer who just joined can seek back before the rest of the run has arrived.
   if (playhead.seek(position, { glide: glide && !lab.desk.calm, past: position < lab.joined })) return;
   lab.sought = position;
   askOrSay(lab, { type: "seek", branch: playhead.branch, position });
 }
 
-/** A moment that has not arrived yet is shown as soon as everything before it has. @param {Lab} lab @param {number} time_us */
+/** Seek to a time. If its history has not been received, request it and seek when it arrives. @param {Lab} lab @param {number} time_us */
 function seekTime(lab, time_us) {
   const { playhead } = lab;
   if (time_us < playhead.edge.time_us) leaveEdge(lab);
@@ -77,7 +78,7 @@ function seekTime(lab, time_us) {
 /** @param {Lab} lab */
 function play(lab) {
   const { playhead, desk } = lab;
-  // at its end a recording begins again
+  // At the end of a recording, restart from the beginning.
   if (desk.recorded && playhead.live) playhead.seek(0);
   if (!playhead.live && playhead.target === lab.newRunFrom && mayAct(lab)) {
     fork(lab, playhead.target);
@@ -85,7 +86,7 @@ function play(lab) {
     return;
   }
   if (!playhead.live) {
-    // what is shown again ends by itself
+    // A replayed lesson action stops at its own end.
     if (!playhead.showing) lab.playOn = desk.role === "control";
     playhead.replay();
     return;
@@ -108,7 +109,7 @@ function pause(lab) {
 /** @param {Lab} lab @param {1|-1} by */
 function step(lab, by) {
   const { playhead } = lab;
-  // forward from the live edge is one more step of the run, wherever the picture has got to
+  // Stepping forward while live advances the run, even if the display is still catching up.
   const position = (by > 0 && playhead.live ? playhead.edge.position : playhead.target) + by;
   if (position < 0) return lab.notify({ says: words.nothingBefore });
   if (position <= playhead.edge.position) return seek(lab, position, true);
@@ -137,7 +138,7 @@ function setSpeed(lab, speed) {
   if (desk.pace.playing && playhead.live && desk.role === "control") askOrSay(lab, { type: "play", speed });
 }
 
-/** Several lines go one after the other, each when the one before it was accepted. @param {Lab} lab @param {string} text */
+/** Send script lines one at a time, each after the previous one was accepted. @param {Lab} lab @param {string} text */
 function intervene(lab, text) {
   if (!mayAct(lab)) return;
   const { playhead } = lab;
@@ -159,7 +160,7 @@ export function interveneAt(lab, [directive, ...rest], branch, position) {
 }
 
 /**
- * Does what an action in the text of the lesson says: at what is on show, as any other.
+ * Run a lesson action at the displayed position, like any other intervention.
  * @param {Lab} lab
  * @param {{text: string, step: string, id: string}} act
  */
@@ -170,13 +171,13 @@ function act(lab, { text, step: id, id: done }) {
   playhead.stopShowing();
   lab.dismiss(WAIT);
   backToNewest(lab);
-  // a double click is one
+  // Ignore the second click of a double click.
   if (done && [...lab.acting.values()].some(({ id }) => id === done)) return;
   if (text === "rewind") return rewind(lab, id, done);
   backToRewound(lab);
   const position = playhead.target;
   const atEdge = playhead.live || position === playhead.edge.position || text.startsWith("play") || isBefore(lab, id) || position === lab.evidence;
-  // who acts in the past leaves an open question behind
+  // An open question does not block actions in the past, which fork a new branch.
   if (atEdge && openQuestion(desk, playhead.branch)) return lab.notify({ says: words.held });
   if (atEdge) playhead.toEdge();
   const request = lab.source.send({ type: "act", text, speed: desk.pace.speed, branch: playhead.branch, position: atEdge ? null : position });
@@ -186,7 +187,7 @@ function act(lab, { text, step: id, id: done }) {
 }
 
 /**
- * Lets an action that was paused run to its end.
+ * Resume a paused lesson action.
  * @param {Lab} lab @param {string} id
  * @returns {boolean} whether it was paused
  */
@@ -197,17 +198,17 @@ function goOn(lab, id) {
   return true;
 }
 
-/** What follows after "Go back in time" is done where that led, even if somebody has pressed Play since. @param {Lab} lab */
+/** Return to the position that "Go back in time" led to, even if the user has pressed Play since. @param {Lab} lab */
 function backToRewound(lab) {
   const { rewound, playhead, store } = lab;
   lab.rewound = null;
   if (rewound?.branch === playhead.branch && rewound.deed === lastDeed(store, playhead.branch)) seek(lab, rewound.position);
 }
 
-/** Where somebody last acted on a branch. @param {import("../state/store.js").Store} store @param {string} branch */
+/** Return the position of the last intervention on a branch. @param {import("../state/store.js").Store} store @param {string} branch */
 const lastDeed = (store, branch) => store.stepsOf(branch).findLast(({ cause }) => cause.kind === "intervention")?.position;
 
-/** Beginners only look at old branches. What they do happens on the newest one. @param {Lab} lab */
+/** Switch beginners to the newest branch. They can view older branches, but not act on them. @param {Lab} lab */
 function backToNewest(lab) {
   const { playhead, store } = lab;
   const newest = store.branches.at(-1)?.id ?? playhead.branch;
@@ -217,11 +218,11 @@ function backToNewest(lab) {
   playhead.toEdge();
 }
 
-/** Whether the tools of the lab have not come in yet. @param {Lab} lab */
+/** Return whether the lesson has not introduced the lab's tools yet. @param {Lab} lab */
 export const isBeginner = ({ desk }) => Boolean(desk.shown && !desk.shown.has("tools"));
 
 /**
- * Whether the time before a step is on show. Who has clicked there only looks: what the text does in the step goes on from now.
+ * Return whether the playhead is before the start of a lesson step. The step's actions then apply at the live edge.
  * @param {Lab} lab @param {string} step
  */
 function isBefore(lab, step) {
@@ -229,10 +230,10 @@ function isBefore(lab, step) {
 }
 
 /**
- * An action that was done is not done twice: it shows again what came of it. Who has gone back to before it, by hand,
- * does it there.
+ * Replay the result of a completed action instead of running it twice. If the user has sought back to before the action, it runs again
+ * there.
  * @param {Lab} lab @param {string} id
- * @returns {boolean} whether it was done
+ * @returns {boolean} whether the action was handled
  */
 function showAgain(lab, id) {
   const { desk, playhead, store } = lab;
@@ -255,7 +256,7 @@ function showAgain(lab, id) {
 }
 
 /**
- * Ticks the actions of a step that were done before the page was loaded, and those that come before them in the text.
+ * Tick the actions of a step that were done before the page loaded, and those that precede them in the text.
  * @param {Lab} lab @param {string} step @param {{id: string, text: string, ticked?: boolean}[]} acts
  */
 function recall(lab, step, acts) {
@@ -269,38 +270,38 @@ function recall(lab, step, acts) {
   desk.acted = new Set([...desk.acted, ...acts.slice(0, done).map(({ id }) => id)]);
 }
 
-/** Where a step of the lesson stands among the others. @param {Lab} lab @param {string} step */
+/** Return the index of a lesson step. @param {Lab} lab @param {string} step */
 function placeOf({ desk }, step) {
   const steps = /** @type {{steps: {id: string}[]}|undefined} */ (desk.lesson?.scenario)?.steps ?? [];
   return steps.findIndex(({ id }) => id === step);
 }
 
 /**
- * Back to where a step began, or with an action of its text only to look at that moment.
- * @param {Lab} lab @param {string} step @param {string} done the action; "" when the step is begun again
+ * Seek to the start of a lesson step, either to restart the step or for a `rewind` action.
+ * @param {Lab} lab @param {string} step @param {string} done the ID of the `rewind` action, or "" to restart the step
  */
 function rewind(lab, step, done) {
   const { desk, playhead, store } = lab;
   const began = desk.began[placeOf(lab, step)] ?? 0;
   if (done) lab.rewound = { branch: playhead.branch, position: began, deed: lastDeed(store, playhead.branch) };
-  // the step may have begun while actions of the one before were still to be done, or with it when that had no goals
+  // Keep the previous step's actions: they may have run after this step began, for example if that step had no goals.
   const acts = actsHere(lab);
   const first = Math.min(...acts.filter((act) => act.step === step).map(({ from }) => from));
   const before = acts.filter((act) => act.step !== step && act.from < first).map(({ to }) => Math.min(to, first));
   const position = done ? began : Math.max(began, ...before);
   seek(lab, position);
   lab.newRunFrom = done ? null : position;
-  // who begins a step again has done nothing of it
+  // Restarting a step unmarks all of its actions.
   desk.acted = done ? withAct(desk.acted, done) : new Set([...desk.acted].filter((one) => !one.startsWith(`${step}/`)));
 }
 
-/** Shows how a step ended. @param {Lab} lab @param {string} step */
+/** Seek to the end of a lesson step. @param {Lab} lab @param {string} step */
 function showEnd(lab, step) {
   const own = actsHere(lab).filter((act) => act.step === step).map(({ to }) => to);
   seek(lab, Math.max(lab.desk.began[placeOf(lab, step) + 1] ?? 0, ...own));
 }
 
-/** The actions in the text that were done on the way to what is on show. @param {Lab} lab */
+/** Return the completed lesson actions in the current branch's history. @param {Lab} lab */
 function actsHere({ done, playhead, store }) {
   return [...done].flatMap(([id, one]) => {
     if (!("from" in one) || !store.isShared(playhead.branch, one.branch, one.from + 1)) return [];
@@ -312,7 +313,7 @@ function actsHere({ done, playhead, store }) {
 function select(lab, selection) {
   const { desk, playhead } = lab;
   desk.selection = selection;
-  // what a question asks to be picked is picked by selecting it
+  // Selecting a candidate also picks it as the answer to the open question.
   if (mayAnswer(desk)) desk.pick = pickedBy(pickingOf(openQuestion(desk, playhead.branch), desk.pick), selection) ?? desk.pick;
   if (selection?.kind !== "event") return;
   desk.tab = "why";
@@ -326,17 +327,17 @@ function explain(lab, position, server) {
 
 /** @param {Lab} lab @param {string} branch */
 function switchBranch(lab, branch) {
-  // in a room everybody comes along; a recording is looked at alone
+  // In a room, switching branches affects all viewers and needs control. In a recording, it is local.
   if (lab.desk.recorded || mayAct(lab)) askOrSay(lab, { type: "select_branch", branch });
 }
 
-/** An empty branch from here on. @param {Lab} lab @param {number} position */
+/** Create an empty branch at a position. @param {Lab} lab @param {number} position */
 function fork(lab, position) {
   if (mayAct(lab)) askOrSay(lab, { type: "fork", branch: lab.playhead.branch, position });
 }
 
 /**
- * Takes back the user's last action, even if time has passed since. What came of it stays on its branch.
+ * Undo the last intervention, even if time has passed since. Its results remain on the old branch.
  * @param {Lab} lab
  */
 function undo(lab) {
@@ -346,7 +347,7 @@ function undo(lab) {
   if (last === undefined) return lab.notify({ says: words.nothingToUndo });
   if (!mayAct(lab)) return;
   if (desk.pace.playing) pause(lab);
-  // all lines of a button in the text were one action, and it can be pressed again
+  // Undo all lines of a lesson action together, and let its button be pressed again.
   const deed = lab.deeds.get(`${branch} ${last}`);
   if (deed) desk.acted = new Set([...desk.acted].filter((id) => id !== deed.id));
   const before = last - (deed?.lines ?? 1);
@@ -369,7 +370,7 @@ function download(lab, format) {
 }
 
 /**
- * The branch on show beside another one, or beside the one that it was forked from; null ends it.
+ * Compare the current branch with another one, or with its parent for "previous". Null ends the comparison.
  * @param {Lab} lab
  * @param {string|"previous"|null} branch
  */
@@ -388,20 +389,23 @@ function compare(lab, branch) {
   }
   desk.tab = "compare";
   desk.view = "spacetime";
-  // viewers who joined later got only the branch on show
+  // Viewers who joined later have only received the current branch.
   const known = store.edge(other).position;
   const last = branches.find(({ id }) => id === other)?.last_position ?? 0;
   if (known < last) ask(lab, { type: "resume", branch: other, position: known });
 }
 
-/** A branch from its beginning, or up to a position. @param {Lab} lab @param {string} branch @param {number} position */
+/** Switch to a branch and seek to a position. @param {Lab} lab @param {string} branch @param {number} position */
 function goTo(lab, branch, position) {
   lab.playhead.switchTo(branch);
   switchBranch(lab, branch);
   seek(lab, position);
 }
 
-/** Opens a panel in the lesson's place, or the lesson again. @param {Lab} lab @param {import("../view_types.js").Side|null} side */
+/**
+ * Replace the lesson panel with a side panel, or restore it for null.
+ * @param {Lab} lab @param {import("../view_types.js").Side|null} side
+ */
 function openSide(lab, side) {
   lab.desk.side = side;
   if (side === null) return;
@@ -414,7 +418,10 @@ function findBreak(lab, variant, seed) {
   if (mayAct(lab)) askOrSay(lab, { type: "find_break", variant, seed });
 }
 
-/** A comparison shows in space-time alone; the ring has State in its place. @param {Lab} lab @param {"ring"|"spacetime"|"other"} view */
+/**
+ * Switch the stage's view. Only the space-time view can compare branches, so the ring shows the State tab instead.
+ * @param {Lab} lab @param {"ring"|"spacetime"|"other"} view
+ */
 function showView({ desk }, view) {
   desk.view = view !== "other" ? view : desk.view === "ring" ? "spacetime" : "ring";
   if (desk.view === "ring" && desk.tab === "compare") desk.tab = "state";
@@ -466,7 +473,7 @@ export function createSend(lab) {
       desk.reading = step;
       if (!turned) return;
       lab.dismiss();
-      // Why would go on explaining the evidence of another step
+      // Otherwise Why would keep explaining the evidence of the previous step.
       if (desk.selection?.kind === "event" && desk.selection.position === lab.evidence) desk.selection = null;
     },
     hover: ({ selection }) => void (desk.hover = selection),

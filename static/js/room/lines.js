@@ -1,7 +1,7 @@
-// The lines of script in what somebody types, or in a button of the text.
+// Splits typed input and lesson actions into script lines.
 
-/** A semicolon between quotes ends no line: it belongs to a value. @param {string} text */
+/** Split text into script lines at "; ". Semicolons inside quoted values are ignored. @param {string} text */
 export const linesOf = (text) => (text.match(/(?:"(?:\\.|[^"\\])*"|(?!; ).)+/gs) ?? [text]).map((line) => line.trim());
 
-/** Those that change the cluster; the others let time run, or go back in it. @param {string} text */
+/** Return the lines that change the cluster, leaving out `play` and `rewind`. @param {string} text */
 export const deedsOf = (text) => linesOf(text).filter((line) => !/^(play|rewind)\b/.test(line));

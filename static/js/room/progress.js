@@ -1,24 +1,24 @@
-// What a learner has done, kept in this browser: which scenarios, which goals, how many points, and where to continue.
+// The learner's progress, saved in localStorage: scenarios, goals, points and the run to resume.
 
 /** @import { Goal } from "../frames.js" */
 
 const KEY = "orbital-raft.progress";
 const TRACE_KEY = "orbital-raft.run.";
 const VERSION = 1;
-/** A longer run is not kept; its room may be there still. */
+/** Maximum length of a saved trace. A longer run can only be resumed while its room exists. */
 const LONGEST_TRACE = 400_000;
 
 /**
- * One scenario. `met`, `points` and `done` are the best so far; the rest is the run that can be resumed.
+ * Progress in one scenario. `met`, `points` and `done` are the best results so far; the other fields describe the run to resume.
  * @typedef {object} Taken
- * @property {number} step the step that the run is at, from 0; all of them when it is over
+ * @property {number} step the current lesson step, from 0; equal to `steps` when the run is finished
  * @property {number} steps
- * @property {string[]} met goals, by id
+ * @property {string[]} met the IDs of the goals met
  * @property {number} goals
  * @property {number} points
  * @property {number} of
  * @property {boolean} done
- * @property {number} at_ms when something happened last
+ * @property {number} at_ms the time of the last update
  * @property {{room: string, key: string}|null} seat
  */
 
@@ -28,7 +28,7 @@ const LONGEST_TRACE = 400_000;
 const nothing = () => ({ version: VERSION, last: null, scenarios: {} });
 
 /**
- * What some version of this page has written, or nothing.
+ * Parse saved progress. Returns empty progress if the text is invalid or has another version.
  * @param {string|null} text
  * @returns {Progress}
  */
@@ -50,7 +50,7 @@ function isTaken(taken) {
 }
 
 /**
- * What a run has come to, beside what was known of its scenario: the best of each stands.
+ * Merge the state of a run into a scenario's saved progress, keeping the best results.
  * @param {Taken|undefined} before
  * @param {Pick<Taken, "step"|"steps"|"points"|"of"|"at_ms"|"seat"> & {all: Goal[]}} now
  * @returns {Taken}
@@ -67,14 +67,13 @@ export function taken(before, { all, ...now }) {
   };
 }
 
-/** Whether there is a run that can be resumed. @param {Taken|undefined} one @returns {one is Taken} */
+/** Return whether a scenario has a run that can be resumed. @param {Taken|undefined} one @returns {one is Taken} */
 export function isUnderWay(one) {
   return one !== undefined && one.step < one.steps && (one.step > 0 || one.met.length > 0 || one.points > 0) && one.seat !== null;
 }
 
 /**
- * The scenario to continue with: the last one that was begun and never finished. Who was through with one, and has looked at
- * an old branch since, is led on.
+ * Return the most recent scenario that was started and never finished. Revisiting an old branch of a finished scenario does not count.
  * @param {Progress} progress @returns {string|null}
  */
 export function underWay({ last, scenarios }) {
@@ -83,7 +82,7 @@ export function underWay({ last, scenarios }) {
   return open.sort(([, one], [, two]) => two.at_ms - one.at_ms)[0]?.[0] ?? null;
 }
 
-// Keeping it. A browser that keeps nothing takes lessons all the same.
+// Storage. Lessons also work in browsers that have it disabled.
 
 /** @returns {Progress} */
 export function readProgress() {
@@ -99,11 +98,14 @@ export function keepProgress(change) {
   try {
     localStorage.setItem(KEY, JSON.stringify(change(readProgress())));
   } catch {
-    // full, or not allowed
+    // Storage is full or disabled.
   }
 }
 
-/** The run of a scenario as a trace, for when its room is gone. @param {string} scenario @returns {string|null} */
+/**
+ * Return the saved trace of a scenario's run, which is used if its room no longer exists.
+ * @param {string} scenario @returns {string|null}
+ */
 export function readRun(scenario) {
   try {
     return localStorage.getItem(TRACE_KEY + scenario);
@@ -118,7 +120,7 @@ export function keepRun(scenario, trace) {
     if (trace === null || trace.length > LONGEST_TRACE) localStorage.removeItem(TRACE_KEY + scenario);
     else localStorage.setItem(TRACE_KEY + scenario, trace);
   } catch {
-    // full, or not allowed
+    // Storage is full or disabled.
   }
 }
 
@@ -126,11 +128,11 @@ export function forgetProgress() {
   try {
     for (const key of Object.keys(localStorage)) if (key === KEY || key.startsWith(TRACE_KEY)) localStorage.removeItem(key);
   } catch {
-    // there is nothing to forget
+    // Storage is disabled, so there is nothing to delete.
   }
 }
 
-/** Hears of changes that another tab makes. @param {() => void} changed */
+/** Call `changed` when another tab changes the saved progress. @param {() => void} changed */
 export function listenToProgress(changed) {
   addEventListener("storage", ({ key }) => {
     if (key === KEY || key === null) changed();

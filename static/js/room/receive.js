@@ -1,4 +1,4 @@
-// What each frame of the server does to the lab.
+// Applies frames from the server to the lab.
 
 /** @import { ServerFrame } from "../frames.js" */
 /** @import { Lab } from "../lab.js" */
@@ -14,7 +14,7 @@ import { rules } from "../words/en_side.js";
 const LAST_WORDS = new Set(["fault", "idle", "stopping", "evicted", "room_over", "unknown_room", "bad_key"]);
 
 /**
- * The server restarted and replayed the room. What had not been saved is gone, and may happen differently now.
+ * Handle a server restart. Steps that the server had not saved are dropped, and may happen differently now.
  * @param {Lab} lab @param {Record<string, number>} kept
  */
 function begunAnew(lab, kept) {
@@ -43,7 +43,7 @@ function welcome(lab, frame) {
   desk.edition = { own: frame.edition, newest: frame.newest_edition };
   const last = frame.branches.find(({ id }) => id === frame.branch)?.last_position ?? 0;
   const back = lab.resumeFrom !== null;
-  // after a lost connection the eye stays where it was, unless everybody has gone to another branch meanwhile
+  // After a reconnect, keep the current position unless the room has switched to another branch.
   if (back && playhead.branch === frame.branch) return;
   playhead.switchTo(frame.branch);
   lab.joined = last;
@@ -54,7 +54,10 @@ function welcome(lab, frame) {
   ask(lab, { type: "seek", branch: frame.branch, position: begins });
 }
 
-/** What the checkers found, in the page's language. @param {import("../state/phrases.js").Spoken[]|undefined} violations */
+/**
+ * Translate violation messages into the page's language, in place.
+ * @param {import("../state/phrases.js").Spoken[]|undefined} violations
+ */
 function tellAll(violations) {
   for (const violation of violations ?? []) violation.says = told(violation);
 }
@@ -67,7 +70,7 @@ function keyframe(lab, frame) {
   if (lab.sought === frame.position) {
     lab.sought = null;
     playhead.seek(frame.position);
-    // what was before the part that a newcomer gets: from here on it is wanted too
+    // The position precedes the history sent on joining, so request the steps that follow it.
     if (!store.stepAt(frame.branch, frame.position + 1)) {
       ask(lab, { type: "resume", branch: frame.branch, position: frame.position });
     }
@@ -80,7 +83,7 @@ function steps(lab, frame) {
   for (const { delta } of frame.steps) tellAll(delta.violations);
   const fresh = lab.store.addSteps(frame.branch, frame.steps, frame.time_us, frame.quiet_us);
   if (lab.soughtTime_us !== null && playhead.seekTime(lab.soughtTime_us)) lab.soughtTime_us = null;
-  // what had happened before one came is not played to the newcomer
+  // Skip the steps that happened before this viewer joined.
   if (playhead.position < lab.joined && playhead.live && !lab.desk.pace.playing) playhead.toEdge();
   if (lab.resumeFrom === null) return;
   lab.resumeFrom = null;
@@ -99,7 +102,7 @@ function branches(lab, frame) {
     playhead.switchTo(frame.branch);
     if (!isBeginner(lab)) tickActs(lab, frame.branch);
   }
-  // before the lesson comes to the timeline, nobody has heard of branches: they only began a step again
+  // Until the lesson introduces the timeline, users do not know about branches: they have only restarted a step.
   if (!frame.because || (lab.desk.shown && !lab.desk.shown.has("timeline"))) return;
   const goBack = () => {
     ask(lab, { type: "select_branch", branch: came.branch });
@@ -113,7 +116,7 @@ function branches(lab, frame) {
   lab.notify({ says, action, about: "branch" });
 }
 
-/** Playback has stopped for a broken property: says which, and where to read about it. @param {Lab} lab */
+/** Show which violated property stopped playback, with a link to the Safety tab. @param {Lab} lab */
 function tellViolation(lab) {
   const { store, playhead } = lab;
   const found = store.stateAt(playhead.branch, playhead.edge.position)?.violations.at(-1);
@@ -132,7 +135,7 @@ function pace(lab, frame) {
   lab.desk.paused = null;
   const [id, last] = [...lab.done].at(-1) ?? [];
   if (id && last && "from" in last && last.to === undefined && !frame.playing) {
-    // an action ends where time comes to rest, and not where a question or a pause interrupts it
+    // An action ends when playback stops as planned, not when a question or a pause interrupts it.
     if (!frame.rests) last.to = lab.store.edge(last.branch).position;
     else if (frame.because === null) lab.desk.paused = { id, branch: last.branch };
   }
@@ -141,17 +144,17 @@ function pace(lab, frame) {
   if (frame.because === "violation") tellViolation(lab);
 }
 
-/** What the last action waited for has not happened, so it is still to be done. @param {Lab} lab */
+/** Unmark the last lesson action because the event that it waited for did not happen. @param {Lab} lab */
 function endInVain(lab) {
   const last = [...lab.done.keys()].at(-1);
   lab.done.delete(last ?? "");
   lab.desk.acted = new Set([...lab.desk.acted].filter((id) => id !== last));
-  // the step can be begun again, because this was done in it
+  // The run has changed, so allow the step to be restarted.
   lab.desk.actedAt = 0;
   lab.notify({ says: banner.inVain, about: WAIT, stays: true });
 }
 
-/** Each branch has its own actions: those that were done on the way to it. @param {Lab} lab @param {string} branch */
+/** Mark exactly those lesson actions as done that are in a branch's history. @param {Lab} lab @param {string} branch */
 function tickActs({ desk, done, store }, branch) {
   const elsewhere = [...desk.acted].filter((id) => !("from" in (done.get(id) ?? {})));
   const here = [...done].filter(([, one]) => "from" in one && store.isShared(branch, one.branch, one.from + 1));
@@ -159,7 +162,8 @@ function tickActs({ desk, done, store }, branch) {
 }
 
 /**
- * Trying another design goes back to where it was asked, so the actions after that have to be repeated.
+ * Unmark the lesson actions that are not in a branch's history. Trying another design forks at the question, so later actions must be
+ * repeated.
  * @param {Lab} lab @param {string} branch
  */
 function forgetActs({ desk, done, store }, branch) {
@@ -176,7 +180,10 @@ function noteDone(lab, id, done) {
   lab.done.set(id, done);
 }
 
-/** What was found stands ready to be played from its beginning. @param {Lab} lab @param {Extract<ServerFrame, {type: "search"}>} frame */
+/**
+ * Update the search status. When the search finds a violation, seek to the start of its branch.
+ * @param {Lab} lab @param {Extract<ServerFrame, {type: "search"}>} frame
+ */
 function searched(lab, frame) {
   const { desk, playhead } = lab;
   const before = desk.search;
@@ -202,7 +209,7 @@ function legalWords(legal) {
 function error(lab, frame) {
   lab.toFollow.delete(frame.request ?? -1);
   lab.acting.delete(frame.request ?? -1);
-  // the last word of a room that has ended, or that never was
+  // The final error of a room that has ended or does not exist.
   if (frame.request === null && LAST_WORDS.has(frame.code)) {
     lab.desk.ending = { says: frame.says, script: frame.script ?? null };
     return;
@@ -227,7 +234,7 @@ export function createReceive(lab) {
     accepted: ({ request, branch, position }) => {
       const act = lab.acting.get(request);
       lab.acting.delete(request);
-      // what a question has interrupted ends at the latest where the next action begins
+      // An action that a question interrupted ends no later than where the next one begins.
       const last = [...lab.done.values()].at(-1);
       if (act && last && "from" in last) last.to ??= Math.max(last.from, position - act.lines);
       if (act?.id) noteDone(lab, act.id, { branch, from: position - act.lines });
@@ -240,7 +247,7 @@ export function createReceive(lab) {
     refused: (frame) => {
       const act = lab.acting.get(frame.request);
       lab.acting.delete(frame.request);
-      // to be refused was the point of it
+      // A `try` action is expected to be refused, so it counts as done.
       const notice = { says: frame.says, rule: frame.section ?? undefined };
       if (act?.tries && act.id) noteDone(lab, act.id, notice);
       lab.toFollow.delete(frame.request);
@@ -263,7 +270,7 @@ export function createReceive(lab) {
     search: (frame) => searched(lab, frame),
   };
   return (frame) => {
-    // while time runs, steps are seen when their time comes
+    // During playback, new steps are drawn when the playhead reaches them.
     const grows = frame.type === "steps" && lab.playhead.live && desk.pace.playing && lab.resumeFrom === null;
     /** @type {(frame: any) => void} */ (doings[frame.type])(frame);
     if (!grows) lab.changed();

@@ -1,4 +1,5 @@
-// A lesson is in the language of who opened it; who picked another meanwhile may have the same run in that one.
+// A lesson uses the language of the user who opened its room. After a change of language, this module offers to reopen the run in the new
+// one.
 
 /** @import { Lab } from "../lab.js" */
 /** @import { ServerFrame } from "../frames.js" */

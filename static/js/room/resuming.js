@@ -1,15 +1,15 @@
-// Where a learner left a lesson: in its room, when that is there still, else in one that does everything again.
+// Resumes a lesson in its original room if that still exists, or else in a new room that replays the saved trace.
 
 /** @import { Seat } from "./session.js" */
 
 import { at } from "../page/base.js";
 import { isUnderWay, readProgress, readRun } from "./progress.js";
 
-/** The fragment of an address that wants a scenario from its beginning. */
+/** The URL fragment that restarts a scenario instead of resuming it. */
 export const ANEW = "#anew";
 
 /**
- * @param {Record<string, string>} wanted what the address asks for
+ * @param {Record<string, string>} wanted the lesson and scenario from the URL
  * @param {(wanted: Record<string, unknown>) => Promise<Seat>} openRoom
  * @returns {Promise<Seat|null>} null when there is nothing to resume
  */
@@ -19,7 +19,7 @@ export async function seatToGoOnWith(wanted, openRoom) {
   if (!wanted.lesson || !wanted.scenario || !isUnderWay(taken)) return null;
   if (taken.seat && await isThere(taken.seat, scenario)) return taken.seat;
   const trace = readRun(scenario);
-  // a lesson that has changed since starts over
+  // If the lesson has changed since the trace was saved, start over.
   return trace === null ? null : await openRoom({ trace, resume: true }).catch(() => null);
 }
 

@@ -1,4 +1,4 @@
-// Saves what a learner does in a lesson, as it happens, so that it can be resumed later.
+// Saves the learner's progress as frames arrive, so that the lesson can be resumed later.
 
 /** @import { Goal, ServerFrame } from "../frames.js" */
 /** @import { Lab } from "../lab.js" */
@@ -6,7 +6,7 @@
 
 import { keepProgress, keepRun, taken } from "./progress.js";
 
-/** The run is fetched so long after something happened, however much follows. */
+/** Delay between a change and the download of the trace. Further changes do not postpone it. */
 const FETCH_AFTER_MS = 3000;
 
 /**
@@ -24,7 +24,7 @@ export function createKeeper(lab, seat) {
   /** @param {Extract<ServerFrame, {type: "welcome"}>} frame */
   function begin(frame) {
     const found = /** @type {{id: string, steps: unknown[]}|undefined} */ (frame.lesson?.scenario);
-    // somebody else's run, or one that is only watched, is not the user's progress
+    // Replays and watched runs do not count as the user's progress.
     const own = frame.role === "control" && !frame.replay;
     scenario = own && frame.lesson && found ? `${frame.lesson.id}/${found.id}` : "";
     steps = found?.steps.length ?? 0;

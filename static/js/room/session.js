@@ -1,4 +1,4 @@
-// Which room this page is in: the one named in the address, that of a link, or a new one.
+// Finds the room for this page: the one in the URL, one created from a share link, or a new one.
 
 import { at } from "../page/base.js";
 import { ANEW, seatToGoOnWith } from "./resuming.js";
@@ -9,14 +9,14 @@ import { noRoom as words } from "../words/en.js";
  * @typedef {object} Seat
  * @property {string} room
  * @property {string} key
- * @property {number|null} [at] the position that a link wants shown first
- * @property {boolean} [resumed] the run was left earlier and is resumed
- * @property {boolean} [anew] the lesson was started over, and the way back leads to the run before
+ * @property {number|null} [at] the position that a share link asks to show first
+ * @property {boolean} [resumed] an earlier run is being resumed
+ * @property {boolean} [anew] the lesson was restarted, and Back returns to the previous run
  */
 
 /**
- * A room that could not be had, with words for the person; `mends` when the same address may work in a moment, and
- * `instead` is where another one is had.
+ * An error in opening a room, with a message for the user. `mends` means that retrying the same URL may succeed, and `instead` links to
+ * an alternative.
  */
 export class NoRoom extends Error {
   /** @param {string} says @param {boolean} [mends] @param {{href: string, says?: string}} [instead] */
@@ -39,7 +39,7 @@ export function seatIn(fragment) {
 }
 
 /**
- * What the address asks to be opened.
+ * Parse the requested lesson and scenario from a query string.
  * @param {string} search such as "?lesson=02-elections&scenario=an-election"
  * @returns {Record<string, string>}
  */
@@ -55,7 +55,7 @@ export function wish(search) {
 }
 
 /**
- * A new room: a lesson's, a script's, a trace's, or the sandbox.
+ * Create a room for a lesson, a script, a trace or the sandbox.
  * @param {Record<string, unknown>} wanted
  * @returns {Promise<Seat>}
  * @throws {NoRoom} with the server's reason
@@ -77,8 +77,8 @@ export async function openRoom(wanted) {
 const fragmentFor = ({ room, key }) => `#${new URLSearchParams({ room, key })}`;
 
 /**
- * The seat of the address, or that of a new room, which is then put into the address: a
- * reload comes back to the same room, and the key stays out of every request line.
+ * Return the seat in the URL fragment, or open a room and write its seat to the fragment. A reload then returns to the same room, and
+ * the key is not part of the page's request.
  * @returns {Promise<Seat>}
  */
 export async function takeSeat() {
@@ -95,29 +95,29 @@ export async function takeSeat() {
   return { ...taken, at: shared?.at, resumed: left !== null, anew };
 }
 
-/** Goes to another room; the way back leads to the one before. @param {Seat} seat */
+/** Navigate to another room. Back returns to the current one. @param {Seat} seat */
 export function enter(seat) {
   history.pushState(null, "", at(`/lab${fragmentFor(seat)}`));
   location.reload();
 }
 
-/** Goes to another room of the same lesson, under the same address. @param {Seat} seat */
+/** Navigate to another room of the same lesson, keeping the path and query. @param {Seat} seat */
 export function enterHere(seat) {
   history.pushState(null, "", location.pathname + location.search + fragmentFor(seat));
   location.reload();
 }
 
-/** Takes the lesson of this address from its beginning; the way back leads to the run there is. */
+/** Restart the current lesson. Back returns to the current run. */
 export function beginAnew() {
   history.pushState(null, "", location.pathname + location.search + ANEW);
   location.reload();
 }
 
-/** The way back, or another link pasted into this page, leads to another room, or to another seat in this one. @param {Seat} seat */
+/** Reload when Back or a pasted link changes the room or key in the URL fragment. @param {Seat} seat */
 export function leaveWithTheAddress(seat) {
   addEventListener("popstate", () => {
     const fields = new URLSearchParams(location.hash.replace(/^#/, ""));
-    // a link within the page, such as the one that skips to the cluster, is no other room
+    // Links within the page, such as the skip link, do not change the room.
     if (!fields.has("room") && !fields.has("open")) history.replaceState(history.state, "", fragmentFor(seat));
     else if (fields.get("room") !== seat.room || fields.get("key") !== seat.key) location.reload();
   });
@@ -125,8 +125,8 @@ export function leaveWithTheAddress(seat) {
 
 /**
  * @param {Seat} seat
- * @param {{branch: string, position: number}|null} known up to where everything was received
- * @param {string} life of the room in which that was
+ * @param {{branch: string, position: number}|null} known the last position received
+ * @param {string} life the instance of the room that it was received from
  */
 export function socketUrl(seat, known, life) {
   const scheme = location.protocol === "https:" ? "wss" : "ws";

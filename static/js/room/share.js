@@ -1,14 +1,14 @@
-// A link that holds a whole run: its script, made small, with a version, and the position that was looked at.
+// Share links. The URL fragment contains a format version, the run's compressed script and the position to show.
 
 /** @typedef {{script: string, edition: number, at: number|null}} Shared */
 
 const VERSION = 1;
-/** Longer ones are cut off by some programs that people paste links into. */
+/** Maximum length of a link. Some chat and mail programs truncate longer ones. */
 export const LONGEST_LINK = 8_000;
-/** A script of a mebibyte is refused by the server; a link that unfolds to more is no link of ours. */
+/** Maximum size of a decompressed script. The server rejects larger ones. */
 const LONGEST_SCRIPT = 1_048_576;
 
-/** A link that cannot be opened; `why` is a key of the words for it. */
+/** A link that cannot be opened. `why` is the key of the error message. */
 export class BadLink extends Error {
   /** @param {"damaged"|"newer"} why */
   constructor(why) {
@@ -17,7 +17,7 @@ export class BadLink extends Error {
   }
 }
 
-/** A sum that a link which lost its end does not fit (FNV-1a). @param {string} text */
+/** Compute the FNV-1a checksum that detects truncated links. @param {string} text */
 function sumOf(text) {
   let sum = 0x811c9dc5;
   for (const byte of new TextEncoder().encode(text)) sum = Math.imul(sum ^ byte, 0x01000193);
@@ -45,9 +45,9 @@ async function passed(bytes, through, most) {
 }
 
 /**
- * The fragment of a link to a script, such as "#edition=2&open=1.1b3k2a.c3RlcA&at=412".
+ * Encode a script as a URL fragment, such as "#edition=2&open=1.1b3k2a.c3RlcA&at=412".
  * @param {string} script
- * @param {number} edition of the rules that the run follows; links without one are of the first
+ * @param {number} edition the edition of the run's rules; links without one use edition 1
  * @param {number|null} at the position to be shown, null for the end
  */
 export async function fragmentOf(script, edition, at) {
@@ -57,7 +57,7 @@ export async function fragmentOf(script, edition, at) {
 }
 
 /**
- * What a fragment shares; null when it shares nothing.
+ * Decode the run in a URL fragment. Returns null if the fragment is not a share link.
  * @param {string} fragment
  * @returns {Promise<Shared|null>}
  * @throws {BadLink}
@@ -66,7 +66,7 @@ export async function sharedIn(fragment) {
   const fields = new URLSearchParams(fragment.replace(/^#/, ""));
   const open = fields.get("open");
   if (open === null) return null;
-  // Mail programs break long links into lines, and sentences end behind them. The sum tells whether anything is lost.
+  // Ignore line breaks added by mail programs, and trailing punctuation. The checksum detects truncation.
   const [, version, rest] = /^(\d+)\.(.*)$/.exec(open.replace(/[^\w.-]/g, "")) ?? [];
   if (version === undefined) throw new BadLink("damaged");
   if (Number(version) > VERSION) throw new BadLink("newer");

@@ -1,4 +1,4 @@
-// A run that leaves the lab as a script or a link, and what comes into it as another room.
+// Copies the run as a script or a link, and opens other rooms and imported logs.
 
 /** @import { Lab } from "../lab.js" */
 
@@ -9,7 +9,7 @@ import { fragmentOf, LONGEST_LINK } from "./share.js";
 import { toast } from "../words/en.js";
 import { share as words } from "../words/en_side.js";
 
-/** The branch on show as a script; null, and a word about it, when the server cannot be asked. @param {Lab} lab */
+/** Download the current branch as a script. If that fails, show a notice and return null. @param {Lab} lab */
 async function scriptOf(lab) {
   const answer = await fetch(lab.source.file("script", lab.playhead.branch).href).catch(() => null);
   if (answer?.ok) return await answer.text();
@@ -23,7 +23,7 @@ export async function copyScript(lab) {
   if (script !== null) await copy(lab, script, words.copied);
 }
 
-/** A link that opens this run, at the position on show, for anybody on this server. @param {Lab} lab */
+/** Copy a link that opens this run at the current position for any user of this server. @param {Lab} lab */
 export async function copyLink(lab) {
   const { playhead } = lab;
   const { position } = playhead;
@@ -35,8 +35,8 @@ export async function copyLink(lab) {
 }
 
 /**
- * The page of another implementation's log, in place of this one; the way back leads here again.
- * @param {File} file its bytes are sent as they are: the server finds out how the text was saved
+ * Upload a log from another implementation and navigate to its page.
+ * @param {File} file sent as raw bytes, because the server detects the encoding
  * @param {(says: string) => void} failed
  */
 export async function openLog(file, failed) {
@@ -48,7 +48,7 @@ export async function openLog(file, failed) {
 }
 
 /**
- * Opens another room in this page, or says why it cannot be opened.
+ * Open another room in this page, or call `failed` with the reason.
  * @param {Record<string, string>} wanted
  * @param {(says: string) => void} failed
  */

@@ -1,6 +1,5 @@
-// When the lab is drawn: as soon as something changed, at every frame while something is moved by
-// hand, and while time runs by itself only as often as there is something new to see. Between two
-// pictures the browser carries messages and the playhead along; see views/ride.js.
+// The render loop. It draws immediately after a change, on every frame while scrubbing, and during playback only when there is something
+// new to see. Between draws, browser animations move the messages and the playhead.
 
 /** @import { Step } from "../state_types.js" */
 /** @import { View, ViewModel } from "../view_types.js" */
@@ -10,22 +9,22 @@ import { AHEAD_US } from "../views/stage/motion.js";
 import { isTense } from "../raft/timers.js";
 import { viewModel } from "./view_model.js";
 
-/** What comes later than this after the last frame (a sleeping tab) counts as this long. */
+/** Maximum duration counted for one frame. Longer gaps occur in background tabs. */
 const LONGEST_FRAME_MS = 250;
-/** How often timers and clock are drawn again while nothing happens; a fast run is drawn more often. */
+/** Redraw interval for timers and the clock while nothing happens. It is shorter at high playback speeds. */
 const QUIET_MS = 250;
 const QUIET_AT_SPEED_MS = 100;
-/** And so often while an election is near: its timers are what one looks at. */
+/** Redraw interval while an election is imminent, when users watch the timers. */
 const TENSE_MS = 40;
-/** Steps nearer to each other than this share a picture. */
+/** Minimum interval between draws. Steps that are closer together share a draw. */
 const LEAST_MS = 40;
-/** What is due sooner than this is due. */
+/** A draw that is due within this time happens now. */
 const SOON_MS = 2;
 
-/** Messages that leave and arrive do so by themselves. @param {Step} step */
+/** Return whether a step only sends or delivers messages, which are animated without a redraw. @param {Step} step */
 const isQuiet = ({ events }) => events.every(({ kind }) => kind === "MessageSent" || kind === "MessageDelivered");
 
-/** A view that fails is reported and does not take the others with it. @param {View} view @param {ViewModel} vm */
+/** Update a view. Errors are reported without affecting the other views. @param {View} view @param {ViewModel} vm */
 function updateView(view, vm) {
   try {
     return view.update(vm) === true;
@@ -39,13 +38,13 @@ export class Loop {
   #asked = 0;
   /** @type {ReturnType<typeof setTimeout>|undefined} */
   #timer;
-  /** Up to when the playhead was moved. */
+  /** The page clock time up to which the playhead has been advanced. */
   #moved_ms = 0;
   #drawn = { ms: 0, position: -1, time_us: -1, ahead_us: -1 };
   #dirty = true;
-  /** After how long timers and clock are drawn again, at the speed of real time. */
+  /** The current redraw interval for timers and the clock, at 1× speed. */
   #patience_ms = QUIET_MS;
-  /** Views that want the next frame. @type {View[]} */
+  /** Views that requested the next frame. @type {View[]} */
   #movers = [];
 
   /** @param {Lab} lab @param {View[]} views */
@@ -54,18 +53,18 @@ export class Loop {
     this.views = views;
   }
 
-  /** Something visible has changed. */
+  /** Request a redraw after a visible change. */
   changed() {
     this.#dirty = true;
     this.#request();
   }
 
-  /** More of the history has come: it is drawn when its time comes. */
+  /** Schedule a draw for newly received steps. */
   grown() {
     this.#schedule(performance.now());
   }
 
-  /** Moves the playhead to this very moment, so that whatever is done next is done where it is seen. */
+  /** Advance the playhead to the current time, so that the next action applies to what is on screen. */
   catchUp() {
     if (this.lab.playhead.rate > 0) this.#advance(performance.now());
   }
@@ -73,7 +72,7 @@ export class Loop {
   #request() {
     if (this.#asked) return;
     clearTimeout(this.#timer);
-    // whatever stood still does not begin with a leap
+    // Avoid a jump when playback resumes.
     if (!this.lab.playhead.moving(this.lab.desk.pace)) this.#moved_ms = performance.now();
     this.#asked = requestAnimationFrame((now_ms) => this.#frame(now_ms));
   }
@@ -101,7 +100,7 @@ export class Loop {
     this.#schedule(now_ms);
   }
 
-  /** Whether there is something new to see. @param {number} now_ms */
+  /** Return whether a redraw is due. @param {number} now_ms */
   #isDue(now_ms) {
     const { position, time_us, rate } = this.lab.playhead;
     const drawn = this.#drawn;
@@ -128,7 +127,7 @@ export class Loop {
     this.#movers = this.#movers.filter((view) => updateView(view, vm));
   }
 
-  /** Sees to it that the next picture is drawn when it is due. @param {number} now_ms */
+  /** Schedule the next draw. @param {number} now_ms */
   #schedule(now_ms) {
     if (this.#asked) return;
     clearTimeout(this.#timer);
@@ -137,7 +136,7 @@ export class Loop {
     else if (left_ms < Infinity) this.#timer = setTimeout(() => this.#schedule(performance.now()), Math.ceil(left_ms));
   }
 
-  /** In how many milliseconds there is something new to see. @param {number} now_ms */
+  /** Return the number of milliseconds until the next draw is due. @param {number} now_ms */
   #left(now_ms) {
     const { playhead, desk } = this.lab;
     if (!playhead.moving(desk.pace)) return Infinity;
@@ -148,7 +147,7 @@ export class Loop {
     return Math.max(LEAST_MS - since_ms, Math.min(quiet_ms - since_ms, this.#untilStep(now_ms)));
   }
 
-  /** Time runs, and all that has come was shown: nothing moves until more comes. */
+  /** Return whether playback has shown everything received and is waiting for the server. */
   #isStarved() {
     const { playhead, desk, store } = this.lab;
     const { edge, live, time_us, position } = playhead;
@@ -162,7 +161,7 @@ export class Loop {
     return step ? (step.time_us - time_us) / rate / 1000 - (now_ms - this.#moved_ms) : Infinity;
   }
 
-  /** The next step that cannot wait for the next picture. */
+  /** Return the next step that needs a draw of its own. */
   #nextToShow() {
     const { playhead, store, desk } = this.lab;
     const patient = !desk.calm && this.#movers.length === 0;

@@ -1,6 +1,6 @@
-// What the server says in steps, in the language of the page. All viewers share the steps, so a sentence comes in English
-// (`says`) and, beside it, as the key of its text with the values that were filled in (`said`). For events there are only
-// the texts, and the browser fills in the fields of each event.
+// Translates the server's sentences into the page's language. All viewers share the same steps, so each sentence arrives in English
+// (`says`) and as a text key with its values (`said`). For events, the server sends only the templates, and the browser fills in each
+// event's fields.
 
 import { counting } from "../words/numbers.js";
 
@@ -9,21 +9,24 @@ const FIELD = /\{(\w+)(?::([^{}]*))?\}/g;
 /** @typedef {{key: string, values: Record<string, string|number|Spoken>}} Said */
 /** @typedef {{says: string, said?: Said|null}} Spoken */
 
-/** The texts in the page's language, by key. @type {Record<string, string>} */
+/** Templates in the page's language, by key. @type {Record<string, string>} */
 let known = {};
 let counted = counting("en");
 
-/** Takes the texts of a room's first frame. @param {Record<string, string>} phrases @param {string} [language] of the page */
+/**
+ * Store the templates from a room's first frame.
+ * @param {Record<string, string>} phrases @param {string} [language] the page's language
+ */
 export function learnPhrases(phrases, language = "en") {
   known = phrases;
   counted = counting(language);
 }
 
-/** What happened, by the key of its text; "" before the first frame. @param {string} key @param {Said["values"]} values */
+/** Format the template with the given key. Returns "" before the first frame. @param {string} key @param {Said["values"]} values */
 export const say = (key, values) => told({ says: "", said: { key, values } });
 
 /**
- * A sentence as it is said here; English where there is no translation.
+ * Return a sentence in the page's language, falling back to English.
  * @param {Spoken} spoken
  * @returns {string}
  */

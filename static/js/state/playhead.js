@@ -1,60 +1,59 @@
-// Where in time the browser looks: a place on one branch, moved by real time.
-// A live viewer trails the server by a tenth of a second, so that motion stays smooth
-// between frames; a viewer of the past plays on its own, up to the live edge.
-// While time runs, it runs evenly. With the rate known, the playhead moves on its own until the rate changes.
+// The playhead: the branch and simulated time on screen, advanced by real time.
+// A live viewer trails the server by about a tenth of a second, so that motion stays smooth between frames. In the past, the playhead
+// replays locally until it reaches the live edge. Its rate is constant between changes, so animations can extrapolate from it.
 
 /** How far a live viewer stays behind the server, in real microseconds. */
 export const TRAIL_US = 130_000;
-/** A viewer further behind than this (a sleeping tab) jumps. */
+/** A viewer that is further behind than this, such as a background tab, jumps ahead. */
 const JUMP_US = 2_500_000;
-/** After a pause the rest of the way to the edge is gone within about this time. */
+/** After a pause, the playhead reaches the edge in about this time. */
 const RUN_OUT_US = 180_000;
 const GLIDE_US = 260_000;
 const FRAME_US = 16_667;
-/** How much faster or slower a live viewer runs who is off its trail, and one who is far behind. */
+/** Rate corrections for a live viewer: a fraction for small drift, and a factor when it is far behind. */
 const MORE = 0.12;
 const HURRY = 3;
-/** Off by this part of the trail it makes up for it, until no more than the second part is left. */
+/** Correction starts when the drift exceeds the first fraction of `TRAIL_US`, and stops below the second. */
 const OFF = 0.5;
 const MADE_UP = 0.1;
-/** Further behind than so many trails it hurries. */
+/** The multiple of `TRAIL_US` beyond which a viewer counts as far behind. */
 const FAR = 3;
-/** What is shown again stands still for so long before it begins, and after its end. */
+/** Pauses before and after a replayed segment. */
 const LOOK_US = 600_000;
 const REST_US = 1_200_000;
 
 /**
- * What the playhead needs to know of the history.
+ * The queries that the playhead makes on the history.
  * @typedef {object} Track
  * @property {(branch: string) => {position: number, time_us: number}} edge
  * @property {(branch: string, time_us: number) => number} positionAt
  * @property {(branch: string, position: number) => number|null} timeOf
  */
 
-/** @typedef {{playing: boolean, speed: number}} Pace what the server does at the live edge */
+/** @typedef {{playing: boolean, speed: number}} Pace the server's playback state at the live edge */
 
 /**
- * A part of the past that is shown again; then the playhead returns to where it was.
+ * A segment of the past that is being replayed. Afterwards, the playhead returns to `back`.
  * @typedef {object} Showing
  * @property {string} what
  * @property {number} to
  * @property {{position: number, live: boolean}} back
- * @property {number} waits_us so long it stands still before it goes on
+ * @property {number} waits_us the remaining pause before playback continues
  */
 
 export class Playhead {
   branch = "main";
   time_us = 0;
   position = 0;
-  /** At the live edge, as opposed to in the past. */
+  /** Whether the playhead is at the live edge rather than in the past. */
   live = true;
-  /** Playing what was received; only in the past. */
+  /** Whether received steps are being replayed. Only true in the past. */
   replaying = false;
-  /** Simulated time per real time, while time runs by itself; 0 while it stands still or is moved by hand. */
+  /** Simulated time per real time during playback; 0 while paused or scrubbing. */
   rate = 0;
-  /** Whether a live viewer was on the way when last looked at. */
+  /** Whether the live playhead was still behind the edge after the last advance. */
   #underWay = false;
-  /** What makes up for being off the trail: a part of the speed. */
+  /** The speed factor that corrects drift from the trailing distance. */
   #makeUp = 1;
   /** @type {{from_us: number, to_us: number, position: number, done_us: number, length_us: number, live: boolean}|null} */
   #glide = null;
@@ -66,7 +65,7 @@ export class Playhead {
     this.track = track;
   }
 
-  /** Where a step back or forward counts from: the end of a glide that is under way. */
+  /** The position that stepping counts from: the destination of the current glide, if there is one. */
   get target() {
     return this.#glide?.position ?? this.position;
   }
@@ -76,7 +75,7 @@ export class Playhead {
   }
 
   /**
-   * Moves by real time: what has passed since the last call, passed at the rate that it left.
+   * Advance by the real time elapsed since the last call, at the rate that call set.
    * @param {number} passed_us
    * @param {Pace} pace
    * @returns {boolean} whether anything moved
@@ -91,7 +90,7 @@ export class Playhead {
     return position !== this.position || time_us !== this.time_us || live !== this.live;
   }
 
-  /** Whether the next frame could move anything, without news from the server. @param {Pace} pace */
+  /** Return whether the playhead can move without further frames from the server. @param {Pace} pace */
   moving(pace) {
     if (this.#glide || this.replaying) return true;
     return this.live && (pace.playing || this.time_us < this.edge.time_us || this.position < this.edge.position);
@@ -107,7 +106,7 @@ export class Playhead {
       this.#underWay = false;
       return this.#place(pace.playing && behind > 0 ? edge.time_us - trail : edge.time_us, edge);
     }
-    // who stood still waits for news, and that wait is not made up for
+    // Time spent waiting for the server is not made up.
     if (!this.#underWay) passed_us = Math.min(passed_us, FRAME_US);
     let rate = this.rate || this.#pace(behind, trail) * pace.speed;
     if (!pace.playing) rate = Math.max(rate, behind / RUN_OUT_US, 0.002 * pace.speed);
@@ -120,7 +119,7 @@ export class Playhead {
   }
 
   /**
-   * The rate is kept as long as it will do: frames come in jerks, and time is not to follow them.
+   * Return the speed factor. It changes as rarely as possible, so that bursts of frames do not make playback jerky.
    * @param {number} behind
    * @param {number} trail
    */
@@ -144,7 +143,7 @@ export class Playhead {
     const edge = this.edge;
     this.time_us = Math.min(this.time_us + passed_us * (this.rate || speed), edge.time_us);
     this.rate = speed;
-    // the position never falls back: several steps may share one time
+    // Several steps can have the same time, and the position must not move backwards.
     this.position = Math.max(this.position, this.track.positionAt(this.branch, this.time_us));
     if (this.time_us >= edge.time_us) {
       this.position = edge.position;
@@ -154,17 +153,17 @@ export class Playhead {
     }
   }
 
-  /** What is being shown again; null when nothing is. */
+  /** The ID of the segment that is being replayed, or null. */
   get showing() {
     return this.#showing?.what ?? null;
   }
 
   /**
-   * Plays a part of the past, and then returns to where it was.
+   * Replay a segment of the past, then return to the current position.
    * @param {string} what
    * @param {number} from
    * @param {number} to
-   * @returns {boolean} false where the part was never received
+   * @returns {boolean} false if the segment has not been received
    */
   showAgain(what, from, to) {
     const back = this.#showing?.back ?? { position: this.target, live: this.live };
@@ -175,7 +174,7 @@ export class Playhead {
     return true;
   }
 
-  /** Returns from what is being shown again. */
+  /** Stop replaying a segment and return to the previous position. */
   stopShowing() {
     const back = this.#showing?.back;
     if (back?.live) this.toEdge();
@@ -224,10 +223,10 @@ export class Playhead {
   }
 
   /**
-   * Goes to a position; a short way is shown as motion.
+   * Move to a position, optionally with a short animation.
    * @param {number} position
-   * @param {{glide?: boolean, past?: boolean}} [how] `past`: more has happened than was received
-   * @returns {boolean} false where the position was never received
+   * @param {{glide?: boolean, past?: boolean}} [how] `past`: the run continues beyond the steps received so far
+   * @returns {boolean} false if the position has not been received
    */
   seek(position, how = {}) {
     const edge = this.edge;
@@ -258,15 +257,15 @@ export class Playhead {
   }
 
   /**
-   * Goes to an instant between positions.
+   * Move to a simulated time, which may lie between two steps.
    * @param {number} time_us
-   * @returns {boolean} false where what happened then was never received
+   * @returns {boolean} false if the steps around that time have not been received
    */
   seekTime(time_us) {
     const edge = this.edge;
     const at = Math.max(0, Math.min(time_us, edge.time_us));
     const position = at >= edge.time_us ? edge.position : this.track.positionAt(this.branch, at);
-    // what came before the instant is known, and nothing between that and what is known next
+    // The steps directly before and after that time must both be known.
     const before_us = this.track.timeOf(this.branch, position);
     if (before_us === null || before_us > at) return false;
     if (position < edge.position && this.track.timeOf(this.branch, position + 1) === null) return false;
@@ -278,13 +277,13 @@ export class Playhead {
     return true;
   }
 
-  /** Plays what was received from here on. */
+  /** Replay the received steps from the current position. */
   replay() {
     this.hold();
     if (!this.live) this.replaying = true;
   }
 
-  /** Stays where it is. */
+  /** Stop at the current position. */
   hold() {
     this.#glide = null;
     this.replaying = false;

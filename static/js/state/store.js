@@ -1,6 +1,5 @@
-// What was received, per branch: steps as they came, and states made from them.
-// States share structure and are never changed, so going back costs nothing but the way
-// from the nearest checkpoint.
+// The received steps of each branch, and the states computed from them.
+// States are immutable and share structure, so seeking only has to apply the steps since the nearest checkpoint.
 
 /** @import { Branch } from "../frames.js" */
 /** @import { Delta, Link, Log, LogChange, Server, ServerChange, State, Step } from "../state_types.js" */
@@ -21,7 +20,7 @@ function appliedLog(log, change) {
   return visibleLog({ snapshot: change.snapshot, entries: kept.concat(change.entries) });
 }
 
-/** Entries before the end of the snapshot are not shown; the snapshot's block represents them. @param {Log} log @returns {Log} */
+/** Remove the entries that the snapshot covers. The view draws the snapshot in their place. @param {Log} log @returns {Log} */
 function visibleLog(log) {
   const { snapshot, entries } = log;
   if (entries.length === 0 || entries[0].index > snapshot.index) return log;
@@ -35,7 +34,7 @@ function visibleState(state) {
 }
 
 /**
- * @param {Server|undefined} server undefined: a server that was unknown so far comes whole
+ * @param {Server|undefined} server undefined for a new server, whose change contains all fields
  * @param {ServerChange} change
  * @returns {Server}
  */
@@ -61,7 +60,7 @@ function appliedLinks(links, changed) {
 }
 
 /**
- * The state after a step, sharing with the state before all that the step left alone.
+ * Return the state after a step. Unchanged parts are shared with the previous state.
  * @param {State} state
  * @param {number} position
  * @param {number} time_us
@@ -96,12 +95,12 @@ export function applyDelta(state, position, time_us, delta) {
  * @typedef {object} History
  * @property {Branch} branch
  * @property {Map<number, Step>} steps
- * @property {Step[]|null} inOrder ascending, with those of the ancestors; null: to be built
+ * @property {Step[]|null} inOrder all steps in order, including those of ancestors; null until built
  * @property {Map<number, State>} checkpoints keyframes and every 256th state
  * @property {Map<number, State>} recent
  * @property {number} tip highest position received
  * @property {number} time_us simulated time reached
- * @property {number} quiet_us before this time nothing happens unless somebody acts
+ * @property {number} quiet_us nothing happens before this time unless a user intervenes
  */
 
 /** @param {Branch} branch @returns {History} */
@@ -150,7 +149,7 @@ export class Store {
   }
 
   /**
-   * What comes after these positions, and every branch that is not among them, was never kept: it is dropped.
+   * Drop what the server did not save: the steps after the given positions, and all branches that are not listed.
    * @param {Record<string, number>} kept
    */
   cut(kept) {
@@ -165,7 +164,7 @@ export class Store {
       }
       if (history.tip < last) continue;
       history.tip = last;
-      // how much later it is there the server says next
+      // The server's next frame provides the current time.
       history.time_us = this.timeOf(id, last) ?? 0;
     }
     for (const history of this.#histories.values()) history.inOrder = null;
@@ -181,7 +180,7 @@ export class Store {
   }
 
   /**
-   * The branch that itself holds a position: this one, or the ancestor it was forked from.
+   * Return the history that stores a position: that of the branch itself or of an ancestor.
    * @param {string} id
    * @param {number} position
    * @returns {History}
@@ -206,12 +205,12 @@ export class Store {
   }
 
   /**
-   * Steps already known are passed over: after a lost connection nothing is there twice.
+   * Add steps to a branch. Known steps are skipped, because the server may resend them after a reconnect.
    * @param {string} branch
    * @param {Step[]} steps
    * @param {number} time_us
    * @param {number|null} [quiet_us]
-   * @returns {Step[]} those that are new
+   * @returns {Step[]} the new steps
    */
   addSteps(branch, steps, time_us, quiet_us) {
     const history = this.#history(branch);
@@ -231,13 +230,16 @@ export class Store {
     return fresh;
   }
 
-  /** While it is known that nothing happens, time passes without a word of the server. @param {string} branch @param {number} passed_us */
+  /**
+   * Advance time locally through a period in which the server has announced that nothing happens.
+   * @param {string} branch @param {number} passed_us
+   */
   letTimePass(branch, passed_us) {
     const history = this.#history(branch);
     history.time_us = Math.max(history.time_us, Math.min(history.time_us + passed_us, history.quiet_us - 1));
   }
 
-  /** Whether time can pass by itself. @param {string} branch */
+  /** Return whether time can advance without frames from the server. @param {string} branch */
   isQuiet(branch) {
     const history = this.#history(branch);
     return history.time_us < history.quiet_us - 1;
@@ -249,7 +251,7 @@ export class Store {
     const isNext = !last || last.position < step.position;
     if (isNext) holder.inOrder?.push(step);
     for (const [id, history] of this.#histories) {
-      // what was forked off later has this step in its history too
+      // Branches that forked later contain this step too.
       const inherits = history !== holder && this.#holder(id, step.position) === holder;
       if (inherits || !isNext) history.inOrder = null;
     }
@@ -266,7 +268,7 @@ export class Store {
   /**
    * @param {string} branch
    * @param {number} position
-   * @returns {State|null} null where it was not received
+   * @returns {State|null} null if the position has not been received
    */
   stateAt(branch, position) {
     const history = this.#holder(branch, position);
@@ -286,7 +288,10 @@ export class Store {
     return state;
   }
 
-  /** Whether two branches have what led to a position in common. @param {string} branch @param {string} other @param {number} position */
+  /**
+   * Return whether two branches share their history up to a position.
+   * @param {string} branch @param {string} other @param {number} position
+   */
   isShared(branch, other, position) {
     return this.#holder(branch, position) === this.#holder(other, position);
   }
@@ -297,7 +302,7 @@ export class Store {
   }
 
   /**
-   * All steps received of a branch and of its ancestors up to the fork, ascending.
+   * Return the received steps of a branch in order, including those inherited from its ancestors.
    * @param {string} branch
    * @returns {Step[]}
    */
@@ -323,7 +328,7 @@ export class Store {
   }
 
   /**
-   * The last position at or before a time, as far as it is known.
+   * Return the last known position at or before a time.
    * @param {string} branch
    * @param {number} time_us
    */

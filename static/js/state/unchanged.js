@@ -1,5 +1,5 @@
-// Most steps of a quiet run change only timers, and when a server was last heard of. A view that shows
-// neither can skip them: as long as nothing else changes, servers have the same mark.
+// Most steps of an idle cluster only change timers and last-contact times. Views that show neither can skip these steps by comparing a
+// marker object, which stays the same until something else changes.
 
 /** @import { Server, ServerChange, State } from "../state_types.js" */
 
@@ -9,7 +9,7 @@
 const marks = new WeakMap();
 
 /**
- * What stays the same while servers differ in nothing but their timers, and leaders in when they heard of whom.
+ * Return a marker that is shared by all states whose servers differ only in timers and last-contact times.
  * @param {Servers} servers
  * @returns {object}
  */
@@ -29,7 +29,7 @@ function isQuiet(server, { timer: _, progress, ...rest }) {
 }
 
 /**
- * Passes the mark on where a change is a quiet one.
+ * Carry the marker over to the next state if only timers and last-contact times changed.
  * @param {Servers} before
  * @param {Servers} after
  * @param {Record<string, ServerChange>} changes

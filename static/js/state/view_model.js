@@ -1,4 +1,4 @@
-// From what is known and where the playhead stands to what the views show. Pure.
+// Computes the view model from the store, the playhead and the UI state. Pure functions.
 
 /** @import { Goal, Lesson, Question, Replay, Search, Standing, Why } from "../frames.js" */
 /** @import { Connection, Recorded, Selection, Side, Tab, ViewModel } from "../view_types.js" */
@@ -8,34 +8,34 @@
 import { pickingOf } from "../raft/picking.js";
 
 /**
- * What the browser keeps besides history and playhead.
+ * The lab's state other than the history and the playhead. `ViewModel` describes the fields that the two types share.
  * @typedef {object} Desk
  * @property {Pace} pace
  * @property {Selection|null} selection
  * @property {Selection|null} hover
  * @property {Tab} tab
- * @property {ReadonlySet<string>|null} shown the parts of the lab that the lesson has brought in; null: all of them
- * @property {{id: string, branch: string}|null} paused the action in the text that somebody paused before its end
- * @property {boolean} rests time comes to rest by itself, where the lesson says
- * @property {ReadonlySet<string>} acted the actions in the text of the lesson that were done
- * @property {number} actedAt the position of the last of them
- * @property {number[]} began where each step of the lesson began on this branch
- * @property {string} judged the branch whose goals are known
- * @property {"ring"|"spacetime"} view what the stage shows
- * @property {string|null} reading the step of the lesson that is read, if the user turned to one
+ * @property {ReadonlySet<string>|null} shown
+ * @property {{id: string, branch: string}|null} paused the lesson action that was paused before it finished
+ * @property {boolean} rests
+ * @property {ReadonlySet<string>} acted
+ * @property {number} actedAt
+ * @property {number[]} began
+ * @property {string} judged
+ * @property {"ring"|"spacetime"} view
+ * @property {string|null} reading
  * @property {"select"|"partition"} tool
- * @property {string[]} compared two branches, while they are compared
+ * @property {string[]} compared the two branches that are being compared, or empty
  * @property {Side|null} side
  * @property {Search|null} search
  * @property {Replay|null} replay
- * @property {boolean} played a student's program plays the servers
- * @property {{own: number, newest: number}} edition of the rules: this run's, and that of new runs
+ * @property {boolean} played
+ * @property {{own: number, newest: number}} edition
  * @property {Standing|null} standing
- * @property {string} life
+ * @property {string} life identifies the server's current instance of the room, and changes on a restart
  * @property {Why|null} why
  * @property {Goal[]} goals
- * @property {ReadonlyMap<string, Question>} questions the latest word on each
- * @property {string|null} told the question that was told last
+ * @property {ReadonlyMap<string, Question>} questions the latest state of each question, by ID
+ * @property {string|null} told the ID of the last question received
  * @property {import("../raft/picking.js").Pick} pick
  * @property {Lesson|null} lesson
  * @property {string} title
@@ -49,12 +49,12 @@ import { pickingOf } from "../raft/picking.js";
  * @property {boolean} calm
  * @property {boolean} projector
  * @property {number} viewers
- * @property {number} seen highest position that was ever shown
- * @property {import("../view_types.js").InClass|null} [inClass] what being in a class changes
+ * @property {number} seen the highest position shown so far
+ * @property {import("../view_types.js").InClass|null} [inClass]
  */
 
 /**
- * With motion reduced, an instant is shown as one of five fixed stops of the way to the next step.
+ * Round the display time down to one of five stops between two steps, for reduced motion.
  * @param {Playhead} playhead
  * @param {Store} store
  */
@@ -67,7 +67,7 @@ function stoppedTime(playhead, store) {
 }
 
 /**
- * The other one of two branches that are compared, while this one is on show.
+ * Return the branch that the current one is being compared with, if any.
  * @param {Store} store
  * @param {string} branch
  * @param {Desk} desk
@@ -79,11 +79,14 @@ function comparedWith(store, branch, { view, compared }) {
   return other ? { branch: other, steps: store.stepsOf(other) } : null;
 }
 
-/** The person in control answers for the room; in a class everybody answers for themselves. @param {Pick<Desk, "role"|"inClass">} desk */
+/**
+ * Return whether the user may answer questions. The controller answers for the room, but in a class each student answers.
+ * @param {Pick<Desk, "role"|"inClass">} desk
+ */
 export const mayAnswer = ({ role, inClass }) => (role === "control" && !inClass?.vote?.closes) || inClass?.votes === true;
 
 /**
- * The question that holds playback; a design only holds the branch that it belongs to.
+ * Return the question that blocks playback. A design question only blocks its own branch.
  * @param {Pick<Desk, "questions">} desk
  * @param {string} branch
  * @returns {Question|null}
@@ -99,7 +102,7 @@ export function openQuestion({ questions }, branch) {
  * @param {Store} store
  * @param {Playhead} playhead
  * @param {Desk} desk
- * @param {number} at_ms when the playhead stands there, on the clock of the page
+ * @param {number} at_ms the page clock time that corresponds to the playhead's time
  * @returns {ViewModel}
  */
 export function viewModel(store, playhead, desk, at_ms) {
@@ -134,7 +137,7 @@ export function viewModel(store, playhead, desk, at_ms) {
     held: open !== null && !desk.recorded,
     selection: desk.selection,
     hover: desk.hover,
-    // a room is shown why, and nothing else of the inspector
+    // In projector mode, the inspector only shows Why.
     tab: desk.projector ? "why" : desk.tab,
     view: desk.view,
     reading: desk.reading,
@@ -170,7 +173,7 @@ export function viewModel(store, playhead, desk, at_ms) {
   };
 }
 
-/** The action in the text that waits to go on, unless it was taken back. @param {Desk} desk @param {string} branch */
+/** Return the ID of the paused lesson action, unless it has been undone. @param {Desk} desk @param {string} branch */
 export function pausedAct({ paused, acted }, branch) {
   return paused?.branch === branch && acted.has(paused.id) ? paused.id : null;
 }

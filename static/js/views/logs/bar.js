@@ -1,4 +1,4 @@
-// The line above the log matrix: what the marks mean, go to index, size of the cells.
+// The bar above the log matrix: the legend, "go to index", and the cell size.
 
 import { words } from "../../words/en_panels.js";
 import { createLogKey } from "./key.js";
@@ -32,7 +32,7 @@ export function createBar(act) {
     open: goTo.open,
     leader: legend.leader,
     /**
-     * One line about the entry under the pointer stands in place of the key.
+     * Show a summary of the hovered entry in place of the legend, or restore the legend if `text` is null.
      * @param {string|null} text
      */
     preview(text) {

@@ -1,4 +1,4 @@
-// A question mark beside the title of the logs tells what their boxes mean: on hover, tap or focus.
+// The help button beside the logs' title. It shows the legend on hover, tap or focus.
 
 import { partsShown } from "../../page/shell.js";
 import { key as words } from "../../words/en_key.js";
@@ -6,14 +6,14 @@ import { el, icon, setAttribute } from "../elements.js";
 import { logKey } from "../picture_key.js";
 
 const GAP = 6;
-/** Where the logs have each sign; the line is always there. @type {Record<string, string>} */
-const PLACES = { writing: ".writing", stored: ".stored", committed: ".committed", applied: ".applied", conflict: ".conflict", configuration: ".cfg", noop: ".noop" };
+/** The selector for each legend item's cells. The commit line is always present, so it has none. @type {Record<string, string>} */
+const SELECTORS = { writing: ".writing", stored: ".stored", committed: ".committed", applied: ".applied", conflict: ".conflict", configuration: ".cfg", noop: ".noop" };
 
-/** Beginners read only of what they see. @param {Element} tip @param {Element|null} logs */
-function chooseSigns(tip, logs) {
+/** In beginner mode, hide the legend items that do not occur in the logs. @param {Element} tip @param {Element|null} logs */
+function filterLegend(tip, logs) {
   const shown = partsShown();
   const all = !shown || shown.has("tools");
-  for (const [sign, place] of Object.entries(PLACES)) {
+  for (const [sign, place] of Object.entries(SELECTORS)) {
     const row = tip.querySelector(`[data-sign="${sign}"]`);
     if (row instanceof HTMLElement) row.hidden = !all && !logs?.querySelector(`.mx-row .cell${place}`);
   }
@@ -21,13 +21,13 @@ function chooseSigns(tip, logs) {
 }
 
 export function createLogKey() {
-  // above all panels, whichever of them covers the others
+  // Appended to the body, so that it is above every panel.
   const tip = el("div", { class: "keytip", id: "log-key", hidden: true });
   const button = el("button", { class: "btn ghost icon sm logkey", type: "button", "aria-label": words.open, "aria-describedby": "log-key" }, icon("help"));
   const show = () => {
     if (!tip.firstChild) tip.append(logKey());
     if (!tip.isConnected) document.body.append(tip);
-    chooseSigns(tip, button.closest("#logs"));
+    filterLegend(tip, button.closest("#logs"));
     tip.hidden = false;
     setAttribute(button, "aria-expanded", "true");
     const [place, box] = [button.getBoundingClientRect(), tip.getBoundingClientRect()];

@@ -1,4 +1,4 @@
-// The log matrix: a row for each server, a column for each index, and only what is in view is built.
+// The log matrix: one row per server and one column per index. Only the visible cells are rendered.
 
 import { keysWanted } from "../../page/shell.js";
 import { steadyMark } from "../../state/unchanged.js";
@@ -21,12 +21,12 @@ import { LogWindow } from "./window.js";
  * @import { Place } from "./places.js"
  */
 
-/** Entries that vanish over a longer jump do not fall: they are just gone. */
-const CLOSE_STEPS = 64;
-/** Commands of this length fit into a cell of the usual width. */
-const USUAL_CHARS = 6;
-/** Longer ones are cut. */
-const MOST_CHARS = 14;
+/** After a jump over more steps than this, removed entries disappear without animation. */
+const MAX_ANIMATED_STEPS = 64;
+/** The command length that fits in a cell of the default width. */
+const DEFAULT_CHARS = 6;
+/** Longer commands are truncated. */
+const MAX_CHARS = 14;
 
 class LogMatrix {
   /** @type {ViewModel|null} */
@@ -39,9 +39,9 @@ class LogMatrix {
   #heads = new Map();
   /** @type {Size} */
   #size = "command";
-  #chars = USUAL_CHARS;
+  #chars = DEFAULT_CHARS;
   #shown = { position: 0, branch: "" };
-  /** @type {Place|null} where the keyboard is */
+  /** @type {Place|null} the cell with keyboard focus */
   #active = null;
 
   #snapHead = el("span", { class: "mx-h snapcol num", role: "columnheader", "aria-colindex": 2, hidden: true });
@@ -77,7 +77,7 @@ class LogMatrix {
     const matrix = this.#matrix;
     matrix.addEventListener("click", (event) => this.#clicked(event));
     matrix.addEventListener("dblclick", (event) => this.#doubleClicked(event));
-    matrix.addEventListener("keydown", (event) => this.#pressed(event));
+    matrix.addEventListener("keydown", (event) => this.#onKey(event));
     matrix.addEventListener("pointerover", (event) => this.#hover(this.#cellOf(event.target)));
     matrix.addEventListener("pointerleave", () => this.#hover(null));
     matrix.addEventListener("focus", () => this.#draw());
@@ -102,7 +102,7 @@ class LogMatrix {
   update(vm) {
     const before = this.#vm;
     this.#vm = vm;
-    // cells get smaller when the tools of the lab come in
+    // Cells shrink when the lab's tools are shown, so measure again.
     if (before !== null && vm.shown !== before.shown) return this.#measure();
     const sameDesk = before !== null && vm.selection === before.selection && vm.hover === before.hover &&
       vm.branch === before.branch && vm.questions === before.questions;
@@ -111,7 +111,7 @@ class LogMatrix {
     else this.#measure();
   }
 
-  /** Whether a step changed nothing that is seen here. @param {ViewModel} vm @param {ViewModel} before */
+  /** Return whether a step changed nothing that the matrix shows. @param {ViewModel} vm @param {ViewModel} before */
   #isSteady(vm, before) {
     const watched = (vm.hover ?? vm.selection)?.kind === "message";
     return !watched && vm.state !== null && before.state !== null && steadyMark(vm.state.servers) === steadyMark(before.state.servers);
@@ -145,7 +145,7 @@ class LogMatrix {
     this.#matrix.focus();
   }
 
-  /** A plain wheel over a long log goes along it. @param {WheelEvent} event */
+  /** Scroll a long log horizontally with the vertical wheel. @param {WheelEvent} event */
   #wheel(event) {
     if (this.#window.furthest === 0 || event.ctrlKey || event.shiftKey) return;
     if (Math.abs(event.deltaX) > Math.abs(event.deltaY)) return;
@@ -176,9 +176,12 @@ class LogMatrix {
     setAttribute(this.#matrix, "aria-colcount", String(columnOf(columns, columns.last)));
   }
 
-  /** Cells grow with the longest command seen, and stay so: columns that jump are hard to follow. @param {State} state */
+  /**
+   * Widen the cells to fit the longest command so far. They never shrink, because moving columns are hard to follow.
+   * @param {State} state
+   */
   #widen(state) {
-    const chars = Math.min(MOST_CHARS, longestText(state, ...this.#window.built));
+    const chars = Math.min(MAX_CHARS, longestText(state, ...this.#window.built));
     if (chars <= this.#chars) return;
     this.#chars = chars;
     this.root.classList.add("long");
@@ -221,7 +224,7 @@ class LogMatrix {
       this.#rows.delete(id);
     }
     const ahead = vm.position - this.#shown.position;
-    const falls = vm.branch === this.#shown.branch && ahead > 0 && ahead <= CLOSE_STEPS;
+    const falls = vm.branch === this.#shown.branch && ahead > 0 && ahead <= MAX_ANIMATED_STEPS;
     const active = document.activeElement === this.#matrix ? this.#active : null;
     servers.forEach((id, order) => {
       const row = this.#rows.get(id) ?? createRow(id);
@@ -292,7 +295,7 @@ class LogMatrix {
     if (cell) this.#showCommit(cell.entry);
   }
 
-  /** Selects an entry and asks why it was written. @param {Place} place */
+  /** Select an entry and request the explanation of the step that wrote it. @param {Place} place */
   #choose({ server, index }) {
     if (!this.#vm) return;
     this.#active = { server, index };
@@ -302,7 +305,7 @@ class LogMatrix {
     if (position !== null) this.send({ type: "explain", position, server });
   }
 
-  /** Selects the event that committed an entry. @param {Entry} entry */
+  /** Select the event that committed an entry. @param {Entry} entry */
   #showCommit(entry) {
     const vm = this.#vm;
     if (!vm?.state || !isCommitted(vm.state, entry)) return;
@@ -312,7 +315,7 @@ class LogMatrix {
     this.send({ type: "tab", tab: "why" });
   }
 
-  /** The selected entry, while there is no inspector to tell of it. */
+  /** Return the selected entry if the inspector is hidden, otherwise null. */
   #chosenEntry() {
     const { selection, shown, state } = this.#vm ?? {};
     if (selection?.kind !== "entry" || !shown || shown.has("inspector")) return null;
@@ -330,7 +333,7 @@ class LogMatrix {
   }
 
   /** @param {KeyboardEvent} event */
-  #pressed(event) {
+  #onKey(event) {
     const state = this.#vm?.state;
     if (!state || event.ctrlKey || event.altKey || event.metaKey) return;
     const known = this.#active && state.servers[this.#active.server] ? this.#active : null;

@@ -1,4 +1,4 @@
-// The minimap under the log matrix: runs of terms for every row, and a frame that is the view.
+// The minimap below the log matrix: each server's runs of equal terms, and a frame that marks the visible range.
 
 import { words } from "../../words/en_panels.js";
 import { el, setAttribute, setHidden, setText, svg, termClass } from "../elements.js";
@@ -9,7 +9,7 @@ import { isConflicting, lastIndex, termRuns } from "./model.js";
  * @import { Columns } from "./model.js"
  */
 
-const WIDTH = 1000; // of the drawing's own units; it stretches to the panel
+const WIDTH = 1000; // in SVG units; the drawing stretches to fit the panel
 
 /**
  * @param {(index: number) => void} center called while the frame is dragged
@@ -69,7 +69,7 @@ export function createMap(center) {
 }
 
 /**
- * A press or a drag on the map moves the view there.
+ * Move the view when the map is clicked or dragged.
  * @param {SVGElement} drawing
  * @param {(part: number) => void} moveTo 0 is the left end of the map, 1 its right end
  */
@@ -137,7 +137,8 @@ function drawRuns(state, columns, total, runsOf) {
 }
 
 /**
- * Where a log parts from the leader's, by bisection: once apart, logs stay apart.
+ * Return the first index at which a log conflicts with the leader's, or null. Binary search works because every later entry conflicts
+ * too.
  * @param {Server} server
  * @param {Server} leader
  */

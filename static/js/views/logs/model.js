@@ -1,4 +1,4 @@
-// What the log matrix shows, worked out from the state alone.
+// The data of the log matrix, derived from the cluster state.
 
 import { words } from "../../words/en_panels.js";
 import { termClass } from "../elements.js";
@@ -8,15 +8,14 @@ import { termClass } from "../elements.js";
  */
 
 /**
- * The columns of the matrix: one per index from `base + 1`; what every server has compacted
- * away shares a single column before them.
+ * The columns of the matrix: one per index from `base + 1`. Entries that every server has compacted share a single column before them.
  * @typedef {object} Columns
  * @property {number} base
  * @property {number} last the highest index of any log
- * @property {number} count columns drawn, with room after the last entry
- * @property {boolean} noted a note on a conflict stands after the last entry
- * @property {string|null} leader who the marks and conflicts refer to
- * @property {boolean} [asked] a question is open: the picture does not say which entries will go
+ * @property {number} count the number of columns, including a spare one after the last entry
+ * @property {boolean} noted whether a conflict note follows the last entry
+ * @property {string|null} leader the server that marks and conflicts are relative to
+ * @property {boolean} [asked] whether a question is open; conflicts are then hidden, because they would give away the answer
  */
 
 /**
@@ -36,7 +35,7 @@ export function entryAt(server, index) {
 }
 
 /**
- * The term of a log at an index, also right at its snapshot; null where it cannot be known.
+ * Return the term at an index, including the snapshot's last index, or null if it is unknown.
  * @param {Server} server
  * @param {number} index
  */
@@ -47,7 +46,7 @@ export function termAt(server, index) {
 }
 
 /**
- * The leader the cluster would follow now: of the servers that lead, the one of the highest term.
+ * Return the running leader with the highest term, or null.
  * @param {State} state
  * @returns {string|null}
  */
@@ -86,8 +85,8 @@ export function columnsOf(state, asked = false) {
 }
 
 /**
- * Whether an entry differs from the leader's. Past the leader's end it does when the entry
- * at the leader's end does, because a log is cut from its first difference on.
+ * Return whether an entry conflicts with the leader's log. An entry past the leader's end conflicts if the one at the leader's last
+ * index does, because a log is truncated from its first conflict.
  * @param {Server} server
  * @param {Server} leader
  * @param {number} index
@@ -105,12 +104,12 @@ export function isConflicting(server, leader, index) {
  * @property {Entry} entry
  * @property {string} look the class names
  * @property {"applied"|"committed"|"stored"} stage
- * @property {boolean} writing its disk write has not ended
+ * @property {boolean} writing whether its disk write is still pending
  * @property {boolean} conflict
  */
 
 /**
- * An entry gains ink as it becomes safer: being written, stored, committed, applied.
+ * Return the cell for an entry. Its style gets stronger as the entry gets safer: writing, stored, committed, applied.
  * @param {Server} server
  * @param {Server|null} leader
  * @param {number} index
@@ -131,7 +130,7 @@ export function cellAt(server, leader, index) {
 }
 
 /**
- * A command in the least space.
+ * Return the short label of an entry.
  * @param {Entry} entry
  */
 export function shortText(entry) {
@@ -142,7 +141,7 @@ export function shortText(entry) {
 }
 
 /**
- * The length of the longest command between two indices, in the least space.
+ * Return the length of the longest short label between two indices.
  * @param {State} state
  * @param {number} first
  * @param {number} last
@@ -169,7 +168,7 @@ export function fullText(entry) {
 }
 
 /**
- * What a screen reader says for a cell.
+ * Return the accessible label of a cell.
  * @param {Cell} cell
  * @param {string|null} leader
  */
@@ -183,7 +182,7 @@ export function cellLabel(cell, leader) {
 }
 
 /**
- * The servers that hold the very entry, or have compacted a prefix that reaches past it.
+ * Return the servers whose log contains an entry with the same index and term.
  * @param {State} state
  * @param {Entry} entry
  */
@@ -204,11 +203,11 @@ export function isCommitted(state, entry) {
 }
 
 /**
- * The position of the step in which a server wrote the entry it has at an index.
+ * Return the position of the step in which a server last wrote the entry at an index.
  * @param {Step[]} steps
  * @param {string} server
  * @param {number} index
- * @param {number} position look no later than this
+ * @param {number} position the latest position to search
  * @returns {number|null}
  */
 export function writtenAt(steps, server, index, position) {
@@ -223,10 +222,10 @@ export function writtenAt(steps, server, index, position) {
 }
 
 /**
- * The first step in which anyone learned that an index is committed.
+ * Return the first step in which any server committed an index.
  * @param {Step[]} steps
  * @param {number} index
- * @param {number} position look no later than this
+ * @param {number} position the latest position to search
  * @returns {Step|null}
  */
 export function committedAt(steps, index, position) {
@@ -240,8 +239,8 @@ export function committedAt(steps, index, position) {
 }
 
 /**
- * The stretches of equal term in a log. Terms never fall along a log, so each end is found
- * by bisection and ten thousand entries cost a few dozen looks.
+ * Return the runs of equal term in a log. Terms never decrease, so binary search finds the end of each run in a few dozen comparisons
+ * even with 10,000 entries.
  * @param {Server["log"]} log
  * @returns {{from: number, to: number, term: number}[]}
  */

@@ -1,4 +1,4 @@
-// Where the keyboard and the pointer are in the log matrix, and what they find there.
+// Keyboard navigation and hover details for the log matrix.
 
 import { words } from "../../words/en_panels.js";
 import { committedAt, fullText, holders, isCommitted, lastIndex } from "./model.js";
@@ -10,7 +10,7 @@ import { committedAt, fullText, holders, isCommitted, lastIndex } from "./model.
 
 /** @typedef {{server: string, index: number}} Place */
 
-/** @type {Record<string, [number, number]>} rows down, columns along */
+/** @type {Record<string, [number, number]>} the row and column offset of each key */
 const MOVES = {
   ArrowLeft: [0, -1],
   ArrowRight: [0, 1],
@@ -39,7 +39,7 @@ export function moveBy(state, at, key) {
 }
 
 /**
- * The indices that the message under the pointer would bring to a server.
+ * Return the range of new indices that the hovered or selected message would add to a server's log.
  * @param {ViewModel} vm
  * @param {State} state
  * @param {string} id
@@ -56,14 +56,14 @@ export function incoming(vm, state, id) {
   return last > held ? [Math.max(held + 1, entries[0].index), last] : null;
 }
 
-/** What an entry without a command is for. @param {Entry} entry */
+/** Describe an entry, explaining the purpose of those without a command. @param {Entry} entry */
 function meaning(entry) {
   const { logs } = words;
   return entry.kind === "noop" ? logs.noopMeans : entry.kind === "configuration" ? logs.configurationMeans(fullText(entry)) : fullText(entry);
 }
 
 /**
- * One line about an entry: what it is, who holds it, when it was committed.
+ * Summarize an entry in one line: its content, the servers that have it, and its commit time.
  * @param {ViewModel} vm
  * @param {State} state
  * @param {Entry} entry

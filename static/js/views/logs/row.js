@@ -1,4 +1,4 @@
-// One server's row of the log matrix. Only the cells inside the window are built.
+// One server's row of the log matrix. Only the cells inside the window are rendered.
 
 import { words } from "../../words/en_panels.js";
 import { el, icon, roleGlyph, setAttribute, setHidden, setProperty, setText, termChip, termClass } from "../elements.js";
@@ -9,12 +9,12 @@ import { cellAt, cellLabel, fullText, isConflicting, lastIndex, shortText } from
  * @import { Columns } from "./model.js"
  */
 
-const STRIKE_MS = 1000; // what replaces the fall when motion is reduced
+const STRIKE_MS = 1000; // duration of the strike-through that replaces the fall under reduced motion
 
 /**
  * @typedef {object} RowProps
  * @property {string} id
- * @property {number} order its place among the rows, from 0
+ * @property {number} order the zero-based row number
  * @property {Server} server
  * @property {Server|null} above the server of the row above
  * @property {State} state
@@ -24,15 +24,15 @@ const STRIKE_MS = 1000; // what replaces the fall when motion is reduced
  * @property {"term"|"command"|"full"} size
  * @property {boolean} selected
  * @property {number|null} picked the selected entry of this row
- * @property {number|null} active the entry the keyboard is on
- * @property {string} pickable indices that may be picked as an answer, with commas; the chosen one ends in !
- * @property {[number, number]|null} ghosts indices on their way to this server
- * @property {boolean} falls entries that vanished are shown falling
+ * @property {number|null} active the entry with keyboard focus
+ * @property {string} pickable comma-separated indices that can be picked as an answer; the chosen one ends in "!"
+ * @property {[number, number]|null} ghosts the range of indices in flight to this server
+ * @property {boolean} falls whether to animate removed entries
  * @property {boolean} calm
  */
 
 /**
- * @typedef {object} Built
+ * @typedef {object} RenderedCell
  * @property {HTMLElement} node
  * @property {number} term
  * @property {string} look
@@ -52,7 +52,7 @@ export function createRow(id) {
   const note = mark("conf-note", true);
   const snap = el("span", { class: "snap", role: "gridcell", hidden: true });
   const node = el("div", { class: "mx-row", role: "row", "data-server": id }, header, snap, front, join, match, next, note);
-  /** @type {Map<number, Built>} */
+  /** @type {Map<number, RenderedCell>} */
   const cells = new Map();
   /** @type {HTMLElement[]} */
   let ghosts = [];
@@ -83,19 +83,19 @@ export function createRow(id) {
 function isSame(a, b) {
   const leader = (/** @type {RowProps} */ p) => p.columns.leader ? p.state.servers[p.columns.leader] : null;
   return looksSame(a.server, b.server) && a.above?.commit_index === b.above?.commit_index &&
-    leadsSame(leader(a), leader(b), a.id) && a.columns.base === b.columns.base && a.columns.leader === b.columns.leader && a.columns.asked === b.columns.asked && a.first === b.first && a.last === b.last && a.size === b.size &&
+    leaderLooksSame(leader(a), leader(b), a.id) && a.columns.base === b.columns.base && a.columns.leader === b.columns.leader && a.columns.asked === b.columns.asked && a.first === b.first && a.last === b.last && a.size === b.size &&
     a.selected === b.selected && a.picked === b.picked && a.active === b.active && a.pickable === b.pickable &&
     a.ghosts?.[0] === b.ghosts?.[0] && a.ghosts?.[1] === b.ghosts?.[1];
 }
 
-/** What a row shows of its server: most steps of a quiet run change only timers. @param {Server} a @param {Server} b */
+/** Compare the server fields that a row shows. Most steps of a quiet run change only timers. @param {Server} a @param {Server} b */
 function looksSame(a, b) {
   return a === b || (a.log === b.log && a.commit_index === b.commit_index && a.last_applied === b.last_applied &&
     a.durable_index === b.durable_index && a.term === b.term && a.role === b.role && a.up === b.up);
 }
 
-/** What a row shows of the leader. @param {Server|null} a @param {Server|null} b @param {string} id */
-function leadsSame(a, b, id) {
+/** Compare the leader fields that a row shows. @param {Server|null} a @param {Server|null} b @param {string} id */
+function leaderLooksSame(a, b, id) {
   const [one, two] = [a?.progress[id], b?.progress[id]];
   return a === b || (a?.log === b?.log && a?.term === b?.term && one?.match_index === two?.match_index && one?.next_index === two?.next_index);
 }
@@ -122,7 +122,7 @@ function updateHeader(parts, props, shown) {
 
 /**
  * @param {HTMLElement} node
- * @param {Map<number, Built>} cells
+ * @param {Map<number, RenderedCell>} cells
  * @param {RowProps} props
  * @param {RowProps|null} shown
  */
@@ -164,7 +164,7 @@ function updateCells(node, cells, props, shown) {
 }
 
 /**
- * The number of a column for screen readers: the row header is 1, a shared column of compacted entries 2.
+ * Return the ARIA column index of an entry. The row header is 1, and the shared snapshot column, if any, is 2.
  * @param {Columns} columns
  * @param {number} index
  */
@@ -175,7 +175,7 @@ export function columnOf(columns, index) {
 /**
  * @param {string} id
  * @param {number} index
- * @returns {Built}
+ * @returns {RenderedCell}
  */
 function buildCell(id, index) {
   const node = el("span", { role: "gridcell", id: `cell-${id}-${index}`, "data-index": index }, el("b", { class: "num" }), el("i", { class: "num" }));
@@ -183,7 +183,7 @@ function buildCell(id, index) {
 }
 
 /**
- * @param {Built} built
+ * @param {RenderedCell} built
  * @param {number} term
  * @param {string} look
  * @param {string} text
@@ -200,7 +200,7 @@ function fillCell(built, term, look, text, label) {
 }
 
 /**
- * A removed entry tips and falls away; with reduced motion it stands struck for a second.
+ * Animate a removed entry falling away. With reduced motion, strike it through for a second instead.
  * @param {HTMLElement} row
  * @param {HTMLElement} cell
  * @param {boolean} calm
@@ -239,7 +239,7 @@ function updateSnapshot(parts, props) {
 }
 
 /**
- * A line stands after each row's commitIndex; a piece joins it to the line of the row above.
+ * Draw a line after the row's commitIndex, and connect it to the line in the row above.
  * @param {Parts} parts
  * @param {RowProps} props
  */
@@ -254,7 +254,7 @@ function updateFrontier(parts, props) {
 }
 
 /**
- * What the leader believes of this follower, and where its log differs from the leader's.
+ * Draw the leader's matchIndex and nextIndex for this follower, and a note if their logs conflict.
  * @param {Parts} parts
  * @param {RowProps} props
  */
@@ -283,7 +283,7 @@ function updateMarks(parts, props) {
 }
 
 /**
- * Dotted outlines of the entries that the hovered message would bring.
+ * Draw dotted outlines for the entries that the hovered message would add.
  * @param {HTMLElement} node
  * @param {HTMLElement[]} ghosts
  * @param {RowProps} props

@@ -1,14 +1,14 @@
-// The edge between stage and logs: drag it, or move it with the arrow keys; a double click lets go of it.
+// The splitter between the stage and the logs. Drag it or use the arrow keys to resize; double-click to reset.
 
 import { words } from "../../words/en_panels.js";
 import { el, setAttribute } from "../elements.js";
 
-const LEAST_ROWS = 3;
-const MOST_PART = .6; // of the column it shares with the stage
+const MIN_ROWS = 3;
+const MAX_SHARE = .6; // fraction of the column shared with the stage
 const KEY_PX = 24;
 
 /**
- * @param {HTMLElement} root the panel whose height it sets
+ * @param {HTMLElement} root the panel to resize
  */
 export function createSplit(root) {
   const node = el("div", { class: "split", role: "separator", tabindex: 0, "aria-orientation": "horizontal", "aria-label": words.logs.split });
@@ -20,24 +20,24 @@ export function createSplit(root) {
     const row = Number.parseFloat(getComputedStyle(root).getPropertyValue("--row-h")) || 37;
     const stage = document.getElementById("stage")?.getBoundingClientRect().height ?? 0;
     const column = stage + root.getBoundingClientRect().height;
-    const least = 62 + LEAST_ROWS * row;
-    return [least, Math.max(least, column * MOST_PART)];
+    const min = 62 + MIN_ROWS * row;
+    return [min, Math.max(min, column * MAX_SHARE)];
   }
 
-  function tell() {
-    const [least, most] = bounds();
+  function updateAria() {
+    const [min, max] = bounds();
     const now = Math.round(root.getBoundingClientRect().height);
-    setAttribute(node, "aria-valuemin", String(Math.min(now, Math.round(least))));
-    setAttribute(node, "aria-valuemax", String(Math.max(now, Math.round(most))));
+    setAttribute(node, "aria-valuemin", String(Math.min(now, Math.round(min))));
+    setAttribute(node, "aria-valuemax", String(Math.max(now, Math.round(max))));
     setAttribute(node, "aria-valuenow", String(now));
   }
 
-  /** @param {number|null} wanted null: as high as its rows need */
+  /** @param {number|null} wanted the height, or null to fit the rows */
   function set(wanted) {
-    const [least, most] = bounds();
+    const [min, max] = bounds();
     root.classList.toggle("split-by-hand", wanted !== null);
-    root.style.height = wanted === null ? "" : `${Math.round(Math.max(least, Math.min(most, wanted)))}px`;
-    tell();
+    root.style.height = wanted === null ? "" : `${Math.round(Math.max(min, Math.min(max, wanted)))}px`;
+    updateAria();
   }
 
   node.addEventListener("pointerdown", (event) => {
@@ -56,7 +56,7 @@ export function createSplit(root) {
     event.preventDefault();
     event.stopPropagation();
   });
-  // the height follows the window and the number of rows as well
-  new ResizeObserver(tell).observe(root);
+  // The height also changes with the window size and the number of rows.
+  new ResizeObserver(updateAria).observe(root);
   return node;
 }

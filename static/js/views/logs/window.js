@@ -1,21 +1,21 @@
-// Which columns of the log matrix are in view. Cells have fixed sizes, so all of it is arithmetic.
+// Computes the visible columns of the log matrix. Cells have a fixed size, so none needs to be measured.
 
 /**
  * @import { Columns } from "./model.js"
  */
 
-const OVERSCAN = 8; // columns built beyond each edge of what is visible
+const OVERSCAN = 8; // extra columns rendered on each side of the visible range
 const AT_TAIL_PX = 4;
 
 export class LogWindow {
-  /** Stays at the newest entries until someone scrolls away. */
+  /** Whether the view follows the newest entries. Scrolling away turns this off. */
   follow = true;
   left = 0;
   #width = 0;
   #cell = 46;
   #head = 84;
   #snap = 70;
-  #note = 0; // what the note on a conflict needs beyond the last column
+  #note = 0; // width of the conflict note after the last column
   /** @type {Columns} */
   #columns = { base: 0, last: 0, count: 1, noted: false, leader: null };
 
@@ -29,7 +29,7 @@ export class LogWindow {
   }
 
   /**
-   * Reads the sizes from the style sheet; a cell is never measured.
+   * Read the sizes from the style sheet's custom properties.
    * @param {HTMLElement} root
    */
   measure(root) {
@@ -52,7 +52,7 @@ export class LogWindow {
     return this.#columns.base > 0 ? this.#snap : 0;
   }
 
-  /** The space beside the row headers. */
+  /** The width available beside the row headers. */
   get #room() {
     return this.#width - this.#head;
   }
@@ -77,11 +77,11 @@ export class LogWindow {
     this.follow = this.left >= this.furthest - AT_TAIL_PX;
   }
 
-  /** Takes over what the user scrolled. @returns {boolean} whether anything moved */
+  /** Adopt the element's scroll position after the user scrolled. @returns {boolean} whether it changed */
   adopt() {
     if (Math.abs(this.wrap.scrollLeft - this.left) < 2) return false;
     this.left = this.wrap.scrollLeft;
-    // when cells shrink, the browser itself scrolls back to their new end
+    // When cells shrink, the browser clamps the scroll position to the new end.
     this.follow = this.left >= Math.min(this.furthest, this.wrap.scrollWidth - this.wrap.clientWidth) - AT_TAIL_PX;
     return true;
   }
@@ -93,7 +93,7 @@ export class LogWindow {
     return [Math.max(base + 1, first), base + Math.ceil((this.left + this.#room - this.#snapWidth) / this.#cell)];
   }
 
-  /** @returns {[number, number]} the first and the last index to build */
+  /** @returns {[number, number]} the first and the last index to render */
   get built() {
     const [from, to] = this.visible;
     const { base, count } = this.#columns;

@@ -1,5 +1,5 @@
-// Lifelines and arrows on a canvas, for windows with more marks than a document can move. The same
-// tokens as the style sheet, read once for each theme.
+// Paints lifelines and arrows on a canvas when there are too many marks for SVG. The colours come from the style sheet's tokens, read once
+// per theme.
 
 /** @import { Frame } from "./frame.js" */
 /** @import { Arrow, Scene, Segment } from "./scene.js" */
@@ -28,16 +28,16 @@ function readColours(parent, term) {
 
 export class Canvas {
   node = el("canvas", { class: "st-canvas", "aria-hidden": "true" });
-  #pen = /** @type {CanvasRenderingContext2D} */ (this.node.getContext("2d"));
+  #context = /** @type {CanvasRenderingContext2D} */ (this.node.getContext("2d"));
   /** @type {Map<string, Colours>} */
   #colours = new Map();
   #theme = "";
 
   /**
-   * @param {Scene|null} scene null: nothing is painted here
+   * @param {Scene|null} scene null hides the canvas
    * @param {Frame} frame
    * @param {Piece[]} folds
-   * @param {number} until along, where time ends
+   * @param {number} until the position along the axis at which time ends
    * @param {string} theme
    */
   draw(scene, frame, folds, until, theme) {
@@ -51,47 +51,47 @@ export class Canvas {
       [this.node.width, this.node.height] = [Math.round(width * ratio), Math.round(height * ratio)];
       [this.node.style.width, this.node.style.height] = [`${width}px`, `${height}px`];
     }
-    const pen = this.#pen;
-    pen.setTransform(ratio, 0, 0, ratio, 0, 0);
-    pen.clearRect(0, 0, width, height);
-    pen.setTransform(ratio, 0, 0, ratio, origin.x * ratio, origin.y * ratio);
-    this.#ground(frame, folds);
+    const context = this.#context;
+    context.setTransform(ratio, 0, 0, ratio, 0, 0);
+    context.clearRect(0, 0, width, height);
+    context.setTransform(ratio, 0, 0, ratio, origin.x * ratio, origin.y * ratio);
+    this.#background(frame, folds);
     for (const segment of scene.segments) this.#segment(segment, frame);
-    pen.save();
+    context.save();
     const edge = frame.box(-20, until, 0, frame.breadth);
-    pen.beginPath();
-    pen.rect(edge.x, edge.y, edge.width, edge.height);
-    pen.clip();
+    context.beginPath();
+    context.rect(edge.x, edge.y, edge.width, edge.height);
+    context.clip();
     for (const arrow of scene.arrows) this.#arrow(arrow, frame);
-    pen.restore();
-    pen.restore();
+    context.restore();
+    context.restore();
   }
 
-  /** The ground and the folds, and nothing outside of them. @param {Frame} frame @param {Piece[]} folds */
-  #ground(frame, folds) {
-    const pen = this.#pen;
-    const { surface, bg } = this.#of(0);
-    pen.save();
-    pen.beginPath();
+  /** Paint the background and the folds, and clip further drawing to that area. @param {Frame} frame @param {Piece[]} folds */
+  #background(frame, folds) {
+    const context = this.#context;
+    const { surface, bg } = this.#coloursOf(0);
+    context.save();
+    context.beginPath();
     const { x, y, width, height } = frame.box(frame.begins, frame.ends, 0, frame.breadth);
-    pen.rect(x, y, width, height);
-    pen.clip();
-    pen.fillStyle = surface;
+    context.rect(x, y, width, height);
+    context.clip();
+    context.fillStyle = surface;
     for (const [near, far] of frame.ranges(frame.scroll)) {
       const ground = frame.box(frame.begins, frame.ends, near, far);
-      pen.beginPath();
-      pen.roundRect(ground.x, ground.y, ground.width, ground.height, 10);
-      pen.fill();
+      context.beginPath();
+      context.roundRect(ground.x, ground.y, ground.width, ground.height, 10);
+      context.fill();
     }
-    pen.fillStyle = bg;
+    context.fillStyle = bg;
     for (const fold of folds) {
       const band = frame.box(fold.from, fold.to, frame.top, frame.bottom);
-      pen.fillRect(band.x, band.y, band.width, band.height);
+      context.fillRect(band.x, band.y, band.width, band.height);
     }
   }
 
   /** @param {number} term */
-  #of(term) {
+  #coloursOf(term) {
     const name = termClass(term);
     const known = this.#colours.get(name);
     if (known) return known;
@@ -102,68 +102,68 @@ export class Canvas {
 
   /** @param {Segment} segment @param {Frame} frame */
   #segment({ look, term, paused, dim, from, to, across }, frame) {
-    const pen = this.#pen;
-    const colours = this.#of(term);
-    pen.globalAlpha = (dim ? DIM : 1) * (paused ? 0.6 : 1);
-    pen.beginPath();
+    const context = this.#context;
+    const colours = this.#coloursOf(term);
+    context.globalAlpha = (dim ? DIM : 1) * (paused ? 0.6 : 1);
+    context.beginPath();
     if (look === "down") {
       const [one, two] = [frame.point(from, across), frame.point(to, across)];
-      pen.moveTo(one.x, one.y);
-      pen.lineTo(two.x, two.y);
-      [pen.strokeStyle, pen.lineWidth] = [colours["line-strong"], 1.5];
-      pen.setLineDash([1.5, 4]);
-      pen.stroke();
+      context.moveTo(one.x, one.y);
+      context.lineTo(two.x, two.y);
+      [context.strokeStyle, context.lineWidth] = [colours["line-strong"], 1.5];
+      context.setLineDash([1.5, 4]);
+      context.stroke();
     } else {
       const { x, y, width, height } = frame.box(from, to, across - HALF[look], across + HALF[look]);
-      pen.roundRect(x, y, width, height, 3);
-      pen.fillStyle = { follower: colours["term-cell"], leader: colours.term, candidate: colours["term-tint"], pre_candidate: colours.surface }[look];
-      pen.fill();
-      [pen.strokeStyle, pen.lineWidth] = [colours["term-ink"], look === "follower" ? 1 : look === "leader" ? 1.25 : 2];
-      pen.setLineDash(look === "pre_candidate" ? [4, 3] : []);
-      pen.stroke();
+      context.roundRect(x, y, width, height, 3);
+      context.fillStyle = { follower: colours["term-cell"], leader: colours.term, candidate: colours["term-tint"], pre_candidate: colours.surface }[look];
+      context.fill();
+      [context.strokeStyle, context.lineWidth] = [colours["term-ink"], look === "follower" ? 1 : look === "leader" ? 1.25 : 2];
+      context.setLineDash(look === "pre_candidate" ? [4, 3] : []);
+      context.stroke();
     }
-    pen.setLineDash([]);
-    pen.globalAlpha = 1;
+    context.setLineDash([]);
+    context.globalAlpha = 1;
   }
 
   /** @param {Arrow} arrow @param {Frame} frame */
   #arrow(arrow, frame) {
-    const pen = this.#pen;
+    const context = this.#context;
     const { flight, from, to, dim, lit, end } = arrow;
-    const colours = this.#of(flight.term);
+    const colours = this.#coloursOf(flight.term);
     const [one, two] = [frame.point(from.along, from.across), frame.point(to.along, to.across)];
-    pen.globalAlpha = dim ? DIM : 1;
-    [pen.strokeStyle, pen.lineWidth] = [colours["term-ink"], lit ? 2.8 : 1.4];
-    pen.setLineDash(isPreVote(flight.look) ? [4, 3] : []);
-    pen.beginPath();
-    pen.moveTo(one.x, one.y);
-    pen.lineTo(two.x, two.y);
-    pen.stroke();
-    pen.setLineDash([]);
+    context.globalAlpha = dim ? DIM : 1;
+    [context.strokeStyle, context.lineWidth] = [colours["term-ink"], lit ? 2.8 : 1.4];
+    context.setLineDash(isPreVote(flight.look) ? [4, 3] : []);
+    context.beginPath();
+    context.moveTo(one.x, one.y);
+    context.lineTo(two.x, two.y);
+    context.stroke();
+    context.setLineDash([]);
     this.#stamp(two, end === "head" ? Math.atan2(two.y - one.y, two.x - one.x) : 0, () => {
-      if (end === "head") [pen.fillStyle] = [colours["term-ink"]];
-      else [pen.strokeStyle, pen.lineWidth] = [colours.fault, 2.4];
-      if (end === "head") pen.fill(new Path2D(HEAD));
-      else if (end === "cross") pen.stroke(new Path2D(CROSS));
+      if (end === "head") [context.fillStyle] = [colours["term-ink"]];
+      else [context.strokeStyle, context.lineWidth] = [colours.fault, 2.4];
+      if (end === "head") context.fill(new Path2D(HEAD));
+      else if (end === "cross") context.stroke(new Path2D(CROSS));
     });
     const { shape, mark, hollow } = glyphOf(flight.look);
     if (arrow.glyph) this.#stamp(frame.point(arrow.glyph.along, arrow.glyph.across), 0, () => {
-      pen.fillStyle = hollow ? colours.surface : colours.term;
-      [pen.strokeStyle, pen.lineWidth] = [colours["term-ink"], 1.25];
-      pen.fill(new Path2D(shape));
-      pen.setLineDash(hollow && !mark ? [2, 1.5] : []);
-      pen.stroke(new Path2D(shape));
-      if (mark) pen.stroke(new Path2D(mark));
+      context.fillStyle = hollow ? colours.surface : colours.term;
+      [context.strokeStyle, context.lineWidth] = [colours["term-ink"], 1.25];
+      context.fill(new Path2D(shape));
+      context.setLineDash(hollow && !mark ? [2, 1.5] : []);
+      context.stroke(new Path2D(shape));
+      if (mark) context.stroke(new Path2D(mark));
     });
-    pen.globalAlpha = 1;
+    context.globalAlpha = 1;
   }
 
   /** @param {{x: number, y: number}} at @param {number} turn @param {() => void} draw */
   #stamp({ x, y }, turn, draw) {
-    this.#pen.save();
-    this.#pen.translate(x, y);
-    this.#pen.rotate(turn);
+    this.#context.save();
+    this.#context.translate(x, y);
+    this.#context.rotate(turn);
     draw();
-    this.#pen.restore();
+    this.#context.restore();
   }
 }

@@ -1,4 +1,4 @@
-// Two branches beside each other: what they share, where they part, and what first differs. Pure.
+// Compares two branches: their shared steps, the fork, and the first difference. No DOM access.
 
 /** @import { Event, Step } from "../../state_types.js" */
 /** @import { History } from "./history.js" */
@@ -8,14 +8,14 @@
  * @typedef {object} Pair
  * @property {History[]} histories of the two branches, the upper one first
  * @property {number} fork_us
- * @property {{position: number, time_us: number}[]} differs where the first difference is, in each of them
+ * @property {{position: number, time_us: number}[]} differs the first differing step of each branch
  */
 
-/** What names a thing within one branch alone, and is no difference. */
-const NAMES_ONLY = new Set(["id", "write", "copy", "serial", "round"]);
+/** Fields that only identify something within one branch, and are ignored in comparisons. */
+const ID_FIELDS = new Set(["id", "write", "copy", "serial", "round"]);
 
 /**
- * How many steps two branches share: those are the same objects.
+ * Count the steps that two branches share. Shared steps are the same objects, so identity is enough.
  * @param {Step[]} one
  * @param {Step[]} two
  */
@@ -31,15 +31,14 @@ export function sharedSteps(one, two) {
 }
 
 /** @param {Event[]} events */
-const tell = (events) => JSON.stringify(events, (key, value) => (NAMES_ONLY.has(key) ? undefined : value));
+const serialize = (events) => JSON.stringify(events, (key, value) => (ID_FIELDS.has(key) ? undefined : value));
 
 /**
- * The earliest step that differs between the two branches. What somebody did is the
- * change itself, and not a difference that it made.
+ * Return the earliest step that differs between two branches. Interventions are skipped, because they cause the difference.
  * @param {Step[]} one
  * @param {Step[]} two
  * @param {number} shared
- * @returns {Step[]} one of each branch, or of the one that has it
+ * @returns {Step[]} one step per branch, or a single step if only one branch has it
  */
 export function firstDifference(one, two, shared) {
   /** @param {Step[]} steps */
@@ -47,13 +46,13 @@ export function firstDifference(one, two, shared) {
   const [left, right] = [own(one), own(two)];
   for (let i = 0; i < Math.min(left.length, right.length); i++) {
     if (left[i].time_us !== right[i].time_us) return [left[i].time_us < right[i].time_us ? left[i] : right[i]];
-    if (tell(left[i].events) !== tell(right[i].events)) return [left[i], right[i]];
+    if (serialize(left[i].events) !== serialize(right[i].events)) return [left[i], right[i]];
   }
   return [];
 }
 
 /**
- * The times at which something interesting happened in either branch, and that at which they part, in order.
+ * Return the sorted times of the fork and of the interesting events in either branch.
  * @param {History[]} histories
  * @param {number} fork_us
  */

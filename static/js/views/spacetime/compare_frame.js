@@ -1,13 +1,13 @@
-// The frame of two branches: what they share in the middle, then a panel for each, one above the other.
+// The layout for comparing two branches: the shared history, vertically centred, followed by two stacked panels.
 
 import { Frame } from "./frame.js";
 
-/** Over each panel stands its name. */
+/** The height of a panel's title. */
 const TITLE = 22;
-const MOST_APART = 58;
-/** The ways from the shared lanes to the panels take this much along. */
+const MAX_LANE_SPACING = 58;
+/** The length of the curves that connect the shared lanes to the panels. */
 export const GAP = 128;
-/** A panel begins a little before its marks. */
+/** The padding before a panel's first marks. */
 export const BEFORE = 10;
 
 /** @typedef {{lanes: Map<string, number>, top: number, bottom: number}} Panel */
@@ -15,7 +15,7 @@ export const BEFORE = 10;
 export class CompareFrame extends Frame {
   /** @type {Panel[]} */
   panels = [];
-  /** Where the shared history ends and where the panels begin, along. */
+  /** The positions along the axis where the shared history ends and the panels begin. */
   gap = { from: Infinity, to: Infinity };
   shared = { top: 0, bottom: 0 };
 
@@ -23,13 +23,13 @@ export class CompareFrame extends Frame {
    * @param {string[]} servers
    * @param {number} width
    * @param {number} height
-   * @param {number} current which of the panels is of the branch on show
+   * @param {number} current the index of the current branch's panel
    */
   constructor(servers, width, height, current) {
     super(servers, width, height, false);
     this.current = current;
     const room = this.breadth - this.head - this.foot;
-    const apart = Math.min(MOST_APART, (room / 2 - TITLE) / Math.max(1, servers.length));
+    const apart = Math.min(MAX_LANE_SPACING, (room / 2 - TITLE) / Math.max(1, servers.length));
     const size = apart * servers.length;
     const slack = Math.max(0, room - 2 * (size + TITLE)) / 2;
     /** @param {number} top @returns {Panel} */

@@ -1,4 +1,4 @@
-// Keeps the history of the branch that the one on show is compared with, and makes one scene of both.
+// Builds the history of the compared branch, and combines both branches into one scene.
 
 /** @import { ViewModel } from "../../view_types.js" */
 /** @import { Pair } from "./compare.js" */
@@ -10,11 +10,11 @@
 import { createFold } from "../fold.js";
 import { firstDifference, sharedSteps } from "./compare.js";
 import { emptyHistory, takeStep } from "./history.js";
-import { sceneOf, together } from "./scene.js";
+import { sceneOf, mergeScenes } from "./scene.js";
 
 /** @typedef {Pair & {names: string[], current: number, shared: number}} Compared */
 
-/** Follows the other branch beside the one on show. */
+/** Tracks the branch that the current one is compared with. */
 export class Comparison {
   /** @type {ViewModel|null} */
   #vm = null;
@@ -25,7 +25,7 @@ export class Comparison {
 
   /**
    * @param {ViewModel} vm
-   * @param {History} history of the branch on show
+   * @param {History} history of the current branch
    * @returns {Compared|null}
    */
   update(vm, history) {
@@ -47,11 +47,11 @@ export class Comparison {
 }
 
 /**
- * What is shared once, in the middle, then each branch in its panel.
+ * Return one scene with the shared history, followed by each branch in its own panel.
  * @param {Compared} compared
  * @param {TimeScale} scale
  * @param {CompareFrame} frame
- * @param {Part} part of the branch on show
+ * @param {Part} part of the current branch
  * @returns {Scene}
  */
 export function sceneOfBoth({ histories, current }, scale, frame, part) {
@@ -63,5 +63,5 @@ export function sceneOfBoth({ histories, current }, scale, frame, part) {
     const { lanes } = frame.panels[i];
     return sceneOf(history, scale, { ...part, lanes, from: Math.max(part.from, to), begins: to, ends: scale.at(until_us), until_us, name: `${i} `, foreign, cone: foreign ? null : part.cone, selected: foreign ? null : part.selected });
   });
-  return together([before, ...after]);
+  return mergeScenes([before, ...after]);
 }

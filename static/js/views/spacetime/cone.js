@@ -1,6 +1,5 @@
-// The causal cone of an event: what happened before it, or what it led to, by the order of events at
-// each server and by messages, and by nothing else. A cone meets a server's life in one piece, so
-// that a bound for each server tells all of it.
+// The causal cone of an event: its causes or its effects under the happened-before relation. On each server the cone is a contiguous range
+// of events, so one bound per server describes it completely.
 
 /** @import { Flight, Happening, History, Mark } from "./history.js" */
 
@@ -10,15 +9,15 @@ import { countUpTo } from "../fold.js";
  * @typedef {"causes"|"effects"} Direction
  * @typedef {object} Cone
  * @property {Direction} direction
- * @property {number} position the event it is of
- * @property {Map<string, Mark>} bounds the last (or first) event of each server that belongs to it
+ * @property {number} position the position of the event at its tip
+ * @property {Map<string, Mark>} bounds each server's last (for causes) or first (for effects) event in the cone
  */
 
 /**
  * @param {History} history
  * @param {number} position
  * @param {Direction} direction
- * @returns {Cone|null} null for an event that happened at no server
+ * @returns {Cone|null} null if the event involves no server
  */
 export function coneOf(history, position, direction) {
   const { happenings } = history;
@@ -26,8 +25,8 @@ export function coneOf(history, position, direction) {
   const here = happenings[place];
   if (here?.position !== position || here.servers.length === 0) return null;
   const bounds = new Map(here.servers.map((id) => [id, markOf(here)]));
-  if (direction === "causes") goBack(happenings, place, bounds);
-  else goOn(happenings, place, bounds);
+  if (direction === "causes") traceCauses(happenings, place, bounds);
+  else traceEffects(happenings, place, bounds);
   return { direction, position, bounds };
 }
 
@@ -35,7 +34,7 @@ export function coneOf(history, position, direction) {
 const markOf = ({ position, time_us }) => ({ position, time_us });
 
 /** @param {Happening[]} happenings @param {number} place @param {Map<string, Mark>} bounds */
-function goBack(happenings, place, bounds) {
+function traceCauses(happenings, place, bounds) {
   for (let i = place; i >= 0; i--) {
     const { arrived, position } = happenings[i];
     if (!arrived || position > (bounds.get(arrived.to)?.position ?? -1)) continue;
@@ -44,7 +43,7 @@ function goBack(happenings, place, bounds) {
 }
 
 /** @param {Happening[]} happenings @param {number} place @param {Map<string, Mark>} bounds */
-function goOn(happenings, place, bounds) {
+function traceEffects(happenings, place, bounds) {
   for (let i = place; i < happenings.length; i++) {
     const { arrived } = happenings[i];
     if (!arrived || bounds.has(arrived.to)) continue;
@@ -52,13 +51,13 @@ function goOn(happenings, place, bounds) {
   }
 }
 
-/** Whether a message carries the cone from one life to another. @param {Cone} cone @param {Flight} flight */
+/** Return whether a message is part of the cone. @param {Cone} cone @param {Flight} flight */
 export function carries({ direction, bounds }, flight) {
   if (direction === "effects") return flight.lost === null && flight.sent.position >= (bounds.get(flight.from)?.position ?? Infinity);
   return flight.received !== null && flight.received.position <= (bounds.get(flight.to)?.position ?? -1);
 }
 
-/** Whether an event at a server belongs to the cone. @param {Cone} cone @param {string} server @param {number} position */
+/** Return whether a server's event is part of the cone. @param {Cone} cone @param {string} server @param {number} position */
 export function holds({ direction, bounds }, server, position) {
   const bound = bounds.get(server)?.position;
   return bound !== undefined && (direction === "causes" ? position <= bound : position >= bound);

@@ -1,5 +1,4 @@
-// What two branches need besides their marks: the ways on which each lifeline splits, the names of the
-// panels, where they part, and the first difference.
+// The extra marks of a branch comparison: the curves where lifelines split, the panel titles, the fork and the first difference.
 
 /** @import { CompareFrame } from "./compare_frame.js" */
 /** @import { Compared } from "./comparison.js" */
@@ -14,20 +13,20 @@ import { spanAt } from "./history.js";
 
 const TITLE_SIZE = 14;
 const FORK_SIZE = 11.5;
-/** What stands in the same line keeps this far apart. */
-const APART = 10;
+/** The minimum gap between labels on the same line. */
+const LABEL_GAP = 10;
 
-/** @typedef {{key: string, look: string, d: string}} Way */
+/** @typedef {{key: string, look: string, d: string}} Curve */
 /** @typedef {{key: string, name: string, more: string, x: number, y: number}} Title */
 
 export class CompareMarks {
-  #ways = svg("g", { class: "ways" });
+  #curves = svg("g", { class: "ways" });
   #titles = svg("g");
   #fork = svg("g", { class: "forkmark" }, svg("path"), svg("text"));
   #differs = svg("g", { class: "firstdiff" }, svg("path"), svg("rect", { rx: 4, height: 20 }), svg("text", {}, words.compare.firstDifference));
-  node = svg("g", {}, this.#ways, this.#fork, this.#titles, this.#differs);
-  #joinWays = createJoin(this.#ways, {
-    key: (/** @type {Way} */ way) => way.key,
+  node = svg("g", {}, this.#curves, this.#fork, this.#titles, this.#differs);
+  #joinCurves = createJoin(this.#curves, {
+    key: (/** @type {Curve} */ curve) => curve.key,
     enter: () => svg("path"),
     update: (node, { look, d }) => {
       setAttribute(node, "class", look);
@@ -54,7 +53,7 @@ export class CompareMarks {
   draw(compared, frame, scale, names) {
     setAttribute(this.node, "display", compared ? null : "none");
     if (!compared) return;
-    this.#joinWays(waysOf(compared, frame));
+    this.#joinCurves(curvesOf(compared, frame));
     const { from, to } = frame.gap;
     const x = Math.max(to, frame.scroll + 4);
     const titles = compared.names.map((name, i) => ({ key: name, name, more: names.get(name) ?? "", x, y: frame.panels[i].top - (i === 0 ? 23 : 8) }));
@@ -62,14 +61,14 @@ export class CompareMarks {
     const [line, says] = this.#fork.children;
     setAttribute(line, "d", `M${from},${frame.shared.top - 14}V${frame.shared.bottom}`);
     setText(says, words.compare.fork(compared.fork_us));
-    // where little came before the fork, its name begins where the ground does
+    // If the fork is near the start, keep its label inside the drawing.
     const half = textWidth(words.compare.fork(compared.fork_us), FORK_SIZE, 650) / 2;
     setAttribute(says, "x", Math.max(from, Math.min(from + half, frame.begins + half)).toFixed(1));
     setAttribute(says, "y", (frame.shared.top - 20).toFixed(1));
     this.#drawDifference(compared, frame, scale, endOf(titles[1]));
   }
 
-  /** @param {Compared} compared @param {CompareFrame} frame @param {TimeScale} scale @param {number} free where the title between the panels ends */
+  /** @param {Compared} compared @param {CompareFrame} frame @param {TimeScale} scale @param {number} free the x position at which the lower panel's title ends */
   #drawDifference({ differs }, frame, scale, free) {
     const [first] = differs;
     setAttribute(this.#differs, "display", first ? null : "none");
@@ -77,7 +76,7 @@ export class CompareMarks {
     const along = scale.at(first.time_us);
     const [line, box, says] = this.#differs.children;
     const width = textWidth(words.compare.firstDifference, 11, 600) + 16;
-    const left = Math.max(along - width / 2, free + APART);
+    const left = Math.max(along - width / 2, free + LABEL_GAP);
     const middle = (frame.panels[0].bottom + frame.panels[1].top - 12) / 2 - 3;
     setAttribute(line, "d", `M${along.toFixed(1)},${frame.top}V${frame.bottom}`);
     setAttribute(box, "x", left.toFixed(1));
@@ -91,8 +90,11 @@ export class CompareMarks {
 /** @param {Title} title */
 const endOf = ({ name, more, x }) => x + textWidth(name, TITLE_SIZE, 720) + (more ? 8 + textWidth(more, 12.5, 450) : 0);
 
-/** Each lifeline splits along a cubic whose control points are at half the width. @param {Compared} compared @param {CompareFrame} frame @returns {Way[]} */
-function waysOf({ histories, current, fork_us }, frame) {
+/**
+ * Return the curves along which each lifeline splits: cubic Béziers with control points at half the width.
+ * @param {Compared} compared @param {CompareFrame} frame @returns {Curve[]}
+ */
+function curvesOf({ histories, current, fork_us }, frame) {
   const { from, to } = frame.gap;
   const end = to - BEFORE + 4;
   const middle = (from + end) / 2;

@@ -1,4 +1,4 @@
-// The marks of a scene as SVG: lifelines, arrows, discs, signs and the titles in leaders' bars.
+// Draws a scene as SVG: lifelines, arrows, term discs, signs, and the titles in leaders' bars.
 
 /** @import { Frame } from "./frame.js" */
 /** @import { Arrow, Disc, Scene, Segment, Sign, Title } from "./scene.js" */
@@ -9,10 +9,10 @@ import { setAttribute, setText, svg, termClass } from "../elements.js";
 import { CROSS, glyphOf, HEAD, isPreVote } from "./glyphs.js";
 import { HALF } from "./scene.js";
 
-/** Room for the text of a commit. */
+/** The width reserved for a commit's label. */
 const COMMIT_ROOM = 120;
 
-/** The angle of an arrow, in degrees. @param {Frame} frame @param {Arrow} arrow */
+/** Return the angle of an arrow, in degrees. @param {Frame} frame @param {Arrow} arrow */
 function angleOf(frame, { from, to }) {
   const one = frame.point(from.along, from.across);
   const two = frame.point(to.along, to.across);
@@ -83,7 +83,10 @@ function newSign({ kind, index }, frame) {
   return svg("g", {}, stem, svg("text", {}, words.commits(index)));
 }
 
-/** A commit's text stands after its mark, or before it where there is no room. @param {Element} node @param {Sign} sign @param {Frame} frame */
+/**
+ * Place a commit's label after its mark, or before it if there is no room.
+ * @param {Element} node @param {Sign} sign @param {Frame} frame
+ */
 function placeCommit(node, { along, across }, frame) {
   const text = /** @type {Element} */ (node.lastElementChild);
   const { x } = frame.point(along, across);
@@ -103,7 +106,7 @@ function placeTitle(node, { server, term, whole, along, across }, frame) {
   setText(node, whole ? words.leads(server, term) : words.leadsShort(server, term));
 }
 
-/** The layers that a body of SVG is made of, from bottom to top. */
+/** The SVG layers of a scene, from bottom to top. */
 export class Marks {
   lives = svg("g", { class: "lives" });
   titles = svg("g", { class: "titles" });
@@ -137,8 +140,8 @@ export class Marks {
 
   /**
    * @param {Scene} scene
-   * @param {Frame} frame of the same direction as before
-   * @param {boolean} body whether lifelines and arrows are drawn here, and not on the canvas
+   * @param {Frame} frame must have the same orientation as before
+   * @param {boolean} body whether to draw lifelines and arrows here instead of on the canvas
    */
   draw(scene, frame, body) {
     this.#frame = frame;

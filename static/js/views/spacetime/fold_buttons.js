@@ -1,4 +1,4 @@
-// A button over each fold in view: what it hides, and a click that opens it.
+// A button on each visible fold, which summarizes the hidden events and expands the fold.
 
 /** @import { Frame } from "./frame.js" */
 /** @import { History } from "./history.js" */
@@ -9,8 +9,8 @@ import { words } from "../../words/en_spacetime.js";
 import { el, setAttribute, setText } from "../elements.js";
 import { hiddenBy, nameOfFold } from "./time_scale.js";
 
-/** A label needs this much room beside the next one. */
-const ROOM = 118;
+/** The minimum distance between two labels. */
+const MIN_LABEL_SPACING = 118;
 
 /** @typedef {{fold: Piece, name: number, bare: boolean, folded: string, hides: string}} Item */
 
@@ -42,7 +42,7 @@ export class FoldButtons {
     const items = [];
     for (const fold of hidden ? [] : folds) {
       const middle = (fold.from + fold.to) / 2;
-      const bare = !frame.turned && middle - last < ROOM;
+      const bare = !frame.turned && middle - last < MIN_LABEL_SPACING;
       if (!bare) last = middle;
       items.push({ fold, name: nameOfFold(history, fold), bare, folded: words.folded(fold.to_us - fold.from_us), hides: words.hides(hiddenBy(history, fold)) });
     }

@@ -1,29 +1,30 @@
-// The position of the drawing in its box: time to the right, or downwards on a phone. Pure geometry.
+// Maps the drawing's coordinates to the screen. "Along" is the direction of time, which runs to the right, or downwards on a phone.
+// "Across" is the direction in which the servers are stacked. Pure geometry.
 
 /** @typedef {{along: number, across: number}} Place */
 /** @typedef {{x: number, y: number}} Point */
 
-/** What is left free before time begins, above the first lane, below the last, and after the end. */
+/** The margins before the start of time, above the first lane, below the last lane, and after the end. */
 const MARGINS = {
   wide: { lead: 50, head: 30, foot: 38, tail: 90 },
   tall: { lead: 34, head: 40, foot: 12, tail: 70 },
 };
-/** The ground is a little longer than what is in view, and stays off the edge of the stage. */
+/** The background starts slightly before the visible range, and ends short of the stage's edge. */
 const [BEFORE, AFTER] = [11, 12];
-const MOST_APART = 104;
-const LEAST_APART = 22;
+const MAX_LANE_SPACING = 104;
+const MIN_LANE_SPACING = 22;
 
 export class Frame {
-  /** @type {Map<string, number>} server to its place across */
+  /** @type {Map<string, number>} each server's position across */
   lanes = new Map();
-  /** How far the drawing is scrolled, along. */
+  /** The scroll position along the axis. */
   scroll = 0;
 
   /**
    * @param {string[]} servers
    * @param {number} width
    * @param {number} height
-   * @param {boolean} turned time runs down
+   * @param {boolean} turned whether time runs downwards
    */
   constructor(servers, width, height, turned) {
     this.width = width;
@@ -31,11 +32,11 @@ export class Frame {
     this.turned = turned;
     Object.assign(this, turned ? MARGINS.tall : MARGINS.wide);
     const room = this.breadth - this.head - this.foot;
-    const apart = Math.max(LEAST_APART, Math.min(turned ? room : MOST_APART, room / Math.max(1, servers.length)));
-    const first = this.head + Math.max(0, room - apart * servers.length) / 2 + apart / 2;
-    servers.forEach((id, i) => this.lanes.set(id, first + i * apart));
-    this.top = first - apart / 2;
-    this.bottom = first + apart * (servers.length - 0.5);
+    const spacing = Math.max(MIN_LANE_SPACING, Math.min(turned ? room : MAX_LANE_SPACING, room / Math.max(1, servers.length)));
+    const first = this.head + Math.max(0, room - spacing * servers.length) / 2 + spacing / 2;
+    servers.forEach((id, i) => this.lanes.set(id, first + i * spacing));
+    this.top = first - spacing / 2;
+    this.bottom = first + spacing * (servers.length - 0.5);
   }
 
   lead = 0;
@@ -43,27 +44,30 @@ export class Frame {
   foot = 0;
   tail = 0;
 
-  /** The lanes of the branch on show, at a place along. @param {number} _along */
+  /** Return the lanes of the current branch at a position along the axis. @param {number} _along */
   lanesAt(_along) {
     return this.lanes;
   }
 
-  /** From where to where across the ground reaches, at a place along. @param {number} _along @returns {[number, number][]} */
+  /**
+   * Return the ranges across that have a background, at a position along the axis.
+   * @param {number} _along @returns {[number, number][]}
+   */
   ranges(_along) {
     return [[this.top, this.bottom]];
   }
 
-  /** The size of the box across time. */
+  /** The size of the box perpendicular to time. */
   get breadth() {
     return this.turned ? this.width : this.height;
   }
 
-  /** How much of time's direction is in view. */
+  /** The visible length of the time axis. */
   get view() {
     return (this.turned ? this.height : this.width) - this.lead;
   }
 
-  /** Where the ground begins and ends, along. */
+  /** The start of the background along the axis. `ends` is its end. */
   get begins() {
     return this.scroll - BEFORE;
   }
@@ -72,7 +76,7 @@ export class Frame {
     return this.scroll + this.view - AFTER;
   }
 
-  /** The part of the axis in view, with a little on each side. */
+  /** The start of the visible range, with a small margin. `to` is its end. */
   get from() {
     return this.scroll - 24;
   }
@@ -86,13 +90,13 @@ export class Frame {
     return this.turned ? { x: across, y: along } : { x: along, y: across };
   }
 
-  /** The way to write a place of the body in a path or a transform. @param {number} along @param {number} across */
+  /** Format a position for an SVG path or transform. @param {number} along @param {number} across */
   text(along, across) {
     const { x, y } = this.point(along, across);
     return `${x.toFixed(1)},${y.toFixed(1)}`;
   }
 
-  /** Where the body begins, in the box. */
+  /** The origin of the scrolled content, relative to the box. */
   get origin() {
     return this.point(this.lead - this.scroll, 0);
   }
@@ -103,7 +107,10 @@ export class Frame {
     return { along: along - this.lead + this.scroll, across };
   }
 
-  /** A box around a stretch along, from one place across to another. @param {number} from @param {number} to @param {number} near @param {number} far */
+  /**
+   * Return the rectangle that spans `from` to `to` along the axis, and `near` to `far` across it.
+   * @param {number} from @param {number} to @param {number} near @param {number} far
+   */
   box(from, to, near, far) {
     const one = this.point(from, near);
     const two = this.point(to, far);

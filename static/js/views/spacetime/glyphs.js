@@ -1,4 +1,4 @@
-// The small silhouettes of messages, as paths, so that a drawing, a canvas and a saved file share them.
+// Small message shapes as path data, shared by the SVG drawing, the canvas and the exported file.
 
 /** @param {number} half */
 const diamond = (half) => `M0,${-half}L${half},0L0,${half}L${-half},0Z`;
@@ -11,12 +11,12 @@ const RING = "M-6.4,0a6.4,6.4 0 1 0 12.8,0a6.4,6.4 0 1 0 -12.8,0Z";
 const DRUM = "M-7,-3.6a7,2.2 0 0 1 14,0v7.2a7,2.2 0 0 1 -14,0Z";
 const TRIANGLE = "M-5,-5.5L6,0L-5,5.5Z";
 
-/** Arrow heads point along the way that is turned to the right; crosses stand by themselves. */
+/** The arrowhead points right, and is rotated to match its arrow. The cross is never rotated. */
 export const HEAD = "M0,0L-9,-3.9V3.9Z";
 export const CROSS = "M-4.5,-4.5L4.5,4.5M4.5,-4.5L-4.5,4.5";
 
 /**
- * @param {string} look the class of a message: what it is, and what it answers
+ * @param {string} look the message's CSS classes, which encode its type and result
  * @returns {{shape: string, mark: string|null, hollow: boolean}}
  */
 export function glyphOf(look) {
@@ -30,5 +30,5 @@ export function glyphOf(look) {
   return { shape: shapes[first] ?? card(7, 4.5), mark: null, hollow: false };
 }
 
-/** Whether a message is part of a pre-vote, which is drawn dashed. @param {string} look */
+/** Return whether a message belongs to a pre-vote, which is drawn dashed. @param {string} look */
 export const isPreVote = (look) => look.startsWith("pv");

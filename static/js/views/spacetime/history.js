@@ -1,5 +1,5 @@
-// What the space-time view draws, gathered from the steps as they arrive: each server's life, each
-// message's flight, and what is worth telling of a stretch of time. Pure; nothing here knows pixels.
+// The data of the space-time view, built incrementally from the steps: each server's lifeline, each message's flight, and event counts for
+// folds. Independent of the DOM and of pixels.
 
 /** @import { Event, Message, MessageRef, Role, Server, ServerChange, State, Step } from "../../state_types.js" */
 
@@ -11,9 +11,9 @@ import { classOf } from "../stage/shapes.js";
  * @typedef {Mark & {term: number}} TermMark
  * @typedef {Mark & {index: number}} CommitMark
  *
- * @typedef {object} Span a stretch of a life in which a server looked the same
+ * @typedef {object} Span an interval in which a server's displayed state is constant
  * @property {number} from_us
- * @property {number|null} to_us null: still so
+ * @property {number|null} to_us null if it is still open
  * @property {Role} role
  * @property {number} term
  * @property {boolean} up
@@ -22,11 +22,11 @@ import { classOf } from "../stage/shapes.js";
  * @typedef {object} Life
  * @property {string} id
  * @property {Span[]} spans
- * @property {TermMark[]} terms where the term changed
+ * @property {TermMark[]} terms the term changes
  * @property {Mark[]} crashes
  * @property {Mark[]} restarts
- * @property {CommitMark[]} commits what it committed as a leader
- * @property {Mark[]} events all that happened at this server
+ * @property {CommitMark[]} commits its commits as leader
+ * @property {Mark[]} events all events at this server
  *
  * @typedef {object} Flight
  * @property {number} id
@@ -34,12 +34,12 @@ import { classOf } from "../stage/shapes.js";
  * @property {string} from
  * @property {string} to
  * @property {number} term
- * @property {string} look the class of its silhouette
+ * @property {string} look the CSS classes of its shape
  * @property {Mark} sent
  * @property {Mark|null} received
  * @property {Mark|null} lost
- * @property {number|null} due_us when it is to arrive, where that is known
- * @property {boolean} quiet a heartbeat, or its answer, that changed nothing
+ * @property {number|null} due_us the scheduled delivery time, if known
+ * @property {boolean} quiet whether it is a heartbeat, or a reply to one, that changed nothing
  *
  * @typedef {{position: number, time_us: number, servers: string[], arrived: Flight|null, sent: Flight[]}} Happening
  *
@@ -47,24 +47,24 @@ import { classOf } from "../stage/shapes.js";
  * @property {Map<string, Life>} lives in the order of the log's rows
  * @property {Flight[]} flights in the order they were sent
  * @property {Map<number, Flight>} byId
- * @property {number} longest_us the longest that a message was on its way, or is to be
+ * @property {number} longest_us the longest flight time, including scheduled flights
  * @property {Happening[]} happenings one for each step
  * @property {Mark[]} interesting
- * @property {{elections: number[], faults: number[], commits: number[], messages: number[]}} tally times, for what a fold hides
- * @property {number} from_us where it begins
+ * @property {{elections: number[], faults: number[], commits: number[], messages: number[]}} tally event times, for summarizing a fold
+ * @property {number} from_us the start time
  * @property {number} to_us the time of the last step
  * @property {number} commit the highest index known to be committed
- * @property {number} changes grows with every step
+ * @property {number} changes incremented on every step
  */
 
 const FAULTS = new Set(["ServerCrashed", "LinkCut", "DiskWiped", "ServerPaused"]);
-/** What makes a heartbeat worth showing. */
-const LOUD = new Set(["TermChanged", "RoleChanged", "SteppedDown", "EntriesRejected", "EntriesTruncated"]);
-/** The client moved here, not the server. */
-const CLIENTS_OWN = new Set(["ClientRetried", "ClientRedirected", "MessageDropped"]);
+/** Events that make a heartbeat worth showing. */
+const NOTABLE = new Set(["TermChanged", "RoleChanged", "SteppedDown", "EntriesRejected", "EntriesTruncated"]);
+/** Events that are not attributed to a server. */
+const SERVERLESS = new Set(["ClientRetried", "ClientRedirected", "MessageDropped"]);
 
 /**
- * @param {State|null} origin the cluster before the first step
+ * @param {State|null} origin the state before the first step
  * @returns {History}
  */
 export function emptyHistory(origin) {
@@ -83,10 +83,10 @@ export function emptyHistory(origin) {
     changes: 0,
   };
   for (const [id, server] of Object.entries(origin?.servers ?? {})) {
-    begin(history, id, server, history.from_us);
+    addLife(history, id, server, history.from_us);
     history.commit = Math.max(history.commit, server.commit_index);
   }
-  for (const message of origin?.messages ?? []) takeOff(history, message);
+  for (const message of origin?.messages ?? []) trackMessage(history, message);
   return history;
 }
 
@@ -96,7 +96,7 @@ export function emptyHistory(origin) {
  * @param {Pick<Server, "role"|"term"|"up"|"paused">} server
  * @param {number} time_us
  */
-function begin(history, id, { role, term, up, paused }, time_us) {
+function addLife(history, id, { role, term, up, paused }, time_us) {
   /** @type {Life} */
   const life = { id, spans: [{ from_us: time_us, to_us: null, role, term, up, paused }], terms: [], crashes: [], restarts: [], commits: [], events: [] };
   history.lives.set(id, life);
@@ -112,11 +112,11 @@ export function takeStep(history, step) {
   history.to_us = Math.max(history.to_us, step.time_us);
   history.changes++;
   for (const [id, change] of Object.entries(step.delta.servers ?? {})) changeLife(history, id, change, at);
-  for (const message of step.delta.messages?.add ?? []) takeOff(history, message);
-  const arrived = land(history, step, at);
+  for (const message of step.delta.messages?.add ?? []) trackMessage(history, message);
+  const arrived = markDelivered(history, step, at);
   for (const event of step.events) takeEvent(history, event, at);
   const sent = step.events.flatMap((event) => (event.kind === "MessageSent" ? history.byId.get(event.message.id) ?? [] : []));
-  hush(step, arrived, sent);
+  markQuiet(step, arrived, sent);
   const servers = placesOf(step);
   for (const id of servers) history.lives.get(id)?.events.push(at);
   history.happenings.push({ ...at, servers, arrived, sent });
@@ -124,7 +124,7 @@ export function takeStep(history, step) {
 }
 
 /**
- * Where a step happened: at who received, or at every server that did something by itself.
+ * Return the servers at which a step happened: the receiver of its message, or else every server that acted.
  * @param {Step} step
  * @returns {string[]}
  */
@@ -132,7 +132,7 @@ export function placesOf(step) {
   /** @type {Set<string>} */
   const places = new Set();
   for (const event of step.events) {
-    if (CLIENTS_OWN.has(event.kind)) continue;
+    if (SERVERLESS.has(event.kind)) continue;
     if (event.kind === "MessageDelivered") return [event.message.to];
     if (event.kind === "MessageSent") places.add(event.message.from);
     else if ("server" in event && event.server) places.add(event.server);
@@ -150,7 +150,7 @@ function changeLife(history, id, change, at) {
   const life = history.lives.get(id);
   if (!life) {
     const { role = "follower", term = 0, up = true, paused = false } = change;
-    begin(history, id, { role, term, up, paused }, at.time_us);
+    addLife(history, id, { role, term, up, paused }, at.time_us);
     return;
   }
   const last = life.spans[life.spans.length - 1];
@@ -159,7 +159,7 @@ function changeLife(history, id, change, at) {
   if (term !== last.term) life.terms.push({ ...at, term });
   if (last.up && !up) life.crashes.push(at);
   if (!last.up && up) life.restarts.push(at);
-  if (last.from_us === at.time_us) life.spans.pop(); // what had no length never was
+  if (last.from_us === at.time_us) life.spans.pop(); // discard a span of zero length
   else last.to_us = at.time_us;
   life.spans.push({ from_us: at.time_us, to_us: null, role, term, up, paused });
 }
@@ -168,19 +168,22 @@ function changeLife(history, id, change, at) {
  * @param {History} history
  * @param {Message} message
  */
-function takeOff(history, message) {
+function trackMessage(history, message) {
   const known = history.byId.get(message.id);
   if (known) {
     known.due_us = message.deliver_at_us;
-    lasts(history, known, known.due_us);
+    updateLongestFlight(history, known, known.due_us);
     return;
   }
   const sent = { position: message.sent_at_position, time_us: message.sent_at_us };
-  lasts(history, depart(history, message, classOf(message), sent, message.deliver_at_us), message.deliver_at_us);
+  updateLongestFlight(history, addFlight(history, message, classOf(message), sent, message.deliver_at_us), message.deliver_at_us);
 }
 
-/** One that waits for a hand may last for ever. @param {History} history @param {Flight} flight @param {number|null} end_us */
-function lasts(history, { sent }, end_us) {
+/**
+ * Update the longest flight time. A message that awaits manual delivery counts as infinite.
+ * @param {History} history @param {Flight} flight @param {number|null} end_us
+ */
+function updateLongestFlight(history, { sent }, end_us) {
   history.longest_us = Math.max(history.longest_us, (end_us ?? Infinity) - sent.time_us);
 }
 
@@ -192,7 +195,7 @@ function lasts(history, { sent }, end_us) {
  * @param {number|null} due_us
  * @returns {Flight}
  */
-function depart(history, { id, type, from, to, term }, look, sent, due_us) {
+function addFlight(history, { id, type, from, to, term }, look, sent, due_us) {
   /** @type {Flight} */
   const flight = { id, type, from, to, term, look, sent, received: null, lost: null, due_us, quiet: look === "hb" };
   history.flights.push(flight);
@@ -206,13 +209,13 @@ function depart(history, { id, type, from, to, term }, look, sent, due_us) {
  * @param {Step} step
  * @param {Mark} at
  */
-function land(history, step, at) {
+function markDelivered(history, step, at) {
   for (const event of step.events) {
     if (event.kind !== "MessageDelivered") continue;
     const flight = history.byId.get(event.message.id);
     if (flight) {
       flight.received = at;
-      lasts(history, flight, at.time_us);
+      updateLongestFlight(history, flight, at.time_us);
     }
     return flight ?? null;
   }
@@ -228,9 +231,9 @@ function takeEvent(history, event, at) {
   const { tally } = history;
   if (event.kind === "ElectionStarted") tally.elections.push(at.time_us);
   if (event.kind === "MessageDropped") {
-    const flight = history.byId.get(event.message.id) ?? departLost(history, event.message, at);
+    const flight = history.byId.get(event.message.id) ?? addLostFlight(history, event.message, at);
     flight.lost = at;
-    lasts(history, flight, at.time_us);
+    updateLongestFlight(history, flight, at.time_us);
   }
   if (event.kind === "CommitAdvanced") {
     const life = history.lives.get(event.server);
@@ -238,41 +241,41 @@ function takeEvent(history, event, at) {
     if (event.new > history.commit) tally.commits.push(at.time_us);
     history.commit = Math.max(history.commit, event.new);
   }
-  // one cut of many links is one fault
+  // Links that are cut together count as one fault.
   if (FAULTS.has(event.kind) && tally.faults[tally.faults.length - 1] !== at.time_us) tally.faults.push(at.time_us);
 }
 
 /**
- * A message that was lost as it was sent was never in flight, so that its content is not known.
+ * Add a flight for a message that was dropped when it was sent. It never appears in the state, so its payload is unknown.
  * @param {History} history
  * @param {MessageRef} ref
  * @param {Mark} at
  */
-function departLost(history, ref, at) {
+function addLostFlight(history, ref, at) {
   const likely = /** @type {Message} */ ({ ...ref, sent_at_us: at.time_us, deliver_at_us: null, sent_at_position: at.position });
-  return depart(history, ref, classOf(likely), at, null);
+  return addFlight(history, ref, classOf(likely), at, null);
 }
 
 /**
- * Tells heartbeats from what only looks like one, and finds the answers to them.
+ * Decide which of a step's messages are quiet: real heartbeats that changed nothing, and their replies.
  * @param {Step} step
  * @param {Flight|null} arrived
  * @param {Flight[]} sent
  */
-function hush(step, arrived, sent) {
+function markQuiet(step, arrived, sent) {
   const appends = sent.filter(({ type }) => type === "AppendEntries");
   const entries = appends.some(({ look }) => look === "ae");
   for (const flight of appends) {
-    // of those that were lost at once, their sisters tell what they were
+    // The payload of an immediately dropped message is unknown, so infer it from the rest of the step.
     if (flight.lost && (entries || step.cause.kind !== "timer")) [flight.look, flight.quiet] = ["ae", false];
   }
   if (!arrived?.quiet) return;
-  if (step.events.some(({ kind }) => LOUD.has(kind))) arrived.quiet = false;
+  if (step.events.some(({ kind }) => NOTABLE.has(kind))) arrived.quiet = false;
   else for (const flight of sent) if (flight.type === "AppendEntriesReply") flight.quiet = true;
 }
 
 /**
- * The stretch of a life that holds a time.
+ * Return the span of a lifeline that contains a time.
  * @param {Life} life
  * @param {number} time_us
  * @returns {Span|null}
@@ -281,17 +284,20 @@ export function spanAt(life, time_us) {
   return life.spans[countUpTo(life.spans, time_us, ({ from_us }) => from_us) - 1] ?? null;
 }
 
-/** Where a message's way ends, as far as it is known. @param {Flight} flight */
+/** Return the actual or scheduled end time of a flight, or null if it is unknown. @param {Flight} flight */
 export const endOf = (flight) => flight.received?.time_us ?? flight.lost?.time_us ?? flight.due_us;
 
-/** What happened at a position. @param {History} history @param {number|null} position @returns {Happening|null} */
+/**
+ * Return the record of the step at a position, or null.
+ * @param {History} history @param {number|null} position @returns {Happening|null}
+ */
 export function happeningAt({ happenings }, position) {
   if (position === null) return null;
   const found = happenings[countUpTo(happenings, position, (each) => each.position) - 1];
   return found?.position === position ? found : null;
 }
 
-/** Whether nothing happened but heartbeats that changed nothing. @param {Happening} happening */
+/** Return whether a step consisted only of heartbeats that changed nothing. @param {Happening} happening */
 export function isQuiet({ arrived, sent }) {
   return arrived ? arrived.quiet : sent.length > 0 && sent.every(({ quiet }) => quiet);
 }

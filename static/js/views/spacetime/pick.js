@@ -1,4 +1,4 @@
-// What a place on the drawing means, and where the keys lead from the selected event. Pure.
+// Hit testing and keyboard navigation for the space-time view. No DOM access.
 
 /** @import { Selection } from "../../view_types.js" */
 /** @import { History, Life, Mark } from "./history.js" */
@@ -9,7 +9,7 @@ import { countUpTo } from "../fold.js";
 import { happeningAt } from "./history.js";
 import { distanceTo, HALF } from "./scene.js";
 
-/** How near a pointer must come, in pixels. */
+/** The hit tolerance for each kind of mark, in pixels. */
 const NEAR = { disc: 11, arrow: 6, event: 14, lane: 5 };
 
 /**
@@ -22,7 +22,7 @@ const NEAR = { disc: 11, arrow: 6, event: 14, lane: 5 };
  */
 
 /**
- * The event of a life that is nearest along.
+ * Return the event on a lifeline that is nearest to a position along the axis.
  * @param {Life} life
  * @param {TimeScale} scale
  * @param {number} along
@@ -40,7 +40,7 @@ export function nearestEvent({ events }, scale, along) {
  * @param {Scene} scene
  * @param {Map<string, number>} lanes
  * @param {{along: number, across: number}} place
- * @param {number} [reach] of a finger: how many times farther than a pointer's
+ * @param {number} [reach] a multiplier for the hit tolerance, for touch input
  * @returns {Found}
  */
 export function pick(history, scale, scene, lanes, { along, across }, reach = 1) {
@@ -79,9 +79,9 @@ function nearestArrow(arrows, along, across, within) {
 export const eventSelection = (position) => ({ kind: "event", id: String(position), position });
 
 /**
- * A message stands for the event that it led to; on its way it is itself.
+ * Return the selection for an arrow: the message while it is in flight, otherwise the event at which it ended.
  * @param {Arrow} arrow
- * @param {boolean} inFlight whether it is in flight at the moment on show
+ * @param {boolean} inFlight whether it is in flight at the playhead
  * @returns {Selection}
  */
 export function selectionOf({ flight }, inFlight) {
@@ -92,9 +92,9 @@ export function selectionOf({ flight }, inFlight) {
 /** @typedef {"before"|"after"|"up"|"down"|"along"|"first"|"last"} Move */
 
 /**
- * Where a key leads: along a life, to a neighbour's, along a message, to an end of the life.
+ * Return the event that a key moves to: along the lifeline or to either end of it, to a neighbouring server, or along a message.
  * @param {History} history
- * @param {string[]} order the servers, from the first lane on
+ * @param {string[]} order the servers in lane order
  * @param {{server: string, position: number}} here
  * @param {Move} move
  * @returns {{server: string, position: number}|null}
@@ -134,7 +134,10 @@ function nearestInTime(events, history, position) {
   return time - one.time_us <= two.time_us - time ? one : two;
 }
 
-/** From a receipt to what was sent, from there to the first receipt. @param {History} history @param {{server: string, position: number}} here */
+/**
+ * Follow a message: from a delivery back to its sending, or from a sending to its first delivery.
+ * @param {History} history @param {{server: string, position: number}} here
+ */
 function alongMessage(history, { server, position }) {
   const here = happeningAt(history, position);
   if (here?.arrived?.to === server) return { server: here.arrived.from, position: here.arrived.sent.position };

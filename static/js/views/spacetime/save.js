@@ -1,39 +1,39 @@
-// The diagram as a file: one SVG with its colours and fonts resolved, that needs nothing else.
+// Exports the diagram as a self-contained SVG file, with its colours and fonts inlined.
 
 import { words } from "../../words/en_spacetime.js";
 import { el, svg } from "../elements.js";
 
-/** What the style sheet may say of a mark. */
+/** The style properties to inline. */
 const STYLES = [
   "fill", "stroke", "stroke-width", "stroke-dasharray", "stroke-linecap", "stroke-linejoin", "opacity", "paint-order",
   "font-family", "font-size", "font-weight", "text-anchor",
 ];
 
 /**
- * Writes the styles that were worked out into the copy of a drawing.
- * @param {Element} drawn in the document
+ * Copy the computed styles of an element and its descendants onto their clones.
+ * @param {Element} drawn must be in the document
  * @param {Element} copy
  */
-function resolve(drawn, copy) {
-  const worked = getComputedStyle(drawn);
+function inlineStyles(drawn, copy) {
+  const computed = getComputedStyle(drawn);
   for (const name of STYLES) {
     const text = name.startsWith("font") || name === "text-anchor";
-    if (text && !copy.tagName.startsWith("t")) continue; // text and the parts of one
-    copy.setAttribute(name, worked.getPropertyValue(name));
+    if (text && !copy.tagName.startsWith("t")) continue; // font styles apply only to <text> and <tspan>
+    copy.setAttribute(name, computed.getPropertyValue(name));
   }
   copy.removeAttribute("class");
-  [...drawn.children].forEach((child, i) => resolve(child, copy.children[i]));
+  [...drawn.children].forEach((child, i) => inlineStyles(child, copy.children[i]));
 }
 
 /**
- * @param {SVGSVGElement} drawing in the document, so that its styles are worked out
+ * @param {SVGSVGElement} drawing must be in the document, so that it has computed styles
  * @param {string} title
  * @returns {string}
  */
 export function standAlone(drawing, title) {
   const copy = /** @type {SVGSVGElement} */ (drawing.cloneNode(true));
   [...drawing.children].forEach((child, i) => {
-    if (child.tagName !== "defs") resolve(child, copy.children[i]);
+    if (child.tagName !== "defs") inlineStyles(child, copy.children[i]);
   });
   const { width, height } = { width: copy.getAttribute("width") ?? "0", height: copy.getAttribute("height") ?? "0" };
   const paper = svg("rect", { width, height, fill: getComputedStyle(document.body).backgroundColor });

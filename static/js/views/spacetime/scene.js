@@ -1,5 +1,5 @@
-// The marks of a part of a history, placed along time and across the servers: lifelines, arrows,
-// discs, crosses. A branch is one scene; a second one beside it needs only lanes of its own. Pure.
+// Lays out part of a history as marks: lifelines, arrows, discs and crosses. Each branch is one scene, and a compared branch only needs its
+// own lanes. No DOM access.
 
 /** @import { Role } from "../../state_types.js" */
 /** @import { Cone } from "./cone.js" */
@@ -10,15 +10,15 @@ import { countUpTo } from "../fold.js";
 import { carries, holds } from "./cone.js";
 import { endOf, spanAt } from "./history.js";
 
-/** Above this many marks the body is painted on a canvas. */
-export const MOST_NODES = 2000;
+/** With more marks than this, lifelines and arrows are painted on a canvas. */
+export const MAX_SVG_NODES = 2000;
 /** Half of a lifeline's thickness, by role. */
 export const HALF = { follower: 2.5, pre_candidate: 7, candidate: 7, leader: 10 };
-/** Where on its way a message's silhouette stands. */
+/** The fraction of its arrow at which a message's glyph is drawn. */
 const GLYPH_AT = 0.42;
-/** A message that was lost as it was sent is drawn this far, of a flight and of its way. */
+/** The fraction of a typical flight that is drawn for a message dropped when it was sent. */
 const LOST_PART = 0.3;
-/** Room for the text in a leader's bar. */
+/** The widths needed for the full and the short title in a leader's bar. */
 const ROOM = { whole: 118, short: 52 };
 const COMMITS_APART = 64;
 
@@ -42,7 +42,7 @@ const COMMITS_APART = 64;
  * @property {{along: number, across: number}} from
  * @property {{along: number, across: number}} to
  * @property {"head"|"cross"|"open"} end
- * @property {{along: number, across: number}|null} glyph where its silhouette stands, if it is to be seen
+ * @property {{along: number, across: number}|null} glyph the position of its glyph, or null to hide it
  * @property {boolean} dim
  * @property {boolean} lit
  * @property {boolean} foreign
@@ -72,24 +72,24 @@ const COMMITS_APART = 64;
  * @property {string} server
  * @property {number} term
  * @property {boolean} whole
- * @property {number} along where it begins
+ * @property {number} along the start of the text
  * @property {number} across
  *
  * @typedef {{segments: Segment[], arrows: Arrow[], discs: Disc[], signs: Sign[], titles: Title[], quiet: number}} Scene
  *
- * @typedef {object} Part what to draw, and how
- * @property {Map<string, number>} lanes where across each server lives
+ * @typedef {object} Part the range to draw, and the drawing options
+ * @property {Map<string, number>} lanes each server's position across
  * @property {number} from along
  * @property {number} to along
- * @property {number} until_us how far time has come
+ * @property {number} until_us the latest time to draw
  * @property {boolean} heartbeats
  * @property {number} latency_us
  * @property {Cone|null} cone
- * @property {number|null} selected a message
- * @property {number} [begins] along, before which this part is not drawn
- * @property {number} [ends] along, behind which it is not
- * @property {string} [name] tells its marks from those of another part
- * @property {boolean} [foreign] of a branch that is not on show elsewhere, so that its events cannot be selected
+ * @property {number|null} selected the ID of the selected message
+ * @property {number} [begins] nothing is drawn before this position along the axis
+ * @property {number} [ends] nothing is drawn after this position
+ * @property {string} [name] a prefix that keeps the keys of different parts distinct
+ * @property {boolean} [foreign] whether it belongs to the compared branch, whose events cannot be selected
  */
 
 /**
@@ -119,8 +119,8 @@ export function sceneOf(history, scale, part) {
   return scene;
 }
 
-/** Several parts as one. @param {Scene[]} scenes @returns {Scene} */
-export function together(scenes) {
+/** Merge several scenes into one. @param {Scene[]} scenes @returns {Scene} */
+export function mergeScenes(scenes) {
   return {
     segments: scenes.flatMap(({ segments }) => segments),
     arrows: scenes.flatMap(({ arrows }) => arrows),
@@ -131,7 +131,7 @@ export function together(scenes) {
   };
 }
 
-/** How many nodes a scene would be. @param {Scene} scene */
+/** Count the DOM nodes that a scene would need. @param {Scene} scene */
 export const sizeOf = ({ segments, arrows, discs, signs }) => segments.length + arrows.length + discs.length + signs.length;
 
 /** @param {Cone|null} cone @param {string} server @param {number} position */
@@ -181,7 +181,7 @@ function segment(server, { up, role, term, paused }, from, to, across, dim, name
 }
 
 /**
- * The text stays in view while its bar does.
+ * Place the title of a leader's bar so that it stays visible while the bar is. Return null if it does not fit.
  * @param {string} server
  * @param {Span} span
  * @param {number} from
@@ -191,7 +191,7 @@ function segment(server, { up, role, term, paused }, from, to, across, dim, name
  * @returns {Title|null}
  */
 function titleOf(server, span, from, to, across, part) {
-  // a disc stands at the beginning of many a bar, the edge of the view before others
+  // Leave room for the term disc at the start of the bar, and for the edge of the view.
   const along = Math.max(from + 14, part.from + 34);
   const room = to - along;
   if (room < ROOM.short) return null;
@@ -239,22 +239,22 @@ function drawMarks(scene, life, across, scale, part) {
  * @param {Flight} flight
  * @param {TimeScale} scale
  * @param {Part} part
- * @returns {Arrow|null} null where it is not to be seen
+ * @returns {Arrow|null} null if it is not visible
  */
 function arrowOf(history, flight, scale, part) {
   const { cone, lanes } = part;
   const lit = cone !== null && carries(cone, flight);
   const chosen = part.selected === flight.id;
-  if (flight.quiet && !part.heartbeats && !chosen && !(lit && reaches(cone, flight))) return null;
+  if (flight.quiet && !part.heartbeats && !chosen && !(lit && extendsCone(cone, flight))) return null;
   const [start, goal] = [lanes.get(flight.from), lanes.get(flight.to)];
   if (start === undefined || goal === undefined) return null;
-  const way = wayOf(flight, part);
-  const [from, to] = [scale.at(flight.sent.time_us), scale.at(way.end_us)];
-  if (to < part.from || from > part.to || scale.hides(flight.sent.time_us, way.end_us)) return null;
+  const extent = extentOf(flight, part);
+  const [from, to] = [scale.at(flight.sent.time_us), scale.at(extent.end_us)];
+  if (to < part.from || from > part.to || scale.hides(flight.sent.time_us, extent.end_us)) return null;
   const side = Math.sign(goal - start);
   const leaves = start + side * halfAt(history, flight.from, flight.sent.time_us);
-  const arrives = goal - side * (halfAt(history, flight.to, way.end_us) + 1);
-  const reached = leaves + (arrives - leaves) * way.part;
+  const arrives = goal - side * (halfAt(history, flight.to, extent.end_us) + 1);
+  const reached = leaves + (arrives - leaves) * extent.part;
   return cropped({
     key: `${part.name ?? ""}${flight.id}`,
     flight,
@@ -269,7 +269,7 @@ function arrowOf(history, flight, scale, part) {
 }
 
 /**
- * Of a message that was on its way where the branches part, each part draws its own piece.
+ * Crop an arrow to its part. A message in flight at the fork is drawn in pieces, one per part.
  * @param {Arrow} arrow
  * @param {Part} part
  * @returns {Arrow|null}
@@ -284,22 +284,25 @@ function cropped(arrow, { begins = -Infinity, ends = Infinity }) {
   return to.along > ends ? { ...whole, to: at(ends), end: "open" } : whole;
 }
 
-/** A hidden heartbeat shows where it is the one that carried the cone on. @param {Cone} cone @param {Flight} flight */
-function reaches({ direction, bounds }, flight) {
+/**
+ * Return whether a message is the one that extends the cone to a server. Such a heartbeat is shown even if heartbeats are hidden.
+ * @param {Cone} cone @param {Flight} flight
+ */
+function extendsCone({ direction, bounds }, flight) {
   if (direction === "causes") return bounds.get(flight.from)?.position === flight.sent.position;
   return bounds.get(flight.to)?.position === flight.received?.position;
 }
 
 /**
- * How far a message comes, in time and of its way.
+ * Return the time at which a message's arrow ends, and the fraction of the distance that it covers.
  * @param {Flight} flight
  * @param {Part} part
  */
-function wayOf(flight, part) {
+function extentOf(flight, part) {
   const { sent, lost, due_us } = flight;
   if (!lost) {
     const end_us = endOf(flight);
-    // moved by hand it waits at its sender
+    // A message that awaits manual delivery stays near its sender.
     return end_us === null ? { end_us: Math.max(sent.time_us, part.until_us), part: LOST_PART } : { end_us, part: 1 };
   }
   if (due_us !== null) return { end_us: lost.time_us, part: Math.min(1, Math.max(0.15, (lost.time_us - sent.time_us) / Math.max(1, due_us - sent.time_us))) };
@@ -313,7 +316,7 @@ function halfAt(history, id, time_us) {
   return span?.up ? HALF[span.role] : 1;
 }
 
-/** How far a place is from an arrow. @param {Arrow} arrow @param {number} along @param {number} across */
+/** Return the distance from a point to an arrow. @param {Arrow} arrow @param {number} along @param {number} across */
 export function distanceTo({ from, to }, along, across) {
   const [x, y] = [to.along - from.along, to.across - from.across];
   const length = x * x + y * y || 1;

@@ -1,5 +1,5 @@
-// The space-time view: horizontal lifelines, messages as arrows, quiet time folded. It scrolls along
-// time by itself; only what is in view is drawn.
+// The space-time view: horizontal lifelines, messages as arrows, and quiet periods folded. It scrolls automatically during playback, and
+// draws only the visible range.
 
 /** @import { Send, ViewModel } from "../../view_types.js" */
 /** @import { Cone } from "./cone.js" */
@@ -23,31 +23,31 @@ import { Frame } from "./frame.js";
 import { emptyHistory, happeningAt, takeStep } from "./history.js";
 import { Picture } from "./picture.js";
 import { download, standAlone } from "./save.js";
-import { MOST_NODES, sceneOf, sizeOf } from "./scene.js";
+import { MAX_SVG_NODES, sceneOf, sizeOf } from "./scene.js";
 import { createTable } from "./table.js";
 import { hiddenBy, TimeScale } from "./time_scale.js";
 import { createTools } from "./tools.js";
 import { SpaceTimeTouch } from "./touch.js";
 
 const PHONE = "(max-width: 640px)";
-const LONGEST_LABEL = { wide: 54, tall: 38 };
-/** While time runs the playhead stays left of this part of what is in view. */
-const LEADS = 0.8;
-const ZOOM = { least: 0.25, most: 4 };
+const MAX_LABEL_LENGTH = { wide: 54, tall: 38 };
+/** During playback, the playhead stays within this fraction of the visible range. */
+const PLAYHEAD_LIMIT = 0.8;
+const ZOOM = { min: 0.25, max: 4 };
 
-/** Of a saved drawing: the height of a lane, and what is left free. */
+/** The lane height and the margins of an exported drawing. */
 const FILE = { lane: 64, above: 80, beside: 90 };
 
-/** What each branch is called, where it has a name of its own. @param {ViewModel} vm */
+/** Map branch IDs to their custom names, or to "" if they have none. @param {ViewModel} vm */
 const branchNames = ({ branches }) => new Map(branches.map(({ id, name }) => [id, name === id ? "" : name]));
 
-/** How long a message takes, about. @param {ViewModel} vm */
+/** Return the mean message latency. @param {ViewModel} vm */
 function latencyOf({ state }) {
   const [low, high] = state?.settings.latency ?? [1, 1];
   return Math.max(1, (low + high) / 2);
 }
 
-/** The first sentence, without its full stop. @param {string} says @param {number} longest */
+/** Return the first sentence without its full stop, truncated to `maxLength`. @param {string} says @param {number} longest */
 function short(says, longest) {
   const sentence = joining.first(says);
   return sentence.length > longest ? `${sentence.slice(0, longest - 1).trimEnd()}…` : sentence;
@@ -58,7 +58,7 @@ export class SpaceTime {
   #vm = null;
   /** @type {Settings} */
   settings = { follow: "causes", fold: true, heartbeats: false, table: false };
-  /** @type {Set<number>} folds that were opened, by the time they begin at */
+  /** @type {Set<number>} the start times of the expanded folds */
   opened = new Set();
   zoom = 1;
   #turned = matchMedia(PHONE);
@@ -107,13 +107,13 @@ export class SpaceTime {
     return this.#vm;
   }
 
-  /** The selected event. */
+  /** The position of the selected event, or null. */
   get position() {
     const selection = this.#vm?.selection;
     return selection?.kind === "event" ? selection.position : null;
   }
 
-  /** How far time has come: in a running cluster, the newest steps are not shown yet. */
+  /** The latest time to draw. During live playback, steps past the playhead are not shown yet. */
   get until_us() {
     const vm = /** @type {ViewModel} */ (this.#vm);
     return vm.live ? Math.min(vm.time_us, vm.edge.time_us) : vm.edge.time_us;
@@ -145,14 +145,14 @@ export class SpaceTime {
     const servers = [...this.history.lives.keys()];
     const { width, height } = this.#box;
     const turned = this.#turned.matches;
-    // a phone shows one branch
+    // A phone has no room for a comparison.
     this.compared = turned ? null : this.#comparison.update(vm, this.history);
     const before = this.frame;
     const current = this.compared?.current ?? null;
     const kept = before.turned === turned && before.width === width && before.height === height && before.lanes.size === servers.length;
     if (!kept || (before instanceof CompareFrame ? before.current : null) !== current) {
       this.frame = current === null ? new Frame(servers, width, height, turned) : new CompareFrame(servers, width, height, current);
-      if (turned !== before.turned) this.#turn();
+      if (turned !== before.turned) this.#replacePicture();
     }
     this.#measure(vm);
     const length = Math.ceil(this.frame.lead + this.scale.length + this.frame.tail);
@@ -164,32 +164,32 @@ export class SpaceTime {
   /** @param {ViewModel} vm */
   #measure(vm) {
     const { history, compared, frame } = this;
-    const wishes = this.#wishes(vm);
+    const options = this.#scaleOptions(vm);
     if (!compared || !(frame instanceof CompareFrame)) {
-      this.scale = new TimeScale(history, this.until_us, wishes);
+      this.scale = new TimeScale(history, this.until_us, options);
       return;
     }
     const { histories, fork_us } = compared;
     const gap = { at_us: fork_us, length: GAP };
     const to_us = Math.max(this.until_us, ...histories.map((each) => each.to_us));
-    this.scale = new TimeScale({ interesting: interestingIn(histories, fork_us), from_us: history.from_us }, to_us, { ...wishes, gap });
+    this.scale = new TimeScale({ interesting: interestingIn(histories, fork_us), from_us: history.from_us }, to_us, { ...options, gap });
     frame.gap = this.scale.gap ?? frame.gap;
   }
 
   /** @param {ViewModel} vm */
-  #wishes(vm) {
+  #scaleOptions(vm) {
     const selected = happeningAt(this.history, this.position);
     const shown = selected ? [selected.time_us] : [];
     return { fold: this.settings.fold, latency_us: latencyOf(vm), zoom: this.zoom, opened: this.opened, shown };
   }
 
-  #turn() {
+  #replacePicture() {
     const picture = new Picture(this.frame);
     this.picture.node.replaceWith(picture.node);
     this.picture = picture;
   }
 
-  /** Brings what was just selected, or the playhead that moved, into view. @param {ViewModel} vm */
+  /** Scroll to a newly selected event, or to the playhead if it moved. @param {ViewModel} vm */
   #reveal(vm) {
     const selected = this.position ?? -1;
     const before = this.#shown;
@@ -199,15 +199,15 @@ export class SpaceTime {
     if (vm.time_us === before.time_us) return;
     const along = this.scale.at(vm.time_us);
     const view = this.frame.view;
-    const away = along < this.#scrolled || along > this.#scrolled + view * (vm.calm || !vm.playing ? 0.96 : LEADS);
-    if (away) this.#scrollTo(along, vm.playing && !vm.calm ? LEADS : 0.6, false);
+    const away = along < this.#scrolled || along > this.#scrolled + view * (vm.calm || !vm.playing ? 0.96 : PLAYHEAD_LIMIT);
+    if (away) this.#scrollTo(along, vm.playing && !vm.calm ? PLAYHEAD_LIMIT : 0.6, false);
   }
 
   get #scrolled() {
     return this.frame.turned ? this.scroller.scrollTop : this.scroller.scrollLeft;
   }
 
-  /** @param {number} along @param {number} part of the view at which it is to stand @param {boolean} unlessSeen */
+  /** @param {number} along @param {number} part the fraction of the view at which to place it @param {boolean} unlessSeen */
   #scrollTo(along, part, unlessSeen) {
     const view = this.frame.view;
     const seen = along > this.#scrolled + 20 && along < this.#scrolled + view - 60;
@@ -217,7 +217,7 @@ export class SpaceTime {
     else this.scroller.scrollLeft = to;
   }
 
-  /** Draws the part that is in view. */
+  /** Draw the visible range. */
   draw() {
     const vm = this.#vm;
     if (!vm?.state) return;
@@ -230,7 +230,7 @@ export class SpaceTime {
     const scene = compared && frame instanceof CompareFrame ? sceneOfBoth(compared, scale, frame, part) : sceneOf(history, scale, part);
     const edge_us = compared ? Infinity : until_us;
     this.scene = scene;
-    const body = sizeOf(scene) <= MOST_NODES;
+    const body = sizeOf(scene) <= MAX_SVG_NODES;
     const server = vm.selection?.kind === "server" ? vm.selection.id : null;
     this.picture.draw({ frame, scale, scene, body, until_us: edge_us, now_us: vm.time_us, chosen: this.#chosen(frame), server, compared, branches: branchNames(vm) });
     this.#canvas.draw(body ? null : scene, frame, this.picture.foldsInView(frame, scale), scale.at(edge_us), vm.theme);
@@ -238,9 +238,9 @@ export class SpaceTime {
     this.#tools.update(vm, scene.quiet, this.position !== null);
     this.#table.node.hidden = !this.settings.table;
     this.scroller.inert = this.settings.table;
-    if (this.settings.table) this.#table.update(history, vm.steps, this.#stretch(), this.settings.heartbeats, this.position);
+    if (this.settings.table) this.#table.update(history, vm.steps, this.#visibleRange(), this.settings.heartbeats, this.position);
     this.#empty.hidden = history.happenings.length > 0;
-    this.#tell(vm);
+    this.#updateAria(vm);
   }
 
   /** @param {ViewModel} vm @param {Frame} frame @returns {import("./scene.js").Part} */
@@ -248,8 +248,8 @@ export class SpaceTime {
     return { lanes, from, to, until_us: this.until_us, heartbeats: this.settings.heartbeats, latency_us: latencyOf(vm), cone: this.#cone(), selected: null };
   }
 
-  /** The time in view. */
-  #stretch() {
+  /** Return the visible time range. */
+  #visibleRange() {
     const { frame, scale } = this;
     return { from_us: Math.round(scale.time(frame.scroll)), to_us: Math.round(Math.min(this.until_us, scale.time(frame.scroll + frame.view))) };
   }
@@ -260,7 +260,7 @@ export class SpaceTime {
     return this.position === null || follow === "neither" ? null : coneOf(this.history, this.position, follow);
   }
 
-  /** What a step says, for its label. @param {number} position */
+  /** Return the sentence that describes a step. @param {number} position */
   says(position) {
     const vm = /** @type {ViewModel} */ (this.#vm);
     const step = stepAt(vm.steps, position);
@@ -279,12 +279,12 @@ export class SpaceTime {
       const along = mark ? scale.at(mark.time_us) : 0;
       const across = frame.lanesAt(along).get(server);
       if (!mark || across === undefined) return [];
-      return [{ along, across, says: named ? words.callout(short(this.says(at), LONGEST_LABEL[frame.turned ? "tall" : "wide"]), at) : "" }];
+      return [{ along, across, says: named ? words.callout(short(this.says(at), MAX_LABEL_LENGTH[frame.turned ? "tall" : "wide"]), at) : "" }];
     });
   }
 
-  /** What a screen reader says of the drawing. @param {ViewModel} vm */
-  #tell(vm) {
+  /** Update the ARIA attributes of the drawing. @param {ViewModel} vm */
+  #updateAria(vm) {
     const { position, pane } = this;
     setAttribute(pane, "aria-label", words.label(this.frame.lanes.size));
     setAttribute(pane, "aria-orientation", this.frame.turned ? "vertical" : "horizontal");
@@ -294,18 +294,18 @@ export class SpaceTime {
     setAttribute(pane, "aria-valuetext", step ? words.spoken(this.says(step.position), step.position, step.time_us) : words.nothing);
   }
 
-  /** @param {number} name the time at which the quiet began */
+  /** @param {number} name the time at which the quiet period began */
   openFold(name) {
     this.opened.add(name);
     this.pane.focus({ preventScroll: true });
     this.redraw();
   }
 
-  /** @param {number} factor @param {number} along what stays where it is */
+  /** @param {number} factor @param {number} along the position that stays fixed */
   zoomAt(factor, along) {
     const time = this.scale.time(along);
     const before = along - this.#scrolled;
-    this.zoom = Math.max(ZOOM.least, Math.min(ZOOM.most, this.zoom * factor));
+    this.zoom = Math.max(ZOOM.min, Math.min(ZOOM.max, this.zoom * factor));
     if (!this.#vm) return;
     this.#layOut(this.#vm);
     const to = this.scale.at(time) - before;
@@ -314,7 +314,7 @@ export class SpaceTime {
     this.draw();
   }
 
-  /** The whole history, not just what is in view, drawn once aside and written to a file. */
+  /** Draw the whole history off screen and download it as an SVG file. */
   #save() {
     const vm = this.#vm;
     if (!vm?.state) return;

@@ -1,4 +1,4 @@
-// The events in view as a table, for people who cannot see the drawing; each row selects its event.
+// The visible events as a table, for users who cannot see the drawing. Each row selects its event.
 
 /** @import { Step } from "../../state_types.js" */
 /** @import { Send } from "../../view_types.js" */
@@ -12,12 +12,12 @@ import { countUpTo, stepAt } from "../fold.js";
 import { isQuiet } from "./history.js";
 import { eventSelection } from "./pick.js";
 
-const MOST_ROWS = 200;
+const MAX_ROWS = 200;
 
 /**
- * What happened in a stretch of time, quiet heartbeats left out where they are hidden.
+ * Return the steps in a time range. Quiet heartbeats are included only if `heartbeats` is true.
  * @param {History} history
- * @param {{from_us: number, to_us: number}} stretch
+ * @param {{from_us: number, to_us: number}} range
  * @param {boolean} heartbeats
  * @returns {Happening[]}
  */
@@ -53,19 +53,19 @@ export function createTable(send) {
     /**
      * @param {History} history
      * @param {Step[]} steps
-     * @param {{from_us: number, to_us: number}} stretch
+     * @param {{from_us: number, to_us: number}} range
      * @param {boolean} heartbeats
      * @param {number|null} selected
      */
-    update(history, steps, stretch, heartbeats, selected) {
-      const found = happeningsIn(history, stretch, heartbeats);
+    update(history, steps, range, heartbeats, selected) {
+      const found = happeningsIn(history, range, heartbeats);
       const key = JSON.stringify([found[0]?.position, found.length, found[found.length - 1]?.position, selected]);
       if (key === drawn) return;
       drawn = key;
       const { rows } = words;
       const head = el("tr", {}, ...[rows.time, rows.server, rows.what, rows.message].map((text) => el("th", { scope: "col" }, text)));
-      const body = found.slice(0, MOST_ROWS).map((happening) => row(happening, steps, selected));
-      const table = el("table", {}, el("caption", {}, rows.label(stretch.from_us, stretch.to_us)), el("thead", {}, head), el("tbody", {}, ...body));
+      const body = found.slice(0, MAX_ROWS).map((happening) => row(happening, steps, selected));
+      const table = el("table", {}, el("caption", {}, rows.label(range.from_us, range.to_us)), el("thead", {}, head), el("tbody", {}, ...body));
       const rest = found.length - body.length;
       node.replaceChildren(table, ...[found.length === 0 ? rows.none : rest > 0 ? rows.more(rest) : ""].filter(Boolean).map((text) => el("p", { class: "muted" }, text)));
     },

@@ -1,17 +1,17 @@
-// The axis of the space-time view: piecewise linear. Quiet time is folded, and neighbouring
-// interesting events keep apart. Pure geometry along the direction of time.
+// The piecewise linear time axis of the space-time view. It folds quiet periods, and keeps a minimum distance between interesting events.
+// Pure geometry.
 
 /** @import { History, Mark } from "./history.js" */
 
 import { countUpTo } from "../fold.js";
 import { rulerStep } from "../timeline/axis.js";
 
-export const LEAST_APART = 40;
+export const MIN_EVENT_SPACING = 40;
 const FOLD_PX = [24, 36];
-/** The classroom's network, at which quiet means a second and a half and a message flies 46 px. */
+/** The reference scale: with classroom timing, 1.5 s without events counts as quiet, and a message's flight spans 46 px. */
 const CLASSROOM = { latency_us: 350_000, quiet_us: 1_500_000, flight_px: 46 };
-/** Around a fold stays what the events beside it set off. */
-const SHOWN = 0.36;
+/** The fraction of the quiet time left unfolded on each side of a fold, to show the effects of nearby events. */
+const FOLD_MARGIN = 0.36;
 const TICK_PX = 56;
 
 /**
@@ -24,18 +24,18 @@ const TICK_PX = 56;
  */
 
 /**
- * @typedef {object} Wishes
+ * @typedef {object} ScaleOptions
  * @property {boolean} fold
- * @property {number} latency_us of a typical message; it sets the pace
+ * @property {number} latency_us the typical message latency, which sets the scale
  * @property {number} zoom
- * @property {Set<number>} opened folds that were opened, by the time they begin at
+ * @property {Set<number>} opened the start times of the expanded folds
  * @property {number[]} shown times that no fold may hide
- * @property {{at_us: number, length: number}} [gap] room for the ways of two branches, where they part
+ * @property {{at_us: number, length: number}} [gap] space for the curves where two branches fork
  */
 
-/** @typedef {{from_us: number, to_us: number}} Stretch */
+/** @typedef {{from_us: number, to_us: number}} TimeRange */
 
-/** How long nothing interesting must happen to be folded. @param {number} latency_us */
+/** Return the minimum time without interesting events that is folded. @param {number} latency_us */
 export const quietTime = (latency_us) => Math.round((CLASSROOM.quiet_us * latency_us) / CLASSROOM.latency_us);
 
 /** @param {{time_us: number}[]} interesting @param {number} from_us @param {number} to_us */
@@ -47,18 +47,18 @@ function stopsOf(interesting, from_us, to_us) {
 }
 
 /**
- * The part of a quiet stretch that is folded away; of the one that still goes on, in whole pages, so
- * that the picture does not creep while time runs.
+ * Return the part of a quiet period to fold. The last, still growing period is folded in whole pages, so that the drawing does not
+ * creep during playback.
  * @param {number} from_us
  * @param {number} to_us
  * @param {boolean} last
- * @param {Wishes} wishes
- * @returns {Stretch|null}
+ * @param {ScaleOptions} options
+ * @returns {TimeRange|null}
  */
 function foldedPart(from_us, to_us, last, { fold, latency_us, opened, shown }) {
   const quiet = quietTime(latency_us);
   if (!fold || to_us - from_us <= quiet || opened.has(from_us)) return null;
-  const margin = Math.round(quiet * SHOWN);
+  const margin = Math.round(quiet * FOLD_MARGIN);
   const begins = from_us + margin;
   const page = 2 * quiet;
   const ends = last ? begins + Math.floor((to_us - page - begins) / page) * page : to_us - margin;
@@ -70,37 +70,37 @@ export class TimeScale {
   /** @type {Piece[]} */
   pieces = [];
   length = 0;
-  /** Pixels for a microsecond where nothing is stretched. */
+  /** Pixels per microsecond, outside stretched and folded pieces. */
   pace;
-  /** Where two branches part: the shared history ends, theirs begin. @type {{from: number, to: number}|null} */
+  /** The gap between the shared history and the two compared branches. @type {{from: number, to: number}|null} */
   gap = null;
 
   /**
    * @param {{interesting: {time_us: number}[], from_us: number}} history
    * @param {number} to_us
-   * @param {Wishes} wishes
+   * @param {ScaleOptions} options
    */
-  constructor(history, to_us, wishes) {
-    this.pace = (CLASSROOM.flight_px * wishes.zoom) / wishes.latency_us;
+  constructor(history, to_us, options) {
+    this.pace = (CLASSROOM.flight_px * options.zoom) / options.latency_us;
     const stops = stopsOf(history.interesting, history.from_us, to_us);
     for (let i = 1; i < stops.length; i++) {
       const [from_us, end_us] = [stops[i - 1], stops[i]];
-      if (from_us === wishes.gap?.at_us) this.#open(wishes.gap);
+      if (from_us === options.gap?.at_us) this.#addGap(options.gap);
       const last = i === stops.length - 1;
       const inner = i > 1 && !last;
-      const folded = foldedPart(from_us, end_us, last, wishes);
-      if (!folded) this.#add(from_us, end_us, Math.max((end_us - from_us) * this.pace, inner ? LEAST_APART : 0), false);
+      const folded = foldedPart(from_us, end_us, last, options);
+      if (!folded) this.#add(from_us, end_us, Math.max((end_us - from_us) * this.pace, inner ? MIN_EVENT_SPACING : 0), false);
       else {
         this.#add(from_us, folded.from_us, (folded.from_us - from_us) * this.pace, false);
-        this.#add(folded.from_us, folded.to_us, foldLength(folded, wishes), true);
+        this.#add(folded.from_us, folded.to_us, foldLength(folded, options), true);
         this.#add(folded.to_us, end_us, (end_us - folded.to_us) * this.pace, false);
       }
     }
-    if (wishes.gap && !this.gap) this.#open(wishes.gap);
+    if (options.gap && !this.gap) this.#addGap(options.gap);
   }
 
   /** @param {{at_us: number, length: number}} gap */
-  #open({ at_us, length }) {
+  #addGap({ at_us, length }) {
     this.gap = { from: this.length, to: this.length + length };
     this.#add(at_us, at_us, length, false);
   }
@@ -116,7 +116,7 @@ export class TimeScale {
     return this.pieces[Math.max(0, countUpTo(this.pieces, time_us, (piece) => piece.from_us) - 1)];
   }
 
-  /** @param {number} time_us @returns {number} pixels from where the history begins */
+  /** @param {number} time_us @returns {number} pixels from the start of the history */
   at(time_us) {
     const piece = this.#pieceAt(time_us);
     if (!piece) return 0;
@@ -136,14 +136,14 @@ export class TimeScale {
     return this.pieces.filter(({ folded }) => folded);
   }
 
-  /** The fold that hides both times, if one does. @param {number} from_us @param {number} to_us */
+  /** Return whether a single fold hides both times. @param {number} from_us @param {number} to_us */
   hides(from_us, to_us) {
     const piece = this.#pieceAt(from_us);
     return piece !== undefined && piece.folded && from_us > piece.from_us && to_us < piece.to_us;
   }
 
   /**
-   * The ruler's round times within a part of the axis, none in a fold, none too near to another.
+   * Return round times for the ruler within a range of the axis, skipping those in a fold or too close together.
    * @param {number} from
    * @param {number} to
    * @returns {{times: number[], step_us: number}}
@@ -166,16 +166,16 @@ export class TimeScale {
   }
 }
 
-/** Longer folds are a little longer. @param {Stretch} stretch @param {Wishes} wishes */
+/** Return a fold's length in pixels, which grows logarithmically with its duration. @param {TimeRange} stretch @param {ScaleOptions} options */
 function foldLength({ from_us, to_us }, { latency_us }) {
-  const [least, most] = FOLD_PX;
-  return least + (most - least) * Math.min(1, Math.log10(Math.max(1, (to_us - from_us) / quietTime(latency_us))));
+  const [min, max] = FOLD_PX;
+  return min + (max - min) * Math.min(1, Math.log10(Math.max(1, (to_us - from_us) / quietTime(latency_us))));
 }
 
 /**
- * The time at which the stretch begins that a fold is part of: its name.
+ * Return the start time of the quiet period that contains a fold, which identifies the fold.
  * @param {History} history
- * @param {Stretch} fold
+ * @param {TimeRange} fold
  */
 export function nameOfFold(history, fold) {
   const before = countUpTo(history.interesting, fold.from_us, ({ time_us }) => time_us);
@@ -183,9 +183,9 @@ export function nameOfFold(history, fold) {
 }
 
 /**
- * What a fold hides.
+ * Count the events that a fold hides, by kind.
  * @param {History} history
- * @param {Stretch} fold
+ * @param {TimeRange} fold
  */
 export function hiddenBy({ tally }, { from_us, to_us }) {
   /** @param {number[]} times */

@@ -1,4 +1,4 @@
-// The controls of the space-time view: what is lit, what is folded, what is hidden; saving and the table.
+// The controls of the space-time view: causal highlighting, folding, heartbeats, export and the table.
 
 /** @import { Send, ViewModel } from "../../view_types.js" */
 
@@ -19,7 +19,7 @@ const FOLLOWS = /** @type {const} */ (["causes", "effects", "neither"]);
 const LEGEND = /** @type {const} */ (["follower", "candidate", "leader", "down"]);
 
 /** @param {string} says @param {boolean} on @param {(on: boolean) => void} changed */
-function check(says, on, changed) {
+function checkbox(says, on, changed) {
   const input = el("input", { type: "checkbox" });
   input.checked = on;
   input.addEventListener("change", () => changed(input.checked));
@@ -37,7 +37,7 @@ function legend() {
   return el("ul", { class: "st-legend", "aria-label": words.legend.label }, ...items);
 }
 
-/** Which branch the one on show is compared with. @param {Send} send */
+/** Create the selector for the branch to compare with. @param {Send} send */
 function createCompare(send) {
   const node = el("select", { class: "input st-compare", "aria-label": words.compare.label });
   let drawn = "";
@@ -59,25 +59,25 @@ function createCompare(send) {
 }
 
 /**
- * @param {Settings} settings changed in place
+ * @param {Settings} settings modified in place
  * @param {() => void} changed
  * @param {() => void} save
  * @param {Send} send
  */
 export function createTools(settings, changed, save, send) {
   const follow = FOLLOWS.map((kind) => {
-    // what is on goes off again
+    // Clicking the active option turns it off.
     const choose = () => {
       settings.follow = settings.follow === kind ? "neither" : kind;
       changed();
     };
     return el("button", { type: "button", "data-follow": kind, on: { click: choose } }, words[kind]);
   });
-  const fold = check(words.fold, settings.fold, (on) => {
+  const fold = checkbox(words.fold, settings.fold, (on) => {
     settings.fold = on;
     changed();
   });
-  const beats = check(words.heartbeats, settings.heartbeats, (on) => {
+  const beats = checkbox(words.heartbeats, settings.heartbeats, (on) => {
     settings.heartbeats = on;
     changed();
   });
@@ -87,13 +87,13 @@ export function createTools(settings, changed, save, send) {
     changed();
   };
   const table = el("button", { class: "btn sm ghost", type: "button", on: { click: toTable } }, says);
-  const saver = el("button", { class: "btn sm ghost", type: "button", on: { click: save } }, icon("download"), words.save);
+  const saveButton = el("button", { class: "btn sm ghost", type: "button", on: { click: save } }, icon("download"), words.save);
   const causal = el("div", { class: "seg sm", role: "group", "aria-label": words.follow }, ...follow);
   const compare = createCompare(send);
   return {
     head: el("div", { class: "st-tools", role: "group", "aria-label": words.tools }, causal, fold.node, beats.node),
-    foot: el("div", { class: "st-foot" }, legend(), el("span", { class: "spacer" }), compare.node, table, saver),
-    /** @param {ViewModel} vm @param {number} hidden heartbeats @param {boolean} selected whether there is an event to follow */
+    foot: el("div", { class: "st-foot" }, legend(), el("span", { class: "spacer" }), compare.node, table, saveButton),
+    /** @param {ViewModel} vm @param {number} hidden the number of hidden heartbeats @param {boolean} selected whether an event is selected */
     update(vm, hidden, selected) {
       compare.update(vm);
       follow.forEach((button, i) => setAttribute(button, "aria-pressed", String(settings.follow === FOLLOWS[i])));

@@ -1,5 +1,5 @@
-// Pointer, wheel and keys on the space-time drawing: select, seek, scrub along the ruler, zoom, walk
-// from event to event.
+// Pointer, wheel and keyboard input for the space-time view: selecting, seeking, scrubbing on the ruler, zooming, and moving between
+// events.
 
 /** @import { ViewModel } from "../../view_types.js" */
 /** @import { Move } from "./pick.js" */
@@ -8,27 +8,27 @@
 import { scale } from "../../page/projector.js";
 import { eventSelection, moveOn, pick, selectionOf } from "./pick.js";
 
-const SLIP = 4;
-const FINGER = 1.6;
+const MAX_CLICK_MOVE = 4;
+const TOUCH_TOLERANCE = 1.6;
 const ZOOM_STEP = 1.0016;
 
 /** @type {Record<string, Move>} */
 const MOVES = { ArrowLeft: "before", ArrowRight: "after", ArrowUp: "up", ArrowDown: "down", Enter: "along", Home: "first", End: "last" };
-/** On a phone time runs down. @type {Record<string, string>} */
+/** The key mapping for a phone, where time runs downwards. @type {Record<string, string>} */
 const TURNED = { ArrowUp: "ArrowLeft", ArrowDown: "ArrowRight", ArrowLeft: "ArrowUp", ArrowRight: "ArrowDown" };
 
 export class SpaceTimeTouch {
   /** @type {{x: number, y: number, scrubs: boolean}|null} */
   #press = null;
-  #waiting = 0;
+  #pendingFrame = 0;
 
   /** @param {SpaceTime} view */
   constructor(view) {
     this.view = view;
     const { pane, scroller } = view;
     scroller.addEventListener("scroll", () => {
-      this.#waiting ||= requestAnimationFrame(() => {
-        this.#waiting = 0;
+      this.#pendingFrame ||= requestAnimationFrame(() => {
+        this.#pendingFrame = 0;
         view.draw();
       });
     }, { passive: true });
@@ -41,7 +41,7 @@ export class SpaceTimeTouch {
     pane.addEventListener("pointerleave", () => this.#hover(null));
     pane.addEventListener("contextmenu", (event) => this.#contextMenu(event));
     scroller.addEventListener("wheel", (event) => this.#wheel(event), { passive: false });
-    pane.addEventListener("keydown", (event) => this.#key(event));
+    pane.addEventListener("keydown", (event) => this.#onKey(event));
   }
 
   /** @param {MouseEvent} event */
@@ -52,15 +52,15 @@ export class SpaceTimeTouch {
   }
 
   /** @param {PointerEvent|MouseEvent} event */
-  #found(event) {
+  #hitTest(event) {
     const { history, scale, scene, frame } = this.view;
-    const reach = "pointerType" in event && event.pointerType === "touch" ? FINGER : 1;
+    const reach = "pointerType" in event && event.pointerType === "touch" ? TOUCH_TOLERANCE : 1;
     const place = this.#place(event);
     return scene ? pick(history, scale, scene, frame.lanesAt(place.along), place, reach) : null;
   }
 
-  /** The server whose name was hit. @param {MouseEvent} event */
-  #named(event) {
+  /** Return the server whose label is under the pointer, or null. @param {MouseEvent} event */
+  #serverLabelAt(event) {
     const { frame } = this.view;
     const { along, across } = this.#place(event);
     if (along - frame.scroll > -8) return null;
@@ -84,7 +84,7 @@ export class SpaceTimeTouch {
   #moved(event) {
     if (this.#press?.scrubs) return this.#seek(this.view.scale.time(this.#place(event).along));
     if (event.pointerType === "touch" || this.#press) return;
-    const found = this.#found(event);
+    const found = this.#hitTest(event);
     this.view.pane.style.cursor = found && found.kind !== "time" ? "pointer" : "";
     this.#hover(found?.kind === "event" ? { server: found.server, position: found.mark.position } : null);
   }
@@ -101,11 +101,11 @@ export class SpaceTimeTouch {
   #up(event) {
     const press = this.#press;
     this.#press = null;
-    if (!press || press.scrubs || Math.hypot(event.clientX - press.x, event.clientY - press.y) > SLIP) return;
+    if (!press || press.scrubs || Math.hypot(event.clientX - press.x, event.clientY - press.y) > MAX_CLICK_MOVE) return;
     const { view } = this;
-    const server = this.#named(event);
+    const server = this.#serverLabelAt(event);
     if (server) return view.send({ type: "select", selection: { kind: "server", id: server } });
-    const found = this.#found(event);
+    const found = this.#hitTest(event);
     if (found?.kind === "time") this.#seek(found.time_us);
     else if (found?.kind === "event") view.send({ type: "select", selection: eventSelection(found.mark.position) });
     else if (found?.kind === "arrow") {
@@ -122,14 +122,14 @@ export class SpaceTimeTouch {
 
   /** @param {MouseEvent} event */
   #contextMenu(event) {
-    const id = this.#named(event);
+    const id = this.#serverLabelAt(event);
     if (!id) return;
     event.preventDefault();
     this.view.send({ type: "select", selection: { kind: "server", id } });
     this.view.send({ type: "menu", target: { kind: "server", id }, at: { x: event.clientX, y: event.clientY } });
   }
 
-  /** A plain wheel goes along time, with Ctrl it zooms at the pointer. @param {WheelEvent} event */
+  /** Scroll along time with the wheel, or zoom at the pointer with Ctrl+wheel. @param {WheelEvent} event */
   #wheel(event) {
     const { view } = this;
     const unit = event.deltaMode === WheelEvent.DOM_DELTA_LINE ? 16 : 1;
@@ -140,7 +140,7 @@ export class SpaceTimeTouch {
   }
 
   /** @param {KeyboardEvent} event */
-  #key(event) {
+  #onKey(event) {
     const { view } = this;
     if (event.ctrlKey || event.altKey || event.metaKey || event.shiftKey || !view.vm) return;
     const key = view.frame.turned ? TURNED[event.key] ?? event.key : event.key;
@@ -156,7 +156,7 @@ export class SpaceTimeTouch {
     view.send({ type: "select", selection: eventSelection(next.position) });
   }
 
-  /** The lane that the keys are on, of an event that happened at several. */
+  /** The lane that has keyboard focus, for events that involve several servers. */
   #lane = "";
 
   /** @param {{position: number}} here */
@@ -164,7 +164,10 @@ export class SpaceTimeTouch {
     return this.view.position === here.position;
   }
 
-  /** Where the keys start from: the selected event, else the last one before the playhead. @param {string} first */
+  /**
+   * Return the starting point for keyboard navigation: the selected event, or else the last one before the playhead.
+   * @param {string} first
+   */
   #here(first) {
     const { history, position, vm } = this.view;
     const { happenings } = history;

@@ -1,32 +1,33 @@
-// The closest call: how near a run came to harm that a rule then prevented. Told from all logs at once, as no server can.
+// Finds the closest call of a run: how near it came to a safety violation that a rule prevented. It uses all logs at once, which no single
+// server could.
 
 /** @import { Event, State, Step } from "../../state_types.js" */
 
 /**
  * @typedef {object} Call
- * @property {"vote"|"entry"} kind a candidate that lacked what is committed; entries that nearly were committed
- * @property {number} short of a majority by so many servers
+ * @property {"vote"|"entry"} kind "vote": a candidate lacked a committed entry; "entry": entries were removed shortly before they would have been committed
+ * @property {number} short the number of servers missing for a majority
  * @property {number} position
  * @property {number} time_us
- * @property {string} server the candidate, or who removed the entries
- * @property {number} had votes, or servers that held the entry
+ * @property {string} server the candidate, or the server that removed the entries
+ * @property {number} had the number of votes, or of servers that had the entry
  * @property {number} needed
- * @property {number} index the committed entry that is missing, or the entry that went
+ * @property {number} index the missing committed entry, or the first removed entry
  * @property {number} term of that entry
  */
 
-/** @typedef {Map<number, number>} Terms of the entries of a log, by index */
+/** @typedef {Map<number, number>} Terms the term of each log entry, by index */
 
 /**
- * @typedef {object} Watch
+ * @typedef {object} Tracker
  * @property {Map<string, Terms>} logs
  * @property {Map<string, number>} votes by candidate and term
  * @property {{index: number, term: number}} committed
  * @property {number} needed
- * @property {Call[]} calls each closer than, or as close as, the one before; in order of time
+ * @property {Call[]} calls in time order; each is at least as close as the previous one
  */
 
-/** @param {State|null} origin the cluster before the first step @returns {Watch} */
+/** @param {State|null} origin the state before the first step @returns {Tracker} */
 export function begin(origin) {
   const servers = Object.entries(origin?.servers ?? {});
   const logs = new Map(servers.map(([id, { log }]) => [id, new Map(log.entries.map(({ index, term }) => [index, term]))]));
@@ -36,41 +37,44 @@ export function begin(origin) {
   return { logs, votes: new Map(), committed: { index: commit, term }, needed: Math.floor(voters / 2) + 1, calls: [] };
 }
 
-/** The last entry of a log. @param {Terms|undefined} log */
+/** Return the index and term of a log's last entry. @param {Terms|undefined} log */
 function lastOf(log) {
   const index = Math.max(0, ...(log?.keys() ?? []));
   return { index, term: log?.get(index) ?? 0 };
 }
 
-/** Whether one log's end is older than another's (5.4.1). @param {{index: number, term: number}} one @param {{index: number, term: number}} other */
+/**
+ * Return whether one log is less up to date than another (paper 5.4.1).
+ * @param {{index: number, term: number}} one @param {{index: number, term: number}} other
+ */
 const isOlder = (one, other) => one.term < other.term || (one.term === other.term && one.index < other.index);
 
-/** @param {Watch} watch @param {Step} step @param {Omit<Call, "position"|"time_us">} call */
-function note(watch, step, call) {
-  const before = watch.calls.at(-1);
-  if (!before || call.short <= before.short) watch.calls.push({ ...call, position: step.position, time_us: step.time_us });
+/** @param {Tracker} tracker @param {Step} step @param {Omit<Call, "position"|"time_us">} call */
+function recordCall(tracker, step, call) {
+  const before = tracker.calls.at(-1);
+  if (!before || call.short <= before.short) tracker.calls.push({ ...call, position: step.position, time_us: step.time_us });
 }
 
-/** @type {{[Kind in Event["kind"]]?: (watch: Watch, step: Step, event: any) => void}} */
-const tellings = {
+/** @type {{[Kind in Event["kind"]]?: (watch: Tracker, step: Step, event: any) => void}} */
+const handlers = {
   VoteCounted: ({ votes }, _, { server, term, votes: count, needed }) => void votes.set(`${server} ${term}`, Math.min(count, needed)),
-  VoteRefused: (watch, step, { server, candidate, term }) => {
-    const { logs, committed } = watch;
-    const stands = lastOf(logs.get(candidate));
-    if (!isOlder(stands, committed) || !isOlder(stands, lastOf(logs.get(server)))) return;
-    const had = watch.votes.get(`${candidate} ${term}`) ?? 1;
-    note(watch, step, { kind: "vote", short: watch.needed - had, server: candidate, had, needed: watch.needed, index: committed.index, term: committed.term });
+  VoteRefused: (tracker, step, { server, candidate, term }) => {
+    const { logs, committed } = tracker;
+    const candidateLast = lastOf(logs.get(candidate));
+    if (!isOlder(candidateLast, committed) || !isOlder(candidateLast, lastOf(logs.get(server)))) return;
+    const had = tracker.votes.get(`${candidate} ${term}`) ?? 1;
+    recordCall(tracker, step, { kind: "vote", short: tracker.needed - had, server: candidate, had, needed: tracker.needed, index: committed.index, term: committed.term });
   },
-  EntriesTruncated: (watch, step, { server, first_index }) => {
-    const term = watch.logs.get(server)?.get(first_index) ?? 0;
-    const had = [...watch.logs.values()].filter((log) => log.get(first_index) === term).length;
-    if (had >= watch.needed || term === 0) return;
-    note(watch, step, { kind: "entry", short: watch.needed - had, server, had, needed: watch.needed, index: first_index, term });
+  EntriesTruncated: (tracker, step, { server, first_index }) => {
+    const term = tracker.logs.get(server)?.get(first_index) ?? 0;
+    const had = [...tracker.logs.values()].filter((log) => log.get(first_index) === term).length;
+    if (had >= tracker.needed || term === 0) return;
+    recordCall(tracker, step, { kind: "entry", short: tracker.needed - had, server, had, needed: tracker.needed, index: first_index, term });
   },
 };
 
-/** Takes in what a step did to the logs. @param {Watch} watch @param {Step} step */
-function follow({ logs, committed }, { delta, events }) {
+/** Apply a step's changes to the tracked logs and commit index. @param {Tracker} tracker @param {Step} step */
+function applyStep({ logs, committed }, { delta, events }) {
   for (const [id, change] of Object.entries(delta.servers ?? {})) {
     const log = change.log;
     if (!log) continue;
@@ -86,12 +90,12 @@ function follow({ logs, committed }, { delta, events }) {
   }
 }
 
-/** @param {Watch} watch @param {Step} step */
-export function take(watch, step) {
-  // what was refused or removed is judged by the logs as they were before
-  for (const event of step.events) tellings[event.kind]?.(watch, step, event);
-  follow(watch, step);
+/** @param {Tracker} tracker @param {Step} step */
+export function take(tracker, step) {
+  // Evaluate refusals and truncations against the logs as they were before the step.
+  for (const event of step.events) handlers[event.kind]?.(tracker, step, event);
+  applyStep(tracker, step);
 }
 
-/** The closest call up to a position. @param {Watch} watch @param {number} position @returns {Call|null} */
+/** Return the closest call up to a position. @param {Tracker} tracker @param {number} position @returns {Call|null} */
 export const closest = ({ calls }, position) => calls.findLast((call) => call.position <= position) ?? null;

@@ -1,8 +1,8 @@
-// The Compare tab, in State's place while two branches stand beside each other: what was changed, and what came of it.
+// The Compare tab, which replaces the State tab during a branch comparison. It shows the interventions and their outcomes.
 
 /** @import { Step } from "../../state_types.js" */
 /** @import { Send, ViewModel } from "../../view_types.js" */
-/** @import { Fared } from "./outcomes_model.js" */
+/** @import { BranchStats } from "./outcomes_model.js" */
 
 import { narrate } from "../../raft/narrate.js";
 import { words } from "../../words/en_panels.js";
@@ -10,11 +10,11 @@ import { el, termChip } from "../elements.js";
 import { firstDifference, sharedSteps } from "../spacetime/compare.js";
 import { changesIn, fared } from "./outcomes_model.js";
 
-const MOST_CHANGES = 3;
+const MAX_CHANGES = 3;
 
 /** @typedef {{id: string, name: string, steps: Step[]}} Side */
 
-/** The two branches in the order in which they began. @param {ViewModel} vm @returns {[Side, Side]|null} */
+/** Return the two compared branches in order of creation. @param {ViewModel} vm @returns {[Side, Side]|null} */
 function sidesOf(vm) {
   if (!vm.compare || vm.compare.steps.length === 0 || vm.steps.length === 0) return null;
   const side = (/** @type {string} */ id, /** @type {Step[]} */ steps) => {
@@ -26,20 +26,20 @@ function sidesOf(vm) {
   return order.indexOf(both[0].id) < order.indexOf(both[1].id) ? both : [both[1], both[0]];
 }
 
-/** @param {Fared} one */
+/** @param {BranchStats} one */
 function leader({ leader: id, term }) {
   return id === null ? words.compare.nobody : [id, " ", termChip(term)];
 }
 
 /**
- * The rows of the table: what is compared, a value of each branch, and whether they differ.
- * @param {[Fared, Fared]} both
+ * Return the table's rows: a label, each branch's value, and whether they differ.
+ * @param {[BranchStats, BranchStats]} both
  * @param {number} until_us
  */
 function rowsOf(both, until_us) {
   const { rows } = words.compare;
   const first = Math.min(...both.flatMap(({ commits }) => [...commits.keys()]));
-  /** @type {[string, (one: Fared) => any, (one: Fared) => unknown][]} */
+  /** @type {[string, (one: BranchStats) => any, (one: BranchStats) => unknown][]} */
   const wanted = [
     [rows.leader(until_us), leader, (one) => `${one.leader} ${one.term}`],
     [rows.leaderless, (one) => words.compare.lasting(one.leaderless_us), (one) => one.leaderless_us],
@@ -71,7 +71,7 @@ export class CompareTab {
     this.#shown = key;
     if (!sides) return this.node.replaceChildren(el("p", { class: "why-none" }, words.compare.waits));
     const shared = sharedSteps(sides[0].steps, sides[1].steps);
-    this.node.replaceChildren(...this.#changes(sides, shared), this.#table(sides, shared), ...this.#parting(sides, shared), this.#footer(vm, sides));
+    this.node.replaceChildren(...this.#changes(sides, shared), this.#table(sides, shared), ...this.#firstDifference(sides, shared), this.#footer(vm, sides));
   }
 
   /** @param {[Side, Side]} sides @param {number} shared */
@@ -80,8 +80,8 @@ export class CompareTab {
     const changes = sides.map(({ name, steps }) => ({ name, done: changesIn(steps, shared) })).filter(({ done }) => done.length > 0);
     const total = changes.reduce((sum, { done }) => sum + done.length, 0);
     const items = changes.flatMap(({ name, done }) => [
-      ...done.slice(0, MOST_CHANGES).map((step) => el("li", {}, el("span", { class: "bl" }, name), el("code", {}, step.cause.directive ?? step.cause.says), el("span", { class: "num faint" }, words.time.clock(step.time_us)))),
-      ...(done.length > MOST_CHANGES ? [el("li", { class: "faint" }, words.compare.more(name, done.length - MOST_CHANGES))] : []),
+      ...done.slice(0, MAX_CHANGES).map((step) => el("li", {}, el("span", { class: "bl" }, name), el("code", {}, step.cause.directive ?? step.cause.says), el("span", { class: "num faint" }, words.time.clock(step.time_us)))),
+      ...(done.length > MAX_CHANGES ? [el("li", { class: "faint" }, words.compare.more(name, done.length - MAX_CHANGES))] : []),
     ]);
     const head = el("div", { class: "ev-h" }, words.compare.forked(forked?.time_us ?? 0));
     return [head, el("h2", { class: "why-t" }, words.compare.changed(total)), el("ul", { class: "part" }, ...items)];
@@ -90,7 +90,7 @@ export class CompareTab {
   /** @param {[Side, Side]} sides @param {number} shared */
   #table(sides, shared) {
     const until_us = Math.min(...sides.map(({ steps }) => steps.at(-1)?.time_us ?? 0));
-    const both = /** @type {[Fared, Fared]} */ (sides.map(({ steps }) => fared(steps, shared, until_us)));
+    const both = /** @type {[BranchStats, BranchStats]} */ (sides.map(({ steps }) => fared(steps, shared, until_us)));
     const body = rowsOf(both, until_us).map(({ says, values, differs }) =>
       el("tr", { class: differs ? "d" : null }, el("th", { scope: "row" }, says), ...values.map((value) => el("td", { class: "num" }, ...[value].flat())))
     );
@@ -99,7 +99,7 @@ export class CompareTab {
   }
 
   /** @param {[Side, Side]} sides @param {number} shared */
-  #parting(sides, shared) {
+  #firstDifference(sides, shared) {
     const steps = firstDifference(sides[0].steps, sides[1].steps, shared);
     const heading = el("h3", {}, words.compare.part, el("span", { class: "faint" }, words.compare.first));
     if (steps.length === 0) return [heading, el("p", { class: "muted" }, words.compare.same)];

@@ -1,4 +1,4 @@
-// The inspector: tabs State (or Compare), Why, Safety and Metrics over one server, one event, one run.
+// The inspector panel, with the tabs State (or Compare), Why, Safety and Metrics.
 
 import { words } from "../../words/en_panels.js";
 import { el, icon, setAttribute, setHidden } from "../elements.js";
@@ -13,12 +13,12 @@ import { WhyTab } from "./why.js";
 
 const TABS = /** @type {const} */ (["compare", "state", "why", "safety", "metrics"]);
 
-/** The Compare tab is fetched when two branches are first compared. */
-class Comparing {
+/** A placeholder that loads the Compare tab on first use. */
+class LazyCompareTab {
   node = el("div", { class: "tabp comparing", id: "tab-compare", role: "tabpanel", "aria-labelledby": "tab-of-compare" });
   /** @type {View|null} */
   #tab = null;
-  #asked = false;
+  #requested = false;
   /** @type {ViewModel|null} */
   #last = null;
 
@@ -31,12 +31,12 @@ class Comparing {
   update(vm) {
     this.#last = vm;
     this.#tab?.update(vm);
-    if (this.#asked) return;
-    this.#asked = true;
+    if (this.#requested) return;
+    this.#requested = true;
     import("./compare.js").then(({ CompareTab }) => {
       this.#tab = new CompareTab(this.node, this.send);
       if (this.#last) this.#tab.update(this.#last);
-    }, () => this.#asked = false);
+    }, () => this.#requested = false);
   }
 }
 
@@ -45,7 +45,7 @@ class Inspector {
   #mark = el("span", { class: "tabok", role: "img" });
   #panels;
   #safe = "";
-  /** A phone has no tab for the metrics; they stand under Safety. */
+  /** A phone has no Metrics tab, and shows the metrics under Safety. */
   #phone = matchMedia("(max-width: 640px)");
 
   /**
@@ -54,8 +54,8 @@ class Inspector {
    */
   constructor(root, send) {
     this.send = send;
-    this.#panels = { compare: new Comparing(send), state: new StateTab(send), why: new WhyTab(send), safety: new SafetyTab(send), metrics: new MetricsTab() };
-    const bar = el("div", { class: "tabs", role: "tablist", "aria-label": words.tabs.label, on: { keydown: (event) => this.#keyed(event) } }, ...this.#tabs);
+    this.#panels = { compare: new LazyCompareTab(send), state: new StateTab(send), why: new WhyTab(send), safety: new SafetyTab(send), metrics: new MetricsTab() };
+    const bar = el("div", { class: "tabs", role: "tablist", "aria-label": words.tabs.label, on: { keydown: (event) => this.#onKey(event) } }, ...this.#tabs);
     for (const tab of this.#tabs) {
       tab.addEventListener("click", () => send({ type: "tab", tab: /** @type {Tab} */ (tab.dataset.tab) }));
       if (tab.dataset.tab === "safety") tab.append(this.#mark);
@@ -76,7 +76,7 @@ class Inspector {
       setAttribute(tab, "tabindex", chosen ? "0" : "-1");
     }
     for (const tab of TABS) {
-      const besides = tab === "metrics" ? vm.tab === "safety" && this.#phone.matches : tab === "safety" && isAlarming(vm);
+      const besides = tab === "metrics" ? vm.tab === "safety" && this.#phone.matches : tab === "safety" && showsViolations(vm);
       const shown = tab === vm.tab || besides;
       setHidden(this.#panels[tab].node, !shown);
       if (shown) this.#panels[tab].update(vm);
@@ -84,7 +84,7 @@ class Inspector {
     this.#markSafety(vm);
   }
 
-  /** A small check while all holds, the octagon when something broke. @param {ViewModel} vm */
+  /** Mark the Safety tab with a tick, or with an alert icon after a violation. @param {ViewModel} vm */
   #markSafety(vm) {
     const safe = vm.violations.length === 0 && vm.state?.linearizable !== "no";
     const key = safe ? "check" : "alert";
@@ -96,7 +96,7 @@ class Inspector {
   }
 
   /** @param {KeyboardEvent} event */
-  #keyed(event) {
+  #onKey(event) {
     const tabs = this.#tabs.filter((tab) => !tab.hidden);
     const at = tabs.findIndex((tab) => tab.getAttribute("aria-selected") === "true");
     const by = { ArrowLeft: -1, ArrowRight: 1, Home: -at, End: tabs.length - 1 - at }[event.key];
@@ -109,8 +109,11 @@ class Inspector {
   }
 }
 
-/** A room, which has no tabs, is shown what broke above the reason. @param {ViewModel} vm */
-const isAlarming = ({ projector, violations }) => projector === true && violations.length > 0;
+/**
+ * Return whether to show violations above the explanation. Projector mode has no tabs, so they would otherwise be hidden.
+ * @param {ViewModel} vm
+ */
+const showsViolations = ({ projector, violations }) => projector === true && violations.length > 0;
 
 /**
  * @param {HTMLElement} root

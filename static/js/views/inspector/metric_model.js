@@ -1,4 +1,4 @@
-// The numbers behind the Metrics tab, gathered step by step.
+// The data of the Metrics tab, built incrementally from the steps.
 
 import { countUpTo } from "../fold.js";
 import { emptyLanes, takeStep } from "../timeline/lane_model.js";
@@ -15,10 +15,10 @@ import { emptyLanes, takeStep } from "../timeline/lane_model.js";
  *
  * @typedef {object} Metrics
  * @property {Lanes} lanes
- * @property {Map<number, number>} appended when a leader took an index that is not committed yet
+ * @property {Map<number, number>} appended the time at which a leader appended each uncommitted index
  * @property {Commit[]} commits
  * @property {number} committed
- * @property {Snapshot[]} snapshots taken by a server itself, and installed because it was too far behind
+ * @property {Snapshot[]} snapshots both those taken locally and those installed from a leader
  */
 
 /** @returns {Metrics} */
@@ -60,7 +60,7 @@ export function percentile(values, part) {
 }
 
 /**
- * Commit latency as a whole, and along time: a bucket without commits carries the one before.
+ * Return the commit latency percentiles, overall and per time bucket. An empty bucket repeats the previous values.
  * @param {Commit[]} all
  * @param {number} until_us
  * @param {number} buckets
@@ -85,7 +85,7 @@ export function latency(all, until_us, buckets) {
 }
 
 /**
- * The bands of leadership up to a time, and how long anyone led.
+ * Return the leadership bands up to a time, and the total time with a leader.
  * @param {Slice[]} slices
  * @param {number} until_us
  */
@@ -106,7 +106,7 @@ export function stability(slices, until_us) {
 }
 
 /**
- * How many of a list fall into each of a number of equal stretches of time.
+ * Count the items in each of `buckets` equal time intervals.
  * @param {{time_us: number}[]} list
  * @param {number} until_us
  * @param {number} buckets

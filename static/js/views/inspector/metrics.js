@@ -1,4 +1,4 @@
-// The Metrics tab: leader stability, commit latency, elections and snapshots, over the branch up to the playhead.
+// The Metrics tab: leader stability, commit latency, elections and snapshots on the current branch, up to the playhead.
 
 import { words } from "../../words/en_panels.js";
 import { el, svg, termClass } from "../elements.js";
@@ -14,8 +14,8 @@ const REFRESH_MS = 250;
 const WIDTH = 300;
 const LATENCY_BUCKETS = 18;
 const RATE_BUCKETS = 13;
-const ROWS = 200; // of a table that grows with the run
-const BANDS = 48; // more than this many no longer have room for a number
+const MAX_ROWS = 200; // limit for tables that grow with the run
+const MAX_LABELLED_BANDS = 48; // with more bands than this, their labels do not fit
 
 export class MetricsTab {
   node = el("div", { class: "tabp metrics", id: "tab-metrics", role: "tabpanel", "aria-labelledby": "tab-of-metrics" });
@@ -85,7 +85,7 @@ function stabilityFigure(metrics, until_us) {
   let at_us = 0;
   for (const band of bands) {
     if (band.from_us > at_us) grow(el("i", { class: "gap" }), band.from_us - at_us);
-    const wide = (band.to_us - band.from_us) / Math.max(1, until_us) > .09 && bands.length <= BANDS;
+    const wide = (band.to_us - band.from_us) / Math.max(1, until_us) > .09 && bands.length <= MAX_LABELLED_BANDS;
     grow(el("i", { class: termClass(band.term) }, wide ? `T${band.term}` : ""), band.to_us - band.from_us);
     at_us = band.to_us;
   }
@@ -128,9 +128,9 @@ function latencyFigure(metrics, until_us) {
  */
 function electionsFigure(metrics, until_us) {
   const { candidacies } = metrics.lanes;
-  const told = candidacies.slice(0, countUpTo(candidacies, until_us, (each) => each.time_us));
-  const rows = told.slice(-ROWS).map((each) => [words.time.clock(each.time_us), each.server, `T${each.term}`]);
-  return rateFigure(words.metrics.elections, told, until_us, words.metrics.soMany(told.length), { name: "elections", head: words.metrics.electionsHead, rows });
+  const events = candidacies.slice(0, countUpTo(candidacies, until_us, (each) => each.time_us));
+  const rows = events.slice(-MAX_ROWS).map((each) => [words.time.clock(each.time_us), each.server, `T${each.term}`]);
+  return rateFigure(words.metrics.elections, events, until_us, words.metrics.soMany(events.length), { name: "elections", head: words.metrics.electionsHead, rows });
 }
 
 /**
@@ -139,22 +139,22 @@ function electionsFigure(metrics, until_us) {
  */
 function snapshotsFigure(metrics, until_us) {
   const { snapshots } = metrics;
-  const told = snapshots.slice(0, countUpTo(snapshots, until_us, (each) => each.time_us));
-  const installed = told.filter((each) => each.installed).length;
-  const rows = told.slice(-ROWS).map((each) => [words.time.clock(each.time_us), each.server, String(each.index), words.metrics.snapshotKind(each.installed)]);
-  return rateFigure(words.metrics.snapshots, told, until_us, words.metrics.ofThemInstalled(told.length, installed), { name: "snapshots", head: words.metrics.snapshotsHead, rows });
+  const events = snapshots.slice(0, countUpTo(snapshots, until_us, (each) => each.time_us));
+  const installed = events.filter((each) => each.installed).length;
+  const rows = events.slice(-MAX_ROWS).map((each) => [words.time.clock(each.time_us), each.server, String(each.index), words.metrics.snapshotKind(each.installed)]);
+  return rateFigure(words.metrics.snapshots, events, until_us, words.metrics.ofThemInstalled(events.length, installed), { name: "snapshots", head: words.metrics.snapshotsHead, rows });
 }
 
 /**
- * How often something happens: a minute's worth as a number, and bars along time.
+ * Create a figure with the rate per minute and a bar chart over time.
  * @param {string} title
- * @param {{time_us: number}[]} told what has happened by then
+ * @param {{time_us: number}[]} events the events up to `until_us`
  * @param {number} until_us
  * @param {string} note
  * @param {{name: string, head: string[], rows: string[][]}} table
  */
-function rateFigure(title, told, until_us, note, table) {
-  const counts = histogram(told, until_us, RATE_BUCKETS);
+function rateFigure(title, events, until_us, note, table) {
+  const counts = histogram(events, until_us, RATE_BUCKETS);
   const most = Math.max(1, ...counts);
   const pitch = WIDTH / RATE_BUCKETS;
   const bars = counts.map((count, i) => {
@@ -162,7 +162,7 @@ function rateFigure(title, told, until_us, note, table) {
     return svg("rect", { class: "bar", x: i * pitch + 2, y: 34 - height, width: pitch - 6, height, rx: Math.min(2, height / 2) });
   });
   const chart = svg("svg", { viewBox: `0 0 ${WIDTH} 36`, class: "ch", "aria-hidden": "true" }, svg("path", { class: "grid", d: `M0,34H${WIDTH}` }), ...bars);
-  const rate = until_us > 0 ? told.length / (until_us / 60_000_000) : 0;
+  const rate = until_us > 0 ? events.length / (until_us / 60_000_000) : 0;
   return figure(title, [rate.toFixed(1), unit(note)], chart, table);
 }
 

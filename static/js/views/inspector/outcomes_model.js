@@ -1,22 +1,22 @@
-// How two branches fared after they parted, in figures that can stand side by side. Pure.
+// Summary statistics of a branch after a fork, for side-by-side comparison. No DOM access.
 
 /** @import { Step } from "../../state_types.js" */
 
 /**
- * @typedef {object} Fared
- * @property {string|null} leader who led at the end of the time that both have
+ * @typedef {object} BranchStats
+ * @property {string|null} leader the leader at the end of the compared period
  * @property {number} term
  * @property {number} leaderless_us since the fork
  * @property {number} elections started since the fork
- * @property {number} committed the highest index
- * @property {Map<number, number>} commits when each index after the fork was first committed
+ * @property {number} committed the highest committed index
+ * @property {Map<number, number>} commits the time at which each index was first committed after the fork
  * @property {number} removed entries that were truncated since the fork
- * @property {number} answered requests of clients since the fork
- * @property {number} unknown requests that ended without an answer
+ * @property {number} answered client requests that succeeded since the fork
+ * @property {number} unknown client requests that timed out
  * @property {string[]} violated
  */
 
-/** Who leads, by what their own events say. */
+/** Tracks the current leaders from their events. */
 class Leaders {
   /** @type {Map<string, number>} */
   #terms = new Map();
@@ -29,7 +29,7 @@ class Leaders {
     }
   }
 
-  /** @returns {[string|null, number]} that of the newest term */
+  /** @returns {[string|null, number]} the leader with the highest term, and that term */
   get newest() {
     let found = /** @type {[string|null, number]} */ ([null, 0]);
     for (const [server, term] of this.#terms) if (term > found[1]) found = [server, term];
@@ -38,14 +38,14 @@ class Leaders {
 }
 
 /**
- * @param {Step[]} steps of one branch, from the beginning
- * @param {number} shared how many of them belong to both branches
- * @param {number} until_us both branches got so far
- * @returns {Fared}
+ * @param {Step[]} steps all steps of one branch
+ * @param {number} shared the number of steps that both branches share
+ * @param {number} until_us the latest time that both branches have reached
+ * @returns {BranchStats}
  */
 export function fared(steps, shared, until_us) {
   const leaders = new Leaders();
-  /** @type {Fared} */
+  /** @type {BranchStats} */
   const all = { leader: null, term: 0, leaderless_us: 0, elections: 0, committed: 0, commits: new Map(), removed: 0, answered: 0, unknown: 0, violated: [] };
   let at_us = steps[shared - 1]?.time_us ?? 0;
   for (const [i, step] of steps.entries()) {
@@ -62,7 +62,7 @@ export function fared(steps, shared, until_us) {
   return all;
 }
 
-/** @param {Fared} all @param {Step} step @param {boolean} own after the fork */
+/** @param {BranchStats} all @param {Step} step @param {boolean} own whether the step is after the fork */
 function take(all, step, own) {
   for (const event of step.events) {
     if (event.kind === "CommitAdvanced") {
@@ -79,7 +79,7 @@ function take(all, step, own) {
 }
 
 /**
- * What was done in a branch after the fork, and not by the simulation.
+ * Return a branch's interventions after the fork.
  * @param {Step[]} steps
  * @param {number} shared
  */

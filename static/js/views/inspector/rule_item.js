@@ -1,4 +1,4 @@
-// One clause of a rule as it came out: what was asked, what was compared, and where the paper says so.
+// Draws one evaluated clause of a rule: its question, the compared values, and its section in the paper.
 
 import { words } from "../../words/en_panels.js";
 import { el, icon } from "../elements.js";

@@ -1,4 +1,4 @@
-// The Safety tab: what is checked after every event, quietly while it holds.
+// The Safety tab: the properties that are checked after every event, and any violations.
 
 import { words } from "../../words/en_panels.js";
 import { el, icon } from "../elements.js";
@@ -11,7 +11,7 @@ import { patch } from "../patch.js";
  * @import { Send, ViewModel } from "../../view_types.js"
  */
 
-/** The six the paper names, and the finer ones beneath. */
+/** The six properties named in the paper. `FINER` lists the supporting invariants. */
 const NAMED = ["election_safety", "leader_append_only", "log_matching", "leader_completeness", "state_machine_safety", "linearizability"];
 const FINER = [
   "one_vote_per_term",
@@ -31,7 +31,7 @@ const FINER = [
 ];
 
 /**
- * What there was to check, up to a position.
+ * Running totals of what has been checked, up to a position.
  * @typedef {object} Amounts
  * @property {number} position
  * @property {number} terms
@@ -69,7 +69,7 @@ function takeAmounts(list, step) {
 }
 
 /**
- * What is said to be checked of a property.
+ * Describe how much has been checked for a property.
  * @param {string} property
  * @param {Amounts} amounts
  * @param {State} state
@@ -101,8 +101,8 @@ export class SafetyTab {
   #named = el("ul", { class: "props" });
   #finer = el("ul", { class: "props" });
   #more = el("details", { class: "f2m" });
-  #near = el("p");
-  #nearness = el("div", { class: "near" }, el("h3", {}, words.safety.closest), this.#near);
+  #closestText = el("p");
+  #closestSection = el("div", { class: "near" }, el("h3", {}, words.safety.closest), this.#closestText);
   /** @type {ViewModel|null} */
   #vm = null;
   #watch = createFold(() => beginWatch(this.#vm?.origin ?? null), watchStep);
@@ -113,7 +113,7 @@ export class SafetyTab {
   constructor(send) {
     this.send = send;
     this.#more.append(el("summary", {}, words.safety.more), this.#finer);
-    this.node.append(this.#blocks, this.#summary, this.#named, this.#more, this.#nearness);
+    this.node.append(this.#blocks, this.#summary, this.#named, this.#more, this.#closestSection);
   }
 
   /** @param {ViewModel} vm */
@@ -131,12 +131,12 @@ export class SafetyTab {
     if (broken !== this.#broken) this.#blocks.replaceChildren(...vm.violations.map((violation) => this.#block(violation)));
     this.#broken = broken;
     this.#drawSummary(vm, names);
-    // where harm was done, nothing was a close call
-    this.#nearness.hidden = names.size > 0;
-    this.#drawNear(closest(this.#watch.sync(`${vm.branch} ${vm.origin?.position}`, vm.steps), vm.position));
+    // Close calls are irrelevant once a property is violated.
+    this.#closestSection.hidden = names.size > 0;
+    this.#drawClosest(closest(this.#watch.sync(`${vm.branch} ${vm.origin?.position}`, vm.steps), vm.position));
     if (FINER.some((property) => names.has(property))) this.#more.open = true;
-    patch(this.#named, judged(vm, NAMED).map((property) => item(property, names, amountOf(property, amounts, /** @type {State} */ (vm.state)))));
-    patch(this.#finer, judged(vm, FINER).map((property) => item(property, names, "")));
+    patch(this.#named, checkedProperties(vm, NAMED).map((property) => item(property, names, amountOf(property, amounts, /** @type {State} */ (vm.state)))));
+    patch(this.#finer, checkedProperties(vm, FINER).map((property) => item(property, names, "")));
   }
 
   /**
@@ -145,7 +145,7 @@ export class SafetyTab {
    */
   #drawSummary(vm, names) {
     const broken = NAMED.filter((property) => names.has(property)).length;
-    const of = judged(vm, NAMED).length;
+    const of = checkedProperties(vm, NAMED).length;
     const whole = names.size === 0 ? words.safety.allHold(of) : words.safety.finerBroken(of);
     patch(this.#summary, [
       el("b", {}, broken === 0 ? whole : words.safety.someBroken(of - broken, of)),
@@ -154,16 +154,16 @@ export class SafetyTab {
   }
 
   /** @param {import("./closest_model.js").Call|null} call */
-  #drawNear(call) {
-    if (!call) return this.#near.replaceChildren(words.safety.nothingNear);
+  #drawClosest(call) {
+    if (!call) return this.#closestText.replaceChildren(words.safety.nothingNear);
     const { position } = call;
     const go = () => this.send({ type: "select", selection: { kind: "event", id: String(position), position } });
     const link = el("button", { type: "button", class: "evlink num", on: { click: go } }, words.safety.at(call.time_us));
-    this.#near.replaceChildren(words.safety.near[call.kind](call), " ", link);
+    this.#closestText.replaceChildren(words.safety.near[call.kind](call), " ", link);
   }
 
   /**
-   * One block, one sentence, one jump.
+   * Create the block for one violation, with buttons that jump to it and explain it.
    * @param {Violation} violation
    */
   #block(violation) {
@@ -193,10 +193,13 @@ export class SafetyTab {
   }
 }
 
-/** Of a log, what a log can be checked for. @param {ViewModel} vm @param {string[]} properties */
-function judged({ recorded }, properties) {
-  const told = recorded?.imported?.judged;
-  return told ? properties.filter((property) => told.includes(property)) : properties;
+/**
+ * Return the properties that apply to this run. An imported log supports only some of them.
+ * @param {ViewModel} vm @param {string[]} properties
+ */
+function checkedProperties({ recorded }, properties) {
+  const supported = recorded?.imported?.judged;
+  return supported ? properties.filter((property) => supported.includes(property)) : properties;
 }
 
 /**

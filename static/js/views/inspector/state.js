@@ -1,4 +1,4 @@
-// The State tab: one server as Figure 2 of the paper draws it, box by box.
+// The State tab: one server's state, in the boxes of the paper's Figure 2.
 
 import { steadyMark } from "../../state/unchanged.js";
 import { words } from "../../words/en_panels.js";
@@ -12,13 +12,13 @@ import { configurationBox, diskBox, leaderBox, persistentBox, practiceBox, volat
  * @import { Send, ViewModel } from "../../view_types.js"
  */
 
-const REFRESH_US = 200_000; // how often ages are updated while time runs
-const REFRESH_MS = 450; // and so, by the clock of the person, is all that a heartbeat changes
+const REFRESH_US = 200_000; // refresh interval for elapsed times, in simulated time
+const REFRESH_MS = 450; // real-time refresh interval during playback when only heartbeats occur
 
 /** @typedef {Map<string, {position: number, time_us: number}[]>} RoleChanges */
 
 /**
- * When each server last changed its role.
+ * Record a step's role changes, crashes and restarts by server.
  * @param {RoleChanges} changes
  * @param {Step} step
  */
@@ -33,7 +33,7 @@ function takeRoles(changes, step) {
 
 /**
  * @param {ViewModel} vm
- * @returns {string} the server that is selected, or that owns what is selected
+ * @returns {string} the selected server, or the server of the selected entry
  */
 export function serverOf(vm, fallback = "") {
   const ids = Object.keys(vm.state?.servers ?? {});
@@ -86,7 +86,7 @@ export class StateTab {
     this.#drawHeading(vm, server);
     this.#drawBoxes(vm, vm.state, server, previous);
     this.#kv = server.kv;
-    // a log tells of entries, and not of what the state machine made of them
+    // An imported log has entries, but no state machine contents.
     if (!vm.recorded?.imported) this.#drawMachine(false);
   }
 
@@ -113,7 +113,7 @@ export class StateTab {
     const changes = this.#roles.sync(vm.branch, vm.steps).get(this.#server) ?? [];
     const since = changes[countUpTo(changes, vm.position, (change) => change.position) - 1]?.time_us ?? null;
     const left = server.timer?.fires_at_us ? server.timer.fires_at_us - vm.time_us : null;
-    // who led until just now still names itself as the leader, and follows nobody yet
+    // A leader that has just stepped down still has its own ID as `leader_id`, but follows no server yet.
     const known = server.leader_id === this.#server ? { ...server, leader_id: null } : server;
     patch(this.#heading, [
       roleGlyph(server),
@@ -141,7 +141,7 @@ export class StateTab {
     patch(this.#boxes, boxes.filter((box) => box !== null));
   }
 
-  /** The keys are only listed while the list is open. @param {boolean} toggled */
+  /** Update the state machine section. Its keys are rendered only while it is expanded. @param {boolean} toggled */
   #drawMachine(toggled) {
     const kv = this.#kv ?? {};
     const keys = Object.keys(kv).sort();

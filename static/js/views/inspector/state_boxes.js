@@ -1,4 +1,4 @@
-// The boxes of the State tab. A value that the event on show changed has a bar at its left, and the old value struck.
+// The boxes of the State tab. A value that the current event changed is marked with a bar, and its old value is struck through.
 
 import { count } from "../../words/en.js";
 import { words } from "../../words/en_panels.js";
@@ -20,9 +20,9 @@ function box(title, note, ...content) {
 }
 
 /**
- * @param {string} name as the paper writes it
+ * @param {string} name the name used in the paper
  * @param {Node|string} value
- * @param {string|null} [old] what it was before the event on show, if that changed it
+ * @param {string|null} [old] the previous value, if the current event changed it
  * @param {string} [note]
  */
 function row(name, value, old = null, note = "") {
@@ -34,14 +34,14 @@ function row(name, value, old = null, note = "") {
 }
 
 /**
- * What a value was, where the event changed it.
+ * Return the formatted previous value if the event changed it, otherwise null.
  * @template T
  * @param {T} now
  * @param {T|undefined} before
- * @param {(value: T) => string} say
+ * @param {(value: T) => string} format
  */
-function was(now, before, say) {
-  return before === undefined || say(now) === say(before) ? null : say(before);
+function was(now, before, format) {
+  return before === undefined || format(now) === format(before) ? null : format(before);
 }
 
 /**
@@ -88,7 +88,7 @@ export function persistentBox(server, previous) {
 }
 
 /**
- * Writes that are under way, and what waits for them.
+ * Create the box for pending disk writes and the replies that wait for them.
  * @param {Server} server
  * @param {number} time_us
  */
@@ -131,7 +131,7 @@ function majority(server) {
 }
 
 /**
- * The votes of a candidate.
+ * Create the box for a candidate's votes.
  * @param {Server} server
  */
 export function votesBox(server) {
@@ -147,15 +147,15 @@ export function votesBox(server) {
 }
 
 /**
- * What a leader believes of each follower, and what the next commit waits for.
+ * Create the box for a leader's view of each follower, and the progress of the next commit.
  * @param {string} id
  * @param {Server} server
  * @param {Server|null} previous
  * @param {number} time_us
- * @param {number} late_us a follower not heard of for this long is late
+ * @param {number} late_us the silence after which a follower is marked as late
  */
 export function leaderBox(id, server, previous, time_us, late_us) {
-  // alone it has no followers, and the log of another implementation does not tell of them
+  // There is no progress to show in a single-server cluster or an imported log.
   if (server.role !== "leader" || Object.keys(server.progress).length === 0) return null;
   const rows = Object.entries(server.progress).map(([follower, progress]) => {
     const before = previous?.role === "leader" ? previous.progress[follower] : undefined;
@@ -180,7 +180,7 @@ export function leaderBox(id, server, previous, time_us, late_us) {
 }
 
 /**
- * One sentence on what keeps the next index from being committed.
+ * Explain in one sentence why the next index is not committed yet.
  * @param {string} id
  * @param {Server} server
  */
@@ -197,7 +197,7 @@ function nextCommit(id, server) {
 }
 
 /**
- * What happens besides elections and replication: a snapshot that arrives, a lease, reads that wait, a transfer.
+ * Create the box for other activity: an incoming snapshot, a lease, pending reads and a leadership transfer.
  * @param {Server} server
  * @param {number} time_us
  */

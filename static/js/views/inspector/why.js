@@ -1,4 +1,4 @@
-// The Why tab: what happened, who decided it with which numbers, and what led to it.
+// The Why tab: an event, the rules and values that decided it, and the chain of its causes.
 
 import { joining } from "../../words/en.js";
 import { words } from "../../words/en_panels.js";
@@ -20,22 +20,22 @@ const LOG_POSITION = /(\(term \d+, index \d+\))/;
 
 export class WhyTab {
   node = el("div", { class: "tabp why", id: "tab-why", role: "tabpanel", "aria-labelledby": "tab-of-why" });
-  #asker;
+  #requester;
   /** @type {Why|null} */
   #shown = null;
-  /** A long chain was unfolded for this explanation. @type {Why|null} */
+  /** The explanation whose long chain the user has expanded. @type {Why|null} */
   #unfolded = null;
 
   /** @param {Send} send */
   constructor(send) {
     this.send = send;
-    this.#asker = new Asker(send);
+    this.#requester = new Asker(send);
     this.#draw(null, null);
   }
 
   /** @param {ViewModel} vm */
   update(vm) {
-    this.#asker.update(vm);
+    this.#requester.update(vm);
     const why = vm.why?.branch === vm.branch ? vm.why : null;
     if (why === this.#shown) return;
     this.#shown = why;
@@ -152,7 +152,7 @@ function present(thing) {
 }
 
 /**
- * Text in which positions in a log, such as (term 2, index 52), stand out.
+ * Create a paragraph with log positions, such as "(term 2, index 52)", in bold.
  * @param {string} look
  * @param {string} text
  */
@@ -162,7 +162,7 @@ function emphasized(look, text) {
 }
 
 /**
- * A chain link's mark speaks the shapes of the stage: votes are diamonds, entries squares.
+ * Create the glyph for a link in the chain. As on the stage, votes are diamonds and entries are squares.
  * @param {ChainLink} link
  * @param {Step|null} step
  */

@@ -1,5 +1,4 @@
-// The picture of a decision, made of the same cells as the logs: two log ends compared for a
-// vote, the request laid over the log for an append.
+// The illustration of a decision, drawn with log cells: both log tails for a vote, or the request above the follower's log for an append.
 
 import { words } from "../../words/en_panels.js";
 import { el, termChip, termClass } from "../elements.js";
@@ -35,7 +34,7 @@ export function drawPicture(why, step, vm) {
  * @param {Why} why
  * @param {string} rule
  * @param {string} name
- * @returns {number|null} an operand of a rule, as the server compared it
+ * @returns {number|null} the value that the server compared in a rule
  */
 function operand(why, rule, name) {
   for (const verdict of why.verdicts) {
@@ -79,8 +78,8 @@ function end(why, term, index) {
 }
 
 /**
- * The end of a log. Entries before the last are drawn only from a state that ends alike,
- * so that the picture never shows a log of another time.
+ * Return a renderer for the cells at the end of a log. Earlier entries are drawn only if the current log has the same last entry, so
+ * that the picture never shows a log from another time.
  * @param {ViewModel} vm
  * @param {string} id
  * @param {{term: number, index: number}} at
@@ -142,7 +141,7 @@ function drawAppend(why, step, vm) {
 }
 
 /**
- * What the request carries: the entry it builds on, outlined, then the new ones.
+ * Return a renderer for a request's cells: the outlined previous entry, then the new entries.
  * @param {number} prevIndex
  * @param {number} prevTerm
  * @param {Entry[]} entries
@@ -175,7 +174,7 @@ function held(follower, prevIndex) {
  * @param {{from: string, to: string}} message
  * @param {number} prevIndex
  * @param {number} prevTerm
- * @param {number|null} own the follower's term there; null where it has no entry
+ * @param {number|null} own the follower's term at `prevIndex`, or null if it has no such entry
  * @param {number} last
  */
 function appendCaption(message, prevIndex, prevTerm, own, last) {

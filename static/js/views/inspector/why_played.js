@@ -1,4 +1,4 @@
-// What a student's program decided, beside what Figure 2 makes of the same input in the same state.
+// Compares a decision of a student's program with what Figure 2 does for the same state and input.
 
 import { words } from "../../words/en_panels.js";
 import { el } from "../elements.js";
@@ -7,7 +7,7 @@ import { decisions } from "./why_rules.js";
 /** @import { Compared, Played } from "../../frames.js" */
 /** @import { Step } from "../../state_types.js" */
 
-/** @param {Played} played @param {string} program its name; "" for the learner's own @param {Step|null|undefined} step */
+/** @param {Played} played @param {string} program its name, or "" for the learner's own @param {Step|null|undefined} step */
 export function drawPlayed(played, program, step) {
   const alone = played.compared.length === 0 && played.verdicts.length === 0;
   const lines = [
@@ -15,7 +15,7 @@ export function drawPlayed(played, program, step) {
     ...line(words.why.played.said, played.said),
     ...line(words.why.played.stderr, played.stderr),
   ];
-  // who wrote the program reads its lines; to others they are a detail
+  // Expand the raw lines only for the program's author.
   const open = !program && !alone;
   return [
     ...compared(played.compared, program),
@@ -27,7 +27,7 @@ export function drawPlayed(played, program, step) {
   ];
 }
 
-/** What a program does beyond Figure 2 has nothing to stand beside, and that is the difference. @param {Step|null|undefined} step */
+/** Explain why a step has no comparison: the behaviour goes beyond Figure 2. @param {Step|null|undefined} step */
 function whyNotCompared(step) {
   const has = (/** @type {string} */ kind) => step?.events.some((event) => event.kind === kind);
   const aboutPreVotes = step?.events.some((event) => "message" in event && event.message.type.startsWith("PreVote"));
@@ -36,7 +36,10 @@ function whyNotCompared(step) {
   return resigns && has("SteppedDown") && !has("TermChanged") ? words.why.played.resigns : words.why.played.alone;
 }
 
-/** Whether the two differ. The reference is empty where the program did not tell enough to decide. @param {Compared} row */
+/**
+ * Return whether the program differs from the reference. The reference is empty if the program reported too little to compare.
+ * @param {Compared} row
+ */
 const isDifferent = ({ yours, reference }) => reference !== "" && yours !== reference;
 
 /** @param {Compared[]} rows @param {string} program */
@@ -56,7 +59,7 @@ function compared(rows, program) {
 }
 
 /**
- * A text of the program as it came, under its name; nothing for an empty one.
+ * Show a program's raw text under a heading, or nothing if it is empty.
  * @param {string} name
  * @param {string} text
  */

@@ -7,16 +7,16 @@ import { ruleItem } from "./rule_item.js";
 /** @import { Verdict } from "../../frames.js" */
 
 /**
- * The rules that decided, in the paper's order, each with its numbers.
+ * Draw the rules behind a decision in the paper's order, with the values they compared.
  * @param {Verdict[]} all
  * @param {string} heading
- * @param {string} source the place in the paper
+ * @param {string} source the reference to the paper
  */
 export function decisions(all, heading, source) {
   const verdicts = all.filter((verdict) => verdict.clauses.length > 0);
   if (verdicts.length === 0) return [];
   const nodes = [el("h3", {}, heading, " ", el("span", { class: "faint" }, source))];
-  const grouped = alike(verdicts);
+  const grouped = groupIdentical(verdicts);
   for (const { verdict, times } of grouped) {
     const repeated = times > 1 ? el("span", { class: "faint num" }, words.why.times(times)) : null;
     if (grouped.length > 1 || repeated) nodes.push(el("h4", { class: "ruleh" }, verdict.title, " ", repeated));
@@ -26,10 +26,10 @@ export function decisions(all, heading, source) {
 }
 
 /**
- * Decisions that read the same, such as one for each of four messages, are shown once.
+ * Group identical decisions, such as one for each of four messages, so that they are shown once.
  * @param {Verdict[]} verdicts
  */
-function alike(verdicts) {
+function groupIdentical(verdicts) {
   /** @type {Map<string, {verdict: Verdict, times: number}>} */
   const groups = new Map();
   for (const verdict of verdicts) {

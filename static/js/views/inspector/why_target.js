@@ -1,4 +1,4 @@
-// Which event the Why tab is about, and when the server is asked to explain it.
+// Chooses the event for the Why tab, and throttles the explanation requests to the server.
 
 import { countUpTo } from "../fold.js";
 
@@ -6,14 +6,14 @@ import { countUpTo } from "../fold.js";
  * @import { Send, ViewModel } from "../../view_types.js"
  */
 
-const SETTLE_MS = 140; // while the user scrubs, only the position where they stop is explained
-const DWELL_MS = 1800; // while time runs, an explanation stays at least this long
-const DWELL_IN_A_ROOM_MS = 4000;
+const SETTLE_MS = 140; // debounce, so that scrubbing requests only the final position
+const DWELL_MS = 1800; // minimum time an explanation is shown during playback
+const PROJECTOR_DWELL_MS = 4000;
 
 /** @typedef {{position: number, server: string|null}} Target */
 
 /**
- * The event to explain; null when the user has asked about a selection.
+ * Return the event to explain, or null if there is none. A selected log entry requests its own explanation.
  * @param {ViewModel} vm
  * @returns {Target|null}
  */
@@ -44,12 +44,12 @@ export class Asker {
   #asked = "";
   /** @type {import("../../frames.js").Why|null} */
   #shown = null;
-  /** When the explanation on show was asked for or, after that, came. */
+  /** The time at which the current explanation arrived, or was requested if it is still pending. */
   #since_ms = -Infinity;
-  /** Whether the explanation on show followed the running time, and was not chosen by the user. */
-  #inPassing = false;
-  /** @type {{key: string, target: Target}|null} what is asked for when the time has come */
-  #wanted = null;
+  /** Whether the current explanation was chosen by playback rather than by the user. */
+  #automatic = false;
+  /** @type {{key: string, target: Target}|null} the request to send when the timer fires */
+  #pending = null;
 
   /** @param {Send} send */
   constructor(send) {
@@ -70,42 +70,42 @@ export class Asker {
     const { why } = vm;
     if (why && why.branch === vm.branch && why.position === target.position && target.server === null) {
       this.#asked = key;
-      this.#forget();
+      this.#cancel();
       return;
     }
-    if (key === this.#asked) return this.#forget();
-    if (key === this.#wanted?.key) return;
-    // while time runs the wait continues, and the request at its end is for the newest event
-    const waits = vm.playing && this.#wanted !== null;
-    this.#wanted = { key, target };
+    if (key === this.#asked) return this.#cancel();
+    if (key === this.#pending?.key) return;
+    // During playback, keep the running timer. It will request the newest event when it fires.
+    const waits = vm.playing && this.#pending !== null;
+    this.#pending = { key, target };
     if (waits) return;
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => this.#askLater(vm), SETTLE_MS);
   }
 
-  /** Once the explanation on show has stayed long enough. @param {ViewModel} vm */
+  /** Send the pending request once the current explanation has been shown long enough. @param {ViewModel} vm */
   #askLater(vm) {
-    const dwell = vm.projector ? DWELL_IN_A_ROOM_MS : DWELL_MS;
+    const dwell = vm.projector ? PROJECTOR_DWELL_MS : DWELL_MS;
     const chosen = vm.selection !== null && !vm.playing;
-    const stays = vm.playing || (vm.projector && this.#inPassing && !chosen);
+    const stays = vm.playing || (vm.projector && this.#automatic && !chosen);
     const wait = stays ? this.#since_ms + dwell - performance.now() : 0;
     if (wait > 0) this.#timer = setTimeout(() => this.#askLater(vm), wait);
     else this.#ask(vm.playing);
   }
 
-  #forget() {
+  #cancel() {
     clearTimeout(this.#timer);
-    this.#wanted = null;
+    this.#pending = null;
   }
 
-  /** @param {boolean} inPassing */
-  #ask(inPassing) {
-    const wanted = this.#wanted;
-    this.#wanted = null;
+  /** @param {boolean} automatic */
+  #ask(automatic) {
+    const wanted = this.#pending;
+    this.#pending = null;
     if (!wanted) return;
     this.#asked = wanted.key;
     this.#since_ms = performance.now();
-    this.#inPassing = inPassing;
+    this.#automatic = automatic;
     this.send({ type: "explain", ...wanted.target });
   }
 }

@@ -47,10 +47,10 @@ function latencyOf({ state }) {
   return Math.max(1, (low + high) / 2);
 }
 
-/** Return the first sentence without its full stop, truncated to `maxLength`. @param {string} says @param {number} longest */
-function short(says, longest) {
+/** Return the first sentence without its full stop, truncated to `maxLength`. @param {string} says @param {number} maxLength */
+function short(says, maxLength) {
   const sentence = joining.first(says);
-  return sentence.length > longest ? `${sentence.slice(0, longest - 1).trimEnd()}…` : sentence;
+  return sentence.length > maxLength ? `${sentence.slice(0, maxLength - 1).trimEnd()}…` : sentence;
 }
 
 export class SpaceTime {

@@ -8,16 +8,17 @@ every text is short enough to be read while something happens, and that every so
 from __future__ import annotations
 
 import sys
+from collections import Counter
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Final
 
 from app.lesson_tools.proof import prove
-from app.lesson_tools.recordings import wrong_recordings
+from app.lesson_tools.recordings import unused_recordings, wrong_recordings
 from app.lesson_tools.rehearsal import can_be_rehearsed, rehearse
 from app.lesson_tools.trial import IDLE_US, Trial, do_nothing, solution_place, solve
-from app.lesson_tools.wording import wording, wording_of
+from app.lesson_tools.wording import style_warnings, wording, wording_of
 from app.lessons.error import ScriptError
 from app.lessons.load import FOLDER, LESSON_FILE, SCENARIO_FILE, load, misnamed
 from app.lessons.model import BrokenLesson, Catalogue, Lesson, Scenario, TranslationReport
@@ -35,6 +36,7 @@ class Report:
     scenario: Scenario
     facts: list[str] = field(default_factory=list)
     problems: list[str] = field(default_factory=list)
+    warnings: list[str] = field(default_factory=list)
 
 
 def main(folder: Path, say: Callable[[str], None] | None = None, only: str | None = None) -> int:
@@ -63,11 +65,13 @@ def main(folder: Path, say: Callable[[str], None] | None = None, only: str | Non
         for broken in catalogue.broken:
             tell(f"{broken.folder.name} cannot be read: {broken.reasons[0]}")
         return 1
-    wrong = sum(_tell_lesson(lesson, catalogue, tell) for lesson in lessons)
+    found = sum((_tell_lesson(lesson, catalogue, tell) for lesson in lessons), Counter[str]())
     scenarios = [scenario for lesson in lessons if isinstance(lesson, Lesson) for scenario in lesson.scenarios]
     counts = [_many(len(lessons), "lesson"), _many(len(scenarios), "scenario"), *_tasks(scenarios)]
-    tell(f"{', '.join(counts)}: {_many(wrong, 'problem') if wrong else 'all right'}")
-    return 1 if wrong else 0
+    verdict = _many(found["problem"], "problem") if found["problem"] else "all right"
+    warned = f", {_many(found['warning'], 'warning')}" if found["warning"] else ""
+    tell(f"{', '.join(counts)}: {verdict}{warned}")
+    return 1 if found["problem"] else 0
 
 
 def _chosen(lesson: Lesson | BrokenLesson, only: str | None) -> Lesson | BrokenLesson | None:
@@ -82,7 +86,7 @@ def _chosen(lesson: Lesson | BrokenLesson, only: str | None) -> Lesson | BrokenL
 
 def check_scenario(scenario: Scenario, lesson: Lesson) -> Report:
     """Find out everything about one scenario."""
-    report = Report(scenario)
+    report = Report(scenario, warnings=[*style_warnings(scenario), *unused_recordings(scenario)])
     report.problems.extend(wording(scenario, lesson.works))
     report.problems.extend(wrong_recordings(scenario))
     try:
@@ -164,20 +168,23 @@ def _wrong_rubric(lesson: Lesson) -> list[str]:
     return []
 
 
-def _tell_lesson(lesson: Lesson | BrokenLesson, catalogue: Catalogue, tell: Callable[[str], None]) -> int:
+def _tell_lesson(lesson: Lesson | BrokenLesson, catalogue: Catalogue, tell: Callable[[str], None]) -> Counter[str]:
+    """Check a lesson, print the results, and count its problems and warnings."""
     tell(f"{lesson.folder.name}: {lesson.title}")
     if isinstance(lesson, BrokenLesson):
         for reason in lesson.reasons:
             tell(f"  BROKEN  {reason}")
-        return len(lesson.reasons)
+        return Counter(problem=len(lesson.reasons))
     problems = [*wording_of(lesson), *_missing_prerequisites(lesson, catalogue), *_wrong_translations(lesson)]
     problems += _wrong_rubric(lesson)
     for problem in problems:
         tell(f"  WRONG   {problem}")
+    warnings = list(_only_in_translations(lesson, style_warnings))
+    for warning in warnings:
+        tell(f"  WARNING {warning}")
     for translation in lesson.reports:
         if not translation.problem:
             tell(f"  {_state_of(translation)}")
-    wrong = len(problems)
     for scenario in lesson.scenarios:
         report = check_scenario(scenario, lesson)
         counts = ", ".join([_many(len(scenario.steps), "step"), *_tasks([scenario])])
@@ -186,8 +193,11 @@ def _tell_lesson(lesson: Lesson | BrokenLesson, catalogue: Catalogue, tell: Call
             tell(f"    ok      {fact}")
         for problem in report.problems:
             tell(f"    WRONG   {problem}")
-        wrong += len(report.problems)
-    return wrong
+        for warning in report.warnings:
+            tell(f"    WARNING {warning}")
+        problems += report.problems
+        warnings += report.warnings
+    return Counter(problem=len(problems), warning=len(warnings))
 
 
 def _missing_prerequisites(lesson: Lesson, catalogue: Catalogue) -> Iterator[str]:
@@ -203,10 +213,15 @@ def _wrong_translations(lesson: Lesson) -> Iterator[str]:
     for report in lesson.reports:
         if report.problem:
             yield report.problem
+    yield from _only_in_translations(lesson, lambda scenario: wording(scenario, lesson.works))
+
+
+def _only_in_translations(lesson: Lesson, check: Callable[[Scenario], Iterator[str]]) -> Iterator[str]:
+    """Yield the messages of `check` that apply to a translation but not to the original."""
     for tag, translation in lesson.translations.items():
         for scenario, original in zip(translation.scenarios, lesson.scenarios, strict=True):
-            known = set(wording(original, lesson.works))
-            for problem in wording(scenario, lesson.works):
+            known = set(check(original))
+            for problem in check(scenario):
                 if problem not in known:
                     yield f"{scenario.folder.name} in {tag}: {problem}"
 

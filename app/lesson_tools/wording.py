@@ -29,14 +29,22 @@ def wording_of(lesson: Lesson) -> Iterator[str]:
 
 
 def wording(scenario: Scenario, works: Mapping[str, str]) -> Iterator[str]:
-    """What is wrong with the words of a scenario, as sentences."""
-    for step, new in zip(scenario.steps, new_words(scenario), strict=True):
+    """Yield a message for each problem in the texts of a scenario."""
+    for step in scenario.steps:
         yield from _of_step(step, works)
+        if step.question is not None:
+            yield from _of_question(step.question, works)
+
+
+def style_warnings(scenario: Scenario) -> Iterator[str]:
+    """Yield a message for each step that presents too much at once.
+
+    These rules only warn, because lessons written before them must still pass. New style rules belong here too.
+    """
+    for step, new in zip(scenario.steps, new_words(scenario), strict=True):
         if len(new) > MOST_NEW_WORDS:
             says = f"step {step.id} explains {len(new)} words at once: {', '.join(new)}"
             yield f"{says}; explain at most {MOST_NEW_WORDS}"
-        if step.question is not None:
-            yield from _of_question(step.question, works)
         if (count := words_at_once(step)) > MOST_WORDS_AT_ONCE:
             yield f"step {step.id} and its question have {count} words; use at most {MOST_WORDS_AT_ONCE}"
 

@@ -51,9 +51,9 @@ def problems_of(folder: Path, scenario_id: str) -> list[str]:
     lesson = load_lesson(folder, folder.parent)
     if isinstance(lesson, BrokenLesson):
         return list(lesson.reasons)
+    reports = [check_scenario(scenario, lesson) for scenario in lesson.scenarios if scenario.id == scenario_id]
     return [
-        f"{scenario.folder.name}: {problem}"
-        for scenario in lesson.scenarios
-        if scenario.id == scenario_id
-        for problem in check_scenario(scenario, lesson).problems
+        f"{report.scenario.folder.name}: {problem}"
+        for report in reports
+        for problem in (*report.problems, *(f"warning: {warning}" for warning in report.warnings))
     ]

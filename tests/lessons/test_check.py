@@ -10,6 +10,7 @@ import pytest
 from app.data import data_folder
 from app.lesson_tools.check import check_scenario, main
 from app.lessons import load
+from app.routes.authoring import problems_of
 from tests.lessons.samples import LESSON, SCENARIO, only_lesson, replaced, write_lesson
 
 EVENTUALLY_S3: Final = "eventually: S3.role = candidate; S3.voted_for = S3"
@@ -121,12 +122,6 @@ WRONG = [
     ("It waits\n", "It waits " * 10 + "\n", SOLUTION, "question what: option waits has 20 words; use at most 15"),
     ("instead: It does not wait.\n", "", SOLUTION, "option waits has no instead"),
     ("The others follow", "The others follow " * 10, SOLUTION, "goal follows: its title has 30 words"),
-    (
-        "Let S3 win.",
-        "A leader has a log with an entry, and a follower has a vote.",
-        SOLUTION,
-        "step win explains 5 words at once: leader, log, entry, follower, vote; explain at most 4",
-    ),
     # The sources.
     (
         "and see §5.2.",
@@ -147,6 +142,34 @@ def test_what_is_wrong_with_a_scenario_is_found(tmp_path: Path, old: str, new: s
         scenario = scenario.replace("points: 2\n", "").replace("instead: It", "because: So.\ninstead: It")
     found = problems(write(tmp_path, scenario, solution))
     assert any(says in problem for problem in found), found
+
+
+def test_too_many_new_words_only_warn(tmp_path: Path) -> None:
+    dense = replaced(GOOD, "Let S3 win.", "A leader has a log with an entry, and a follower has a vote.")
+    code, said = report(write(tmp_path, dense))
+    assert code == 0, said
+    assert "WARNING step win explains 5 words at once: leader, log, entry, follower, vote; explain at most 4" in said
+    assert said.endswith("all right, 1 warning")
+    [shown] = problems_of(tmp_path / "04-small", "first")
+    assert "warning: step win explains 5 words" in shown
+
+
+def test_too_many_words_at_once_only_warn(tmp_path: Path) -> None:
+    long = GOOD
+    for text, more in (("Let S3 stand, not S1.", 30), ("It waits", 12), ("what does S3 do?", 35), ("It stands", 10)):
+        long = replaced(long, f"{text}\n", f"{text}{' so' * more}\n")
+    code, said = report(write(tmp_path, long))
+    assert code == 0, said
+    assert "WARNING step stand and its question have" in said
+
+
+def test_an_unlinked_jsonl_file_only_warns(tmp_path: Path) -> None:
+    write(tmp_path, replaced(GOOD, "Let S3 win.", "Let S3 win, as [here](https://example.org/run.jsonl)."))
+    [scenario] = tmp_path.rglob("scenario.md")
+    scenario.with_name("notes.jsonl").write_text("no log", encoding="utf-8")
+    code, said = report(tmp_path)
+    assert code == 0, said
+    assert "WARNING no text has a link to the recording notes.jsonl" in said
 
 
 def test_one_scenario_can_be_checked_alone(tmp_path: Path) -> None:
@@ -185,6 +208,7 @@ def test_a_refusal_on_the_way_of_the_solution_can_be_a_goal(tmp_path: Path) -> N
 
 
 @pytest.mark.slow
-def test_every_lesson_of_the_program_works() -> None:
+def test_built_in_lessons_have_no_problems_or_warnings() -> None:
     code, said = report(data_folder("lessons"))
     assert code == 0, said
+    assert "WARNING" not in said

@@ -28,7 +28,7 @@ VARIANTS: Final[Mapping[str, Variant]] = MappingProxyType({variant.name: variant
 """Every variant by its name."""
 
 _BY_ID: Final[Mapping[str, Variant]] = MappingProxyType(
-    {identity: variant for variant in VARIANTS.values() for identity in variant.ids}
+    {identity.upper(): variant for variant in VARIANTS.values() for identity in variant.ids}
 )
 
 

@@ -123,6 +123,11 @@ def test_the_command_line_finds_nothing_in_the_correct_protocol(capsys: pytest.C
     assert "Nothing broke." in capsys.readouterr().out
 
 
+@pytest.mark.parametrize("identity", ["K-m1", "S-m1", "s-M5B"])
+def test_the_command_line_accepts_catalogue_ids(identity: str) -> None:
+    assert main(["explore", "--variant", identity, "--schedules", "1", "--workers", "1"]) in (0, 1)
+
+
 @pytest.mark.parametrize("options", [["--variant", "none_such"], ["--strategy", "hope"]])
 def test_bad_input(options: list[str]) -> None:
     assert main(["explore", *options]) == 2

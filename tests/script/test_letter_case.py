@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from raft_core.script import Script, ScriptError, format_script, parse, parse_directive, parse_predicate
+from raft_core.variant import VARIANTS
 
 SCENARIOS = Path(__file__).parents[1] / "scenarios"
 
@@ -62,3 +63,11 @@ def test_a_mistake_is_shown_as_it_was_written() -> None:
 def test_a_script_is_written_in_the_usual_case() -> None:
     script: Script = parse("CLUSTER s1 s2 TIMING=Classroom\nCRASH s1")
     assert format_script(script) == "cluster S1 S2 seed=1 timing=classroom\ncrash S1\n"
+
+
+@pytest.mark.parametrize("spelling", [str, str.lower, str.upper])
+def test_every_catalogue_id_selects_its_variant(spelling) -> None:
+    for variant in VARIANTS.values():
+        for identity in map(spelling, variant.ids):
+            assert parse(f"cluster S1 S2 S3 variant={identity}").scenario.settings.variant == (variant.name,)
+            assert parse_directive(f"set variant={identity}").directive == f"set variant={variant.name}"

@@ -1,4 +1,4 @@
-"""The modules of the application under the names that they had in the first release."""
+"""Compatibility with the application's module paths and names in earlier releases."""
 
 from __future__ import annotations
 
@@ -77,7 +77,7 @@ MOVED: Final[Mapping[str, str]] = {
     "viewer": "live.viewer",
     "why": "explain.why",
 }
-"""Where each module is now, inside this package."""
+"""The current path of each moved module, by its old path."""
 RENAMED: Final[Mapping[str, Mapping[str, str]]] = {
     "breaking": {"Breaking": "CounterexampleSearch"},
     "classroom.audience": {"Audience": "Subscribers"},
@@ -87,12 +87,14 @@ RENAMED: Final[Mapping[str, Mapping[str, str]]] = {
     "classroom.scene": {"Scene": "ClassSnapshot", "scene_of": "snapshot_of"},
     "commands": {"obey": "handle_frame"},
     "execution": {"carry_out": "run_directive"},
+    "grading.follow": {"Follower": "LessonReplay"},
     "host": {"Guest": "Admitted", "Host": "RoomOwner"},
     "event_sentences": {"name": "server_name"},
     "keeping.diary": {"Diary": "RoomLog", "NoDiary": "NullRoomLog"},
     "keeping.house": {"House": "RoomStore"},
     "keeping.lives": {"Life": "Generation", "Lives": "Generations"},
     "keeping.notes": {"TURNED": "BRANCH_SELECTED", "WOKEN": "RESTORED"},
+    "keeping.rebuild": {"Parted": "ReplayDiverged"},
     "offline.tape": {
         "Strand": "BranchRecording",
         "Tape": "Recording",
@@ -105,6 +107,6 @@ RENAMED: Final[Mapping[str, Mapping[str, str]]] = {
     "pulse": {"feel_pulse": "measure_loop_lag"},
     "sentences": {"name": "server_name"},
 }
-"""What a module calls today what it offered under another name."""
+"""For each moved module, the current names by their old names."""
 
 sys.meta_path.append(EarlierNames("app", MOVED, RENAMED))

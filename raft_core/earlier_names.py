@@ -1,12 +1,16 @@
-"""Modules and names as the first release had them, so that programs written for it keep working."""
+"""Compatibility with the module paths, names and arguments of earlier releases."""
 
 import sys
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
+from functools import wraps
 from importlib import import_module
 from importlib.abc import Loader, MetaPathFinder
 from importlib.machinery import ModuleSpec
 from types import ModuleType
-from typing import Final
+from typing import Any, Final, ParamSpec, TypeVar
+
+P = ParamSpec("P")
+R = TypeVar("R")
 
 MOVED: Final[Mapping[str, str]] = {
     "check.chronicle": "check.shared_history",
@@ -23,7 +27,7 @@ MOVED: Final[Mapping[str, str]] = {
     "trace.practice": "trace.extensions",
     "transition": "reaction",
 }
-"""Where each module is now."""
+"""The current path of each moved module, by its old path."""
 RENAMED: Final[Mapping[str, Mapping[str, str]]] = {
     "check.chronicle": {"Chronicle": "SharedHistory"},
     "check.frontier": {"Frontier": "LinearizabilitySearch"},
@@ -31,11 +35,11 @@ RENAMED: Final[Mapping[str, Mapping[str, str]]] = {
     "sim.agenda": {"Agenda": "ScheduledInterventions"},
     "transition": {"Turn": "Reaction"},
 }
-"""What a module calls today what it offered under another name."""
+"""For each moved module, the current names by their old names."""
 
 
 class EarlierNames(MetaPathFinder, Loader):
-    """Finds the moved modules of a package when no other finder has found them."""
+    """An import hook for the moved modules of a package. Python consults it after all other finders."""
 
     def __init__(
         self, package: str, moved: Mapping[str, str], renamed: Mapping[str, Mapping[str, str]] | None = None
@@ -47,7 +51,7 @@ class EarlierNames(MetaPathFinder, Loader):
     def find_spec(
         self, fullname: str, path: Sequence[str] | None = None, target: ModuleType | None = None
     ) -> ModuleSpec | None:
-        """Say that a moved module is here."""
+        """Return a spec if `fullname` is the old path of a moved module."""
         package, _, earlier = fullname.partition(".")
         if package != self._package or earlier not in self._moved:
             return None
@@ -55,26 +59,64 @@ class EarlierNames(MetaPathFinder, Loader):
         return ModuleSpec(fullname, self, is_package=is_package)
 
     def create_module(self, spec: ModuleSpec) -> ModuleType:
-        """Stand in for the module that moved."""
+        """Create a proxy for the moved module."""
         earlier = spec.name.partition(".")[2]
         return _Moved(spec.name, f"{self._package}.{self._moved[earlier]}", self._renamed.get(earlier, {}))
 
     def exec_module(self, module: ModuleType) -> None:
-        """There is nothing to run."""
+        """Do nothing, because a proxy has no code."""
 
 
 class _Moved(ModuleType):
-    """A module under its earlier name. It looks everything up in today's module."""
+    """A proxy at a module's old path that forwards attribute lookups to the current module."""
 
-    def __init__(self, name: str, today: str, renamed: Mapping[str, str]) -> None:
+    def __init__(self, name: str, current: str, renamed: Mapping[str, str]) -> None:
         super().__init__(name)
-        self._today = today
+        self._current = current
         self._renamed = renamed
 
     def __getattr__(self, name: str) -> object:
+        if name == "__all__":
+            return [each for each in (*vars(import_module(self._current)), *self._renamed) if not each.startswith("_")]
         if name.startswith("_"):
             raise AttributeError(name)
-        return getattr(import_module(self._today), self._renamed.get(name, name))
+        return getattr(import_module(self._current), self._renamed.get(name, name))
+
+
+def renamed_parameter(old: str, new: str) -> Callable[[Callable[P, R]], Callable[P, R]]:
+    """Return a decorator that makes a function accept the keyword `old` for its parameter `new`."""
+
+    def decorate(function: Callable[P, R]) -> Callable[P, R]:
+        @wraps(function)
+        def call(*args: P.args, **kwargs: P.kwargs) -> R:
+            if old in kwargs and new not in kwargs:
+                kwargs[new] = kwargs.pop(old)
+            return function(*args, **kwargs)
+
+        return call
+
+    return decorate
+
+
+def accept_earlier_arguments(
+    kind: type[Any], translate: Callable[[tuple[Any, ...], dict[str, Any]], dict[str, Any] | None]
+) -> None:
+    """Make a dataclass accept the arguments that its constructor took in an earlier release.
+
+    `translate(args, kwargs)` returns the equivalent keyword arguments for an old call, and None for a current one.
+    This is not a class decorator, because mypyc does not compile a decorated class to a native one.
+    """
+    initialize = kind.__init__
+
+    @wraps(initialize)
+    def translating(self: object, *args: object, **kwargs: object) -> None:
+        translated = translate(args, kwargs)
+        if translated is None:
+            initialize(self, *args, **kwargs)
+        else:
+            initialize(self, **translated)
+
+    kind.__init__ = translating
 
 
 sys.meta_path.append(EarlierNames("raft_core", MOVED, RENAMED))

@@ -5,7 +5,7 @@ values are filled in. `holds` runs the conditions; `explain` runs the very same 
 What a learner reads is therefore what decided.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from operator import attrgetter
 from string import Formatter
 from typing import Generic, TypeAlias, TypeVar
@@ -133,6 +133,16 @@ class ClauseVerdict:
         self.says = says
         self.left_out = left_out
 
+    @property
+    def template(self) -> str:
+        """The English template of `says`."""
+        return self.says.english
+
+    @property
+    def operands(self) -> Mapping[str, Value]:
+        """The values that were filled into `template`."""
+        return self.says.values
+
 
 class Verdict:
     """What a rule decided, with every clause it evaluated up to and including the one that decided.
@@ -170,6 +180,16 @@ class Verdict:
         self.clauses = clauses
         self.server = server
         self.events_before = 0
+
+    @property
+    def heading(self) -> str:
+        """The English template of `title`."""
+        return self.title.english
+
+    @property
+    def operands(self) -> Mapping[str, Value]:
+        """The values that were filled into `heading`."""
+        return self.title.values
 
     @property
     def deciding(self) -> ClauseVerdict | None:

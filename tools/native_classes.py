@@ -84,6 +84,9 @@ def written_out(module: str, dataclasses: Collection[str], plain: Collection[str
         inherited = [field for base in bases for field in known.get(base, [])]
         decorator = _decorator(node)
         own = _fields(node) if decorator is not None else []
+        if f"accept_earlier_arguments({node.name}," in module:
+            # That function wraps the constructor, and compiled callers would bypass the wrapper of a native one.
+            own = None
         row = decorator.lineno - 1 if decorator is not None else 0
         if decorator is not None:
             # A compiled class has slots as it is.

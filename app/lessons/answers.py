@@ -60,8 +60,16 @@ class Answers:
         self.open = question
         self.asked[question.id] = asked
 
-    def check(self, question: Question, choice: str | None) -> None:
-        """Raise AnswerRefused for an answer that is not wanted; it may come from a branch that does not wait for it."""
+    def check(self, question: Question | str, choice: str | None) -> None:
+        """Raise AnswerRefused if the question does not accept this answer now.
+
+        A `Question` can be answered from any branch once it has been asked. An ID must be that of the open question.
+        """
+        if isinstance(question, str):
+            known = self.given[question].question if question in self.given else self.open
+            if known is None or known.id != question:
+                raise self.not_open(question)
+            question = known
         if question.id in self.given:
             raise AnswerRefused(f"question {question.id} is already answered; the first answer counts")
         asked = self.asked.get(question.id)
@@ -74,8 +82,13 @@ class Answers:
         there = f"the open question is {self.open.id}" if self.open is not None else "no question is open"
         return AnswerRefused(f"question {question} is not open; {there}")
 
-    def close(self, question: Question, choice: str | None) -> Answer:
-        """Take the answer to a question that was asked."""
+    def close(self, question: Question | str | None = None, choice: str | None = None) -> Answer:
+        """Record the answer to a question that was asked. `close(choice)` answers the open question."""
+        if not isinstance(question, Question):
+            if self.open is None:
+                raise ValueError("no question is open")
+            choice = choice if question is None else question
+            question = self.open
         answer = self.given[question.id] = Answer(question, choice, self.asked[question.id].position)
         if self.open is question:
             self.open = None

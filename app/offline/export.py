@@ -15,6 +15,7 @@ from app.offline.recording import Difference, Recording, recording_of_trace
 from app.offline.render import Progress, tell
 from app.security import Signer
 from app.texts import Pages
+from raft_core.earlier_names import renamed_parameter
 from raft_core.sim.timeline import MAIN
 from raft_core.trace.read import Trace
 from raft_core.trace.record import Extras, Header
@@ -40,6 +41,7 @@ def page_of_trace(
     return offline_page(told, Origin(source, trace.header.created, int(time())), files), told.difference
 
 
+@renamed_parameter("tape", "recording")
 def page_of_room(recording: Recording, traces: Mapping[str, tuple[Header, Extras]], signer: Signer) -> str:
     """The page of a room; `traces` is how the trace of each branch begins, and what its lesson adds to it."""
     told = tell(recording)

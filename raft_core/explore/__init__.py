@@ -7,13 +7,14 @@ and written as Raft script.
 """
 
 from raft_core.explore.case import Case, case_of, play, script_of
-from raft_core.explore.schedule import STRATEGIES, Outcome, RecordedAction, run_schedule
+from raft_core.explore.schedule import STRATEGIES, Deed, Outcome, RecordedAction, run_schedule
 from raft_core.explore.search import Found, Plan, Report, run_batch, search, show
 from raft_core.explore.shrink import shrink
 
 __all__ = [
     "STRATEGIES",
     "Case",
+    "Deed",
     "Found",
     "Outcome",
     "Plan",

@@ -49,6 +49,10 @@ class RecordedAction:
     intervention: Intervention
 
 
+Deed = RecordedAction
+"""The name of `RecordedAction` in the first release."""
+
+
 @dataclass(slots=True, frozen=True)
 class Outcome:
     """How a schedule ended. A scenario and its deeds are a recording: running them again gives the same findings.

@@ -6,9 +6,10 @@ takes every decision through a record of them: `RAFT` is the correct one, a vari
 
 from collections.abc import Callable
 from dataclasses import dataclass, fields
-from typing import Final
+from typing import Any, Final
 
 from raft_core.configuration import Change, Configuration
+from raft_core.earlier_names import accept_earlier_arguments
 from raft_core.explain import Choice, Judgement, Verdict
 from raft_core.ids import ServerId
 from raft_core.machine import Command
@@ -139,6 +140,17 @@ class Rules:
     lease_end: Choice[Node, LeaseTerms, int] = reads.LEASE_END
     holds_lease: Judgement[Node, Lease] = reads.HOLDS_LEASE
 
+
+def _earlier_arguments(args: tuple[Any, ...], kwargs: dict[str, Any]) -> dict[str, Any] | None:
+    """Translate positional arguments of the first release, whose sixth was the choice `merged_log`."""
+    if len(args) < 6 or not isinstance(args[5], Choice):
+        return None
+    added = ("compares_log", "sends_heartbeat_first", "heeds_refusal")
+    names = [field.name for field in fields(Rules) if field.name not in added]
+    return dict(zip(names[: len(args)], args, strict=True), **kwargs)
+
+
+accept_earlier_arguments(Rules, _earlier_arguments)
 
 RAFT: Final = Rules()
 

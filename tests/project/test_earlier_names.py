@@ -1,32 +1,162 @@
-"""Programs that import what the first release offered."""
+"""Module paths and calls of earlier releases that today's code translates."""
 
+import re
+from dataclasses import fields, replace
 from importlib import import_module
+from pathlib import Path
 
 import pytest
 
 import app.earlier_names
 import raft_core.earlier_names
+from app.lessons import AnswerRefused, Answers, load
+from app.lessons.judging import Asked
+from app.offline import page_of_room
+from app.offline.recording import recording_of_trace
+from app.security import Signer
+from raft_core.explore import Case, Deed, RecordedAction
+from raft_core.messages import RequestVote
+from raft_core.protocol import after_commit, receive
+from raft_core.reaction import Options, Reaction
+from raft_core.rules import RAFT, Rules
+from raft_core.script import parse, run
+from raft_core.sim.timeline import MAIN
+from raft_core.trace.read import read_trace
+from raft_core.trace.record import Extras, Header, write_trace
+from raft_core.variant import rules_for
+from tests.lessons.samples import only_lesson, write_lesson
+from tools.public_api import parse as parse_api
 
-MODULES = [
-    (f"{package}.{earlier}", f"{package}.{today}", renamed.get(earlier, {}))
-    for package, moved, renamed in (
-        ("app", app.earlier_names.MOVED, app.earlier_names.RENAMED),
-        ("raft_core", raft_core.earlier_names.MOVED, raft_core.earlier_names.RENAMED),
-    )
-    for earlier, today in moved.items()
+HERE = Path(__file__).parent
+RENAMED = [
+    (f"{package}.{module}", f"{package}.{table.MOVED[module]}", old, new)
+    for package, table in (("app", app.earlier_names), ("raft_core", raft_core.earlier_names))
+    for module, names in table.RENAMED.items()
+    for old, new in names.items()
 ]
 
 
-@pytest.mark.parametrize(("earlier", "today", "renamed"), MODULES, ids=[earlier for earlier, *_ in MODULES])
-def test_a_module_is_found_under_its_earlier_name(earlier, today, renamed):
-    module, moved = import_module(earlier), import_module(today)
-    # Once it is imported, a submodule that moved is a stand-in of its own, and has its own case here.
-    stand_ins = {name for name, *_ in MODULES}
-    offered = [name for name in vars(moved) if not name.startswith("_") and f"{earlier}.{name}" not in stand_ins]
-    assert all(getattr(module, name) is getattr(moved, name) for name in offered)
-    assert all(getattr(module, before) is getattr(moved, now) for before, now in renamed.items())
+@pytest.fixture
+def session():
+    return run(parse("cluster S1 S2 S3\ntimeout S1\nstep 2\n")).session
 
 
-def test_a_module_that_never_was_is_not_found():
+def test_every_module_of_the_first_release_imports():
+    for name in (HERE / "earlier_modules.txt").read_text(encoding="utf-8").split():
+        module = import_module(name)
+        # A proxy imports its target only when a name is looked up.
+        for exported in getattr(module, "__all__", ()):
+            getattr(module, exported)
+
+
+@pytest.mark.parametrize(("earlier", "current", "old", "new"), RENAMED)
+def test_a_renamed_name_resolves_in_its_old_module(earlier, current, old, new):
+    assert getattr(import_module(earlier), old) is getattr(import_module(current), new)
+
+
+def test_a_star_import_from_an_old_path_gives_old_and_new_names():
+    names = {}
+    exec("from raft_core.transition import *", names)  # noqa: S102 - a star import is not allowed in a function
+    assert (names["Turn"], names["Options"]) == (Reaction, Options)
+
+
+def test_an_unknown_module_is_not_found():
     with pytest.raises(ModuleNotFoundError, match="nowhere"):
         import_module("app.nowhere")
+
+
+def test_deed_is_recorded_action():
+    assert Deed is RecordedAction
+
+
+@pytest.mark.parametrize(
+    ("args", "kwargs", "with_majority", "given"),
+    [
+        ((False, True), {}, False, True),
+        ((True,), {"given": True}, False, True),
+        ((True, True), {}, True, False),
+        ((False, True), {"given": False}, True, False),
+        ((False, True, False), {}, True, False),
+    ],
+)
+def test_case_accepts_the_arguments_of_both_releases(session, args, kwargs, with_majority, given):
+    case = Case(session.timeline.scenario, (), 0, "liveness", *args, **kwargs)
+    assert (case.waits, case.with_majority, case.given) == (args[0], with_majority, given)
+
+
+@pytest.mark.parametrize("release", ["695e81e", "736d5e8"])
+@pytest.mark.parametrize("count", [5, 6, 40, None])
+def test_rules_accept_the_positional_arguments_of_both_releases(release, count):
+    signature = parse_api((HERE / "releases" / f"{release}.txt").read_text(encoding="utf-8"))["raft_core.rules.Rules"]
+    # Copies of the default rules, so that an argument that is dropped is noticed.
+    given = {field.name: getattr(RAFT, field.name).telling(print) for field in fields(RAFT)}
+    names = [name.removesuffix("=") for name in signature.positional[:count]]
+    assert Rules(*(given[name] for name in names)) == replace(RAFT, **{name: given[name] for name in names})
+
+
+def test_rules_accept_old_positional_arguments_with_keywords():
+    variant = rules_for(("forgets_sessions",))
+    first = [getattr(RAFT, field.name) for field in fields(RAFT)[:5]]
+    assert Rules(*first, RAFT.merged_log, may_execute=variant.may_execute) == variant
+
+
+@pytest.mark.parametrize("keyword", ["turn", "reaction"])
+def test_protocol_functions_accept_both_keywords(session, keyword):
+    node = session.world(session.main).server(3).node.copy()
+    reaction = Reaction(node, RAFT, Options(), 0, 1, [], [], None)
+    receive(**{keyword: reaction}, message=RequestVote(2, 3, 7, 0, 0))
+    after_commit(**{keyword: reaction})
+    assert (node.current_term, node.voted_for) == (7, 2)
+
+
+def test_page_of_room_accepts_both_keywords(session, tmp_path):
+    header = Header()
+    recording = recording_of_trace(read_trace(write_trace(session, session.main, header)), "run", None)
+    rest = {"traces": {MAIN: (header, Extras())}, "signer": Signer(tmp_path)}
+    assert page_of_room(tape=recording, **rest) == page_of_room(recording=recording, **rest)
+
+
+@pytest.fixture
+def answers(tmp_path):
+    write_lesson(tmp_path)
+    [question] = only_lesson(load(tmp_path)).scenarios[0].questions
+    answers = Answers()
+    answers.ask(question, Asked({}, 3, 0))
+    return answers
+
+
+@pytest.mark.parametrize(
+    ("args", "kwargs", "choice"), [(("waits",), {}, "waits"), ((), {"choice": "waits"}, "waits"), ((None,), {}, None)]
+)
+def test_answers_close_the_open_question_given_only_a_choice(answers, args, kwargs, choice):
+    answer = answers.close(*args, **kwargs)
+    assert (answer.choice, answer.position, answers.open, answers.given) == (choice, 3, None, {"what": answer})
+    with pytest.raises(ValueError, match="no question is open"):
+        answers.close(*args, **kwargs)
+
+
+def test_answers_check_a_question_by_its_id(answers):
+    answers.check("what", "waits")
+    with pytest.raises(AnswerRefused, match="not an answer"):
+        answers.check("what", "flies")
+    with pytest.raises(AnswerRefused, match="not open"):
+        answers.check("other", "waits")
+    answers.close("waits")
+    with pytest.raises(AnswerRefused, match="already answered"):
+        answers.check("what", "waits")
+
+
+def test_a_verdict_has_its_templates_and_operands(session):
+    verdict = session.timeline.explain(session.main, 1)[0]
+    clause = verdict.clauses[0]
+    for text, template, operands in (
+        (verdict.title, verdict.heading, verdict.operands),
+        (clause.says, clause.template, clause.operands),
+    ):
+        assert "{" in template
+        assert re.sub(r"\{(.*?)\}", "{}", template).format(*operands.values()) == text
+
+
+def test_a_candidate_has_a_vote_count(session):
+    node = session.world(session.main).server(1).node
+    assert node.vote_count == len(node.votes) == 1

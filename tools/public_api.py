@@ -1,0 +1,201 @@
+"""The public API of a checkout as a list: Python names, commands and routes.
+
+`python -m tools.public_api CHECKOUT` prints the list. `tests/project/releases` stores one for each release, and
+`tests/project/test_public_api.py` checks that today's code still accepts every call in them.
+
+Each line is a name, followed by its parameters if it is callable. As in Python, `*` precedes the parameters that are
+passed by name. An optional parameter ends with `=`.
+"""
+
+from __future__ import annotations
+
+import argparse
+import ast
+import inspect
+import re
+import sys
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from dataclasses import dataclass
+from importlib import import_module
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from types import ModuleType
+from typing import Any, Final
+
+PACKAGES: Final = ("app", "raft_core")
+DOCUMENTED: Final = (
+    "app.main.create_app",
+    "raft_core.log.Log",
+    "raft_core.node.Node",
+    "raft_core.session",
+    "raft_core.sim.step.Step",
+    "raft_core.sim.timeline",
+    "raft_core.sim.world.World",
+)
+"""The modules and names that are public although no package exports them."""
+
+
+@dataclass(frozen=True)
+class Signature:
+    """The parameters of a callable or a command, each with a trailing `=` if it is optional."""
+
+    positional: tuple[str, ...] = ()
+    named: tuple[str, ...] = ()
+
+    def __str__(self) -> str:
+        return f"({', '.join([*self.positional, '*', *self.named] if self.named else self.positional)})"
+
+    def accepts_calls_of(self, old: Signature) -> bool:
+        """Return whether every call that `old` accepts binds its arguments to the same parameters here."""
+        before, now = (*old.positional, *old.named), (*self.positional, *self.named)
+        same_order = _names(self.positional)[: len(old.positional)] == _names(old.positional)
+        required = [name for name in now if not name.endswith("=")]
+        return same_order and set(_names(before)) <= set(_names(now)) and set(required) <= set(before)
+
+
+Api = dict[str, Signature | None]
+
+
+def describe() -> Api:
+    """Return the public API of the `app` and `raft_core` that are on the import path."""
+    return dict([*_python(), *_commands("orbital-raft", _root_parser()), *_routes()])
+
+
+def parse(text: str) -> Api:
+    """Parse a list that this module printed."""
+    api: Api = {}
+    for line in text.splitlines():
+        name, is_callable, parameters = line.removesuffix(")").partition("(")
+        positional, _, named = parameters.partition("*")
+        signature = Signature(*(tuple(part.replace(",", " ").split()) for part in (positional, named)))
+        api[name] = signature if is_callable else None
+    return api
+
+
+def breaks(old: Api, new: Api) -> dict[str, str]:
+    """Return the names of `old` that `new` lacks or has changed incompatibly, each with the reason."""
+    found = {}
+    for name, before in old.items():
+        if name not in new:
+            found[name] = "no longer exists"
+        elif before is not None and ((now := new[name]) is None or not now.accepts_calls_of(before)):
+            found[name] = f"took {before}, now takes {now}"
+    return found
+
+
+def _names(parameters: Iterable[str]) -> list[str]:
+    return [name.removesuffix("=") for name in parameters]
+
+
+def _python() -> Iterator[tuple[str, Signature | None]]:
+    for name, value in _exports():
+        yield name, _signature(value)
+        if inspect.isclass(value):
+            for member in sorted(_members(value)):
+                method = inspect.getattr_static(value, member, None)
+                yield f"{name}.{member}", _signature(getattr(value, member)) if inspect.isroutine(method) else None
+
+
+def _exports() -> Iterator[tuple[str, object]]:
+    for package in PACKAGES:
+        folder = Path(import_module(package).__path__[0])
+        for path in sorted(folder.rglob("__init__.py")):
+            yield from _exports_of(import_module(".".join(path.parent.relative_to(folder.parent).parts)))
+    for name in DOCUMENTED:
+        module, _, last = name.rpartition(".")
+        if inspect.ismodule(value := getattr(import_module(module), last, None) or import_module(name)):
+            yield from _exports_of(value)
+        else:
+            yield name, value
+
+
+def _exports_of(module: ModuleType) -> Iterator[tuple[str, object]]:
+    """Yield the names in a module's `__all__`, or else the public names that it defines."""
+    names = getattr(module, "__all__", None) or _defined(ast.parse(inspect.getsource(module)).body)
+    for name in sorted(names):
+        if not name.startswith("_"):
+            yield f"{module.__name__}.{name}", getattr(module, name)
+
+
+def _defined(statements: list[ast.stmt]) -> Iterator[str]:
+    for node in statements:
+        if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef | ast.ClassDef):
+            yield node.name
+        elif isinstance(node, ast.AnnAssign | ast.Assign):
+            yield from map(ast.unparse, node.targets if isinstance(node, ast.Assign) else [node.target])
+
+
+def _members(kind: type) -> set[str]:
+    """Return the public methods, fields and instance attributes that the project defines for a class."""
+    names: set[str] = set()
+    for base in kind.__mro__:
+        if base.__module__.partition(".")[0] in PACKAGES:
+            names.update(vars(base), inspect.get_annotations(base))
+            if inspect.isfunction(constructor := vars(base).get("__init__")):
+                # A constructor that `dataclass` generated has no source.
+                with suppress(OSError):
+                    names.update(re.findall(r"\bself\.(\w+)(?::[^=\n]+)? = ", inspect.getsource(constructor)))
+    return {name for name in names if not name.startswith("_")}
+
+
+def _signature(value: object) -> Signature | None:
+    if not (inspect.isroutine(value) or inspect.isclass(value)):
+        return None
+    try:
+        parameters = inspect.signature(value).parameters.values()
+    except ValueError:  # An exception with the built-in constructor.
+        return None
+    listed = [(each.kind, each.name + "=" * (each.default is not each.empty)) for each in parameters]
+    return Signature(
+        tuple(name for kind, name in listed if kind <= inspect.Parameter.POSITIONAL_OR_KEYWORD),
+        tuple(name for kind, name in listed if kind == inspect.Parameter.KEYWORD_ONLY),
+    )
+
+
+def _root_parser() -> argparse.ArgumentParser:
+    parser = argparse.ArgumentParser()
+    commands = parser.add_subparsers(required=True)
+    for command in import_module("app.cli").COMMANDS:
+        command.register(commands)
+    return parser
+
+
+def _commands(name: str, parser: argparse.ArgumentParser) -> Iterator[tuple[str, Signature | None]]:
+    """Yield a command, the choices of its arguments, and its subcommands."""
+    positional: list[str] = []
+    flags: list[str] = []
+    for action in parser._actions:
+        if isinstance(action, argparse._SubParsersAction):
+            for word, subparser in action.choices.items():
+                yield from _commands(f"{name} {word}", subparser)
+            continue
+        # Callers never write the name of a positional argument, so it is identified by its number.
+        words = action.option_strings or [str(len(positional) + 1)]
+        (flags if action.option_strings else positional).extend(word + "=" * (not action.required) for word in words)
+        yield from ((f"{name} {words[-1]}={choice}", None) for choice in action.choices or ())
+    yield name, Signature(tuple(positional), tuple(flags))
+
+
+def _routes() -> Iterator[tuple[str, None]]:
+    with TemporaryDirectory() as folder:
+        settings = import_module("app.settings").Settings(data_dir=Path(folder), authoring=True)
+        app = import_module("app.main").create_app(settings)
+        app.state.context.journal.close()
+    yield from ((route, None) for route in sorted(_paths(app.routes)))
+
+
+def _paths(routes: Iterable[Any]) -> Iterator[str]:
+    for route in routes:
+        if hasattr(route, "original_router"):
+            yield from _paths(route.original_router.routes)
+            continue
+        path = re.sub(r"\{\w+(:\w+)?\}", "{}", route.path)
+        methods = getattr(route, "methods", None) or ["MOUNT" if hasattr(route, "routes") else "WEBSOCKET"]
+        yield from (f"{method} {path}" for method in methods)
+
+
+if __name__ == "__main__":
+    sys.path.insert(0, sys.argv[1])
+    for entry, parameters in describe().items():
+        print(f"{entry}{parameters or ''}")

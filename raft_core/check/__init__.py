@@ -1,7 +1,7 @@
-"""Checkers: what must hold at every step, whatever the servers believe.
+"""Checkers that verify Raft's properties after every step.
 
-One file for each family of properties. A broken property is a finding: data, with a position, the numbers and a
-sentence. Checkers see everything at once, disks and messages included, and use nothing that the protocol computed.
+Each file covers one group of properties. A violation is reported as a `Finding`. Checkers can see all state, including
+disks and messages, and do not rely on anything that the protocol computed.
 """
 
 from raft_core.check.checks import Checks

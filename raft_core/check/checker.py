@@ -1,10 +1,10 @@
-"""What every checker is: it watches some kinds of events, and remembers what no single server knows.
+"""The base class of checkers, which subscribe to event types and keep cluster-wide history.
 
-A checker reads the world after the step, and may keep entries, disk states and events of it, which never change; never
-servers, which do.
+A checker reads the world after each step. It may keep references to entries, disk states and events, which are
+immutable, but not to servers.
 
-It does not see the events that `Glance` recognizes as ordinary. For a new checker of such a kind of event, `Glance` has
-to ask what the checker asks.
+Checkers do not receive the routine events that `FastPath` handles. If a new checker subscribes to one of those event
+types, add its conditions to `FastPath` too.
 """
 
 from abc import ABC, abstractmethod
@@ -21,11 +21,11 @@ from raft_core.phrase import Phrases
 from raft_core.sim.world import World
 
 Watch: TypeAlias = Callable[[World, Any], None]
-"""Called with the world after the step, and one of its events or sent messages."""
+"""A handler that receives the world after a step, and one of the step's events or sent messages."""
 
 
 class Checker(ABC):
-    """A family of properties."""
+    """A checker for a group of related properties."""
 
     __slots__ = ("findings", "shared_history")
 
@@ -35,15 +35,15 @@ class Checker(ABC):
 
     @abstractmethod
     def watches(self) -> Mapping[type, Watch]:
-        """What it wants to see: kinds of events, and types of messages at the moment when they are sent."""
+        """Return the handlers by event type. A message type subscribes to the sending of such messages."""
 
     @abstractmethod
     def copy(self, shared_history: SharedHistory, findings: Findings) -> "Checker":
-        """A checker that knows the same and goes its own way, with a shared_history and findings of its own."""
+        """Return an independent copy that uses the given history and findings."""
 
 
 def node_of(world: World, server: ServerId) -> Node:
-    """A server's node, for looking at. Raises KeyError when there is no such server."""
+    """Return a server's node for reading only. Raises KeyError if the server does not exist."""
     found = world.servers[server]
     if found is None:
         raise KeyError(f"there is no S{server}")
@@ -51,7 +51,7 @@ def node_of(world: World, server: ServerId) -> Node:
 
 
 def entry_words(log: Log, index: int) -> str:
-    """An entry as a phrase: x = 1 (term 2, index 5)."""
+    """Format a log entry, such as "x = 1 (term 2, index 5)"."""
     if not log.base_index < index <= log.last_index:
         return Phrases.nothing_at(index)
     entry = log.entry(index)

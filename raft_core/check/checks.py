@@ -1,4 +1,4 @@
-"""All checkers together, folded over the steps of one history."""
+"""The combination of all checkers, applied to each step of a run."""
 
 from collections.abc import Mapping
 from types import MappingProxyType
@@ -35,7 +35,7 @@ from raft_core.sim.world import World
 NOTHING: Final[Mapping[type, type]] = MappingProxyType({})
 
 Watched: TypeAlias = tuple[Look | None, list[Watch]]
-"""What sees an ordinary event of some kind, and what looks at any other one."""
+"""The fast-path test for an event type, if it has one, and the handlers that run when the test fails."""
 
 _OF_A_LOG: Final = (
     ElectionSafety,
@@ -48,17 +48,16 @@ _OF_A_LOG: Final = (
     OneVotePerTerm,
     CommitBacking,
 )
-"""What the log of another implementation can be judged by."""
+"""The checkers that apply to a log imported from another implementation."""
 
 
 class Checks:
-    """Every property, over the history that began with a world at position 0.
+    """All property checks for one run, starting from the world at position 0.
 
-    `fold` is called once for each step, in order, with the world after it, be it a kept one or one that is changed in
-    place. It compares what is new and nothing else, so that its cost does not depend on the length of the logs.
-    `findings` is what broke so far: the first finding of each property and server, or pair. `replaced` holds
-    the checkers of an earlier edition, for those that were corrected since. `is_observed`: the run is read from a log,
-    which tells nothing of disks and leases, so these are not judged.
+    Call `fold` once per step, in order, with the resulting world. It examines only what changed, so its cost does not
+    depend on the length of the logs. `findings` has the first violation of each property per server or pair of servers.
+    `replaced` maps corrected checkers to their versions in an earlier edition. Set `is_observed` for an imported log,
+    which has no data about disks or leases, to skip those checks.
     """
 
     __slots__ = ("_checkers", "_clients", "_find", "_findings", "_glance", "_history", "_liveness", "findings")
@@ -93,13 +92,13 @@ class Checks:
             self._checkers = [checker for checker in self._checkers if isinstance(checker, _OF_A_LOG)]
         self._liveness: Liveness = replaced.get(Liveness, Liveness)(self._findings)
         self._liveness.begin(start)
-        # What a program did, and what a log tells, is never ordinary.
+        # The fast path is only valid for the built-in protocol, not for external programs or imported logs.
         has_glance = not is_observed and start.external is None
         self._glance = Glance(self._history, self._checkers) if has_glance else None
         self._find = self._table().get
 
     def copy(self) -> "Checks":
-        """Checks that know the same and go their own way: for a fork."""
+        """Return an independent copy, for use on a forked branch."""
         twin = Checks.__new__(Checks)
         twin._findings = self._findings.copy()
         twin.findings = twin._findings.all
@@ -115,7 +114,7 @@ class Checks:
         return twin
 
     def __getstate__(self) -> tuple[object, ...]:
-        """What saved checks consist of. The tables of who watches what follow from it."""
+        """Return the state to pickle. The dispatch table is rebuilt on load."""
         return self._findings, self._history, self._clients, self._checkers, self._liveness, self._glance is not None
 
     def __setstate__(self, state: tuple[Any, ...]) -> None:
@@ -125,7 +124,7 @@ class Checks:
         self._find = self._table().get
 
     def fold(self, world: World, step: Step) -> list[Finding]:
-        """Look at one step; returns what it broke that was whole before."""
+        """Check one step and return its new findings."""
         found, find = self.findings, self._find
         before = len(found)
         for event in step.events:
@@ -142,60 +141,60 @@ class Checks:
         return found[before:] if len(found) > before else []
 
     def note(self, world: World, name: str, says: str) -> None:
-        """Add what only the end of a run can show: that nothing happened any more (liveness)."""
+        """Add a finding that only the end of a run can reveal, such as a lack of progress."""
         self._findings.report(world, name, (), says)
 
     def warnings(self, world: World) -> list[Finding]:
-        """What looks dangerous in the world as it is now, though nothing is broken: no findings, and not counted."""
+        """Return warnings about risky conditions that violate no property. They do not count as findings."""
         return warnings(world, self._history)
 
     @property
     def liveness(self) -> dict[str, str]:
-        """How L-1, L-2 and L-3 stand: held, violated, or premise never held."""
+        """The verdicts for L-1, L-2 and L-3: "held", "violated" or "premise never held"."""
         return self._liveness.verdicts
 
     @property
     def committed_machine(self) -> Machine:
-        """The key-value state after the highest index that was ever committed. Not to be changed."""
+        """The key-value state at the highest index ever committed. It must not be modified."""
         return self._history.committed_machine
 
     @property
     def committed_index(self) -> int:
-        """The highest index that any server ever had as committed."""
+        """The highest index that any server has committed."""
         return self._history.committed.last_index
 
     @property
     def committed_configuration(self) -> Configuration:
-        """The configuration that was committed last, even if only some servers know it."""
+        """The latest committed configuration, even if only some servers know it."""
         return self._history.committed_configuration
 
     @property
     def elections(self) -> int:
-        """How often a server stood for election."""
+        """The number of elections started."""
         return self._history.elections
 
     @property
     def leaders_elected(self) -> int:
-        """How often a candidate won."""
+        """The number of elections won."""
         return self._history.leaders_elected
 
     @property
     def max_term(self) -> int:
-        """The highest term that any server was ever in."""
+        """The highest term that any server has reached."""
         return self._history.max_term
 
     @property
     def history(self) -> list[Call]:
-        """What the clients saw, for `linearizable`."""
+        """The client operations so far, in the form that `linearizable` takes."""
         return self._clients.history
 
     @property
     def linearizable(self) -> str:
-        """Whether that history is linearizable: yes, no or unknown."""
+        """Whether the client history is linearizable: "yes", "no" or "unknown"."""
         return self._clients.verdict
 
     def _table(self) -> dict[type, Watched]:
-        """Who watches what; the shared_history comes first, so that it is up to date for all others."""
+        """Build the dispatch table. The shared history runs first, so that it is up to date for the checkers."""
         table: dict[type, list[Watch]] = {}
         checkers = [checker.watches() for checker in self._checkers]
         for watches in (self._history.watches(), *checkers, self._liveness.watches()):

@@ -1,4 +1,4 @@
-"""Linearizability, watched while clients work: `linearizable` of a history, kept up to date at every step."""
+"""A checker that verifies the linearizability of the client history incrementally."""
 
 from collections.abc import Mapping
 
@@ -15,11 +15,10 @@ from raft_core.sim.world import World
 
 
 class ClientHistory(Checker):
-    """linearizability: the cluster behaves like one copy of the data (8).
+    """Checker for `linearizability`: the cluster behaves like a single copy of the data (section 8).
 
-    Every operation counts that completed, except reads from a server's own state (read=local). Refused ones did not
-    happen; pending and timed-out ones may have. Positions are the points in time: what one step finished was over
-    before the next began.
+    It covers all completed operations except local reads (read=local). Refused operations had no effect, while pending
+    and timed-out ones may have had one. Step positions serve as timestamps.
     """
 
     __slots__ = ("_calls", "_invoked", "_pending", "_searches", "_values")
@@ -30,12 +29,12 @@ class ClientHistory(Checker):
         self._values: dict[str, str] = {}
         self._calls: list[Call] = []
         self._searches: dict[str, LinearizabilitySearch] = {}
-        # By client: the number of its operation, which counts all operations, and the call.
+        # The pending call of each client, with its cluster-wide sequence number.
         self._pending: dict[str, tuple[int, Call]] = {}
 
     @classmethod
     def beginning(cls, world: World, shared_history: SharedHistory, findings: Findings) -> "ClientHistory":
-        """The checker of a world at position 0: keys hold what the starting state committed."""
+        """Create the checker for an initial world, with the values that its starting state has committed."""
         checker = cls(shared_history, findings)
         checker._values = shared_history.committed_machine.values.copy()
         for key, value in checker._values.items():
@@ -56,12 +55,12 @@ class ClientHistory(Checker):
 
     @property
     def history(self) -> list[Call]:
-        """The operations so far, by invocation; reads from a server's own state and refused ones are left out."""
+        """The operations so far in invocation order, without local reads and refused operations."""
         return sorted([*self._calls, *[call for _, call in self._pending.values()]], key=lambda call: call.invoked)
 
     @property
     def verdict(self) -> str:
-        """Whether the history so far is linearizable: yes, no or unknown."""
+        """Whether the history so far is linearizable: "yes", "no" or "unknown"."""
         answer = "yes"
         for frontier in self._searches.values():
             verdict = frontier.verdict
@@ -70,7 +69,7 @@ class ClientHistory(Checker):
             if verdict == "unknown":
                 answer = verdict
         if answer == "unknown" and follows_log(self.history, self.shared_history.committed, self._values):
-            # Too many possibilities to follow; but the log is one of them, and it explains everything.
+            # The search gave up, but the committed log is a valid linearization.
             return "yes"
         return answer
 

@@ -1,7 +1,7 @@
-"""Commit backing (5.3, dissertation 10.2.1): what a leader commits is on the disks of a majority.
+"""Commit backing (5.3, dissertation 10.2.1): an entry that a leader commits is durable on a majority.
 
-The one checker that looks at all disks at once. It counts with true majorities of the configuration that the log itself
-holds, whatever the protocol believes, and so finds wrong counting that another rule happens to hide from the outcome.
+This is the only checker that inspects all disks at once. It computes majorities from the configuration in the log,
+independently of the protocol, so it detects miscounting even when another rule hides the effect.
 """
 
 from collections.abc import Mapping
@@ -20,7 +20,7 @@ from raft_core.sim.world import World
 
 
 class CommitBacking(Checker):
-    """commit_backing: at every commit of a leader, the servers whose durable log matches are a quorum."""
+    """Checker for `commit_backing`: whenever a leader commits, a quorum has the entry on disk."""
 
     __slots__ = ()
 
@@ -52,15 +52,15 @@ class CommitBacking(Checker):
 
 
 def governing(shared_history: SharedHistory, node: Node, without: frozenset[int] = frozenset()) -> Configuration:
-    """The latest configuration in a server's log (4.1), but for the entries at some indices.
+    """Return the latest configuration in a server's log, ignoring the indices in `without` (dissertation 4.1).
 
-    Read from the entries alone: from its own log, and for what a snapshot replaced, from what was ever committed.
+    Only log entries are used: the server's own, and the committed history for the part that it has compacted.
     """
     log, committed = node.log, shared_history.committed
     for index in reversed(shared_history.places):
         if index > log.last_index or index in without:
             continue
-        # The log may have been compacted in this very step, before the shared_history hears of the commit.
+        # The log may have been compacted in this step, before the shared history has recorded the commit.
         holder = reaching(log, index)
         if index <= holder.base_index:
             holder = committed
@@ -73,7 +73,7 @@ def governing(shared_history: SharedHistory, node: Node, without: frozenset[int]
 
 
 def _appended_later(shared_history: SharedHistory, world: World, event: CommitAdvanced) -> frozenset[int]:
-    """Configurations that the server appended in this step because of this commit: C_new after C_old,new."""
+    """Return the indices of configurations appended as a result of this commit (C_new after C_old,new)."""
     if not shared_history.places:
         return frozenset()
     after = world.events[world.events.index(event) + 1 :]
@@ -85,7 +85,7 @@ def _appended_later(shared_history: SharedHistory, world: World, event: CommitAd
 
 
 def _holds(world: World, voter: ServerId, index: int, term: int) -> bool:
-    """Whether a server's disk has the entry; by Log Matching, the term tells whether it is the same."""
+    """Return whether a server has the entry on disk. By Log Matching, comparing terms is enough."""
     server = world.servers[voter]
     if server is None:
         return False

@@ -1,4 +1,4 @@
-"""Membership (6, dissertation 4): who decides is what the log says, and it changes by safe steps only."""
+"""Membership checks (section 6, dissertation 4): the log determines the voters, and they change only in safe steps."""
 
 from bisect import bisect_right
 from collections.abc import Mapping
@@ -30,15 +30,17 @@ Change: TypeAlias = ConfigurationRestored | EntriesTruncated | ServerRestarted |
 
 
 class Membership(Checker):
-    """configuration: a server uses a configuration of its log; a leader appends one safe change at a time; who is
-    elected is a voter, with a majority of the voters (of both sets while joint) behind it.
+    """Checker for `configuration`.
+
+    A server uses a configuration from its log, and a leader appends one safe change at a time. An elected server is a
+    voter and has the votes of a majority (of both voter sets during joint consensus).
     """
 
     __slots__ = ("_committed", "_until")
 
     def __init__(self, shared_history: SharedHistory, findings: Findings) -> None:
         super().__init__(shared_history, findings)
-        # The latest committed configuration, and up to where configurations were looked for.
+        # The latest committed configuration, and the index up to which the committed log has been scanned.
         self._committed = shared_history.first_configuration
         self._until = 0
 
@@ -115,7 +117,10 @@ class Membership(Checker):
             self.findings.report(world, "configuration", (server,), says)
 
     def electing(self, node: Node) -> list[Configuration]:
-        """The configurations that may have let a server stand: its own, and the one before until that is committed."""
+        """Return the configurations that allow a server to be a candidate.
+
+        These are its current one and, until that is committed, the previous one.
+        """
         known = written(node, self.shared_history.places)
         before = known[-2:-1] if known[-1][0] > node.commit_index else []
         return [configuration for _, configuration in known if configuration == node.configuration] + [
@@ -143,9 +148,9 @@ class Membership(Checker):
 
 
 def written(node: Node, places: list[int]) -> list[Placed]:
-    """The configurations that a server's snapshot and log hold, read from there and nowhere else.
+    """Return the configurations in a server's snapshot and log, with their indices.
 
-    `places` are the indices at which there can be any, so that the log need not be searched.
+    `places` lists the indices that may contain one, which avoids scanning the log.
     """
     snapshot, log = node.snapshot, node.log
     base = max(snapshot.index, log.base_index)
@@ -158,7 +163,7 @@ def written(node: Node, places: list[int]) -> list[Placed]:
 
 
 def _is_safe(old: Configuration, new: Configuration) -> bool:
-    """Whether every majority of the one shares a server with every majority of the other (4.1, 4.3)."""
+    """Return whether every majority of `old` overlaps every majority of `new` (dissertation 4.1, 4.3)."""
     if old.is_joint:
         return new == old.left()
     if new.is_joint:

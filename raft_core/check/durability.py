@@ -1,4 +1,4 @@
-"""Durability (Figure 2: "updated on stable storage before responding to RPCs"): no promise runs ahead of the disk."""
+"""Durability (Figure 2): persistent state is "updated on stable storage before responding to RPCs"."""
 
 from collections.abc import Mapping
 
@@ -13,7 +13,7 @@ from raft_core.sim.world import World
 
 
 class Durability(Checker):
-    """durability: a reply leaves, and a candidate counts its own vote, only when the disk holds what it asserts."""
+    """Checker for `durability`: state is on disk before a reply confirms it or a candidate counts its own vote."""
 
     __slots__ = ()
 
@@ -66,17 +66,18 @@ class Durability(Checker):
             if log.last_index == memory.last_index and log.last_term == memory.last_term:
                 return
             log, memory = reaching(log, index), reaching(memory, index)
-            # Within a term nothing is removed, so the log in memory tells what was acknowledged; later only the length.
+            # Nothing is truncated within a term, so the in-memory log shows what was acknowledged. In a later term,
+            # only the length can be compared.
             if node.current_term != message.term:
                 if index <= log.last_index:
                     return
             elif index > memory.last_index or log.term_at(index) == memory.term_at(index):
                 return
             elif index <= memory.base_index and index <= log.last_index:
-                # A snapshot came in while the answer waited; memory does not tell any more what was acknowledged.
+                # A snapshot arrived while the reply was waiting, so the acknowledged entries are no longer in memory.
                 return
         if any(isinstance(event, EntriesTruncated) and event.server == message.source for event in world.events):
-            # Several messages arrived in this one step, and a later one removed what an earlier one acknowledged.
+            # Several messages arrived in this step, and a later one truncated entries that were acknowledged before.
             return
         name, target = SERVER_NAMES[message.source], SERVER_NAMES[message.target]
         if disk.current_term < message.term:

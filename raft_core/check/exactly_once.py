@@ -1,4 +1,4 @@
-"""Exactly once (8, dissertation 6.3): however often a client sends a command, it changes the state once."""
+"""Exactly-once semantics (section 8, dissertation 6.3): a command takes effect once, however often it is retried."""
 
 from collections.abc import Mapping
 
@@ -14,10 +14,10 @@ from raft_core.sim.world import World
 
 
 class ExactlyOnce(Checker):
-    """exactly_once: no command is executed at two indices.
+    """Checker for `exactly_once`: no command is executed at two indices.
 
-    Servers apply the same entries, so an entry is looked at when the first of them executes it; of the others only what
-    they recognized as a retry is compared.
+    All servers apply the same entries, so an entry is only examined when the first server executes it. For the other
+    servers, the checker compares which entries they treated as retries.
     """
 
     __slots__ = ("_executed", "repeated", "until")
@@ -39,7 +39,7 @@ class ExactlyOnce(Checker):
         return {EntriesApplied: self._on_applied}
 
     def executes_first(self, entry: Entry, index: int) -> bool:
-        """Note the next entry that was executed. False, and nothing noted, if its command was executed before."""
+        """Record the next executed entry. Return False and record nothing if it is out of order or a duplicate."""
         command = entry.data
         if index != self.until + 1:
             return False
@@ -52,7 +52,7 @@ class ExactlyOnce(Checker):
         return True
 
     def _compare(self, world: World, event: EntriesApplied, known: int) -> None:
-        """All replicas must tell a retry from a new command in the same places, or their states part."""
+        """Check that this server detected the same retries as the others. Otherwise their states diverge."""
         here = {index for index in event.repeated if index <= known}
         there = {index for index in self.repeated if event.first_index <= index <= known}
         for index in sorted(here ^ there):

@@ -1,4 +1,4 @@
-"""A property of Raft that broke, as data: findings are not errors, since variants break properties on purpose."""
+"""Property violations. They are data rather than exceptions, because variants violate properties on purpose."""
 
 from dataclasses import dataclass
 from typing import Final
@@ -29,12 +29,12 @@ PROPERTIES: Final = (
     "liveness",
     "program",
 )
-"""Every name that `violated.NAME` may ask for."""
+"""The property names that `violated.NAME` accepts in scripts."""
 
 
 @dataclass(slots=True, frozen=True)
 class Finding:
-    """One broken property: where, when, by whom, and a sentence with the numbers."""
+    """A property violation with its position, time, the servers involved and a description."""
 
     property: str
     position: int
@@ -44,7 +44,7 @@ class Finding:
 
 
 class Findings:
-    """The findings so far: the first of each property and server, or pair of servers."""
+    """The findings of a run. Only the first is kept for each property and set of servers."""
 
     __slots__ = ("_seen", "all")
 
@@ -53,19 +53,18 @@ class Findings:
         self._seen: set[tuple[str, tuple[ServerId, ...]]] = set()
 
     def copy(self) -> "Findings":
-        """The same findings, apart."""
         twin = Findings()
         twin.all = self.all[:]
         twin._seen = self._seen.copy()
         return twin
 
     def report(self, world: World, name: str, servers: tuple[ServerId, ...], says: str) -> None:
-        """Note that a property broke, unless these servers broke it before."""
+        """Record a violation, unless the same servers have already violated this property."""
         about = (name, tuple(sorted(set(servers))))
         if about not in self._seen:
             self._seen.add(about)
             self.all.append(Finding(name, world.position, world.time_us, about[1], says))
 
     def has(self, name: str) -> bool:
-        """Whether a property broke."""
+        """Return whether the property `name` has been violated."""
         return bool(self.all) and any(finding.property == name for finding in self.all)

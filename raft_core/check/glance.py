@@ -1,8 +1,8 @@
-"""What most events show at a glance: that nothing about them can break a property, so no checker looks closer.
+"""A fast path that skips the checkers for routine events that cannot violate a property.
 
-Logs grow by an entry at a time, what a majority holds is committed, servers apply the next entry, and disks keep the
-term and the vote that they have. A few comparisons recognize such an event, and note what the checkers remember of it.
-For any other event, and in a run in which something broke already, the checkers themselves look.
+Most events append one entry, commit what a majority has, apply the next entry, or write to disk without changing the
+term or vote. A few comparisons recognize these and update the checkers' state directly. All other events go to the
+checkers, as do all events once a run has a finding.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -25,14 +25,14 @@ from raft_core.sim.world import World
 C = TypeVar("C", bound=Checker)
 
 Look: TypeAlias = Callable[[World, Any], bool]
-"""Whether an event is ordinary. Called with the world after the step, and the event."""
+"""A function that receives the world after a step and an event, and returns whether the event is routine."""
 
 
 class Glance:
-    """Shares the memory of the checkers that it saves the work.
+    """Recognizes routine events and updates the checkers' state on their behalf.
 
-    Each method asks at least what those checkers ask that watch its kind of event, and no more than a run without
-    findings has to answer.
+    Each method must test at least the conditions of the checkers that subscribe to its event type. It may assume that
+    the run has no findings yet.
     """
 
     __slots__ = (
@@ -61,7 +61,7 @@ class Glance:
         self._votes = _one(OneVotePerTerm, checkers)
 
     def looks(self) -> Mapping[type, Look]:
-        """The kinds of events that it recognizes."""
+        """Return the fast-path test for each supported event type."""
         return {
             EntriesAppended: self._appends_what_is_known,
             CommitAdvanced: self._commits_what_a_majority_holds,
@@ -70,7 +70,7 @@ class Glance:
         }
 
     def _appends_what_is_known(self, world: World, event: EntriesAppended) -> bool:
-        """One entry, which stands in the row of its term, or goes to the end of it."""
+        """Accept a single entry that is already known for its term, or that extends that term's entries."""
         server, index, term = event.server, event.first_index, event.term
         machine, row = world.servers[server], self._entries.rows.get(term)
         if machine is None or row is None or index != event.last_index or term > machine.node.current_term:
@@ -86,7 +86,7 @@ class Glance:
         return True
 
     def _commits_what_a_majority_holds(self, world: World, event: CommitAdvanced) -> bool:
-        """A leader commits an entry of its term, or a follower learns of a commit; the members never changed."""
+        """Accept a leader's commit in its own term or a follower's commit, if the membership has never changed."""
         server, new, history = event.server, event.new, self._history
         machine, commit_index = world.servers[server], self._progress.commit_index
         if machine is None or history.places or new < commit_index[server]:
@@ -104,7 +104,7 @@ class Glance:
         return True
 
     def _is_on_majority(self, world: World, index: int, term: int) -> bool:
-        """Whether enough disks hold an entry, in a cluster that has the members with which it began."""
+        """Return whether a majority of the initial voters has the entry on disk."""
         voters = self._history.first_configuration.voters
         missing = majority(len(voters))
         for voter in voters:
@@ -116,7 +116,7 @@ class Glance:
         return False
 
     def _applies_the_next(self, world: World, event: EntriesApplied) -> bool:
-        """The next entry after those applied, new or known; and it leaves all servers in the same state."""
+        """Accept applying the next entry, if the resulting state matches that of the other servers."""
         server, last, progress, retries = event.server, event.last_index, self._progress, self._retries
         machine, applied = world.servers[server], self._state_machines.applied
         if (
@@ -144,7 +144,7 @@ class Glance:
         return True
 
     def _writes_no_term_or_vote(self, world: World, event: WriteCompleted) -> bool:
-        """A disk with nothing new but entries; a leader's, while no follower has any that may be committed."""
+        """Accept a write that changes only the log. On a leader, no follower may be ahead of commitIndex."""
         server = event.server
         machine = world.servers[server]
         if machine is None:

@@ -1,18 +1,18 @@
-"""What clients saw: operations with their intervals, and what each means to a single copy of the data."""
+"""Client operations with their time intervals, and their sequential semantics."""
 
 from typing import Final
 
 from raft_core.machine import Command, Result
 
 PENDING: Final = -1
-"""The completion of an operation whose outcome nobody knows: it may take effect at any time from now on, or never."""
+"""The completion time of an operation with an unknown outcome. It may take effect at any later time, or never."""
 
 
 class Call:
-    """One operation of a client: from `invoked` to `completed`, both included, with the result it got.
+    """A client operation that ran from `invoked` to `completed`, inclusive, and its result.
 
-    The two are points in any order of time: positions of a timeline, or microseconds. `index` is the log index that the
-    answer reflects, 0 when nobody knows.
+    The times can be timeline positions or microseconds. `index` is the log index that the response reflects, or 0 if
+    that is unknown.
     """
 
     __slots__ = ("client", "command", "completed", "index", "invoked", "result")
@@ -29,7 +29,7 @@ class Call:
 
 
 def meaning(command: Command, value: str | None) -> tuple[str | None, Result]:
-    """The value after an operation on a key, and its result, when it takes effect at once and alone."""
+    """Apply a command to a key's value atomically, and return the new value and the command's result."""
     if command.op == "get":
         return value, value
     if command.op == "put":

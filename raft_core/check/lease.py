@@ -1,4 +1,4 @@
-"""Leases (dissertation 6.4.1): while a leader may rely on one, nobody else leads."""
+"""Lease exclusion (dissertation 6.4.1): no other server leads while a leader's lease is valid."""
 
 from collections.abc import Mapping
 
@@ -25,12 +25,14 @@ from raft_core.units import told_duration
 
 
 class LeaseExclusion(Checker):
-    """lease_exclusion: a read is answered under a lease only while no other server leads a newer term, and nobody is
-    elected while another leader's lease is still good.
+    """Checker for `lease_exclusion`.
 
-    Whether one is good is worked out here from what was sent and answered: a round of heartbeats that a majority
-    answered, counted from when it was sent, for the minimum election timeout less the drift bound, on the leader's
-    clock. The second half needs a cluster that begins with leader_stickiness, and timers that nobody hurries.
+    A lease read is served only while no other server leads a newer term, and no server is elected while another
+    leader's lease is valid.
+
+    Validity is computed from the messages. A lease starts when the leader sends a heartbeat round that a majority then
+    acknowledges. It lasts for the minimum election timeout less the drift bound, on the leader's clock. Elections are
+    only checked if the cluster started with leader_stickiness and the election timer was not fired early.
     """
 
     __slots__ = ("_answered", "_begun", "_hurried", "_listens", "_term")
@@ -38,16 +40,16 @@ class LeaseExclusion(Checker):
     def __init__(self, shared_history: SharedHistory, findings: Findings) -> None:
         super().__init__(shared_history, findings)
         self._listens = True
-        # By leader: the term that is spoken of, when each round was sent, and by peer the latest round answered.
+        # For each leader: the tracked term, the send time of each round, and each peer's latest acknowledged round.
         self._term = [0] * 10
         self._begun: list[tuple[tuple[int, int], ...]] = [()] * 10
         self._answered: list[tuple[int, ...]] = [(0,) * 10] * 10
-        # By candidate: the term for which it stood before its own timer had run out.
+        # For each candidate: the term in which it started an election before its timer had expired.
         self._hurried = [0] * 10
 
     @classmethod
     def beginning(cls, world: World, shared_history: SharedHistory, findings: Findings) -> "LeaseExclusion":
-        """The checker of a world at position 0; without leader_stickiness there are no leases to work out."""
+        """Create the checker for an initial world. Leases are only tracked with leader_stickiness."""
         checker = cls(shared_history, findings)
         checker._listens = world.settings.leader_stickiness
         return checker
@@ -107,7 +109,7 @@ class LeaseExclusion(Checker):
                 self.findings.report(world, "lease_exclusion", (elected, other), says)
 
     def _left_us(self, world: World, leader: ServerId) -> int:
-        """How long, on its own clock, a leader may keep believing that nobody else leads."""
+        """Return the remaining duration of a leader's lease, on its own clock."""
         begun, server = self._begun[leader], world.server(leader)
         if not begun:
             return 0
@@ -123,7 +125,7 @@ class LeaseExclusion(Checker):
         return starts[0] + length_us - server.local_us(world.time_us)
 
     def _on_standing(self, world: World, event: ElectionStarted | PreVoteStarted) -> None:
-        """An election timer may have run out by hand. Then the candidate broke its own promise."""
+        """Record whether an intervention fired the election timer early, in which case the lease does not apply."""
         server = world.server(event.server)
         heard = server.node.leader_heard_at_us
         silence = server.local_us(world.time_us) - heard
@@ -131,11 +133,11 @@ class LeaseExclusion(Checker):
             self._hurried[event.server] = event.term
 
     def _on_transfer(self, world: World, event: TransferStarted) -> None:
-        """A leader that offers its leadership has no lease any more in this term."""
+        """End the lease: a leader that starts a transfer gives it up for the rest of its term."""
         self._term[event.server] = 0
 
     def _on_setting(self, world: World, event: SettingChanged) -> None:
-        """What servers promised, they promised under other settings."""
+        """Forget all leases, because they were granted under different settings."""
         self._term = [0] * 10
 
     def _on_round_sent(self, world: World, message: AppendEntries | InstallSnapshot) -> None:

@@ -1,7 +1,7 @@
-"""Linearizability of a client history (8, dissertation 6.3), after Wing and Gong, with Lowe's memory of what failed.
+"""A linearizability test for client histories (section 8, dissertation 6.3).
 
-Is there an order of the operations that one copy of the data could have executed, in which each takes effect between
-its invocation and its completion? Keys are independent, so each is searched alone.
+It uses Wing and Gong's search with Lowe's memoization. The search looks for a valid sequential order in which each
+operation takes effect between its invocation and its completion. Keys are independent and are searched separately.
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -11,7 +11,7 @@ from raft_core.check.history import PENDING, Call, meaning
 from raft_core.machine import Result
 
 BUDGET: Final = 2_000_000
-"""How many orders of one key are looked at before the answer is "unknown"."""
+"""The maximum number of search states per key. Beyond it, the result is "unknown"."""
 
 
 def linearizable(
@@ -20,9 +20,9 @@ def linearizable(
     budget: int = BUDGET,
     stop: Callable[[], bool] | None = None,
 ) -> str:
-    """Say "yes", "no", or "unknown" when the budget is used up or `stop` asks for it.
+    """Return "yes" or "no", or "unknown" if the budget runs out or `stop` returns True.
 
-    `values` is what the keys hold before the first operation. Equal times are concurrent.
+    `values` has the initial value of each key. Operations with equal timestamps are concurrent.
     """
     keys: dict[str, list[Call]] = {}
     for call in calls:
@@ -38,16 +38,14 @@ def linearizable(
 
 
 class _Search:
-    """A depth-first search for an order of the operations on one key.
+    """A depth-first search for a linearization of the operations on one key.
 
-    Operations are numbered by invocation. An operation may come next when it was invoked before any other that is not
-    in the order yet was completed. `seen` holds what led nowhere: which operations are in the order, as bits, and the
-    value they leave behind.
+    Operations are numbered in invocation order. One may come next if it was invoked before every remaining operation
+    completed. A search state is a bit set of the ordered operations and the resulting value, and is visited only once.
 
-    Many clients at one key have more orders than anybody can look at, so two kinds of operations are never weighed
-    against others. A read that fits comes next, since nothing later can depend on it. And of several writes whose
-    values no read returns any more, the order does not matter: all of them come right before another write. Where
-    clients only append, each value begins the longest that was read.
+    Three shortcuts keep the search feasible with many clients. A read that matches the current value is ordered at
+    once, since nothing can depend on it. Writes whose values no remaining read returns are ordered together, just
+    before another write. If clients only append, every value must be a prefix of the longest value that was read.
     """
 
     __slots__ = ("_appends", "_budget", "_calls", "_ends", "_longest", "_must", "_overwrites", "_readers", "_stop")
@@ -68,8 +66,8 @@ class _Search:
         self._longest = max((str(result) for result in self._readers if result is not None), key=len, default="")
 
     def run(self, first: str | None) -> str:
-        """The answer for this key, which holds a first value."""
-        # What is still to be tried: an order as bits and value, and how many operations from the front are in it.
+        """Return the verdict for this key, given its initial value."""
+        # A stack of states: the ordered operations as bits, the value, and the length of the fully ordered prefix.
         open_ = [self._without_choices(0, first, 0)]
         seen = {open_[0]}
         spent = 0
@@ -88,14 +86,14 @@ class _Search:
         return "no"
 
     def _without_choices(self, done: int, value: str | None, front: int) -> tuple[int, str | None, int]:
-        """The order with everything that may come next without any harm."""
+        """Extend the order with all operations that can come next without ruling out any solution."""
         while done & self._must != self._must:
             while done >> front & 1:
                 front += 1
             candidates = self._candidates(done, front)
             more = sum(1 << number for number in candidates if self._changes_nothing(self._calls[number], value))
             if self._overwrites and not self._readers.get(value, 0) & ~(done | more):
-                value = self._longest + "."  # which no read returned
+                value = self._longest + "."  # a value that no read returned
                 more |= self._unread_writes(done, candidates)
             if not more:
                 break
@@ -103,7 +101,7 @@ class _Search:
         return done, value, front
 
     def _choices(self, done: int, value: str | None, front: int) -> Iterator[tuple[int, str | None]]:
-        """The orders with one more operation that matters, the most promising last."""
+        """Yield the states that order one more operation, the most promising last."""
         candidates = self._candidates(done, front)
         unread = self._unread_writes(done, candidates) if self._overwrites else 0
         is_longest_due = self._appends and self._readers.get(self._longest, 0) & ~done
@@ -119,13 +117,13 @@ class _Search:
 
     @staticmethod
     def _changes_nothing(call: Call, value: str | None) -> bool:
-        """Whether an operation fits now, and would leave any value as it is."""
+        """Return whether an operation is valid for `value` and has no effect."""
         if call.command.op == "get":
             return call.completed == PENDING or call.result == value
         return call.command.op == "cas" and call.result is False and call.command.expected != value
 
     def _unread_writes(self, done: int, candidates: list[int]) -> int:
-        """The writes among some operations whose values no read returns that is not in the order yet, as bits."""
+        """Return, as bits, the candidate writes whose values no remaining read returns."""
         found = 0
         for number in candidates:
             command = self._calls[number].command
@@ -134,7 +132,7 @@ class _Search:
         return found
 
     def _candidates(self, done: int, front: int) -> list[int]:
-        """The operations that may come next, the one that ends first last, so that it is tried first."""
+        """Return the operations that may come next. The earliest to complete is last, so that it is tried first."""
         candidates, deadline = [], self._ends[front]
         for number in range(front, len(self._calls)):
             if self._calls[number].invoked > deadline:

@@ -1,7 +1,7 @@
-"""The same question asked while a history grows: which values could one copy of the data hold now?
+"""An incremental linearizability test that tracks the possible values of a key as the history grows.
 
-Lowe's just-in-time linearization: an operation takes effect at the latest when it completes, and others only because
-one that completes needs them before it. What is left to know of the past is then small.
+It uses Lowe's just-in-time linearization: an operation takes effect when it completes, or earlier only if another
+completing operation requires that. This keeps the state small.
 """
 
 from collections import deque
@@ -11,13 +11,13 @@ from raft_core.check.history import meaning
 from raft_core.machine import Command, Result
 
 WIDTH: Final = 4_000
-"""How many possibilities of one key are followed before the answer is "unknown"."""
+"""The maximum number of possibilities tracked per key. Beyond it, the result is "unknown"."""
 
 Effects: TypeAlias = frozenset[tuple[int, Result]]
 Possibility: TypeAlias = tuple["str | None", Effects, frozenset[int]]
-"""A value; the pending operations that took effect already, with their results; the abandoned ones that did.
+"""A value, the pending operations that have taken effect (with results), and the abandoned ones that have.
 
-Of two that differ only in the abandoned ones, the one with fewer of them can do all that the other can.
+If two possibilities differ only in their abandoned operations, the one with a subset of them subsumes the other.
 """
 
 _NONE: Final[Effects] = frozenset()
@@ -25,10 +25,10 @@ _NO_NUMBERS: Final[frozenset[int]] = frozenset()
 
 
 class LinearizabilitySearch:
-    """All that one copy of a key could be, given what clients saw so far. Immutable: each event makes a new one.
+    """The possible states of one key, given the history so far. It is immutable: each event returns a new instance.
 
-    `pending` holds the operations that may complete, `abandoned` those of which nobody will hear again. `possible` is
-    empty when no order explains the history, None when there are too many to follow.
+    `pending` has the operations that may still complete, and `abandoned` those whose outcome will never be known.
+    `possible` is empty if the history is not linearizable, and None if there are too many states to track.
     """
 
     __slots__ = ("_abandoned", "_pending", "_possible")
@@ -45,29 +45,29 @@ class LinearizabilitySearch:
 
     @classmethod
     def holding(cls, value: str | None) -> "LinearizabilitySearch":
-        """A key that no client has touched."""
+        """Return the search for a key with an initial value and no operations."""
         return cls({}, {}, ((value, _NONE, _NO_NUMBERS),))
 
     @property
     def verdict(self) -> str:
-        """yes, no or unknown."""
+        """Whether the history is linearizable: "yes", "no" or "unknown"."""
         if self._possible is None:
             return "unknown"
         return "yes" if self._possible else "no"
 
     def invoked(self, number: int, command: Command) -> "LinearizabilitySearch":
-        """An operation begins; `number` is its own."""
+        """Return the search after the invocation of operation `number`."""
         return LinearizabilitySearch({**self._pending, number: command}, self._abandoned, self._possible)
 
     def refused(self, number: int) -> "LinearizabilitySearch":
-        """An operation did not happen: where it did is not possible."""
+        """Return the search after a refusal, without the states in which the operation took effect."""
         left = self._possible
         if left is not None:
             left = tuple([one for one in left if all(done != number for done, _ in one[1])])
         return LinearizabilitySearch(_without(self._pending, number), self._abandoned, left)
 
     def given_up(self, number: int) -> "LinearizabilitySearch":
-        """Nobody will hear of an operation again: it may take effect at any time, or never."""
+        """Return the search after a timeout. The operation may take effect at any time, or never."""
         abandoned = {**self._abandoned, number: self._pending[number]}
         left = self._possible
         if left is not None:
@@ -75,10 +75,10 @@ class LinearizabilitySearch:
         return LinearizabilitySearch(_without(self._pending, number), abandoned, left)
 
     def completed(self, number: int, result: Result) -> "LinearizabilitySearch":
-        """An operation ends with a result: it took effect by now, alone or after others."""
+        """Return the search after an operation completed, and so took effect, with `result`."""
         possible = self._possible
         if possible is not None and len(possible) == len(self._pending) == 1 and not self._abandoned:
-            # Alone, as most operations are: the general way below would come to the same.
+            # Shortcut for the common case of no concurrent operations. The general case gives the same result.
             value, effects, used = possible[0]
             if not effects:
                 after, got = meaning(self._pending[number], value)
@@ -87,7 +87,7 @@ class LinearizabilitySearch:
         return LinearizabilitySearch(_without(self._pending, number), self._abandoned, after_all)
 
     def _after(self, number: int, result: Result) -> tuple[Possibility, ...] | None:
-        """Every way to let the operation take effect now, after any others in any order."""
+        """Return all states in which the operation has taken effect, after any others in any order."""
         reached = _Reached()
         left = _Reached()
         for one in self._possible or ():
@@ -113,7 +113,7 @@ class LinearizabilitySearch:
 
 
 class _Reached:
-    """Possibilities, without those that another one makes needless; shorter orders come first."""
+    """A breadth-first queue of possibilities that omits the subsumed ones."""
 
     __slots__ = ("_least", "count", "new")
 
@@ -142,4 +142,4 @@ def _without(commands: dict[int, Command], number: int) -> dict[int, Command]:
 
 
 UNTOUCHED: Final = LinearizabilitySearch.holding(None)
-"""A key that no operation has used."""
+"""The initial search for a key that has no value."""

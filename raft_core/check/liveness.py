@@ -1,9 +1,8 @@
-"""Bounded liveness (5.6, dissertation 9): when nothing is in the way any more, the cluster makes progress in time.
+"""Bounded liveness (5.6, dissertation 9): once faults stop, the cluster makes progress within a time limit.
 
-Nobody can promise progress in an asynchronous network (Fischer, Lynch and Paterson, 1985). So each property has a
-premise: calm, that is a group with a majority of the voters whose servers run, hear each other within the latency of
-the settings, and are left alone. While it holds, what has to happen must happen within a bound. The verdicts are held,
-violated, and premise never held; never "proved".
+Progress cannot be guaranteed in an asynchronous network (Fischer, Lynch and Paterson, 1985), so each property has a
+premise: a *calm* group. That is a majority of the voters that are running, reach each other with the configured
+latency, and are undisturbed. The verdicts are "held", "violated" and "premise never held", never "proved".
 """
 
 from collections.abc import Callable, Iterable, Mapping
@@ -43,12 +42,18 @@ HELD: Final = "held"
 VIOLATED: Final = "violated"
 
 ROUNDS: Final = 30
-"""Split votes in a row that are put up with. Of 400 first elections at the slowest network that counts as quick, with 2
-to 9 servers, 99 in 100 took fewer than 2.5 of these rounds and none took four, so bad luck never takes thirty."""
+"""The number of consecutive split votes that is tolerated.
+
+Of 400 first elections with 2 to 9 servers on the slowest network that qualifies, 99% took fewer than 2.5 rounds and
+none took four. Thirty rounds therefore cannot be bad luck.
+"""
 
 BROADCASTS: Final = 3
-"""How many times quicker than the shortest election timeout a message and its write have to be. The paper asks for an
-order of magnitude (5.6), to elect quickly; three times is enough to elect at all, and all presets have that."""
+"""The minimum ratio of the shortest election timeout to the time for one message and its write.
+
+The paper asks for an order of magnitude (5.6) so that elections are fast. Three is enough for them to succeed, and all
+presets meet it.
+"""
 
 _DISTURBING: Final = frozenset(
     {
@@ -73,14 +78,14 @@ _DISTURBING: Final = frozenset(
 
 
 def election_bound_us(settings: Settings) -> int:
-    """How long a calm group may be without a leader."""
+    """Return the maximum time that a calm group may be without a leader."""
     return ROUNDS * (2 * settings.election_timeout[1] + 4 * settings.latency[1] + settings.fsync[1])
 
 
 def commit_bound_us(settings: Settings, behind: int, *, is_played: bool = False) -> int:
-    """How long an entry may stay uncommitted, or unapplied by a member, when a log is so many entries behind.
+    """Return the maximum time to commit and apply an entry when a member's log is `behind` entries short.
 
-    A student's program may let nextIndex go back by one with each heartbeat (5.3).
+    With `is_played`, allow for a student's program that decrements nextIndex once per heartbeat (5.3).
     """
     round_trip = 2 * settings.latency[1] + 2 * settings.fsync[1]
     rounds = (
@@ -93,9 +98,9 @@ def commit_bound_us(settings: Settings, behind: int, *, is_played: bool = False)
 
 
 class Liveness:
-    """Watches L-1 (a leader), L-2 (commits and applies), L-3 (a leader where only some reach a majority).
+    """Checker for L-1 (election), L-2 (commit and apply) and L-3 (election under partial connectivity).
 
-    Nothing has to be folded before `look_at_us` but interventions and what `is_disturbed`.
+    Before `look_at_us`, `fold` only needs to be called for interventions or when `is_disturbed` is set.
     """
 
     __slots__ = (
@@ -120,13 +125,13 @@ class Liveness:
         self._members: frozenset[ServerId] = frozenset()
         self._partial = False
         self.is_disturbed = False
-        # What `_members` and `_partial` were worked out from, the last time.
+        # The inputs from which `_members` and `_partial` were last computed.
         self._surroundings: tuple[object, ...] = ()
-        # The leader's first uncommitted entry: (leader, index, when it was first seen so).
+        # The leader's oldest outstanding entry: (leader, index, time first seen).
         self._oldest = (0, 0, 0)
 
     def copy(self, findings: Findings) -> "Liveness":
-        """A watcher that knows the same and goes its own way."""
+        """Return an independent copy that reports to `findings`."""
         twin = type(self)(findings)
         twin.verdicts = self.verdicts.copy()
         twin._calm_since_us = self._calm_since_us
@@ -139,36 +144,36 @@ class Liveness:
         return twin
 
     def works(self, server: Server, settings: Settings) -> bool:
-        """Whether a server's clock runs right, and its disk is as quick as the others'."""
+        """Return whether a server's clock is accurate and its disk is no slower than the cluster's setting."""
         is_slow = server.fsync is not None and server.fsync[1] > settings.fsync[1]
         return server.clock_percent == 100 and not server.disk and not is_slow
 
     def begin(self, world: World) -> None:
-        """Look at a world at position 0."""
+        """Initialize the checker from the world at position 0."""
         self._look_around(world)
 
     def watches(self) -> Mapping[type, Callable[[World, object], None]]:
-        """What restarts the wait."""
+        """Return handlers for the events that restart the deadlines."""
         return dict.fromkeys(_DISTURBING, self._on_disturbance)
 
     def _on_disturbance(self, world: World, event: object) -> None:
         self.is_disturbed = True
 
     def fold(self, world: World, step: Step) -> None:
-        """Look at a step, after its events: a disturbance restarts the wait, and time that passes ends it."""
+        """Process a step after its events: restart the deadlines after a disturbance, or else check them."""
         if self.is_disturbed or step.cause.kind == BY_INTERVENTION:
             self.is_disturbed = False
             self._look_around(world)
         elif world.time_us >= self.look_at_us and self._calm_since_us != NEVER:
-            # Once a heartbeat is often enough, and costs little.
+            # Checking once per heartbeat interval is precise enough, and cheap.
             self.look_at_us = world.time_us + world.settings.heartbeat
             self._wait(world)
 
     def _look_around(self, world: World) -> None:
-        """Is it calm from here on, and for whom?"""
+        """Determine the calm group, if there is one, and restart the deadlines."""
         self._calm_since_us = NEVER
         self._oldest = (0, 0, 0)
-        # A client that asks for something changes none of this, and does so often.
+        # Client requests are frequent and do not affect the group, so recompute it only when its inputs change.
         surroundings = _surroundings(world)
         if surroundings != self._surroundings:
             self._surroundings = surroundings
@@ -177,7 +182,7 @@ class Liveness:
             self._calm_since_us = self._leaderless_since_us = world.time_us
 
     def _calm_group(self, world: World) -> frozenset[ServerId]:
-        """Who has to get on from here on; nobody while anything stands in the way."""
+        """Return the servers that must now make progress, or an empty set if the premise does not hold."""
         settings = world.settings
         if not _is_quick(settings) or not all(self.works(server, settings) for server in world.members()):
             return frozenset()
@@ -211,7 +216,7 @@ class Liveness:
         return best
 
     def _watch_log(self, world: World, chief: ServerId) -> None:
-        """The first entry of the leader's own term that a member has not applied: how long has it been the first?"""
+        """Check how long the oldest entry that some member has not applied has been waiting (L-2)."""
         node = world.server(chief).node
         least = min(self._applied(world, member, node.commit_index) for member in self._members)
         waits_for = min(node.commit_index, least) + 1
@@ -253,7 +258,7 @@ class Liveness:
 
 
 def _surroundings(world: World) -> tuple[object, ...]:
-    """Everything that decides who is calm."""
+    """Return all state that determines the calm group."""
     servers = [
         (server.up, server.paused, server.clock_percent, server.disk, server.fsync, server.node.configuration)
         for server in world.servers
@@ -263,7 +268,7 @@ def _surroundings(world: World) -> tuple[object, ...]:
 
 
 def _is_quick(settings: Settings) -> bool:
-    """Whether the timing requirement of 5.6 is met, and time is not moved by hand."""
+    """Return whether the timing requirement of 5.6 is met, and the timers and network are automatic."""
     low, high = settings.election_timeout
     latency = settings.latency[1]
     return (
@@ -277,7 +282,7 @@ def _is_quick(settings: Settings) -> bool:
 
 
 def _in_force(world: World) -> Configuration | None:
-    """The configuration that everybody who runs agrees on; None while they do not."""
+    """Return the configuration of all running servers, or None if they disagree."""
     known = {
         server.node.configuration for server in world.members() if server.runs and server.node.configuration.members
     }
@@ -289,7 +294,7 @@ def _members_of(world: World, member: ServerId) -> tuple[ServerId, ...]:
 
 
 def _group(world: World) -> frozenset[ServerId]:
-    """The running members, if all of them reach each other and they are enough; else a part that does."""
+    """Return a fully connected group of running members that forms a quorum, or an empty set."""
     configuration = _in_force(world)
     if configuration is None:
         return frozenset()
@@ -302,7 +307,7 @@ def _group(world: World) -> frozenset[ServerId]:
 
 
 def _reachable(world: World) -> frozenset[ServerId]:
-    """The running members, if some server among them reaches a majority in both directions (L-3)."""
+    """Return the running members if one of the voters has two-way links to a majority (L-3)."""
     configuration = _in_force(world)
     if configuration is None:
         return frozenset()
@@ -330,7 +335,7 @@ def _is_enough(configuration: Configuration, part: Iterable[ServerId]) -> bool:
 
 
 def _is_left_alone(world: World, members: frozenset[ServerId]) -> bool:
-    """Whether nobody else who runs can reach into the group, or the group would not listen (dissertation 4.2.3)."""
+    """Return whether the group is unreachable from other running servers, or ignores them (dissertation 4.2.3)."""
     if world.settings.pre_vote and world.settings.leader_stickiness:
         return True
     outside = [server.id for server in world.members() if server.runs and server.id not in members]

@@ -1,7 +1,7 @@
 """Log Matching (Figure 3, 5.3): two logs with an entry of the same index and term are identical up to that index.
 
-It is enough that each (index, term) names one entry with one term before it; the rest follows by induction from the
-first index on. So every appended entry is compared once, and nothing is ever searched.
+It is enough to check that each (index, term) always has the same entry and the same preceding term. The rest follows by
+induction, so each appended entry is compared once and no log is searched.
 """
 
 from collections.abc import Mapping
@@ -17,11 +17,11 @@ from raft_core.sim.world import World
 
 
 class LogMatching(Checker):
-    """log_matching; and monotonic_term in logs: terms never fall along a log, nor go beyond the server's own.
+    """Checker for `log_matching`, and for `monotonic_term`: a log's terms never decrease or exceed the server's term.
 
-    In a legal history the entries of a term stand in a row, behind one entry of an earlier term: `rows` holds these
-    rows, as logs whose base is the entry before. What fits into no row is in `strays`, by (index, term): the entry and
-    the term before it. `_writers` tells who was the first to hold an entry of a term.
+    In a valid history, the entries of a term are contiguous. `rows` stores them by term, as a log whose base is the
+    preceding entry. `strays` maps the (index, term) of any other entry to the entry and its preceding term. `_writers`
+    has the first server that held an entry of each term.
     """
 
     __slots__ = ("_writers", "rows", "strays")
@@ -34,7 +34,7 @@ class LogMatching(Checker):
 
     @classmethod
     def beginning(cls, world: World, shared_history: SharedHistory, findings: Findings) -> "LogMatching":
-        """The checker of a world at position 0; what a starting state asserts is not judged."""
+        """Create the checker for an initial world, whose logs are recorded but not checked."""
         checker = cls(shared_history, findings)
         for server in world.members():
             log = server.node.log.whole
@@ -65,7 +65,7 @@ class LogMatching(Checker):
         if row is not None and row.base_index < first and last <= log.last_index:
             before = event.term if first - 1 > row.base_index else row.base_term
             if log.term_at(first - 1) == before:
-                # The usual ways: one entry or a run of them is known; or a leader adds one to the end.
+                # Common cases: the entries are already known, or a leader appends one more.
                 if last > row.last_index:
                     if first == last == row.last_index + 1 and not self.strays:
                         row.append(log.entry(first))
@@ -86,7 +86,7 @@ class LogMatching(Checker):
                 return
 
     def _agrees(self, log: Log, index: int, server: ServerId) -> bool:
-        """Whether an entry is what (index, term) stands for; makes it so when nothing else is."""
+        """Return whether an entry matches the known one for its (index, term). Record it if it is the first."""
         entry, before = log.entry(index), log.term_at(index - 1)
         term = entry.term
         row = self.rows.get(term)
@@ -108,7 +108,7 @@ class LogMatching(Checker):
         return True
 
     def _report(self, world: World, server: ServerId, index: int) -> None:
-        """Name the other log: one that differs now, else the one that was first to hold an entry of that term."""
+        """Report a mismatch with a log that differs now, or else with the first server to hold the term's entries."""
         log, name = node_of(world, server).log.whole, SERVER_NAMES[server]
         term = log.term_at(index)
         for other in world.members():

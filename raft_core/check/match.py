@@ -1,4 +1,4 @@
-"""What a leader believes of its followers (5.3): matchIndex only grows, and what a majority holds is committed."""
+"""Checks of a leader's view of its followers (5.3): matchIndex only grows, and replicated entries are committed."""
 
 from collections.abc import Mapping
 
@@ -18,18 +18,19 @@ from raft_core.sim.world import World
 
 
 class Match(Checker):
-    """monotonic_match: while a server leads, matchIndex only grows, within its log and below nextIndex (5.3).
+    """Checker for `monotonic_match`: matchIndex only grows, within the leader's log and below nextIndex (5.3).
 
-    commit_backing, the other way round: what a majority is known to hold of the leader's term, it commits at once.
+    It also checks the converse of `commit_backing`: a leader commits an entry of its term as soon as it knows that a
+    majority has it.
     """
 
     __slots__ = ("_match", "_stopped")
 
     def __init__(self, shared_history: SharedHistory, findings: Findings) -> None:
         super().__init__(shared_history, findings)
-        # By leader * 10 + follower.
+        # Indexed by leader * 10 + follower.
         self._match = [0] * 100
-        # Servers whose disk has stopped at some time, bit by bit.
+        # A bit set of the servers whose disk has ever stopped.
         self._stopped = 0
 
     def copy(self, shared_history: SharedHistory, findings: Findings) -> "Match":
@@ -52,7 +53,7 @@ class Match(Checker):
         self._match[event.server * 10 : event.server * 10 + 10] = [0] * 10
 
     def _on_configuration(self, world: World, event: ConfigurationAppended) -> None:
-        """Forget servers that are no longer members: if they return, they start over."""
+        """Reset matchIndex for removed servers, which start from 0 if they are added again."""
         members = {*event.voters, *event.outgoing_voters, *event.learners}
         for server in range(1, 10):
             if server not in members:
@@ -85,12 +86,14 @@ class Match(Checker):
                 self._find_forgotten(world, node)
 
     def is_ahead(self, leader: Node) -> bool:
-        """Whether followers are further than what is committed, so that a leader may have waited for its own disk."""
+        """Return whether any follower's matchIndex exceeds commitIndex, so that a commit may depend on the leader's
+        disk.
+        """
         commit, first = leader.commit_index, leader.id * 10
         return leader.log.last_index > commit and max(self._match[first : first + 10]) > commit
 
     def _find_forgotten(self, world: World, node: Node) -> None:
-        """Is there an entry of its term that a leader could have committed in this step, and did not?"""
+        """Report an entry of the leader's term that it could have committed in this step but did not."""
         if not isinstance(node.role, Leader):
             return
         log, match = node.log, self._match[node.id * 10 : node.id * 10 + 10]
@@ -117,7 +120,7 @@ class Match(Checker):
         match = self._match[message.source * 10 + message.target]
         if message.prev_log_index >= match:
             return
-        # With parallel_disk=off, or a disk that stopped, a message may have waited, and more be known since.
+        # With parallel_disk=off or a stopped disk, matchIndex may have advanced while the message was waiting.
         has_waited = not world.settings.parallel_disk or self._stopped >> message.source & 1
         if not has_waited:
             whose, following = _whose(message.source, message.target), message.prev_log_index + 1

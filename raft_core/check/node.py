@@ -1,4 +1,4 @@
-"""What holds of every single server: its numbers only grow, and it keeps to its term (Figure 2)."""
+"""Per-server invariants of commitIndex, lastApplied, the term and the role (Figure 2)."""
 
 from collections.abc import Mapping
 
@@ -27,7 +27,7 @@ from raft_core.sim.world import World
 
 
 class CommitAndApply(Checker):
-    """monotonic_commit, own_term_commit, apply_order: commitIndex and lastApplied (5.3, 5.4.2)."""
+    """Checker for `monotonic_commit`, `own_term_commit` and `apply_order` (5.3, 5.4.2)."""
 
     __slots__ = ("commit_index", "last_applied")
 
@@ -38,7 +38,7 @@ class CommitAndApply(Checker):
 
     @classmethod
     def beginning(cls, world: World, shared_history: SharedHistory, findings: Findings) -> "CommitAndApply":
-        """The checker of a world at position 0."""
+        """Create the checker for an initial world."""
         checker = cls(shared_history, findings)
         for server in world.members():
             checker.commit_index[server.id] = server.node.commit_index
@@ -120,8 +120,10 @@ class CommitAndApply(Checker):
 
 
 class Term(Checker):
-    """monotonic_term, leader_term: a durable term never goes back; who leads a term was elected in it (5.1), and came
-    to its role by way of candidacy (Figure 4).
+    """Checker for `monotonic_term` and `leader_term`.
+
+    The durable term never decreases. A leader was a candidate, and was elected, in the term that it leads (5.1, Figure
+    4).
     """
 
     __slots__ = ("_standing", "durable_term")
@@ -133,7 +135,7 @@ class Term(Checker):
 
     @classmethod
     def beginning(cls, world: World, shared_history: SharedHistory, findings: Findings) -> "Term":
-        """The checker of a world at position 0."""
+        """Create the checker for an initial world."""
         checker = cls(shared_history, findings)
         for server in world.members():
             checker.durable_term[server.id] = server.node.disk.current_term

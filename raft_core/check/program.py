@@ -1,4 +1,4 @@
-"""Servers that a program plays: it keeps to the rules of the conversation, and finds on its disk what it saved."""
+"""Checks for servers that are run by an external program."""
 
 from collections.abc import Mapping
 
@@ -11,9 +11,9 @@ from raft_core.sim.world import World
 
 
 class Programs(Checker):
-    """program: it answers every input, in the right form, and finds nothing wrong with itself.
+    """Checker for `program`: an external program answers every input in a valid format and reports no error.
 
-    durability: it comes back from a crash with the log that it had saved.
+    It also checks `durability`: after a crash, the program restores the log that it had saved.
     """
 
     __slots__ = ("_are_there",)
@@ -24,7 +24,7 @@ class Programs(Checker):
 
     @classmethod
     def beginning(cls, world: World, shared_history: SharedHistory, findings: Findings) -> "Programs":
-        """The checker of a world at position 0."""
+        """Create the checker for an initial world."""
         checker = cls(shared_history, findings)
         checker._are_there = world.external is not None
         return checker

@@ -1,4 +1,4 @@
-"""Equal replicas (5.4.3, 8): servers that applied the same entries are in the same state, sessions included."""
+"""Replica consistency (5.4.3, 8): servers that applied the same entries have the same values and sessions."""
 
 from collections.abc import Mapping
 from typing import TypeAlias
@@ -14,17 +14,15 @@ from raft_core.machine import Command, Machine
 from raft_core.sim.world import World
 
 Sample: TypeAlias = tuple[int, int, str | None, int, object]
-"""How many keys and sessions there are, and what the last command left: its key's value, its session's number and
-answer.
-"""
+"""The numbers of keys and sessions, and for the last command: its key's value, session serial number and result."""
 
 
 class Replicas(Checker):
-    """state_machine_safety, by the state itself.
+    """Checker for `state_machine_safety` that compares the state machines themselves.
 
-    The first server to come to rest at an index is the measure for the others. Compared are the sizes of the tables
-    and what the last entry left in them, so that the cost depends neither on the log nor on the state: a difference
-    that an earlier entry made was compared when that entry was the last one, or shows in the sizes.
+    The first server to stop at an index is the reference for the others. Only the table sizes and the effects of the
+    last entry are compared, so the cost is constant. A difference caused by an earlier entry was either checked when
+    that entry was the last, or shows in the sizes.
     """
 
     __slots__ = ("samples",)
@@ -69,7 +67,7 @@ def sample(machine: Machine, entry: Entry) -> Sample:
 
 
 def _difference(one: Sample, other: Sample, entry: Entry) -> str:
-    """The first thing in which two samples differ, as a phrase."""
+    """Describe the first difference between two samples."""
     if one[0] != other[0]:
         return Found.keys_differ(one=one[0], other=other[0])
     if one[1] != other[1]:

@@ -1,4 +1,4 @@
-"""The paper's Figure 3: what Raft guarantees at all times. `log_matching` has a file of its own."""
+"""The safety properties of Figure 3, except Log Matching, which has its own module."""
 
 from collections.abc import Mapping
 
@@ -14,9 +14,9 @@ from raft_core.sim.world import World
 
 
 class ElectionSafety(Checker):
-    """election_safety: at most one leader can be elected in a given term (5.2).
+    """Checker for `election_safety`: at most one leader can be elected in a given term (5.2).
 
-    Kept as a map over time: two leaders of one term that never lead at the same moment break it too.
+    Past leaders are remembered, so two leaders of one term are detected even if they never lead at the same time.
     """
 
     __slots__ = ("leader_of",)
@@ -46,7 +46,7 @@ class ElectionSafety(Checker):
 
 
 class LeaderAppendOnly(Checker):
-    """leader_append_only: a leader never overwrites or deletes entries in its log; it only appends (5.3)."""
+    """Checker for `leader_append_only`: a leader never overwrites or deletes entries in its log (5.3)."""
 
     __slots__ = ()
 
@@ -65,7 +65,7 @@ class LeaderAppendOnly(Checker):
 
 
 class LeaderCompleteness(Checker):
-    """leader_completeness: what is committed in a term is in the logs of the leaders of all higher terms (5.4)."""
+    """Checker for `leader_completeness`: the leaders of all later terms have every committed entry (5.4)."""
 
     __slots__ = ()
 
@@ -84,7 +84,7 @@ class LeaderCompleteness(Checker):
             or last <= log.base_index
             or (shared_history.committed.shares_entry(log, last) and not self.findings.has("log_matching"))
         ):
-            # By Log Matching, a server that holds the last of them holds them all.
+            # By Log Matching, a server that has the last committed entry has all of them.
             return
         for index in range(log.base_index + 1, last + 1):
             if not shared_history.committed.shares_entry(log, index):
@@ -99,19 +99,19 @@ class LeaderCompleteness(Checker):
 
 
 class StateMachineSafety(Checker):
-    """state_machine_safety: no two servers ever apply different entries at the same index (5.4.3)."""
+    """Checker for `state_machine_safety`: no two servers apply different entries at the same index (5.4.3)."""
 
     __slots__ = ("_first", "applied")
 
     def __init__(self, shared_history: SharedHistory, findings: Findings) -> None:
         super().__init__(shared_history, findings)
         self.applied = Log()
-        # Who applied first: runs of (last index, server).
+        # The first server to apply each range of entries, as (last index, server).
         self._first: list[tuple[int, ServerId]] = []
 
     @classmethod
     def beginning(cls, world: World, shared_history: SharedHistory, findings: Findings) -> "StateMachineSafety":
-        """The checker of a world at position 0."""
+        """Create the checker for an initial world."""
         checker = cls(shared_history, findings)
         for server in world.members():
             checker._extend(server.node.log.whole, server.node.last_applied, server.id)
@@ -138,13 +138,13 @@ class StateMachineSafety(Checker):
             self._compare(world, event, log, known)
 
     def _same(self, log: Log, first: int, last: int) -> bool:
-        """Whether a run is surely of the same entries; by Log Matching, while that holds, its last one tells."""
+        """Return True if the range is known to match. While Log Matching holds, comparing the last entry is enough."""
         if last > log.last_index or log.entry(last) is not self.applied.entry(last):
             return False
         return not self.findings.has("log_matching") or log.entries(first, last) == self.applied.entries(first, last)
 
     def _compare(self, world: World, event: EntriesApplied, log: Log, known: int) -> None:
-        """Not surely the same: look at each."""
+        """Compare the entries one by one and report the first difference."""
         for index in range(event.first_index, min(known, log.last_index) + 1):
             if same_entry(log.entry(index), self.applied.entry(index)):
                 continue
@@ -172,7 +172,7 @@ class StateMachineSafety(Checker):
             self.note(entry, applied.last_index + 1, server)
 
     def note(self, entry: Entry, last: int, server: ServerId) -> None:
-        """Take in the next entry, which a server was the first to apply."""
+        """Record the next applied entry and the server that applied it first."""
         self.applied.append(entry)
         if self._first and self._first[-1][1] == server:
             self._first[-1] = (last, server)

@@ -1,4 +1,4 @@
-"""What has happened to the cluster so far: the history variables that the properties speak of, and predicates too."""
+"""The history variables that the checkers and script predicates share."""
 
 from bisect import bisect_left
 from collections.abc import Callable, Mapping
@@ -21,12 +21,11 @@ from raft_core.sim.world import World
 
 
 class SharedHistory:
-    """History that all checkers share.
+    """Cluster-wide history, shared by all checkers.
 
-    `leading` holds by server number the term that it was elected to lead and still does, else 0. `committed` is every
-    entry that any server ever had as committed, and `commit_terms` its runs (last index, term of the server that
-    committed it first). `places` are the indices, in order, at which any log ever held a configuration, and
-    `first_configuration` is what the cluster began with.
+    `leading` has the term that each server currently leads, or 0. `committed` has every entry that any server has
+    committed, and `commit_terms` divides it into ranges (last index, term in which it was first committed). `places` is
+    the sorted list of indices at which any log has held a configuration. `first_configuration` is the initial one.
     """
 
     __slots__ = (
@@ -56,19 +55,18 @@ class SharedHistory:
 
     @classmethod
     def beginning(cls, world: World) -> "SharedHistory":
-        """The shared_history of a world at position 0: what its servers hold as committed is."""
+        """Create the history for an initial world, starting with the entries that its servers have committed."""
         shared_history = cls(len(world.servers))
         for server in world.members():
             node = server.node
             shared_history.first_configuration = node.snapshot.configuration
             shared_history.max_term = max(shared_history.max_term, node.current_term)
-            # What is committed was committed in the term of its last entry, by 5.4.2.
+            # By 5.4.2, these entries were committed in the term of the last one.
             log = node.log.whole
             shared_history.extend(log, node.commit_index, log.term_at(node.commit_index))
         return shared_history
 
     def copy(self) -> "SharedHistory":
-        """The same history, apart."""
         twin = SharedHistory()
         twin.leading = self.leading[:]
         twin.committed = self.committed.copy()
@@ -83,7 +81,7 @@ class SharedHistory:
         return twin
 
     def watches(self) -> Mapping[type, Callable[[World, Any], None]]:
-        """What it wants to see, before the checkers do."""
+        """Return the event handlers, which run before those of the checkers."""
         return {
             ElectionStarted: self._on_election,
             TermChanged: self._on_term,
@@ -97,7 +95,7 @@ class SharedHistory:
 
     @property
     def committed_machine(self) -> Machine:
-        """The key-value state after everything that was ever committed. Not to be changed."""
+        """The key-value state after all committed entries. It must not be modified."""
         while self._machine_index < self.committed.last_index:
             self._machine_index += 1
             data = self.committed.entry(self._machine_index).data
@@ -107,7 +105,7 @@ class SharedHistory:
 
     @property
     def committed_configuration(self) -> Configuration:
-        """The configuration that was committed last."""
+        """The latest committed configuration."""
         for index in reversed(self.places):
             if self.committed.base_index < index <= self.committed.last_index:
                 data = self.committed.entry(index).data
@@ -116,14 +114,14 @@ class SharedHistory:
         return self.first_configuration
 
     def committed_before(self, term: int) -> int:
-        """The highest index that was committed in a term before this one."""
+        """Return the highest index that was committed in a term before `term`."""
         for last_index, commit_term in reversed(self.commit_terms):
             if commit_term < term:
                 return last_index
         return 0
 
     def commit_term(self, index: int) -> int:
-        """The term in which an index was committed first; 0 for an index that never was."""
+        """Return the term in which `index` was first committed, or 0 if it is uncommitted."""
         for last_index, term in self.commit_terms:
             if index <= last_index:
                 return term
@@ -156,7 +154,7 @@ class SharedHistory:
             self.extend(reaching(node.log, self.committed.last_index + 1), event.new, node.current_term)
 
     def extend(self, log: Log, index: int, term: int) -> None:
-        """Take in what a server committed in a term, from its log up to an index."""
+        """Record the entries of `log` up to `index` as committed in `term`."""
         committed, last = self.committed, min(index, log.last_index)
         if last <= committed.last_index or log.base_index > committed.last_index:
             return
@@ -169,5 +167,5 @@ class SharedHistory:
 
 
 def reaching(log: Log, index: int) -> Log:
-    """A view in which an index and the term before it can be looked at, compacted or not, as far as it goes back."""
+    """Return a view of `log` that reaches back to the entry before `index`, using compacted entries if needed."""
     return log if log.base_index < index else log.whole

@@ -1,4 +1,4 @@
-"""Snapshots (7, Figure 13): what replaces the log is what the log leads to."""
+"""Snapshot checks (section 7, Figure 13): a snapshot is equivalent to the entries that it replaces."""
 
 from collections.abc import Mapping
 from typing import Final, TypeAlias
@@ -23,15 +23,17 @@ from raft_core.sim.world import World
 from raft_core.snapshot import Snapshot
 
 State: TypeAlias = "tuple[dict[str, str], dict[str, tuple[int, object]], Configuration | None]"
-"""Values, sessions as (serial number, answer), and the latest configuration entry, None before the first."""
+"""Values, sessions as (serial number, result), and the latest configuration entry, if any."""
 
 LOOKS_BACK: Final = 2_000
-"""How many entries are executed again for a snapshot that is older than the newest one seen."""
+"""The maximum number of entries replayed to check a snapshot that is older than the newest one seen."""
 
 
 class Snapshots(Checker):
-    """snapshot: it reaches no further than what is committed, holds the state and the configuration that the committed
-    entries lead to, and the log behind it is kept just when it agrees with it.
+    """Checker for `snapshot`.
+
+    A snapshot covers only committed entries, and has the state and configuration that they produce. The log after an
+    installed snapshot is kept if and only if it matches the snapshot.
     """
 
     __slots__ = ("_configuration", "_index", "_machine", "_states", "before")
@@ -42,12 +44,12 @@ class Snapshots(Checker):
         self._configuration: Configuration | None = None
         self._index = 0
         self._states: dict[int, State] = {}
-        # By server: its log as it was before a snapshot can have come in its place.
+        # Each server's log from before any snapshot installation in the current step.
         self.before: list[Log | None] = [None] * len(shared_history.leading)
 
     @classmethod
     def beginning(cls, world: World, shared_history: SharedHistory, findings: Findings) -> "Snapshots":
-        """The checker of a world at position 0."""
+        """Create the checker for an initial world."""
         checker = cls(shared_history, findings)
         for server in world.members():
             checker.before[server.id] = server.node.log
@@ -126,7 +128,7 @@ class Snapshots(Checker):
         return ""
 
     def _state_at(self, index: int) -> "State | None":
-        """The state after an index; None when it is too far back to be worth the work."""
+        """Return the state at `index`, or None if computing it would take too long."""
         known = self._states.get(index)
         if known is not None:
             return known
@@ -158,7 +160,7 @@ class Snapshots(Checker):
 
 
 def _goes_on(log: Log, event: SnapshotInstalled) -> bool:
-    """Whether a log has the last entry of a snapshot, and more behind it (Figure 13, step 6)."""
+    """Return whether a log has the snapshot's last entry and further entries after it (Figure 13, step 6)."""
     return log.last_index > event.index and log.whole.term_at(event.index) == event.term
 
 

@@ -1,10 +1,10 @@
-"""What the checkers say of a property that broke."""
+"""The messages that describe property violations."""
 
 from raft_core.phrase import Text, Texts
 
 
 class Found(Texts):
-    """Sentences, and the parts that they are made of."""
+    """Messages for findings, and the fragments that they are built from."""
 
     keys_and_values_are = Text("keys and values")
     sessions_are = Text("sessions")

@@ -1,4 +1,4 @@
-"""Votes (5.2): each server gives one in a term, and an election counts those that were given."""
+"""Vote checks (5.2): a server votes once per term, and elections count only votes that were cast."""
 
 from collections.abc import Mapping
 
@@ -13,10 +13,10 @@ from raft_core.sim.world import World
 
 
 class OneVotePerTerm(Checker):
-    """one_vote_per_term: a server votes at most once in a term, whatever crashes lie between (5.2, Figure 2).
+    """Checker for `one_vote_per_term`: a server votes at most once per term, even across crashes (5.2, Figure 2).
 
-    A vote is given when the reply leaves, or when the candidate counts its own, or when it is on disk; what nobody
-    heard of may be forgotten. election_safety: nobody is elected by votes that were never given.
+    A vote is cast when the reply is sent, when a candidate counts its own vote, or when it is on disk. Before that, it
+    may be lost. This also checks `election_safety`: a leader is elected only by votes that were cast.
     """
 
     __slots__ = ("_given", "_votes", "on_disk")
@@ -24,9 +24,9 @@ class OneVotePerTerm(Checker):
     def __init__(self, shared_history: SharedHistory, findings: Findings) -> None:
         super().__init__(shared_history, findings)
         self._votes: dict[tuple[ServerId, int], ServerId] = {}
-        # Who voted, in which term, and for whom; a vote in flight outlives the disk that recorded it.
+        # All votes as (voter, term, candidate). They survive a disk wipe, because a reply may still be in flight.
         self._given: set[tuple[ServerId, int, ServerId]] = set()
-        # By server: the term and the vote on its disk.
+        # The term and vote on each server's disk.
         self.on_disk: list[tuple[int, ServerId]] = [(0, NOBODY)] * len(shared_history.leading)
 
     def copy(self, shared_history: SharedHistory, findings: Findings) -> "OneVotePerTerm":

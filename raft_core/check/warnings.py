@@ -1,8 +1,8 @@
-"""What looks dangerous in a state, though nothing is broken yet: computed on request, and never a finding.
+"""Warnings about risky states that violate no property. They are computed on request and are not findings.
 
-QuorumLogInv and MoreUpToDateCorrectInv of etcd's TLA+ specification. Neither is an invariant in every situation: a disk
-that was wiped breaks the first, and CCF demoted its form of the second, because what must not happen is only that such
-a server *wins*.
+They correspond to QuorumLogInv and MoreUpToDateCorrectInv in etcd's TLA+ specification. Neither always holds: a wiped
+disk breaks the first, and CCF demoted its version of the second, because it only matters if such a server *wins* an
+election.
 """
 
 from raft_core.check.commit_backing import governing
@@ -16,12 +16,14 @@ from raft_core.sim.world import World
 
 
 def warnings(world: World, shared_history: SharedHistory) -> list[Finding]:
-    """What looks dangerous in a world; O(servers^2)."""
+    """Return the warnings for a world, in O(servers^2) time."""
     return [*_thin_backing(world, shared_history), *_dangerous_logs(world, shared_history)]
 
 
 def _thin_backing(world: World, shared_history: SharedHistory) -> list[Finding]:
-    """Some quorum has no server that holds everything that is committed: it could elect a leader without it (I-17)."""
+    """Warn if a quorum has no server with all committed entries, so that it could elect a leader without them
+    (I-17).
+    """
     last = shared_history.committed.last_index
     if not last:
         return []
@@ -37,7 +39,7 @@ def _thin_backing(world: World, shared_history: SharedHistory) -> list[Finding]:
 
 
 def _dangerous_logs(world: World, shared_history: SharedHistory) -> list[Finding]:
-    """A log is as up to date as another server's, by 5.4.1, and lacks what that server has committed (I-18)."""
+    """Warn if a log is as up to date as another (5.4.1) but lacks entries committed in that one (I-18)."""
     found: list[Finding] = []
     for one in world.members():
         log = one.node.log
@@ -52,7 +54,7 @@ def _dangerous_logs(world: World, shared_history: SharedHistory) -> list[Finding
 
 
 def _holds(log: Log, shared_history: SharedHistory, index: int) -> bool:
-    """Whether a log holds what is committed at an index, or a snapshot in its place."""
+    """Return whether a log has the committed entry at `index`, or a snapshot that covers it."""
     return index <= log.base_index or log.term_at(index) == shared_history.committed.term_at(index)
 
 

@@ -1,4 +1,4 @@
-"""The smallest part of a history that shows why it is not linearizable."""
+"""Shrinking of a non-linearizable history to a minimal counterexample."""
 
 from collections.abc import Mapping, Sequence
 
@@ -9,10 +9,10 @@ from raft_core.check.linearizability import linearizable
 def smallest_window(
     calls: Sequence[Call], values: Mapping[str, str] | None = None, budget: int = 200_000
 ) -> list[Call]:
-    """Operations on one key that cannot be ordered, none of which can be left out; by invocation.
+    """Return a minimal set of operations on one key that is not linearizable, in invocation order.
 
-    The history must not be linearizable. What is left out never makes the rest worse: a read takes nothing with it, and
-    a write goes only when nobody saw what it wrote.
+    The history must not be linearizable. Removing operations never introduces a violation: reads have no effects, and a
+    write is only removed if no operation observed it.
     """
     window = _failing_key(calls, values, budget)
     window = _until_it_fails(window, values, budget)
@@ -21,14 +21,14 @@ def smallest_window(
         before = len(window)
         for start in range(0, before, size):
             window = _without(window, window[start : start + size], values, budget)
-        # Single operations are tried until each of them counts.
+        # Repeat with single operations until none can be removed.
         if size > 1 or len(window) == before:
             size //= 2
     return sorted(window, key=lambda call: (call.invoked, call.completed))
 
 
 def _without(window: list[Call], part: list[Call], values: Mapping[str, str] | None, budget: int) -> list[Call]:
-    """The window without what may go of a part; the window itself if the rest can be ordered."""
+    """Return the window without the removable operations of `part`, or unchanged if the rest is linearizable."""
     chosen = set(part)
     others = [call for call in window if call not in chosen]
     going = {call for call in part if _may_go(call, others)}
@@ -47,7 +47,7 @@ def _failing_key(calls: Sequence[Call], values: Mapping[str, str] | None, budget
 
 
 def _until_it_fails(calls: list[Call], values: Mapping[str, str] | None, budget: int) -> list[Call]:
-    """What had begun when the first impossible answer was given; what was not over then counts as pending."""
+    """Return the shortest non-linearizable prefix. Writes that are unfinished at its end become pending."""
     ends = sorted({call.completed for call in calls if call.completed != PENDING})
     low, high = 0, len(ends) - 1
     while low < high:
@@ -70,7 +70,7 @@ def _before(calls: list[Call], time: int) -> list[Call]:
 
 
 def _may_go(call: Call, rest: list[Call]) -> bool:
-    """Whether the rest can be judged without an operation."""
+    """Return whether `call` can be removed without introducing a violation in `rest`."""
     if call.command.op == "get":
         return True
     if call.completed != PENDING and call.command.op == "cas" and call.result is False:

@@ -1,8 +1,7 @@
-"""A witness of linearizability: the log itself is an order, so it is enough to check that one (8, dissertation 6.4).
+"""A linearizability test that uses the committed log as the order (section 8, dissertation 6.4).
 
-With the index of each command in the log, and the index that each read reflects, no search is needed. The order is
-checked for two things: every result is what a single copy of the data would have given, and no operation comes before
-one that was over when it began. O(n log n).
+Given the log index of each command and read, no search is needed. The test checks that every result matches sequential
+execution, and that the order respects real time. It takes O(n log n) time.
 """
 
 from collections.abc import Mapping, Sequence
@@ -13,9 +12,9 @@ from raft_core.machine import Command
 
 
 def follows_log(calls: Sequence[Call], committed: Log, values: Mapping[str, str] | None = None) -> bool:
-    """Whether the committed log explains a history; False says nothing, another order may.
+    """Return whether the committed log is a linearization of the history. False is inconclusive.
 
-    `values` is what the keys hold before the first operation of the history. A read counts at its own `index`.
+    `values` has the initial value of each key. A read is placed at its own `index`.
     """
     places = _places(committed)
     ordered: list[tuple[int, int, int, Call]] = []
@@ -25,7 +24,7 @@ def follows_log(calls: Sequence[Call], committed: Log, values: Mapping[str, str]
         if place is not None:
             ordered.append((place, 0, number, call))
         elif call.completed == PENDING:
-            # Not in the log: it has not happened.
+            # A pending operation that is not in the log has had no effect.
             continue
         elif command.op == "get" and call.index:
             ordered.append((call.index, 1, number, call))
@@ -36,7 +35,7 @@ def follows_log(calls: Sequence[Call], committed: Log, values: Mapping[str, str]
 
 
 def _places(committed: Log) -> dict[tuple[str, int], int]:
-    """The first index of each command in the log."""
+    """Return the first log index of each command, by (client, serial number)."""
     places: dict[tuple[str, int], int] = {}
     first = committed.base_index + 1
     for index, entry in enumerate(committed.entries(first, committed.last_index), first):
@@ -46,7 +45,7 @@ def _places(committed: Log) -> dict[tuple[str, int], int]:
 
 
 def _by_time(ordered: list[tuple[int, int, int, Call]]) -> list[tuple[int, int, int, Call]]:
-    """Reads that reflect the same index are free among themselves: they go by their invocation."""
+    """Sort reads at the same index by invocation time, since any order among them is valid."""
     return sorted(ordered, key=lambda item: (item[0], item[1], item[3].invoked))
 
 

@@ -1,6 +1,6 @@
-"""What happened in a step: events, in the past tense, as plain data.
+"""The events that a simulation step emits, as plain data named in the past tense.
 
-`interesting` says whether stepping, folding and narration stop at the kind.
+`interesting` marks the event types that stepping stops at, and that folding and narration show.
 """
 
 from typing import TypeAlias

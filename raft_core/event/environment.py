@@ -1,4 +1,4 @@
-"""Events around the servers: messages, clients, faults."""
+"""Events of the environment: messages, clients and faults."""
 
 from dataclasses import dataclass
 from typing import ClassVar
@@ -9,7 +9,7 @@ from raft_core.messages import Message
 
 @dataclass(slots=True, eq=False)
 class MessageSent:
-    """A message left its source. `number` is its identity in flight."""
+    """A message was sent. `number` identifies it while it is in flight."""
 
     interesting: ClassVar[bool] = False
     number: int
@@ -18,7 +18,7 @@ class MessageSent:
 
 @dataclass(slots=True, eq=False)
 class MessageDelivered:
-    """A message arrived."""
+    """A message was delivered to its target."""
 
     interesting: ClassVar[bool] = False
     number: int
@@ -36,7 +36,7 @@ class MessageWaiting:
 
 @dataclass(slots=True, eq=False)
 class MessageDropped:
-    """A message was lost; `reason` is loss, cut, down or dropped (by hand)."""
+    """A message was lost. `reason` is "loss", "cut", "down" or "dropped" (by an intervention)."""
 
     interesting: ClassVar[bool] = False
     number: int
@@ -46,7 +46,7 @@ class MessageDropped:
 
 @dataclass(slots=True, eq=False)
 class MessageDuplicated:
-    """A second copy of a message is in flight, as number `copy`."""
+    """A message in flight was duplicated. `copy` is the number of the duplicate."""
 
     interesting: ClassVar[bool] = False
     number: int
@@ -56,7 +56,7 @@ class MessageDuplicated:
 
 @dataclass(slots=True, eq=False)
 class MessageDelayed:
-    """A message in flight was delayed by hand."""
+    """An intervention delayed a message in flight."""
 
     interesting: ClassVar[bool] = False
     number: int
@@ -76,7 +76,7 @@ class ClientInvoked:
 
 @dataclass(slots=True, eq=False)
 class ClientRedirected:
-    """A server that does not lead sent the client on; `leader` is its hint, 0 for none (8)."""
+    """A server that is not the leader redirected a client (section 8). `leader` is its hint, or 0."""
 
     interesting: ClassVar[bool] = False
     client: str
@@ -86,7 +86,7 @@ class ClientRedirected:
 
 @dataclass(slots=True, eq=False)
 class ClientRetried:
-    """A client sent its operation again, with the same serial number (8)."""
+    """A client resent its operation with the same serial number (section 8)."""
 
     interesting: ClassVar[bool] = False
     client: str
@@ -95,7 +95,7 @@ class ClientRetried:
 
 @dataclass(slots=True, eq=False)
 class ClientCompleted:
-    """A client's operation ended: ok, refused, or timeout (outcome unknown)."""
+    """A client's operation ended. `outcome` is "ok", "refused" or "timeout" (result unknown)."""
 
     interesting: ClassVar[bool] = False
     client: str
@@ -106,7 +106,7 @@ class ClientCompleted:
 
 @dataclass(slots=True, eq=False)
 class ServerCrashed:
-    """A server stopped; `lost_entries` counts the entries that were not durable."""
+    """A server crashed. `lost_entries` counts the log entries that were not yet durable."""
 
     interesting: ClassVar[bool] = True
     server: ServerId
@@ -115,7 +115,7 @@ class ServerCrashed:
 
 @dataclass(slots=True, eq=False)
 class ServerRestarted:
-    """A server came back with what its disk held."""
+    """A server restarted from its persistent state."""
 
     interesting: ClassVar[bool] = True
     server: ServerId
@@ -123,7 +123,7 @@ class ServerRestarted:
 
 @dataclass(slots=True, eq=False)
 class ServerPaused:
-    """A server's process stalled."""
+    """A server's process was paused."""
 
     interesting: ClassVar[bool] = True
     server: ServerId
@@ -131,7 +131,7 @@ class ServerPaused:
 
 @dataclass(slots=True, eq=False)
 class ServerResumed:
-    """A stalled server resumed."""
+    """A paused server resumed."""
 
     interesting: ClassVar[bool] = True
     server: ServerId
@@ -139,7 +139,7 @@ class ServerResumed:
 
 @dataclass(slots=True, eq=False)
 class DiskWiped:
-    """A stopped server lost its disk."""
+    """The disk of a stopped server was erased."""
 
     interesting: ClassVar[bool] = True
     server: ServerId
@@ -147,7 +147,7 @@ class DiskWiped:
 
 @dataclass(slots=True, eq=False)
 class LinkCut:
-    """Messages from source no longer reach target."""
+    """The link from `source` to `target` was cut."""
 
     interesting: ClassVar[bool] = True
     source: ServerId
@@ -156,7 +156,7 @@ class LinkCut:
 
 @dataclass(slots=True, eq=False)
 class LinkHealed:
-    """Messages from source reach target again."""
+    """The link from `source` to `target` was restored."""
 
     interesting: ClassVar[bool] = True
     source: ServerId
@@ -165,7 +165,7 @@ class LinkHealed:
 
 @dataclass(slots=True, eq=False)
 class LinkChanged:
-    """A link got its own latency, loss or duplication."""
+    """The latency, loss rate or duplication rate of a link was overridden."""
 
     interesting: ClassVar[bool] = True
     source: ServerId
@@ -174,7 +174,7 @@ class LinkChanged:
 
 @dataclass(slots=True, eq=False)
 class DiskChanged:
-    """A server's disk became slower or faster."""
+    """A server's fsync latency changed."""
 
     interesting: ClassVar[bool] = True
     server: ServerId
@@ -182,7 +182,7 @@ class DiskChanged:
 
 @dataclass(slots=True, eq=False)
 class DiskStopped:
-    """A server's disk takes no more writes: it hangs, or it is full. The process keeps running."""
+    """A server's disk hangs or is full, and no longer accepts writes. The process keeps running."""
 
     interesting: ClassVar[bool] = True
     server: ServerId
@@ -191,7 +191,7 @@ class DiskStopped:
 
 @dataclass(slots=True, eq=False)
 class ClockChanged:
-    """A server's clock runs at `percent` of real time."""
+    """A server's clock rate changed to `percent` of real time."""
 
     interesting: ClassVar[bool] = True
     server: ServerId

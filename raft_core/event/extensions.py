@@ -1,4 +1,4 @@
-"""Events of Raft in practice: membership, snapshots, pre-votes, transfers, reads."""
+"""Events of Raft's extensions: membership changes, snapshots, pre-votes, leadership transfers and reads."""
 
 from dataclasses import dataclass
 from typing import ClassVar
@@ -8,7 +8,7 @@ from raft_core.ids import ServerId
 
 @dataclass(slots=True, eq=False)
 class PreVoteStarted:
-    """A server asks whether it would be elected in a term, before it disturbs anybody (dissertation 9.6)."""
+    """A server started a pre-vote round for a term (dissertation 9.6)."""
 
     interesting: ClassVar[bool] = True
     server: ServerId
@@ -17,7 +17,7 @@ class PreVoteStarted:
 
 @dataclass(slots=True, eq=False)
 class PreVoteAnswered:
-    """A server said whether it would vote for another (dissertation 9.6)."""
+    """A server answered a pre-vote request (dissertation 9.6)."""
 
     interesting: ClassVar[bool] = False
     server: ServerId
@@ -28,7 +28,7 @@ class PreVoteAnswered:
 
 @dataclass(slots=True, eq=False)
 class CandidateIgnored:
-    """A server that has a leader did not even look at a request for a vote (dissertation 4.2.3)."""
+    """A server ignored a vote request because it has a current leader (dissertation 4.2.3)."""
 
     interesting: ClassVar[bool] = True
     server: ServerId
@@ -38,7 +38,7 @@ class CandidateIgnored:
 
 @dataclass(slots=True, eq=False)
 class ConfigurationAppended:
-    """A configuration entry came into a server's log, and into force (4.1)."""
+    """A server appended a configuration entry, which takes effect immediately (dissertation 4.1)."""
 
     interesting: ClassVar[bool] = True
     server: ServerId
@@ -50,7 +50,7 @@ class ConfigurationAppended:
 
 @dataclass(slots=True, eq=False)
 class ConfigurationRestored:
-    """A server's configuration is an earlier one again after a truncation, or the one of a snapshot (4.1, 7)."""
+    """A server's configuration was reset by a log truncation or a snapshot (dissertation 4.1, section 7)."""
 
     interesting: ClassVar[bool] = True
     server: ServerId
@@ -62,7 +62,7 @@ class ConfigurationRestored:
 
 @dataclass(slots=True, eq=False)
 class SnapshotTaken:
-    """A server wrote a snapshot and discarded the log before it (7)."""
+    """A server took a snapshot and compacted its log (section 7)."""
 
     interesting: ClassVar[bool] = True
     server: ServerId
@@ -72,7 +72,7 @@ class SnapshotTaken:
 
 @dataclass(slots=True, eq=False)
 class SnapshotStarted:
-    """A leader turns to its snapshot, because it has discarded what a follower needs next (7)."""
+    """A leader started sending its snapshot, having compacted the entries that a follower needs (section 7)."""
 
     interesting: ClassVar[bool] = True
     server: ServerId
@@ -82,7 +82,7 @@ class SnapshotStarted:
 
 @dataclass(slots=True, eq=False)
 class SnapshotChunkStored:
-    """A follower stored a chunk of a snapshot; it has `offset` pairs now (Figure 13)."""
+    """A follower stored a snapshot chunk and now has `offset` key-value pairs (Figure 13)."""
 
     interesting: ClassVar[bool] = False
     server: ServerId
@@ -93,7 +93,7 @@ class SnapshotChunkStored:
 
 @dataclass(slots=True, eq=False)
 class SnapshotInstalled:
-    """A follower took over a leader's snapshot (Figure 13); `kept` says that its log after it stayed."""
+    """A follower installed a snapshot (Figure 13). `kept` is true if it retained the log entries after it."""
 
     interesting: ClassVar[bool] = True
     server: ServerId
@@ -105,7 +105,7 @@ class SnapshotInstalled:
 
 @dataclass(slots=True, eq=False)
 class TransferStarted:
-    """A leader begins to hand over (dissertation 3.10)."""
+    """A leader started a leadership transfer (dissertation 3.10)."""
 
     interesting: ClassVar[bool] = True
     server: ServerId
@@ -114,7 +114,7 @@ class TransferStarted:
 
 @dataclass(slots=True, eq=False)
 class TransferEnded:
-    """A leader stays after all: the target did not take over in time (dissertation 3.10)."""
+    """A leadership transfer was aborted because the target did not take over in time (dissertation 3.10)."""
 
     interesting: ClassVar[bool] = True
     server: ServerId
@@ -124,7 +124,7 @@ class TransferEnded:
 
 @dataclass(slots=True, eq=False)
 class ReadRegistered:
-    """A leader noted a read and the index that its answer has to reflect, 0 while unknown (dissertation 6.4)."""
+    """A leader queued a read with its read index, which is 0 until it is known (dissertation 6.4)."""
 
     interesting: ClassVar[bool] = False
     server: ServerId
@@ -136,7 +136,7 @@ class ReadRegistered:
 
 @dataclass(slots=True, eq=False)
 class ReadServed:
-    """A server answered a read from its state machine; `how` is index, lease, follower or local."""
+    """A server answered a read from its state machine. `how` is "index", "lease", "follower" or "local"."""
 
     interesting: ClassVar[bool] = False
     server: ServerId

@@ -1,4 +1,4 @@
-"""Events of the protocol: what a server decided, wrote, committed, applied."""
+"""Events of the core protocol: elections, log replication, commits and disk writes."""
 
 from dataclasses import dataclass
 from typing import ClassVar
@@ -8,7 +8,7 @@ from raft_core.ids import ServerId
 
 @dataclass(slots=True, eq=False)
 class ElectionStarted:
-    """A server stands for election in a term (5.2)."""
+    """A server started an election (5.2)."""
 
     interesting: ClassVar[bool] = True
     server: ServerId
@@ -48,7 +48,7 @@ class BecameLeader:
 
 @dataclass(slots=True, eq=False)
 class SteppedDown:
-    """A leader or candidate returned to follower (5.1)."""
+    """A leader or candidate reverted to follower (5.1)."""
 
     interesting: ClassVar[bool] = True
     server: ServerId
@@ -58,7 +58,7 @@ class SteppedDown:
 
 @dataclass(slots=True, eq=False)
 class VoteGranted:
-    """A server decided to vote for a candidate (5.2, 5.4.1)."""
+    """A server granted its vote to a candidate (5.2, 5.4.1)."""
 
     interesting: ClassVar[bool] = False
     server: ServerId
@@ -68,7 +68,7 @@ class VoteGranted:
 
 @dataclass(slots=True, eq=False)
 class VoteRefused:
-    """A server refused a candidate (5.2, 5.4.1)."""
+    """A server denied its vote to a candidate (5.2, 5.4.1)."""
 
     interesting: ClassVar[bool] = True
     server: ServerId
@@ -78,7 +78,7 @@ class VoteRefused:
 
 @dataclass(slots=True, eq=False)
 class VoteCounted:
-    """A candidate took note of a vote, or of a refusal (5.2)."""
+    """A candidate counted a granted or denied vote (5.2)."""
 
     interesting: ClassVar[bool] = False
     server: ServerId
@@ -91,7 +91,7 @@ class VoteCounted:
 
 @dataclass(slots=True, eq=False)
 class EntriesAppended:
-    """Entries were added to a server's log; `term` is the last one's."""
+    """A server appended entries to its log. `term` is the term of the last entry."""
 
     interesting: ClassVar[bool] = False
     server: ServerId
@@ -102,7 +102,7 @@ class EntriesAppended:
 
 @dataclass(slots=True, eq=False)
 class EntriesRejected:
-    """A follower refused an AppendEntries (5.3)."""
+    """A follower rejected an AppendEntries request (5.3)."""
 
     interesting: ClassVar[bool] = True
     server: ServerId
@@ -123,7 +123,7 @@ class EntriesTruncated:
 
 @dataclass(slots=True, eq=False)
 class MatchAdvanced:
-    """A leader learned how far a follower's log equals its own (Figure 2: matchIndex)."""
+    """A leader advanced its matchIndex for a follower (Figure 2)."""
 
     interesting: ClassVar[bool] = False
     server: ServerId
@@ -133,7 +133,7 @@ class MatchAdvanced:
 
 @dataclass(slots=True, eq=False)
 class CommitAdvanced:
-    """A server's commitIndex moved (5.3, 5.4.2)."""
+    """A server's commitIndex advanced (5.3, 5.4.2)."""
 
     interesting: ClassVar[bool] = False
     server: ServerId
@@ -143,7 +143,7 @@ class CommitAdvanced:
 
 @dataclass(slots=True, eq=False)
 class EntriesApplied:
-    """A server applied entries to its state machine; `repeated` lists the indices it recognized as retries (8)."""
+    """A server applied entries to its state machine. `repeated` lists the indices of client retries (section 8)."""
 
     interesting: ClassVar[bool] = False
     server: ServerId
@@ -154,7 +154,7 @@ class EntriesApplied:
 
 @dataclass(slots=True, eq=False)
 class WriteStarted:
-    """A server began to write its persistent state; one that is durable at once (fsync=0us) only completes."""
+    """A server started writing its persistent state. Not emitted for writes that complete at once (fsync=0us)."""
 
     interesting: ClassVar[bool] = False
     server: ServerId
@@ -163,7 +163,7 @@ class WriteStarted:
 
 @dataclass(slots=True, eq=False)
 class WriteCompleted:
-    """A write became durable; the log is durable up to `durable_index`."""
+    """A write completed, and the log is durable up to `durable_index`."""
 
     interesting: ClassVar[bool] = False
     server: ServerId

@@ -1,1 +1,1 @@
-"""A run in the forms of other tools: each file is one form, made from a trace that was executed again."""
+"""Exports of a replayed trace for other tools, with one module per format."""

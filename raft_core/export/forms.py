@@ -1,4 +1,4 @@
-"""The forms that a trace can be written in: for each its ending, its media type, and how it is made."""
+"""The registry of export formats, and the function that converts a trace to one."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -20,7 +20,7 @@ from raft_core.trace.verify import Verification, verify
 
 
 class DiffersError(ValueError):
-    """A trace that differs from its replay, so that the export would show another run."""
+    """Raised when a trace differs from its replay, so that an export would show a different run."""
 
     def __init__(self, verification: Verification) -> None:
         super().__init__(f"differs at position {verification.position}: {verification.says}")
@@ -28,7 +28,7 @@ class DiffersError(ValueError):
 
 @dataclass(slots=True)
 class Run:
-    """A trace that was executed again: what the forms are made from. `name` is for those that have one."""
+    """A replayed trace, which is the input of every exporter. `name` is for formats that embed a name."""
 
     trace: Trace
     name: str
@@ -39,7 +39,7 @@ class Run:
 
 @dataclass(slots=True, frozen=True)
 class Form:
-    """One form."""
+    """An export format: its file extension, media type and rendering function."""
 
     ending: str
     media_type: str
@@ -62,7 +62,7 @@ FORMS: Final = {
 
 
 def converted(trace: Trace, form: str, name: str = "Trace") -> str:
-    """A trace in a form. Raises DiffersError if the trace differs from its replay, KeyError for an unknown form."""
+    """Export a trace. Raises DiffersError if it differs from its replay, and KeyError for an unknown format."""
     made = FORMS[form]
     run = Run(trace, name, [], History(), TlaWriter())
 

@@ -1,6 +1,6 @@
-"""A run as its servers' lives and its messages' flights: what the forms that draw are made from.
+"""A run as server lifelines and message flights, which is the input of the diagram exporters.
 
-The same as the browser's `views/spacetime/history.js`, so that a picture of the server is the lab's own.
+It mirrors `views/spacetime/history.js`, so that exported pictures match the lab's.
 """
 
 from collections.abc import Callable
@@ -20,7 +20,7 @@ from raft_core.telling.table import label
 from raft_core.telling.values import is_heartbeat
 
 CROWD: Final = 20
-"""With more events than this in the time of a flight, an axis of time cannot separate them."""
+"""The maximum number of steps per message latency that a time axis can show separately."""
 
 LOUD: Final = (
     happened.TermChanged,
@@ -29,12 +29,12 @@ LOUD: Final = (
     happened.EntriesRejected,
     happened.EntriesTruncated,
 )
-"""What makes a heartbeat worth showing."""
+"""The events that make a heartbeat worth showing."""
 
 
 @dataclass(slots=True)
 class Span:
-    """A stretch of a life in which a server looked the same. `until` is None while it still does."""
+    """A period in which a server's role, term and status did not change. `until` is None while it lasts."""
 
     since: "Mark"
     until: "Mark | None"
@@ -42,23 +42,21 @@ class Span:
 
     @property
     def role(self) -> str:
-        """Its role, or down."""
+        """The server's role, or "down"."""
         return self.look[0] if self.look[2] else "down"
 
     @property
     def term(self) -> int:
-        """Its term."""
         return self.look[1]
 
     @property
     def paused(self) -> bool:
-        """Whether its process stands still."""
         return self.look[3]
 
 
 @dataclass(slots=True)
 class Mark:
-    """Something at a moment of a life; `number` is a term or an index."""
+    """A point on a lifeline. `number` is a term or a log index."""
 
     position: int
     time_us: int
@@ -67,7 +65,7 @@ class Mark:
 
 @dataclass(slots=True)
 class Life:
-    """One server from its beginning on. `commits` are what it committed as a leader."""
+    """The lifeline of one server. `commits` has the commits that it made as leader."""
 
     server: ServerId
     spans: list[Span]
@@ -78,13 +76,12 @@ class Life:
 
     @property
     def name(self) -> str:
-        """The server's name."""
         return SERVER_NAMES[self.server]
 
 
 @dataclass(slots=True)
 class Flight:
-    """A message on its way; `quiet` says that it is a heartbeat, or the answer to one, that changed nothing."""
+    """A sent message. `quiet` marks a heartbeat that changed nothing, or the reply to one."""
 
     number: int
     message: Message
@@ -98,7 +95,7 @@ class Flight:
 
 @dataclass(slots=True)
 class Happening:
-    """What one server took part in at one step."""
+    """The activity of one server in one step."""
 
     mark: Mark
     server: ServerId
@@ -110,7 +107,7 @@ class Happening:
 
 @dataclass(slots=True)
 class History:
-    """A run, gathered step by step; `observe` sees the initial world, then the world after every step."""
+    """The history of a run. Call `observe` with the initial world, and then after every step."""
 
     lives: dict[ServerId, Life] = field(default_factory=dict)
     flights: list[Flight] = field(default_factory=list)
@@ -122,7 +119,7 @@ class History:
     _world: World | None = None
 
     def observe(self, world: World, checks: Checks, step: Step | None) -> None:
-        """Take in a step."""
+        """Record a step, or the initial world if `step` is None."""
         self._world = world
         if step is None:
             self.latency_us = max(1, sum(world.settings.latency) // 2)
@@ -134,7 +131,7 @@ class History:
             self._take(step)
 
     def end(self, time_us: int) -> None:
-        """Nothing comes after this time; what is in flight still has a time at which it would arrive."""
+        """End the history at `time_us`, and record the arrival times of the messages still in flight."""
         self.last = Mark(self.last.position, max(self.last.time_us, time_us))
         for flight in self._world.flights() if self._world is not None else ():
             known = self._by_number.get(flight.number)
@@ -143,11 +140,11 @@ class History:
 
     @property
     def is_timeless(self) -> bool:
-        """Whether everything happened at nearly one instant, as when messages are moved by hand."""
+        """Whether almost no time passed during the run, as happens when messages are delivered manually."""
         return self.last.time_us * CROWD < self.last.position * self.latency_us
 
     def when(self, mark: Mark) -> int:
-        """The time to draw something at. A run without time has its events for a clock, one each latency."""
+        """Return the time at which to draw a mark. In a timeless run, each step counts as one latency."""
         return mark.position * self.latency_us if self.is_timeless else mark.time_us
 
     def _live(self, server: ServerId, look: tuple[str, int, bool, bool], world: World) -> None:
@@ -198,7 +195,7 @@ class History:
 
     def _take_event(self, event: Event, mark: Mark, place: Callable[[ServerId], Happening]) -> None:
         if isinstance(event, happened.MessageDuplicated):
-            # A copy travels from where and when the original left.
+            # A duplicate has the same send time as the original.
             self._depart(event.copy, event.message, self._by_number[event.number].sent)
         elif isinstance(event, happened.MessageDropped):
             self._by_number[event.number].lost = mark
@@ -217,7 +214,7 @@ class History:
 
 
 def look_of(message: Message) -> str:
-    """The class of a message: what it is, or what it answers."""
+    """Return the CSS class of a message, based on its type and, for a reply, its outcome."""
     yes = "no" if answer(message) is False else "ok"
     names = {
         "PreVote": "pv",
@@ -234,7 +231,7 @@ def look_of(message: Message) -> str:
 
 
 def _hush(step: Step, arrived: list[Flight], sent: list[Flight]) -> None:
-    """Mark the heartbeats that changed something as worth showing, and find the answers to the others."""
+    """Clear `quiet` on heartbeats that changed something, and set it on the replies to the others."""
     if step.cause.kind != BY_TIMER:
         for flight in sent:
             if flight.quiet and flight.lost is not None and isinstance(flight.message, AppendEntries):

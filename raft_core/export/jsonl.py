@@ -1,4 +1,4 @@
-"""A run as JSON lines: every step with its cause and its events, for other tools."""
+"""Export to JSON Lines, with the cause and events of every step."""
 
 import json
 from collections.abc import Iterable
@@ -8,7 +8,7 @@ from raft_core.trace.events import step_document
 
 
 def json_lines(steps: Iterable[Step]) -> str:
-    """One object a line, keys sorted: position, time_us, cause, events (the kinds of the wire's reference)."""
+    """Return one JSON object per step, with the keys cause, events, position and time_us."""
     return "".join(
         json.dumps(step_document(step), sort_keys=True, separators=(",", ":"), ensure_ascii=False) + "\n"
         for step in steps

@@ -1,7 +1,7 @@
-"""The look of a drawing: the lab's colours for both themes, as a style sheet that needs nothing else.
+"""A self-contained style sheet for SVG exports, with the lab's colours for both themes.
 
-Colours are written out for each theme, because not every program that shows an SVG knows variables. A test holds that
-they are those of the lab's `tokens.css`.
+Colours are written out for each theme, because some SVG viewers do not support CSS variables. A test checks that they
+match `tokens.css`.
 """
 
 from typing import Final
@@ -65,7 +65,7 @@ TERMS: Final = (
         "ink": ("#0f6650", "#a4ebcf"),
     },
 )
-"""The six colours of terms, in turn: base, text on it, tint, cell, ink on paper."""
+"""The six term palettes, used in rotation: base colour, text on the base, tint, cell and text on the background."""
 
 SHAPES: Final = """
 text { font: 500 10.5px "JetBrains Mono", ui-monospace, Menlo, Consolas, monospace; text-anchor: middle; }
@@ -94,12 +94,12 @@ text { font: 500 10.5px "JetBrains Mono", ui-monospace, Menlo, Consolas, monospa
 
 
 def term_class(term: int) -> str:
-    """The class of a term: its colour."""
+    """Return the CSS class that selects a term's colour."""
     return f"tk{(term - 1) % len(TERMS) + 1}" if term > 0 else "tk0"
 
 
 def style_sheet() -> str:
-    """The whole style sheet: light, and dark where the reader prefers it."""
+    """Return the style sheet: the light theme, and the dark theme under `prefers-color-scheme`."""
     dark = "\n".join(f"  {rule}" for rule in _rules(DARK))
     return f"{SHAPES}{chr(10).join(_rules(LIGHT))}\n@media (prefers-color-scheme: dark) {{\n{dark}\n}}\n"
 

@@ -1,7 +1,7 @@
-"""A run as a sequence diagram for Mermaid: messages as arrows when they arrive, and what servers became as notes.
+"""Export to a Mermaid sequence diagram, with messages as arrows and server events as notes.
 
-Mermaid draws at most 50,000 letters as it comes, so the diagram of a longer run ends early and says so.
-Heartbeats that changed nothing are left out. No text holds # or ;, which end a text for Mermaid.
+Mermaid accepts at most 50,000 characters by default, so longer runs are truncated with a note. Heartbeats that changed
+nothing are omitted. Labels must not contain # or ;, which end a label in Mermaid.
 """
 
 from typing import Final
@@ -14,7 +14,7 @@ MOST_LETTERS: Final = 45_000
 
 
 def mermaid_diagram(history: History) -> str:
-    """The diagram."""
+    """Return the Mermaid source for a history."""
     names = [life.name for life in history.lives.values()]
     everyone = names[0] if len(names) == 1 else f"{names[0]},{names[-1]}"
     lines = ["sequenceDiagram", *[f"  participant {name}" for name in names]]
@@ -34,7 +34,7 @@ def mermaid_diagram(history: History) -> str:
 
 
 def _marks(history: History) -> dict[int, list[str]]:
-    """The lines of each position: what arrived, what was said of servers, what was lost."""
+    """Return the diagram lines by position: received messages, notes and lost messages."""
     marks: dict[int, list[str]] = {}
     for happening in history.happenings:
         lines = [_line(flight, ">>") for flight in happening.received if not flight.quiet]

@@ -1,7 +1,7 @@
-"""A run as Chrome trace events, for ui.perfetto.dev: a process for each server, and arrows from sending to arriving.
+"""Export to Chrome trace events for ui.perfetto.dev, with a process per server and an arrow per message.
 
-Each server has a row for its role, one for what it did, and counters for its term and what it committed as a leader.
-Where no time passes, because messages are moved by hand, the events are the clock.
+Each server has a track for its role, a track for its events, and counters for its term and its commits as leader. If no
+time passes because messages are delivered manually, step positions serve as the clock.
 """
 
 import json
@@ -14,13 +14,13 @@ from raft_core.ids import SERVER_NAMES
 ROLE: Final = 1
 EVENTS: Final = 2
 BRIEF_US: Final = 1
-"""What happens at a moment is drawn this long: arrows begin and end at slices, and a slice needs a length."""
+"""The duration given to instantaneous events, because arrows attach to slices and slices need a length."""
 
 Entry = dict[str, Any]
 
 
 def perfetto_trace(history: History) -> str:
-    """The file, one event a line."""
+    """Return the trace as JSON, with one event per line."""
     entries: list[Entry] = []
     for life in history.lives.values():
         entries += _names(life)
@@ -69,7 +69,7 @@ def _counter(life: Life, name: str, time_us: int, value: int) -> Entry:
 
 
 def _happening(happening: Happening, time_us: int) -> Entry:
-    """One slice for what a server did."""
+    """Return the slice for one server's activity in a step."""
     said = [*happening.says, *[f"gets {message_words(flight.message)}" for flight in happening.received]]
     sends = sorted({message_words(flight.message) for flight in happening.sent})
     said += [f"sends {words}" for words in sends]
@@ -79,10 +79,10 @@ def _happening(happening: Happening, time_us: int) -> Entry:
 
 
 def _arrow(flight: Flight, sent_us: int, received_us: int) -> list[Entry]:
-    """The two ends of an arrow; a copy of a message leaves where the message did."""
+    """Return the start and end events of a message's arrow. A duplicate starts where the original did."""
     message = flight.message
     base: Entry = {"id": flight.number, "name": message.type_name, "cat": "message", "tid": EVENTS}
     details = {"says": message_words(message), "from": SERVER_NAMES[message.source], "term": message.term}
     start: Entry = {**base, "ph": "s", "pid": message.source, "ts": sent_us, "args": details}
-    # bp: the arrow ends at the slice around its end, not at the next one.
+    # "bp": "e" attaches the arrow to the enclosing slice rather than the next one.
     return [start, {**base, "ph": "f", "bp": "e", "pid": message.target, "ts": received_us}]

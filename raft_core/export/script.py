@@ -1,4 +1,4 @@
-"""A run as Raft script: the set-up, and the interventions with what passes between them."""
+"""Export to Raft script: the setup, the interventions, and the waits between them."""
 
 from collections.abc import Sequence
 
@@ -10,16 +10,16 @@ from raft_core.units import format_duration
 
 
 def script_text(scenario: Scenario, steps: Sequence[Step], records: Sequence[Recorded], now_us: int) -> str:
-    """A script that does what was done, and ends at the last step, at time `now_us`."""
+    """Return a script that reproduces the run and ends at its last step, at time `now_us`."""
     lines = [format_scenario(scenario).rstrip("\n")]
     position, time_us = 0, 0
 
     def wait(until_position: int, until_us: int) -> None:
-        """Directives that lead to just before an intervention: so many steps, then the rest of the time."""
+        """Append a `step` or `run` directive that advances to just before an intervention."""
         nonlocal position, time_us
         ahead = until_position - position
         if ahead > 0 and steps[until_position - 1].time_us == until_us:
-            lines.append(f"step {ahead}")  # more may be due at this instant, so a time would say too much
+            lines.append(f"step {ahead}")  # `run` would also execute later steps at the same instant
         elif until_us > time_us:
             lines.append(f"run {format_duration(until_us - time_us)}")
         position, time_us = until_position, until_us

@@ -1,7 +1,7 @@
-"""A run as a log for ShiViz: the expression that reads it, then each event with its server and its vector clock.
+"""Export to a ShiViz log, in which each event has a server and a vector clock.
 
-ShiViz takes such a file as it is: its first line is the parser expression, its second the delimiter of executions
-(empty: there is one), the rest the log. Messages are all that makes one server's event come before another's.
+The first line is the parser expression and the second is the execution delimiter (empty, as there is one execution), so
+ShiViz opens the file directly. Only messages order events across servers.
 """
 
 import json
@@ -17,7 +17,7 @@ Clock = dict[ServerId, int]
 
 
 def shiviz_log(history: History) -> str:
-    """The whole file."""
+    """Return the ShiViz log for a history."""
     lines = [EXPRESSION, ""]
     now: dict[ServerId, Clock] = {}
     sent_at: dict[int, Clock] = {}
@@ -36,7 +36,7 @@ def shiviz_log(history: History) -> str:
 
 
 def _origin(flight: Flight) -> int:
-    """A message and its copies left as one: they hold the same message."""
+    """Return a key that is the same for a message and its duplicates."""
     return id(flight.message)
 
 
@@ -46,7 +46,7 @@ def _merge(clock: Clock, other: Clock) -> None:
 
 
 def _words(happening: Happening) -> str:
-    """One line that says when it was and what happened."""
+    """Describe a server's activity in a step on one line, with the position and time."""
     said = [f"gets {message_words(f.message)} from {SERVER_NAMES[f.message.source]}" for f in happening.received]
     said += happening.says
     to: dict[str, list[str]] = {}

@@ -1,6 +1,6 @@
-"""A run as a space-time diagram: the lab's picture, whole, as one file. Time runs in rows, like writing.
+"""Export to an SVG space-time diagram like the lab's. A long time axis wraps into several rows.
 
-A file of its own, in the colours that the reader's system prefers, and without anything that has to be fetched.
+The file is self-contained and follows the viewer's light or dark colour scheme.
 """
 
 from html import escape
@@ -14,11 +14,11 @@ from raft_core.export.words import message_words
 from raft_core.ids import SERVER_NAMES, ServerId
 
 ROW: Final = 1_440
-"""How much of time's axis one row holds at most, in pixels."""
+"""The maximum width of a row, in pixels."""
 LEAD, TAIL, HEAD, FOOT, LANE = 50, 40, 30, 40, 56
 BEFORE, AFTER = 11, 28
 NEAR: Final = 30
-"""What lies so near to a row is drawn in it too, and cut off at its edge."""
+"""Elements within this many pixels of a row are also drawn in it, clipped at its edge."""
 HALF: Final = {"follower": 2.5, "pre_candidate": 7.0, "candidate": 7.0, "leader": 10.0, "down": 1.0}
 GLYPH_AT: Final = 0.42
 LOST_PART: Final = 0.3
@@ -40,11 +40,11 @@ SHAPES: Final = {
 VOTE, REPLY = "M0,-7.4L7.4,0L0,7.4L-7.4,0Z", "M-6.5,-5H6.5V5H-6.5Z"
 
 Drawn = tuple[float, float, str]
-"""From where to where along an element reaches, and the element."""
+"""The start and end of an element on the time axis, and its markup."""
 
 
 def svg_picture(history: History) -> str:
-    """The file."""
+    """Return the SVG document for a history."""
     return _Picture(history).text()
 
 
@@ -55,7 +55,7 @@ class _Picture:
         self.until_us = history.when(history.last)
         stops = list(map(history.when, history.interesting))
         if history.is_timeless:
-            stops = list(range(0, self.until_us, history.latency_us))  # each event is a stop, and nothing is quiet
+            stops = list(range(0, self.until_us, history.latency_us))  # mark every step, so that nothing is folded
         self.scale = TimeScale(stops, self.until_us, history.latency_us)
         self.lanes = {server: HEAD + LANE * (place + 0.5) for place, server in enumerate(history.lives)}
         self.bottom = HEAD + LANE * len(self.lanes)
@@ -78,7 +78,7 @@ class _Picture:
         )
 
     def _row(self, number: int, height: float, layers: list[Drawn], texts: list[tuple[float, str]]) -> str:
-        """One line of the writing: everything that lies within it, moved to its beginning."""
+        """Render one row, with the elements in its range shifted to the left edge."""
         begin = number * self.row
         near, far = begin - NEAR, begin + self.row + NEAR
         last = number == self.rows - 1
@@ -99,7 +99,7 @@ class _Picture:
         )
 
     def _texts(self) -> list[tuple[float, str]]:
-        """What stands above and below the ground, and is not cut off with it."""
+        """Return the labels above and below the lanes, which are not clipped."""
         timeless, unit = self.history.is_timeless, self.history.latency_us
         texts = [
             (self.scale.at(time), HEAD - 8, f"event {time // unit}" if timeless else says, "time")
@@ -136,7 +136,7 @@ class _Picture:
     def _span(self, life: Life, span: Span, across: float) -> list[Drawn]:
         from_us, end_us = self.when(span.since), self.when(span.until or self.history.last)
         if from_us == end_us and span.until is not None:
-            return []  # what had no length never was
+            return []  # skip zero-length spans
         start, end = self.scale.at(from_us), self.scale.at(end_us)
         paused = " paused" if span.paused else ""
         if span.role == "down":
@@ -154,7 +154,7 @@ class _Picture:
         return marks
 
     def _titles(self, life: Life, term: int, start: float, end: float, across: float) -> list[Drawn]:
-        """The text in a leader's bar, once in every row."""
+        """Return the labels of a leader's bar, one for each row that it spans."""
         marks: list[Drawn] = []
         for number in range(int(start // self.row), min(self.rows - 1, int(end // self.row)) + 1):
             along = max(start + 14, number * self.row + 4)
@@ -163,7 +163,7 @@ class _Picture:
                 says = f"{life.name} leads term {term}" if room >= ROOM_WHOLE else f"{life.name}, T{term}"
                 place = f'x="{along:.1f}" y="{across + 4:.1f}"'
                 text = f'<g class="{term_class(term)}"><text class="title" {place}>{says}</text></g>'
-                marks.append((along + NEAR, along + NEAR, text))  # never in the row before
+                marks.append((along + NEAR, along + NEAR, text))  # keep it out of the previous row
         return marks
 
     def _signs(self) -> list[Drawn]:
@@ -184,7 +184,7 @@ class _Picture:
         return marks
 
     def _commit(self, mark: Mark, along: float) -> str:
-        """A commit's text stands after its mark, or before it where there is no room in the row."""
+        """Render a commit mark. The label follows it, or precedes it near the end of a row."""
         place = 'x="4"' if along % self.row < self.row - COMMIT_ROOM else 'class="before" x="-4"'
         return f'<path class="stem" d="M0,11V18"/><text {place} y="21">index {mark.number} commits</text>'
 
@@ -225,7 +225,7 @@ class _Picture:
         return x1, x2, drawn
 
     def _way(self, flight: Flight, sent_us: int) -> tuple[int, float]:
-        """When a message's way ends, and how much of it is behind it then."""
+        """Return the end time of a message's arrow, and the fraction of the distance covered by then."""
         if flight.lost is not None:
             lost_us = self.when(flight.lost)
             if lost_us > sent_us:
@@ -236,7 +236,7 @@ class _Picture:
         if flight.due_us is not None and not self.history.is_timeless:
             until_us = max(sent_us + 1, min(flight.due_us, self.until_us))
             return until_us, min(1.0, (until_us - sent_us) / max(1, flight.due_us - sent_us))
-        # Moved by hand it waits at its sender, who knows how long.
+        # A message that is held for manual delivery has no arrival time, so draw a short arrow.
         return max(sent_us, min(self.until_us, sent_us + self.history.latency_us)), LOST_PART
 
     def _half(self, server: ServerId, time_us: int) -> float:
@@ -249,7 +249,7 @@ class _Picture:
 
 
 def _glyph(look: str) -> str:
-    """The silhouette of a message."""
+    """Render the icon for a message class."""
     first, _, rest = look.partition(" ")
     answer = rest or first
     mark = YES if answer.endswith("-ok") else NO if answer.endswith("-no") else ""

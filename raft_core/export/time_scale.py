@@ -1,6 +1,6 @@
-"""The axis of the space-time picture: piecewise linear, with quiet time folded, as in the lab.
+"""The piecewise linear time axis of the space-time diagram, as in the lab.
 
-Neighbouring interesting events keep apart; a stretch in which nothing interesting happens becomes a fold.
+Interesting events are spaced apart, and long periods without any are folded.
 """
 
 from bisect import bisect_right
@@ -13,18 +13,18 @@ from typing import Final
 LEAST_APART: Final = 40
 FOLD_PX: Final = (24, 36)
 FLIGHT_PX: Final = 46
-"""How far a message of usual latency travels along time."""
+"""The width of an average message latency, in pixels."""
 QUIET_FLIGHTS: Final = 1_500 / 350
-"""So many latencies without anything interesting are quiet."""
+"""The number of latencies without an interesting event after which a period is folded."""
 SHOWN: Final = 0.36
-"""Around a fold stays what the events beside it set off, in parts of that time."""
+"""The margin left unfolded on each side of a fold, as a fraction of the folding threshold."""
 TICK_PX: Final = 56
 ROUND: Final = (1, 2, 5)
 
 
 @dataclass(slots=True, frozen=True)
 class Piece:
-    """A stretch of time and where it lies; within it the axis is linear."""
+    """A time interval that maps linearly to a pixel range."""
 
     from_us: int
     to_us: int
@@ -34,7 +34,7 @@ class Piece:
 
 
 class TimeScale:
-    """Where times lie, in pixels from the beginning."""
+    """A mapping from times to pixel offsets."""
 
     def __init__(self, interesting: Sequence[int], to_us: int, latency_us: int) -> None:
         self.pace = FLIGHT_PX / latency_us
@@ -50,7 +50,7 @@ class TimeScale:
         self._times = [piece.from_us for piece in self.pieces]
 
     def at(self, time_us: int) -> float:
-        """Where a time lies."""
+        """Return the pixel offset of a time."""
         if not self.pieces:
             return 0.0
         piece = self.pieces[max(0, bisect_right(self._times, time_us) - 1)]
@@ -58,7 +58,7 @@ class TimeScale:
         return piece.start + min(1.0, part) * (piece.end - piece.start)
 
     def hides(self, from_us: int, to_us: int) -> bool:
-        """Whether one fold hides both times."""
+        """Return whether both times are inside the same fold."""
         if not self.pieces:
             return False
         piece = self.pieces[max(0, bisect_right(self._times, from_us) - 1)]
@@ -66,11 +66,11 @@ class TimeScale:
 
     @property
     def folds(self) -> list[Piece]:
-        """The stretches that are folded away."""
+        """The folded intervals."""
         return [piece for piece in self.pieces if piece.folded]
 
     def ticks(self) -> Iterator[tuple[int, str]]:
-        """Round times and their texts, none in a fold, none too near to another."""
+        """Yield round times and their labels, skipping those in folds or too close together."""
         step_us = _round_up(TICK_PX * 1.6 / self.pace)
         digits = max(0, 6 - (len(str(step_us)) - 1))
         last = -float(TICK_PX)
@@ -102,7 +102,7 @@ class TimeScale:
 
 
 def _round_up(us: float) -> int:
-    """The next 1, 2 or 5 times a power of ten."""
+    """Round up to 1, 2 or 5 times a power of ten."""
     power = 1
     while True:
         for first in ROUND:

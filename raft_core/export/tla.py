@@ -1,4 +1,4 @@
-"""A trace as a TLA+ module that TLC can check: the records of the run, and the specification that must allow them."""
+"""Export to a TLA+ module that contains the run and a Raft specification, for TLC to check."""
 
 import re
 from collections.abc import Iterable
@@ -21,7 +21,7 @@ Record = dict[str, Any]
 
 
 class TlaWriter:
-    """Watches a run and writes it down; `observe` sees the initial world, then the world after every step."""
+    """Collects TLA+ trace records. Call `observe` with the initial world, and then after every step."""
 
     def __init__(self) -> None:
         self.records: list[Record] = []
@@ -31,7 +31,7 @@ class TlaWriter:
         self._ended: set[tuple[ServerId, int]] = set()
 
     def observe(self, world: World, checks: Checks, step: Step | None) -> None:
-        """Take in a step."""
+        """Record a step, or the initial state if `step` is None."""
         if step is None:
             self._begin(world)
             return
@@ -41,7 +41,7 @@ class TlaWriter:
             self._take(world, event)
 
     def module(self, name: str) -> str:
-        """The module, under a name that TLA+ allows: letters, digits and _, and the file must have the same name."""
+        """Return the module's source. `name` must be a valid TLA+ identifier and match the file name."""
         trace = ",\n  ".join(_written(record) for record in self.records)
         return "\n".join(
             [
@@ -131,18 +131,18 @@ class TlaWriter:
 
 
 def configuration_text() -> str:
-    """The TLC configuration that goes with a module."""
+    """Return the TLC configuration for an exported module."""
     return "SPECIFICATION Spec\nINVARIANT LeaderCompleteness\nINVARIANT CommittedIsOne\n"
 
 
 def module_name(stem: str) -> str:
-    """A name that TLA+ allows, as near to a file's name as can be."""
+    """Convert a file stem to a valid TLA+ module name."""
     name = re.sub(r"[^A-Za-z0-9_]", "_", stem) or "Trace"
     return name if name[0].isalpha() else f"T{name}"
 
 
 def _terms(node: Node, first: int, last: int) -> list[int]:
-    """The terms of entries, those that a snapshot replaced included."""
+    """Return the terms of a range of entries, including compacted ones."""
     return [entry.term for entry in node.log.whole.entries(first, last)]
 
 

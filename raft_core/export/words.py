@@ -1,4 +1,4 @@
-"""Messages in a few words each, for marks in other tools: "AppendEntries 4..5"."""
+"""Short message labels for exports, such as "AppendEntries 4..5"."""
 
 from raft_core.messages import (
     AppendEntries,
@@ -14,7 +14,7 @@ from raft_core.telling.values import brief_span, is_heartbeat
 
 
 def answer(message: Message) -> bool | None:
-    """Whether a reply says yes; None for what is no reply."""
+    """Return whether a reply is positive, or None if the message is not a reply."""
     if isinstance(message, RequestVoteReply | PreVoteReply):
         return message.vote_granted
     if isinstance(message, AppendEntriesReply | ReadIndexReply):
@@ -23,7 +23,7 @@ def answer(message: Message) -> bool | None:
 
 
 def message_words(message: Message) -> str:
-    """A message in a few words: heartbeat, AppendEntries 4..5, RequestVoteReply yes."""
+    """Return a short label, such as "heartbeat", "AppendEntries 4..5" or "RequestVoteReply yes"."""
     if is_heartbeat(message):
         return "heartbeat"
     if isinstance(message, AppendEntries):

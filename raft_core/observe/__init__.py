@@ -1,5 +1,5 @@
-"""Runs of other implementations, read from their logs: nothing is executed, what was printed is believed and checked.
+"""Import of logs from other Raft implementations. Nothing is executed: the logged states are checked as given.
 
-Each line of a log becomes an observation of one node; observations become worlds and steps like those of the engine, so
-that the same checkers judge them and the same views show them.
+Each log line becomes an observation of one node. Observations become worlds and steps like the simulator's, so the same
+checkers and views apply to them.
 """

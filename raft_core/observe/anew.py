@@ -1,7 +1,6 @@
-"""Where a cluster starts over although no line says so, as when only the log's own lines of several tests were kept.
+"""Detection of unmarked boundaries between runs, as in the filtered output of several tests.
 
-A run continues for as long as it can be one run. Two runs meet where every server is back in its first term at once,
-and what one of them says there contradicts what it said before.
+A new run starts where every server is back in its first term, and at least one of them contradicts its earlier state.
 """
 
 from bisect import bisect_left
@@ -11,7 +10,7 @@ from raft_core.observe.observation import Observation
 
 
 def runs_in(lines: list[Observation]) -> list[list[Observation]]:
-    """The lines of each run."""
+    """Split observations into runs."""
     bounds = [0]
     places = _places(lines)
     now: dict[str, Observation] = {}
@@ -25,7 +24,7 @@ def runs_in(lines: list[Observation]) -> list[list[Observation]]:
 
 
 def _places(lines: list[Observation]) -> dict[str, list[int]]:
-    """Where each node's lines stand."""
+    """Return the indices of each node's lines."""
     places: dict[str, list[int]] = {}
     for at, line in enumerate(lines):
         places.setdefault(line.node, []).append(at)
@@ -33,7 +32,7 @@ def _places(lines: list[Observation]) -> dict[str, list[int]]:
 
 
 def _after(known: Observation | None, line: Observation) -> Observation:
-    """What is known of a node's term, role and vote after a line."""
+    """Return a node's known term, role and vote after applying `line`."""
     if known is None:
         known = Observation(line.line, line.node, "", term=0, role="follower", vote="")
     is_newer = line.term is not None and line.term != known.term
@@ -48,7 +47,7 @@ def _after(known: Observation | None, line: Observation) -> Observation:
 
 
 def _may_begin(line: Observation, known: Observation | None) -> bool:
-    """Whether a run can begin with this line: a server that starts, or the first to stand for election."""
+    """Return whether a line can start a run: a server is back in term 0, or becomes a candidate in term 1."""
     if line.term == 0:
         return known is not None and bool(known.term)
     return line.term == 1 and line.role == "candidate" and (known is None or known.role != "candidate")
@@ -57,7 +56,7 @@ def _may_begin(line: Observation, known: Observation | None) -> bool:
 def _is_new_run(
     lines: list[Observation], places: dict[str, list[int]], now: dict[str, Observation], first: int
 ) -> bool:
-    """Whether all known servers start over from here on, and at least one cannot have continued."""
+    """Return whether all known servers start over at `first`, and at least one contradicts its earlier state."""
     contradicts = False
     for node, known in now.items():
         after = bisect_left(places[node], first)

@@ -1,4 +1,4 @@
-"""Log entries of an observed run, each made once, so that comparing one entry compares two logs."""
+"""Interned log entries for imported runs, so that comparing two entries compares their whole log prefixes."""
 
 from collections.abc import Mapping
 
@@ -9,7 +9,7 @@ from raft_core.machine import Command
 
 
 class Entries:
-    """Entries by what they say and what they stand behind: equal ones are one, as long as all before them are."""
+    """A pool in which entries with the same term, content and predecessor are the same object."""
 
     def __init__(self, servers: Mapping[str, ServerId]) -> None:
         self._servers = servers
@@ -17,7 +17,10 @@ class Entries:
         self._kept: list[Entry] = []
 
     def entry(self, before: Entry | None, term: int, content: str | tuple[str, ...] | None) -> Entry:
-        """The entry after another one: a command, the names of all voters, or a no-op."""
+        """Return the entry that follows `before`.
+
+        `content` is a command, a tuple of voter names, or None for a no-op.
+        """
         key = id(before), term, content
         found = self._known.get(key)
         if found is None:
@@ -34,7 +37,7 @@ class Entries:
 
 
 def parsed(command: str) -> Command:
-    """A command, shown as it was logged. One that looks like the key-value store's changes the table of keys too."""
+    """Parse a logged command and keep its text for display. Only key-value commands change the state machine."""
     words = command.split()
     first = words[0].lower() if words else ""
     if len(words) == 3 and first in ("put", "set", "append"):

@@ -1,8 +1,8 @@
-"""The state trace of etcd's raft library (built with the tag `with_tla`), as its `state_trace.go` writes it.
+"""A reader for the state trace that etcd's raft library writes when built with `with_tla` (`state_trace.go`).
 
-A line holds a TracingEvent, most often inside a zap log line as `event`: the event's name, the node, its term, vote and
-commit, its role, the last index of its log, the configuration, and the message that was sent or received. It does not
-say what stands in the log: entries are followed from the leader that appended them, by index and term.
+Each line has a TracingEvent, usually in the `event` field of a zap log line. It contains the event name, the node's
+term, vote, commit index, role, last log index and configuration, and the message sent or received. Log contents are not
+included, so entries are tracked by index and term from the leader that appended them.
 """
 
 from collections import deque
@@ -29,7 +29,7 @@ TYPES: Final = {
     "MsgSnap": "InstallSnapshot",
 }
 MOST_ENTRIES: Final = 100_000
-"""Of one node's log."""
+"""The maximum length of a node's log."""
 STANDS: Final = ("BecomeCandidate", "BecomeLeader")
 
 Fields = dict[str, Any]
@@ -37,13 +37,13 @@ Entry = tuple[int, str | None]
 
 
 def is_etcd(first: Fields) -> bool:
-    """Whether a line is an event of such a trace."""
+    """Return whether a JSON object is an etcd trace event."""
     event = first.get("event", first)
     return isinstance(event, dict) and "nid" in event
 
 
 def read_etcd(lines: list[tuple[int, str, Fields]]) -> ObservedLog:
-    """The trace, from its lines: number, text and object. Raises LogError."""
+    """Parse a trace from (line number, text, JSON object) tuples. Raises LogError."""
     reader = _Reader()
     for number, text, fields in lines:
         event = fields.get("event", fields)
@@ -65,13 +65,13 @@ class _Reader:
         self.changes = False
         self._stood = False
         self._logs: dict[str, list[Entry]] = {}
-        # Messages under way by what they say: the line they were sent in, and the entries they carry.
+        # Messages in flight, keyed by content: the number of the line that sent each, and its entries.
         self._flying: dict[tuple[object, ...], deque[tuple[str, list[Entry]]]] = {}
-        # What a node received last and has not answered: where it begins, and its entries.
+        # The last entries that each node received and has not yet acknowledged, with the preceding index.
         self._received: dict[str, tuple[int, list[Entry]]] = {}
 
     def take(self, number: int, text: str, event: Fields, ts: object) -> None:
-        """Take in one line."""
+        """Process one trace event."""
         try:
             name, node, state = str(event["name"]), str(event["nid"]), event["state"]
             term, vote, commit = int(state["term"]), str(state["vote"]), int(state["commit"])
@@ -102,7 +102,7 @@ class _Reader:
             raise LogError(number, f"{node} is node number {len(self.nodes)}; at most {MOST_NODES} can be read")
 
     def _configure(self, number: int, name: str, conf: object) -> None:
-        """The cluster is what the configuration had become when somebody stood for election first."""
+        """Collect the initial voters, which are those configured before the first election."""
         self.changes |= name == "ChangeConf"
         self._stood |= name in STANDS
         if not self._stood and isinstance(conf, list) and conf and isinstance(conf[0], list):
@@ -125,7 +125,7 @@ class _Reader:
             seen.received.append(letter)
 
     def _carried(self, letter: Letter, message: Fields) -> list[Entry]:
-        """The entries of a message, from the log of its sender."""
+        """Return the entries that a message carries, taken from the sender's log."""
         log = self._logs.get(letter.source, [])
         if message["type"] == "MsgSnap":
             return log[: int(message["entries"])]
@@ -133,7 +133,7 @@ class _Reader:
         return log[first : first + letter.count] if letter.count else []
 
     def _follow(self, node: str, name: str, size: int, seen: Observation, letter: Letter | None) -> LogChange | None:
-        """What a log has become, when its last index is `size` now; None when it is as it was."""
+        """Update a node's log to length `size`, and return the change, or None if there is none."""
         before = self._logs.setdefault(node, [])
         if size == len(before) and node not in self._received:
             return None
@@ -161,7 +161,7 @@ class _Reader:
         return LogChange(same + 1, log[same:])
 
     def _unseen(self, place: int, name: str, seen: Observation) -> Entry:
-        """An entry that nobody sent: a leader's own; or, in a log that began before the trace, another node's."""
+        """Return an entry that no message carried: a leader's new one, or a committed one from before the trace."""
         term, commit = seen.term or 0, seen.commit or 0
         if seen.role != "leader" and place < commit:
             for other in self._logs.values():
@@ -171,7 +171,7 @@ class _Reader:
 
 
 def _letter(message: Fields) -> Letter | None:
-    """A message; None for a type that the views do not show."""
+    """Convert an etcd message, or return None for a type that the views do not show."""
     kind = TYPES.get(str(message["type"]))
     if kind is None:
         return None

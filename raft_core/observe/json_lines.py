@@ -1,4 +1,4 @@
-"""The form that your own Raft can print with a few lines of code: one JSON object a line (docs/importing.md)."""
+"""A reader for the JSON Lines log format, which any Raft implementation can print (docs/importing.md)."""
 
 import json
 from collections.abc import Iterator, Mapping
@@ -49,7 +49,7 @@ _OF_LOGS: Final = frozenset({"leader_append_only", "log_matching", "leader_compl
 
 
 class _Line:
-    """A JSON object of a line, whose fields are taken one by one. Every complaint names the line and the field."""
+    """A validating accessor for the fields of one JSON line. Errors include the line number and the field."""
 
     def __init__(self, number: int, fields: Mapping[str, Any], where: str = "") -> None:
         self.number = number
@@ -81,7 +81,7 @@ class _Line:
         return value
 
     def name(self, field: str) -> str | None:
-        """A node's name: a string, or a number, as labs often have them."""
+        """Return a node name. Integers are accepted too, because course labs often use them."""
         value = self.fields.get(field)
         if isinstance(value, int) and not isinstance(value, bool):
             return str(value)
@@ -90,7 +90,7 @@ class _Line:
         return value
 
     def names(self, field: str) -> tuple[str, ...] | None:
-        """The names of some nodes, each once."""
+        """Return a list of node names without duplicates."""
         value = self.fields.get(field)
         if value is None:
             return None
@@ -115,12 +115,12 @@ class _Line:
 
 
 def is_json_line(fields: Mapping[str, Any]) -> bool:
-    """Whether an object speaks of a node or of the cluster; the lines of other loggers do not."""
+    """Return whether an object describes a node or the cluster, rather than coming from an unrelated logger."""
     return not _TELLING.isdisjoint(fields)
 
 
 def read_json_lines(lines: list[tuple[int, str, dict[str, Any]]]) -> ObservedLog:
-    """A log in this form, from its lines: number, text and object. Raises LogError."""
+    """Parse a log from (line number, text, JSON object) tuples. Raises LogError."""
     voters: tuple[str, ...] = ()
     failed = ""
     read: list[Observation] = []
@@ -137,16 +137,16 @@ def read_json_lines(lines: list[tuple[int, str, dict[str, Any]]]) -> ObservedLog
 
 
 def read_by_pattern(lines: list[tuple[int, str, dict[str, Any]]]) -> ObservedLog:
-    """A log whose lines were turned into these objects by a user's pattern. Raises LogError."""
+    """Parse a log whose lines a user's pattern has converted to JSON objects. Raises LogError."""
     log = read_json_lines(lines)
     log.form = "own pattern"
-    # A log for people mentions an entry here and there, not on every server that holds it.
+    # Free-text logs rarely mention an entry on every server that has it.
     log.skips |= {"commit_backing"}
     return log
 
 
 def untold(lines: list[Observation]) -> frozenset[str]:
-    """The properties that cannot be judged, because nodes do not say what is in their logs."""
+    """Return the properties that cannot be checked because nodes do not report their log contents."""
     tells = {line.node for line in lines if line.log is not None or line.snapshot is not None}
     commits = {line.node for line in lines if line.commit or line.applied}
     if not tells:
@@ -163,9 +163,9 @@ def _cluster(line: _Line) -> tuple[str, ...]:
 
 
 def nodes_of(lines: list[Observation], voters: tuple[str, ...]) -> tuple[str, ...]:
-    """Every node that the log speaks of, in natural order. Raises LogError when there are too many.
+    """Return the names of all nodes in natural order. Raises LogError for too many or unknown nodes.
 
-    Of a cluster whose members are known, these are its members and those that joined it.
+    If `voters` is given, the result is those voters, followed by the nodes that joined later.
     """
     known = dict.fromkeys((*voters, *_members_told(lines)) if voters else ())
     for line in lines:
@@ -183,7 +183,7 @@ def nodes_of(lines: list[Observation], voters: tuple[str, ...]) -> tuple[str, ..
 
 
 def _members_told(lines: list[Observation]) -> Iterator[str]:
-    """Who joined: a server that starts, and the members in every configuration that a log has held."""
+    """Yield the nodes that may have joined: those that start, and the members of any logged configuration."""
     for line in lines:
         if line.starts:
             yield line.node
@@ -193,7 +193,7 @@ def _members_told(lines: list[Observation]) -> Iterator[str]:
 
 
 def natural(name: str) -> tuple[int, str, int]:
-    """A sort key that puts n2 before n10."""
+    """Return a sort key that puts n2 before n10."""
     digits = name[len(name.rstrip("0123456789")) :]
     return (0, name[: len(name) - len(digits)], int(digits)) if digits else (1, name, 0)
 

@@ -1,7 +1,6 @@
-"""The lines of a log, found among everything else that a file holds, and the tests that they belong to.
+"""Extraction of log lines from a file, grouped by the test that printed them.
 
-`go test` writes what a test prints between its own lines, and other runners do the like. Lines that are not of the log
-are passed over.
+Test runners such as `go test` mix their own output with the log. Lines that are not part of the log are skipped.
 """
 
 import json
@@ -14,13 +13,13 @@ from raft_core.observe.observation import MOST_LINES, LogError
 
 Fields: TypeAlias = dict[str, Any]
 RawLine: TypeAlias = tuple[int, str, Fields]
-"""Its number in the file, its text, and what it says."""
+"""A line's number, text and parsed fields."""
 ReadLine: TypeAlias = Callable[[str], Fields | None]
-"""Finds what a line says; None for a line that is not of the log. Raises ValueError for one that is damaged."""
+"""A parser that returns a line's fields, or None for an unrelated line. It raises ValueError for a corrupt one."""
 
 _TESTS: Final = (
     re.compile(r"(Test(?: \(\w+\))?: .*?)\s*\.\.\.$"),  # the labs of MIT 6.5840
-    re.compile(r"=== RUN\s+([^\s/]+)$"),  # go test -v; a subtest continues with the cluster of its test
+    re.compile(r"=== RUN\s+([^\s/]+)$"),  # go test -v; subtests share their parent's cluster
     re.compile(r"---- (\S+) stdout ----$"),  # cargo test
     re.compile(r"_{3,} (\S.*?) _{3,}$"),  # pytest
 )
@@ -30,7 +29,7 @@ _OF_A_STATE: Final = frozenset({"vote", "log", "commit", "applied", "snapshot", 
 
 @dataclass(slots=True)
 class Part:
-    """The lines of one test. `title` is what the test runner calls it."""
+    """The log lines of one test. `title` is the name that the test runner printed."""
 
     title: str = ""
     lines: list[RawLine] = field(default_factory=list)
@@ -38,17 +37,17 @@ class Part:
 
     @property
     def nodes(self) -> set[str]:
-        """The nodes that print something."""
+        """The nodes that have printed a line."""
         return {str(fields.get("node")) for _, _, fields in self.lines if "cluster" not in fields}
 
     @property
     def has_begun(self) -> bool:
-        """Whether more happened than that servers were started: the labs print a test's title after that."""
+        """Whether anything has happened beyond server startup. The MIT labs print a test's title after startup."""
         return any(not _is_fresh(fields) for _, _, fields in self.lines)
 
 
 def parts_of(text: str, read: ReadLine) -> tuple[list[Part], int]:
-    """The tests of a log with their lines, and how many lines were passed over. Raises LogError."""
+    """Split a log into tests, and return them with the number of skipped lines. Raises LogError."""
     parts = [Part()]
     count = passed_over = 0
     damaged: LogError | None = None
@@ -58,7 +57,7 @@ def parts_of(text: str, read: ReadLine) -> tuple[list[Part], int]:
         try:
             fields = read(line)
         except ValueError as error:
-            damaged = LogError(number, str(error))  # the last line may be cut off: the process was killed
+            damaged = LogError(number, str(error))  # tolerated on the last line, which a killed process may cut off
             continue
         if fields is None:
             passed_over += 1
@@ -79,7 +78,7 @@ def parts_of(text: str, read: ReadLine) -> tuple[list[Part], int]:
 
 
 def _joined(parts: list[Part]) -> list[Part]:
-    """The parts, with those together that are files of several nodes, one behind the other, each with the cluster."""
+    """Merge consecutive parts that are concatenated per-node log files of the same cluster."""
     joined: list[Part] = []
     for part in parts:
         if joined and _is_more_of(joined[-1], part):
@@ -90,13 +89,13 @@ def _joined(parts: list[Part]) -> list[Part]:
 
 
 def _is_more_of(one: Part, other: Part) -> bool:
-    """Whether two parts tell of the same cluster, and of different nodes in it."""
+    """Return whether two parts describe different nodes of the same cluster."""
     clusters = [part.lines[0][2].get("cluster") for part in (one, other) if not part.title]
     return len(clusters) == 2 and clusters[0] == clusters[1] is not None and one.nodes.isdisjoint(other.nodes)
 
 
 def lines_of(text: str) -> Iterator[tuple[int, str]]:
-    """The lines that say something, with their numbers; remarks begin with #."""
+    """Yield each line with its number, skipping blank lines and # comments."""
     for number, line in enumerate(text.split("\n"), 1):
         stripped = _printed(line).strip()
         if stripped and not stripped.startswith("#"):
@@ -104,7 +103,7 @@ def lines_of(text: str) -> Iterator[tuple[int, str]]:
 
 
 def _printed(line: str) -> str:
-    """What a test printed, where `go test -json` put it into a line of its own."""
+    """Unwrap the test output from a `go test -json` line. Return other lines unchanged."""
     if '"Action":"' not in line:
         return line
     try:
@@ -114,7 +113,7 @@ def _printed(line: str) -> str:
 
 
 def _mark(parts: list[Part], line: str) -> None:
-    """Look whether a test runner's line ends a test or begins one."""
+    """Start or end a part if `line` is a test runner's marker."""
     if _END.match(line):
         parts[-1].is_over = True
     title = next((found[1] for found in (test.match(line) for test in _TESTS) if found), None)
@@ -127,7 +126,7 @@ def _mark(parts: list[Part], line: str) -> None:
 
 
 def _is_fresh(fields: Fields) -> bool:
-    """Whether a line says only that a server starts for the first time."""
+    """Return whether a line only declares the cluster or reports a server's initial state."""
     if "node" not in fields:
         return "cluster" in fields
     is_idle = fields.get("role") in (None, "follower") and not fields.get("vote")
@@ -135,7 +134,7 @@ def _is_fresh(fields: Fields) -> bool:
 
 
 def json_object(line: str) -> Fields | None:
-    """The JSON object that a line holds, or ends with; None when it holds none. Raises ValueError for half of one."""
+    """Return the JSON object at the end of a line, or None. Raises ValueError if the line starts with a broken one."""
     at = line.find('{"')
     if at < 0:
         return None

@@ -1,4 +1,4 @@
-"""The messages of an observed run: which arrival belongs to which sending, and what each message looks like."""
+"""Matching of sent and received messages in an imported log, and their conversion to simulator messages."""
 
 from collections import defaultdict, deque
 from collections.abc import Sequence
@@ -25,14 +25,14 @@ from raft_core.observe.order import name_of
 
 @dataclass(slots=True, frozen=True)
 class Way:
-    """What becomes of a message that was sent: where it arrives, None for nowhere; or it may still be under way."""
+    """The outcome of a sent message. `arrives_at` is None if it was lost or is still in flight."""
 
     arrives_at: int | None
     is_lost: bool
 
 
 class Post:
-    """Pairs the two ends of each message, by its id, or in order by type and ends where there is none."""
+    """Matches each received message to a sent one: by ID, or else in order by type, source and target."""
 
     def __init__(self, lines: Sequence[Observation]) -> None:
         self._ways: dict[int, Way] = {}
@@ -54,16 +54,16 @@ class Post:
                 sent_at[id(letter)] = position
         for waiting in flying.values():
             for letter in waiting:
-                # A server that keeps printing and never mentions a message did not get it.
+                # A message counts as lost if its target logs later lines but never reports receiving it.
                 is_lost = self.counts_arrivals and last_line.get(letter.target, 0) > sent_at[id(letter)]
                 self._ways[id(letter)] = Way(None, is_lost)
 
     def way(self, letter: Letter) -> Way:
-        """What becomes of a message that a line sends."""
+        """Return the outcome of a sent message."""
         return self._ways[id(letter)]
 
     def origin(self, letter: Letter) -> Letter | None:
-        """The sending of a message that a line receives; None when no line sent it."""
+        """Return the sent message that matches a received one, or None if no line sent it."""
         return self._sent.get(id(letter))
 
 
@@ -72,7 +72,7 @@ def _key(letter: Letter) -> object:
 
 
 def message_of(letter: Letter, source: ServerId, target: ServerId, sender: Node) -> Message:
-    """A message as the views know it. What the log does not say comes from the state of its sender."""
+    """Convert a logged message to a simulator message, filling missing fields from the sender's state."""
     term = letter.term if letter.term is not None else sender.current_term
     log, accepted = sender.log, letter.accepted is not False
     if letter.type in ("RequestVote", "PreVote"):

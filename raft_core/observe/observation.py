@@ -1,4 +1,4 @@
-"""One line of a log, whichever form it came in: what a node said of itself, what it sent, what it received."""
+"""The format-independent model of an imported log: node states and messages, line by line."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -14,9 +14,9 @@ MOST_NODES: Final = len(SERVER_NAMES) - 1
 
 
 class LogError(ValueError):
-    """A log that cannot be read: the line, and what is wrong with it.
+    """Raised for a log that cannot be read, with the line number and the problem.
 
-    `wants_pattern`: no line has a form that is known. `pattern` is one that may read it, line by line.
+    `wants_pattern` is true if no line has a known format. `pattern` has the lines of a suggested pattern.
     """
 
     def __init__(self, line: int, says: str, pattern: Sequence[str] = (), *, wants_pattern: bool = False) -> None:
@@ -29,7 +29,7 @@ class LogError(ValueError):
 
 @dataclass(slots=True)
 class Letter:
-    """A message as one of its ends saw it; None for what was not said. `count` is how many entries it carries."""
+    """A message as its sender or receiver logged it. Missing fields are None. `count` is the number of entries."""
 
     type: str
     source: str
@@ -46,9 +46,9 @@ class Letter:
 
 @dataclass(slots=True)
 class LogChange:
-    """From index `first` on a log holds these entries now, and nothing behind them.
+    """A replacement of a node's log from index `first` to the end.
 
-    An entry is its term and its content: a command, the names of all voters from here on, or None for a no-op.
+    Each entry is a term and its content: a command, the names of the new voters, or None for a no-op.
     """
 
     first: int
@@ -57,10 +57,10 @@ class LogChange:
 
 @dataclass(slots=True)
 class Observation:
-    """What one line says of its node; None for what it does not speak of, and `vote` "" for nobody.
+    """The state and messages that one log line reports for its node.
 
-    `cut` are the nodes that it cannot reach, and that cannot reach it. `note` is whatever else somebody wanted to be
-    shown.
+    Unreported fields are None, and an empty `vote` means no vote. `cut` lists the nodes to which the link is cut in
+    both directions. `note` is arbitrary data to display.
     """
 
     line: int
@@ -84,12 +84,12 @@ class Observation:
 
 @dataclass(slots=True)
 class ObservedLog:
-    """A whole log: its lines in the most credible order, and the names of all nodes.
+    """One run from a log: its lines in the most plausible order, and the names of all nodes.
 
-    `voters` are the cluster's, when the log says so; `skips` names properties that this form cannot tell of. `title` is
-    what a test runner calls the run. `is_guessed`: no line says that the run begins here, but it cannot go on from the
-    one before. `joined` are the nodes that were not there at the beginning. `failed` says what was wrong, when a test
-    of a program has written the log.
+    `voters` are the initial voters, if the log lists them, and `joined` the nodes added later. `skips` names the
+    properties that the log has too little data to check. `title` is the test's name. `is_guessed` is true if the start
+    of the run was inferred rather than marked. `failed` describes the failure if a failed test of a program wrote the
+    log.
     """
 
     form: str
@@ -106,7 +106,7 @@ class ObservedLog:
 
 @dataclass(slots=True, frozen=True)
 class LogFile:
-    """Everything that was read of a file: its runs, at least one, and how many lines are not of the log."""
+    """A parsed log file: at least one run, and the number of unrelated lines that were skipped."""
 
     runs: list[ObservedLog]
     passed_over: int = 0

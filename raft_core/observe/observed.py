@@ -1,4 +1,4 @@
-"""An observed run: a world for each line of a log, and the checkers that watched it go by."""
+"""Replay of an imported log, with one world per line and the checkers applied to each."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -36,27 +36,27 @@ JUDGED: Final = (
     "monotonic_term",
     "apply_order",
 )
-"""What a log is checked for. Durability, leases, clients and time would need data that no log has."""
+"""The properties checked in imported logs. Logs lack the data for durability, leases, clients and liveness."""
 LINE_US: Final = 1_000
-"""A log without times passes at a line a millisecond."""
+"""The time between lines in a log without timestamps."""
 SERVERS: Final = frozenset(SIMULATED)
 
 
 @dataclass(slots=True, frozen=True)
 class Line:
-    """The line of the log that made a step."""
+    """The log line that caused a step."""
 
     number: int
 
     @property
     def directive(self) -> str:
-        """What a cause says."""
+        """The text that is shown as the step's cause."""
         return f"line {self.number}"
 
 
 @dataclass(slots=True, frozen=True)
 class Seen:
-    """One line, after it happened."""
+    """The result of replaying one line."""
 
     world: World
     step: Step
@@ -65,9 +65,9 @@ class Seen:
 
 
 class Observed:
-    """A run as its log tells it. `play` goes through it once, to the world `end`.
+    """A run reconstructed from a log. `play` replays it once and leaves the final world in `end`.
 
-    `knows_voters`: the log says who belongs to the cluster.
+    `knows_voters` is true if the log lists the cluster's members.
     """
 
     def __init__(self, log: ObservedLog) -> None:
@@ -102,7 +102,7 @@ class Observed:
         return self._times[-1]
 
     def named(self, text: str) -> str:
-        """A sentence with the names that the log itself has for its nodes."""
+        """Replace the simulator's server names in `text` with the log's own node names."""
         names = {f"S{number}": name for name, number in self.servers.items()}
         words = []
         for word in text.split(" "):
@@ -112,7 +112,7 @@ class Observed:
         return " ".join(words)
 
     def play(self) -> Iterator[Seen]:
-        """Every line in order, with the world after it and what it broke. Raises LogError."""
+        """Replay the lines in order, yielding the world and the new findings after each. Raises LogError."""
         world = self.start
         checks = Checks(world, is_observed=True)
         for position, line in enumerate(self.lines, 1):
@@ -126,7 +126,7 @@ class Observed:
             yield Seen(world, step, found, line)
 
     def _step(self, world: World, line: Observation, checks: Checks) -> Step:
-        """Let a world become what a line says, under the eyes of the checkers."""
+        """Apply one line to the world and run the checkers."""
         number = self.servers[line.node]
         if world.servers[number] is None:
             world.servers[number] = _server(number, Configuration(()))
@@ -141,9 +141,9 @@ class Observed:
             cause = Cause(BY_MESSAGE, server.id, arrived[0].sent_at_position, arrived[0].number, arrived[0])
         if line.node in self._silent:
             self._silent.discard(line.node)
-            line.starts = False  # the first line of a node is its beginning, and no crash came before
+            line.starts = False  # a node's first line is its initial start, not a restart
         reaction.restart()
-        # Checkers look at the world after a step. A crash and what the disk held afterwards are two steps.
+        # Checkers only see the world after a step, so check the restart separately from the rest of the line.
         checks.fold(world, Step(world.position, world.time_us, cause, world.events[:]))
         looked_at = len(world.events)
         reaction.term()
@@ -166,7 +166,7 @@ class Observed:
         return Step(world.position, world.time_us, cause, world.events)
 
     def _divide(self, world: World, line: Observation) -> None:
-        """The links of a node are cut or whole again."""
+        """Cut or heal a node's links to match the line's `cut` field."""
         one = self.servers[line.node]
         if line.cut is None or one > MAX_SERVERS:
             return
@@ -183,7 +183,7 @@ class Observed:
                     world.events.append(happened.LinkHealed(source, target))
 
     def _note(self, reaction: ObservedReaction, letter: Letter) -> None:
-        """What a node learns from a message beside what its line says: who leads, and whose vote it has."""
+        """Infer the current leader or a counted vote from a received message."""
         node, source = reaction.node, self.servers[letter.source]
         origin = self._post.origin(letter)
         term = letter.term if letter.term is not None else (origin.term if origin is not None else None)
@@ -195,7 +195,7 @@ class Observed:
             reaction.count(source, granted=accepted is not False)
 
     def _receive(self, world: World, letter: Letter) -> Flight:
-        """Take a message out of the air; one that no line sent comes from nowhere."""
+        """Deliver a message in flight, or synthesize one if no line sent it."""
         origin = self._post.origin(letter)
         flight = self._flights.pop(id(origin), None)
         if flight is None:
@@ -208,7 +208,7 @@ class Observed:
         return flight
 
     def _send(self, world: World, letter: Letter, sender: Node) -> None:
-        """Put a message into the air until the line that receives it."""
+        """Put a message in flight until the line that receives it."""
         world.messages_sent += 1
         target = self.servers[letter.target]
         message = message_of(letter, sender.id, target, sender)
@@ -224,7 +224,7 @@ class Observed:
 
 
 def _never_arrives(world: World, flight: Flight, *, is_lost: bool) -> None:
-    """Drop a message that no line receives, unless it may still be on its way when the log ends."""
+    """Drop a message that no line receives, unless it may still be in flight when the log ends."""
     message = flight.message
     target = world.servers[message.target]
     if max(message.source, message.target) <= MAX_SERVERS and world.network.is_cut(message.source, message.target):
@@ -238,12 +238,12 @@ def _never_arrives(world: World, flight: Flight, *, is_lost: bool) -> None:
 
 
 def _server(number: ServerId, voters: Configuration) -> Server:
-    """A server with an empty disk."""
+    """Create a server with an empty disk."""
     return Server(Node(number, Durable(0, NOBODY, Log(), Snapshot.beginning(voters))), up=True)
 
 
 def _numbers(log: ObservedLog) -> dict[str, ServerId]:
-    """A number for each node: its own when all are S1 to S9, else in order; of many, those that vote come first."""
+    """Assign server IDs in order, or by name if all are S1 to S9. Beyond MAX_SERVERS nodes, voters come first."""
     if SERVERS.issuperset(log.nodes):
         return {name: int(name[1:]) for name in sorted(log.nodes)}
     nodes = log.nodes if len(log.nodes) <= MAX_SERVERS else dict.fromkeys((*log.voters, *log.nodes))
@@ -251,7 +251,7 @@ def _numbers(log: ObservedLog) -> dict[str, ServerId]:
 
 
 def _times(lines: list[Observation]) -> list[int]:
-    """When each line was, from 0 on; a millisecond apart where not all lines have a time."""
+    """Return each line's time from the start of the log, or 1 ms intervals if any line has no timestamp."""
     if any(line.time_us is None for line in lines):
         return [position * LINE_US for position in range(1, len(lines) + 1)]
     first = min(line.time_us or 0 for line in lines)

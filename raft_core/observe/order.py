@@ -1,7 +1,6 @@
-"""The order of a log's lines: by their times where all have one, and never a message received before it was sent.
+"""Ordering of log lines: by timestamp if all have one, with every message sent before it is received.
 
-Clocks of several machines disagree a little, and several files are pasted one behind the other; what a message says of
-before and after is certain.
+Clocks differ between machines and log files get concatenated, so causality takes precedence over timestamps.
 """
 
 from collections import deque
@@ -12,12 +11,12 @@ Name = tuple[str, str, str, str]
 
 
 def name_of(letter: Letter) -> Name | None:
-    """What identifies a message; None for one without an identity of its own."""
+    """Return the key that identifies a message, or None if it has no ID."""
     return (letter.id, letter.type, letter.source, letter.target) if letter.id is not None else None
 
 
 def in_order(lines: list[Observation]) -> list[Observation]:
-    """The lines in the most credible order. The lines of one node keep their order among themselves."""
+    """Return the lines in the most plausible order, preserving the order of each node's own lines."""
     if all(line.time_us is not None for line in lines):
         lines = sorted(lines, key=lambda line: line.time_us or 0)
     to_be_sent: dict[Name, int] = {}
@@ -37,7 +36,7 @@ def in_order(lines: list[Observation]) -> list[Observation]:
         sent.update(filter(None, map(name_of, line.sent)))
 
     def release() -> None:
-        """Continue with every node that waited for a message that has now been sent."""
+        """Emit the lines that were waiting for a message that has now been sent."""
         moved = True
         while moved and waiting:
             moved = False
@@ -55,6 +54,6 @@ def in_order(lines: list[Observation]) -> list[Observation]:
         take(line)
         if line.sent and waiting:
             release()
-    # Nodes that wait for each other for ever: no order is right, so the log's own is kept.
+    # The remaining lines wait for each other in a cycle. No order is valid, so keep that of the file.
     rest = sorted((line for queue in waiting.values() for line in queue), key=lambda line: line.line)
     return ordered + rest

@@ -1,11 +1,11 @@
-r"""A log in somebody's own words: regular expressions with named groups, and names of JSON fields.
+r"""User-defined patterns that extract fields from logs in arbitrary formats.
 
-Each line of a pattern is one of these, and a line of the log is what all of them find in it together:
+Each line of a pattern has one of these forms. The fields that they find in a log line are combined:
 
-    \[S(?<node>\d+) T(?<term>\d+)\]     a regular expression; its groups are fields
-    won the (?<leader>election)         a group may also be called as a role
-    term = state.currentTerm            where a field stands in a JSON object
-    role 2 = leader                     what a value means
+    \[S(?<node>\d+) T(?<term>\d+)\]     a regular expression whose named groups are fields
+    won the (?<leader>election)         a group that is named after a role sets that role
+    term = state.currentTerm            the path of a field in a JSON object
+    role 2 = leader                     the meaning of a value
 """
 
 import json
@@ -20,28 +20,28 @@ from raft_core.observe.values import VALUES, entries_in, type_of
 
 FIELDS: Final = (*VALUES, "log", "index", "entry_term", "command", "send", "to", "receive", "from", "refuses", "note")
 _ALIASES: Final = {"host": "node", "date": "time", "event": "note", "clock": "note"}
-"""What ShiViz calls the groups of its patterns."""
+"""The group names that ShiViz patterns use, and the corresponding fields."""
 _GROUP: Final = re.compile(r"\(\?<(?=\w)")
 _BACK: Final = re.compile(r"\\k<(\w+)>")
 _MAPPING: Final = re.compile(r"([a-z_]+)(?: +(\S.*?))? *= *(\S+)")
 _MOST: Final = 100
-"""Lines of a pattern."""
+"""The maximum number of lines in a pattern."""
 
 
 class PatternError(ValueError):
-    """A pattern that cannot be used, as a sentence."""
+    """Raised for an invalid pattern."""
 
 
 @dataclass(slots=True)
 class Pattern:
-    """What finds the fields of a log line."""
+    """A compiled pattern that extracts fields from log lines."""
 
     expressions: list[re.Pattern[str]] = field(default_factory=list)
     places: dict[str, str] = field(default_factory=dict)
     meanings: dict[tuple[str, str], str] = field(default_factory=dict)
 
     def read(self, line: str) -> Fields | None:
-        """What a line says, as one of the JSON lines would; None if it names no node. Raises ValueError."""
+        """Convert a line to JSON Lines fields, or return None if it names no node. Raises ValueError."""
         found: dict[str, Any] = {}
         for name, value in self._found(line):
             if name in ROLES:
@@ -64,7 +64,7 @@ class Pattern:
 
 
 def pattern_from(text: str) -> Pattern:
-    """The pattern that some lines of text describe. Raises PatternError."""
+    """Compile a pattern from its text. Raises PatternError."""
     pattern = Pattern()
     lines = [line.strip() for line in text.split("\n")]
     lines = [line for line in lines if line and not line.startswith("#")]
@@ -80,7 +80,7 @@ def pattern_from(text: str) -> Pattern:
 
 
 def _add(pattern: Pattern, line: str) -> None:
-    """Take in one line of a pattern."""
+    """Parse one line of a pattern and add it to `pattern`."""
     mapping = _MAPPING.fullmatch(line)
     if mapping is not None and "(?" not in line:
         name, value, place = mapping.groups()
@@ -106,15 +106,15 @@ def _check(name: str, line: str) -> None:
         raise PatternError(f"{name!r} in {line!r} is no field; fields are {', '.join((*FIELDS, *ROLES))}")
 
 
-def _at(document: Any, place: str) -> Any:  # noqa: ANN401 - whatever JSON can hold
-    """The value in a JSON object at a path such as state.term."""
+def _at(document: Any, place: str) -> Any:  # noqa: ANN401 - any JSON value
+    """Return the value at a dotted path such as "state.term", or None."""
     for name in place.split("."):
         document = document.get(name) if isinstance(document, dict) else None
     return document
 
 
 def _as_json_line(found: dict[str, Any]) -> Fields:
-    """The fields as the JSON lines have them. Raises ValueError for a value that means nothing."""
+    """Convert extracted values to JSON Lines fields. Raises ValueError for an invalid value."""
     fields: Fields = {name: convert(found[name]) for name, convert in VALUES.items() if name in found}
     entries = entries_in(found["log"]) if "log" in found else None
     if entries is not None:

@@ -1,7 +1,7 @@
-"""What one observation changes in its node, and the events that the engine would have made of it.
+"""Application of one observation to its node, with the events that the simulator would have emitted.
 
-A log says less than the engine: a leader has stood for election, and has voted for itself; what is committed has
-been applied, unless the log tells of that; and what a node decides is on its disk at once, because nothing tells when.
+Logs omit details, so some are inferred. A leader was a candidate and voted for itself. Committed entries are applied,
+unless the log reports lastApplied. All state is durable immediately.
 """
 
 from raft_core import event as happened
@@ -20,7 +20,7 @@ from raft_core.snapshot import Snapshot
 
 
 class ObservedReaction:
-    """One observation on its way into a server. `vote` is who it voted for, None when nothing is said of that."""
+    """Applies one observation to a server. `vote` is the reported vote, or None if the line has none."""
 
     def __init__(self, server: Server, seen: Observation, vote: ServerId | None, time_us: int) -> None:
         self.server = server
@@ -33,7 +33,7 @@ class ObservedReaction:
         self._was_stale = False
 
     def restart(self) -> None:
-        """The process ends, or starts again with what its disk held. That includes a crash that nobody could print."""
+        """Apply a crash or restart. A restart of a running server implies a crash that was not logged."""
         seen, server = self.seen, self.server
         if server.up and (seen.stops or seen.starts):
             server.up = False
@@ -44,7 +44,7 @@ class ObservedReaction:
             self.events.append(happened.ServerRestarted(self.node.id))
 
     def term(self) -> None:
-        """A new term, in which there is no vote yet, and no leader (5.1)."""
+        """Apply a term change, which clears the vote and the known leader (5.1)."""
         node, term = self.node, self.seen.term
         if term is not None and term != node.current_term:
             self.events.append(happened.TermChanged(node.id, node.current_term, term))
@@ -54,11 +54,14 @@ class ObservedReaction:
 
     @property
     def resigns(self) -> bool:
-        """Whether a leader gives up in its own term. What it says beside that, it did while it still led."""
+        """Whether a leader steps down within its own term.
+
+        The line's other changes then apply before the role change.
+        """
         return self.node.role.kind == LEADER and self.seen.role not in (None, "leader") and not self._was_stale
 
     def role(self) -> None:
-        """Its vote and its role (5.2). A server that sees a newer term and says no more is a follower (Figure 2)."""
+        """Apply the vote and role (5.2). After a term change with no reported role, the role is inferred (Figure 2)."""
         node, vote = self.node, self.vote
         role = self.seen.role or node.role_name
         if self._was_stale and self.seen.role is None:
@@ -105,7 +108,7 @@ class ObservedReaction:
         self.events.append(happened.RoleChanged(self.node.id, old, new, self.node.current_term))
 
     def count(self, voter: ServerId, *, granted: bool) -> None:
-        """A candidate takes note of a vote, or of a refusal."""
+        """Count a granted or denied vote, if the node is a candidate."""
         node = self.node
         if not isinstance(node.role, Candidate):
             return
@@ -117,7 +120,7 @@ class ObservedReaction:
         self.events.append(happened.VoteCounted(node.id, voter, term, granted, votes, needed))
 
     def snapshot(self) -> None:
-        """A snapshot in place of the log up to an index: its own, or one that came from the leader (7)."""
+        """Apply a snapshot that the node took itself or received from the leader (section 7)."""
         if self.seen.snapshot is None or self.seen.snapshot[0] <= self.node.snapshot.index:
             return
         index, term = self.seen.snapshot
@@ -134,7 +137,7 @@ class ObservedReaction:
         self._is_persistent = True
 
     def log(self, known: Entries) -> None:
-        """Entries that are new, and those that had to give way to them (5.3). Raises LogError for a gap."""
+        """Apply a log change, truncating conflicting entries (5.3). Raises LogError for a gap."""
         change = self.seen.log
         if change is None:
             return
@@ -168,7 +171,7 @@ class ObservedReaction:
             self._adopt_configurations(same + 1, new)
 
     def _forget_configurations(self, last_index: int) -> None:
-        """The entries after an index went away, and with them the configurations in them (4.1)."""
+        """Drop the configurations after `last_index`, following a truncation (dissertation 4.1)."""
         node = self.node
         kept = tuple(placed for placed in node.configurations if placed[0] <= last_index)
         if len(kept) < len(node.configurations):
@@ -176,7 +179,7 @@ class ObservedReaction:
             self.events.append(happened.ConfigurationRestored(node.id, kept[-1][0], *_members(node.configuration)))
 
     def _adopt_configurations(self, first: int, entries: list[Entry]) -> None:
-        """A configuration counts as soon as it is in the log (4.1)."""
+        """Activate the configurations in new entries, which take effect once appended (dissertation 4.1)."""
         node = self.node
         for index, entry in enumerate(entries, first):
             if entry.kind == CONFIGURATION and isinstance(entry.data, Configuration):
@@ -185,14 +188,14 @@ class ObservedReaction:
                 self.events.append(happened.ConfigurationAppended(node.id, index, *_members(entry.data)))
 
     def commit(self) -> None:
-        """What it knows to be committed (5.3)."""
+        """Apply the reported commitIndex (5.3)."""
         node, commit = self.node, self.seen.commit
         if commit is not None and commit != node.commit_index:
             self.events.append(happened.CommitAdvanced(node.id, node.commit_index, commit))
             node.commit_index = commit
 
     def apply(self, *, tells: bool, executes: bool) -> None:
-        """What reached the state machine. `tells`: the log of this node speaks of that, so nothing is assumed."""
+        """Advance the state machine: to the reported lastApplied if `tells` is true, or else to commitIndex."""
         node = self.node
         until = self.seen.applied if tells else min(node.commit_index, node.log.last_index)
         if until is None or until == node.last_applied or (not tells and until < node.last_applied):
@@ -205,7 +208,7 @@ class ObservedReaction:
         node.last_applied = until
 
     def persist(self) -> None:
-        """All of it is on disk."""
+        """Mark the node's current state as durable."""
         node = self.node
         if self._is_persistent:
             node.writes_issued += 1

@@ -1,4 +1,4 @@
-"""Reading a log: which lines to read and how, and which of them belong to one run."""
+"""The entry points for reading a log: format detection, parsing and splitting into runs."""
 
 from collections.abc import Callable
 from dataclasses import replace
@@ -19,15 +19,15 @@ Reader: TypeAlias = Callable[[list[RawLine]], ObservedLog]
 
 
 def read_log(text: str) -> ObservedLog:
-    """The first run in a log of another implementation. Raises LogError, as read_runs does."""
+    """Parse a log and return its first run. Raises LogError."""
     return read_runs(text).runs[0]
 
 
 def read_runs(text: str, pattern: Pattern | None = None, *, is_one_run: bool = False) -> LogFile:
-    """A log of another implementation. Raises LogError: the line, what is wrong in it, what would be legal.
+    """Parse a log from another implementation into runs. Raises LogError.
 
-    `pattern` finds what the lines say when they have none of the known forms.
-    `is_one_run` keeps together what looks like several runs, but for those that the log itself keeps apart.
+    `pattern` extracts the fields if the lines have no known format. `is_one_run` disables the inference of run
+    boundaries, but explicit markers still split the log.
     """
     if len(text) > MOST_BYTES:
         raise LogError(1, f"the log has more than {MOST_BYTES:,} bytes")
@@ -41,7 +41,7 @@ def read_runs(text: str, pattern: Pattern | None = None, *, is_one_run: bool = F
 
 
 def _nothing_in(text: str, pattern: Pattern | None, passed_over: int) -> LogError:
-    """What to tell of a log without a line that can be read."""
+    """Build the error for a log that has no readable line."""
     number, line = next(lines_of(text), (1, ""))
     if not passed_over:
         return LogError(1, f"the log is empty; legal is one JSON object a line, such as {EXAMPLE}")
@@ -54,18 +54,18 @@ def _nothing_in(text: str, pattern: Pattern | None, passed_over: int) -> LogErro
 
 
 class _Forms:
-    """Tells the form of a log by the first line that fits one."""
+    """Detects a log's format from the first line that matches a known one."""
 
     def __init__(self) -> None:
         self._fits: Callable[[Fields], bool] | None = None
 
     @property
     def reader(self) -> Reader:
-        """Reads the lines of a run in this form."""
+        """The reader function for the detected format."""
         return read_etcd if self._fits is is_etcd else read_json_lines
 
     def read(self, line: str) -> Fields | None:
-        """What a line says, when it has the form of the log."""
+        """Return a line's fields, or None if it is not in the log's format."""
         fields = json_object(line)
         if fields is None:
             return None
@@ -75,7 +75,7 @@ class _Forms:
 
 
 def _runs(part: Part, read: Reader, *, is_one_run: bool) -> list[ObservedLog]:
-    """The runs of one test: one, unless its cluster starts over."""
+    """Parse the lines of one test, splitting them into several runs if the cluster starts over."""
     log = read(part.lines)
     log.title, log.lines = part.title, in_order(log.lines)
     several = [log.lines] if is_one_run or read is read_etcd else runs_in(log.lines)

@@ -1,6 +1,6 @@
-"""Why nothing is happening: who waits for what when the log of a run ends, with the section of the paper.
+"""Diagnosis of why an imported run is making no progress when its log ends, with references to the paper.
 
-Nothing is said but what follows from the lines. Where they tell nothing of a vote or an entry, the sentence says so.
+The explanations state only what follows from the log, and point out where it lacks a vote or an entry.
 """
 
 from collections.abc import Callable, Iterable
@@ -12,9 +12,9 @@ from raft_core.quorum import majority
 
 
 def why_stuck(run: Observed) -> list[str]:
-    """Why nobody is elected and why an entry is not committed, at the end of a run; nothing where nothing waits."""
+    """Explain why no leader is elected or an entry is uncommitted at the end of a run. The list may be empty."""
     if run.voters_change or not any(line.role for line in run.lines):
-        return []  # it is not known who makes a majority, or who leads
+        return []  # the quorum or the leader is unknown
     end = _End(run)
     leader = max(end.with_role("leader"), key=lambda node: node.current_term, default=None)
     said = []
@@ -26,7 +26,7 @@ def why_stuck(run: Observed) -> list[str]:
 
 
 class _End:
-    """The servers that vote, as they are after the last line, and what the log tells of them."""
+    """The final state of the voters, and which of them report their logs and commit indices."""
 
     def __init__(self, run: Observed) -> None:
         self.lines = run.lines
@@ -39,33 +39,33 @@ class _End:
         self.term = max(node.current_term for node in self.nodes)
         self.tell_log = {run.servers[line.node] for line in run.lines if line.log is not None or line.snapshot}
         self.tell_commit = {run.servers[line.node] for line in run.lines if line.commit is not None}
-        # The cluster may be larger than the log shows, unless it says who belongs to it.
+        # Unless the log lists the members, the cluster may have more servers than appear in it.
         self.least = "" if run.knows_voters else "at least "
 
     def with_role(self, role: str) -> list[Node]:
-        """The running servers of a role."""
+        """Return the running servers that have `role`."""
         return [node for node in self.nodes if node.role_name == role and node.id not in self.stopped]
 
     def named(self, servers: Iterable[ServerId]) -> str:
-        """Servers by the names of the log."""
+        """Format a list of servers with the log's own names."""
         names = [self.names[server] for server in servers]
         return names[0] if len(names) == 1 else f"{', '.join(names[:-1])} and {names[-1]}"
 
     def grouped(self, nodes: Iterable[Node], state: Callable[[Node], str]) -> str:
-        """What to say about some servers; those with the same text are named together."""
+        """Describe each server with `state`, grouping the servers that have the same description."""
         groups: dict[str, list[ServerId]] = {}
         for node in nodes:
             groups.setdefault(state(node), []).append(node.id)
         return "; ".join(f"{self.named(servers)} {says}" for says, servers in groups.items())
 
     def holders(self, leader: Node, index: int) -> list[ServerId]:
-        """Who has an entry of the leader's log, as far as the log tells."""
+        """Return the servers that are known to have the leader's entry at `index`."""
         term = leader.log.term_at(index)
         return [node.id for node in self.nodes if node.log.base_index >= index or node.log.term_at(index) == term]
 
 
 def _election(end: _End, leader: Node | None) -> str:
-    """Why nobody leads the newest term."""
+    """Explain why the newest term has no leader."""
     standing = [node for node in end.with_role("candidate") if node.current_term == end.term]
     if not standing:
         if leader is not None:
@@ -94,13 +94,13 @@ def _election(end: _End, leader: Node | None) -> str:
 
 
 def _votes_for(end: _End, candidate: Node) -> list[ServerId]:
-    """Who voted for a candidate, as far as the voters or the candidate tell."""
+    """Return the servers that voted for a candidate, as reported by them or by the candidate."""
     said = {node.id for node in end.nodes if node.current_term == end.term and node.voted_for == candidate.id}
     return sorted((said | {candidate.id, *candidate.votes}) & {node.id for node in end.nodes})
 
 
 def _no_vote(end: _End, node: Node, candidate: Node) -> str:
-    """Why a server did not vote for the only candidate, to be said after its name."""
+    """Explain why a server did not vote for the only candidate, in a phrase that follows its name."""
     own, asked = ((each.log.last_term, each.log.last_index) for each in (node, candidate))
     if node.id in end.stopped:
         return "stopped"
@@ -116,7 +116,7 @@ def _no_vote(end: _End, node: Node, candidate: Node) -> str:
 
 
 def _refused(end: _End, node: Node, candidate: Node) -> bool:
-    """Whether a server told that it refused its vote to the candidate in the newest term."""
+    """Return whether a server logged that it denied the candidate its vote in the newest term."""
     return any(
         letter.type == "RequestVoteReply"
         and letter.accepted is False
@@ -129,7 +129,7 @@ def _refused(end: _End, node: Node, candidate: Node) -> bool:
 
 
 def _commit(end: _End, leader: Node) -> str:
-    """Why the leader does not commit the entries behind its commitIndex."""
+    """Explain why the leader has not committed the entries after its commitIndex."""
     log, term = leader.log, leader.current_term
     waiting = range(max(leader.commit_index, log.base_index) + 1, log.last_index + 1)
     backed = [index for index in waiting if len(end.holders(leader, index)) >= end.needed]
@@ -147,7 +147,7 @@ def _commit(end: _End, leader: Node) -> str:
 
 
 def _ready(end: _End, leader: Node, index: int) -> str:
-    """An entry that could be committed; worth a word if the leader went on without doing so."""
+    """Report an entry that is on a majority, if the leader logged further lines without committing it."""
     last = max(place for place, line in enumerate(end.lines) if line.log is not None or line.snapshot)
     if not any(end.numbers[line.node] == leader.id for line in end.lines[last + 1 :]):
         return ""
@@ -156,19 +156,19 @@ def _ready(end: _End, leader: Node, index: int) -> str:
 
 
 def _replication(end: _End, leader: Node, index: int) -> str:
-    """Which servers an entry is waiting for."""
+    """Explain which servers have yet to replicate an entry."""
     holders = end.holders(leader, index)
     missing = [node for node in end.nodes if node.id not in holders]
     unknown = [node for node in missing if node.id not in end.tell_log]
     if leader.id not in end.tell_commit and len(holders) + len(unknown) >= end.needed:
-        return ""  # it may be committed, and nobody told
+        return ""  # it may have been committed without being logged
     more, states = end.needed - len(holders), end.grouped(missing, lambda node: _lacks(end, node, leader))
     waits = f"{_entry(leader, index)} waits for {end.least}{more} of {end.named(node.id for node in missing)}"
     return f"{waits}: the log shows it on {end.named(holders)}, and a majority must have it (5.3). {states}."
 
 
 def _lacks(end: _End, node: Node, leader: Node) -> str:
-    """Why a server does not have an entry, to be said after its name."""
+    """Explain why a server lacks an entry, in a phrase that follows its name."""
     if node.id in end.stopped:
         return "stopped"
     if node.current_term > leader.current_term:

@@ -1,4 +1,4 @@
-"""What to do about a log in which no line can be read: a pattern that finds the servers in it, and more."""
+"""Heuristics that suggest a pattern for a log in an unknown format."""
 
 import re
 from itertools import islice
@@ -7,7 +7,7 @@ from typing import Final
 from raft_core.observe.lines import json_object, lines_of
 
 _LOOKS_AT: Final = 2_000
-"""Lines of the log."""
+"""The number of log lines that are examined."""
 _LONGEST: Final = 100
 _TIMES: Final = (r"^(?<time>\d+[-/]\d+[-/]\d+[ T][\d:.]+)", r"^(?<time>\d+:[\d:.]+)")
 _NODES: Final = (
@@ -43,14 +43,14 @@ _FIELDS: Final = {
 
 
 def suggested(text: str) -> list[str]:
-    """The lines of a pattern that finds servers in this log; none where it shows no server."""
+    """Return the lines of a pattern for this log, or an empty list if no server names are found."""
     lines = [line for _, line in islice(lines_of(text), _LOOKS_AT)]
     documents = [found for found in map(_object, lines) if found]
     return _mapping(documents[0]) if documents else _expressions(lines)
 
 
 def speaking_line(text: str, pattern: list[str]) -> tuple[int, str]:
-    """The first line in which a pattern finds something, with its number; else the first line."""
+    """Return the number and text of the first line in which the pattern finds a node, or else of the first line."""
     expressions = [_compiled(line) for line in pattern if "<node>" in line]
     lines = list(islice(lines_of(text), _LOOKS_AT))
     found = (numbered for numbered in lines if any(expression.search(numbered[1]) for expression in expressions))
@@ -58,7 +58,7 @@ def speaking_line(text: str, pattern: list[str]) -> tuple[int, str]:
 
 
 def shortened(line: str) -> str:
-    """A line of a log as a message can show it."""
+    """Truncate a log line for use in an error message."""
     return line if len(line) <= _LONGEST else f"{line[: _LONGEST - 3]}..."
 
 
@@ -70,7 +70,7 @@ def _object(line: str) -> dict[str, object] | None:
 
 
 def _mapping(document: dict[str, object]) -> list[str]:
-    """Lines that name the fields of a JSON object, one level deep."""
+    """Return pattern lines that map the recognized keys of a JSON object, nested at most one level deep."""
     places = {_bare(name): name for name, inner in document.items() if not isinstance(inner, dict)}
     for name, inner in document.items():
         if isinstance(inner, dict):
@@ -84,7 +84,7 @@ def _bare(name: str) -> str:
 
 
 def _expressions(lines: list[str]) -> list[str]:
-    """Regular expressions that fit lines of text."""
+    """Return regular expressions that match the fields of a plain-text log."""
     text = "\n".join(lines)
     node = max(_NODES, key=lambda expression: len(_compiled(expression).findall(text)))
     if not _compiled(node).search(text):
@@ -111,7 +111,7 @@ def _case(word: str) -> str:
 
 
 def _found(expression: re.Pattern[str], text: str) -> list[tuple[str, str]]:
-    """The wordings that the log has for something, each once."""
+    """Return the distinct pairs of groups that `expression` matches in `text`."""
     return list(dict.fromkeys((match[1], match[2]) for match in expression.finditer(text)))
 
 

@@ -1,4 +1,4 @@
-"""Values as programs print them, and what they mean: times, numbers, roles, types of messages, entries of a log."""
+"""Parsers for logged values: times, numbers, roles, message types and log entries."""
 
 import json
 import re
@@ -9,7 +9,7 @@ from typing import Any, Final
 from raft_core.messages import MESSAGE_TYPES
 
 NOBODY_SAID: Final = frozenset({"", "-1", "none", "null", "nil", "<nil>"})
-"""What programs print for a vote that was not given."""
+"""The values that programs print for "no vote"."""
 _ROLE: Final = re.compile(r"pre.?candidate|candidate|leader|follower", re.IGNORECASE)
 _DATE: Final = re.compile(r"(\d{4})[-/](\d\d)[-/](\d\d)[T ](.+?)(?:Z|[+-]\d\d:?\d\d)?")
 _CLOCK: Final = re.compile(r"(\d+):(\d\d):(\d\d(?:[.,]\d+)?)")
@@ -22,7 +22,7 @@ _NAMED: Final = re.compile(r"(\w+):(.*?)(?= \w+:|$)")
 
 
 def time_of(value: object) -> float:
-    """Seconds: a number, a time of day, or a date with one. Raises ValueError."""
+    """Parse a number, a time of day or a date and time, and return seconds. Raises ValueError."""
     if isinstance(value, int | float):
         return float(value)
     text = str(value).strip()
@@ -41,7 +41,7 @@ def time_of(value: object) -> float:
 
 
 def number_of(value: object) -> int:
-    """A whole number. Raises ValueError."""
+    """Parse an integer. Raises ValueError."""
     try:
         return int(str(value))
     except ValueError:
@@ -49,7 +49,7 @@ def number_of(value: object) -> int:
 
 
 def role_of(value: object) -> str:
-    """A role, by whichever word has its name in it. Raises ValueError."""
+    """Return the role whose name appears in `value`. Raises ValueError."""
     found = _ROLE.search(str(value))
     if found is None:
         advice = f"say what it means with a line in the pattern, such as: role {value} = leader"
@@ -59,12 +59,12 @@ def role_of(value: object) -> str:
 
 
 def vote_of(value: object) -> str:
-    """The candidate of a vote; "" for none."""
+    """Return the name of the candidate voted for, or "" for no vote."""
     return "" if str(value).lower() in NOBODY_SAID else str(value)
 
 
 def type_of(value: object) -> str:
-    """The type of a message in the paper's words. Raises ValueError."""
+    """Return the paper's name for a logged message type. Raises ValueError."""
     name = "".join(letter for letter in str(value).lower() if letter.isalpha())
     found = _TYPES.get(name) or _TYPES.get(name.removesuffix("args").removesuffix("request"))
     if found is None:
@@ -74,7 +74,7 @@ def type_of(value: object) -> str:
 
 
 def is_said(value: object) -> bool:
-    """Whether a group found something, or a field is true."""
+    """Return whether a matched group or JSON field counts as true."""
     return value not in (False, "false", "")
 
 
@@ -89,13 +89,13 @@ VALUES: Final[dict[str, Callable[[Any], Any]]] = {
     "start": is_said,
     "stop": is_said,
 }
-"""The simple fields of a log line, and what makes their values of text."""
+"""The parser for each scalar field of a log line."""
 
 
 def entries_in(value: object) -> list[dict[str, Any]]:
-    """A whole log: a list from JSON, or as Go prints it with %+v. Raises ValueError.
+    """Parse a whole log from a JSON list or from Go's %+v output. Raises ValueError.
 
-    The labs keep an entry of term 0 at index 0, which stands for nothing.
+    The placeholder entry of term 0 that the MIT labs keep at index 0 is dropped.
     """
     items = value if isinstance(value, list) else [dict(_NAMED.findall(entry)) for entry in _ENTRY.findall(str(value))]
     entries = []

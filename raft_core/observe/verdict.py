@@ -1,4 +1,4 @@
-"""What is said of an observed run, in lines of text: on a terminal, and in the lab."""
+"""The text report on an imported run, for the terminal and the lab."""
 
 from dataclasses import dataclass
 
@@ -9,9 +9,9 @@ from raft_core.observe.stuck import why_stuck
 
 @dataclass(slots=True, frozen=True)
 class Verdict:
-    """A run that was gone through: where it stands in the file, what is broken, each with its line, and the sum.
+    """The report on a checked run: its location in the file, its findings with line numbers, and a summary.
 
-    `waits` says why nothing more happens at its end.
+    `waits` explains why the run makes no progress at its end.
     """
 
     heading: str
@@ -21,12 +21,12 @@ class Verdict:
 
     @property
     def lines(self) -> list[str]:
-        """All of it."""
+        """The findings, the summary and the explanations, without the heading."""
         return [*self.findings, self.sums_up, *self.waits]
 
 
 def judged(log: ObservedLog) -> Observed:
-    """A run, gone through to its end. Raises LogError."""
+    """Replay and check a run to its end. Raises LogError."""
     observed = Observed(log)
     for _ in observed.play():
         pass
@@ -34,7 +34,7 @@ def judged(log: ObservedLog) -> Observed:
 
 
 def verdict_on(observed: Observed) -> Verdict:
-    """What is said of a run that was gone through."""
+    """Build the report for a replayed run."""
     findings = [
         f"line {observed.lines[finding.position - 1].line}: {finding.property}: {observed.named(finding.says)}"
         for finding in observed.findings
@@ -49,14 +49,14 @@ def verdict_on(observed: Observed) -> Verdict:
 
 
 def heading(run: Observed | ObservedLog) -> str:
-    """The test that a run belongs to, and its lines in the file."""
+    """Return a run's test name and line range."""
     numbers = [line.line for line in run.lines]
     place = f"lines {min(numbers):,} to {max(numbers):,}"
     return f"{run.title}, {place}" if run.title else place
 
 
 def notes_on(file: LogFile) -> list[str]:
-    """How a file was read, where that is not plain: what was passed over, and where a run was taken for a new one."""
+    """Return notes about inferred run boundaries and skipped lines."""
     notes = []
     for run in file.runs:
         if run.is_guessed:

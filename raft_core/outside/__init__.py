@@ -1,4 +1,4 @@
-"""Servers that a student's program plays: one line of JSON goes in, one comes out (docs/your-own-raft.md).
+"""Servers that are run by a student's program, which answers each JSON line with another (docs/your-own-raft.md).
 
-What is here neither starts nor reads a process; `app/own_raft` does, and hands over what was said.
+This package does no I/O. `app/own_raft` manages the processes and passes their output in.
 """

@@ -1,4 +1,4 @@
-"""Everything about one answer: the line that a program got, what it answered, and Figure 2's own reaction."""
+"""The details of one program answer: the input, the output, and a comparison with Figure 2."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
@@ -17,7 +17,7 @@ from raft_core.sim.world import World
 
 @dataclass(slots=True, frozen=True)
 class Account:
-    """An answer with its surroundings. `waits`: it takes effect later, when the disk has what was written."""
+    """A program's answer and its comparison. `waits` is true if it takes effect only after a pending write."""
 
     moment: Moment
     comparison: Comparison | None = None
@@ -25,7 +25,7 @@ class Account:
 
     @property
     def document(self) -> dict[str, Any]:
-        """It as the note of a line in a log (docs/importing.md)."""
+        """The account as the `note` of a log line (docs/importing.md)."""
         comparison = self.comparison
         return {
             "told": self.moment.line.decode().strip(),
@@ -41,9 +41,9 @@ class Account:
 
 
 def account_of(before: World, world: World, server: ServerId, steps: Iterable[Step]) -> Account | None:
-    """What a program did in the step between two worlds; None when it was not asked and nothing took effect.
+    """Describe a program's answer in the step between two worlds, or return None if it was not involved.
 
-    `steps` are all before this one: they tell what a leader knows of its followers.
+    `steps` are the earlier steps, from which a leader's matchIndex values are reconstructed.
     """
     machine, earlier = world.server(server), before.servers[server]
     player = machine.external
@@ -60,7 +60,7 @@ def account_of(before: World, world: World, server: ServerId, steps: Iterable[St
 
 
 def _match(steps: Iterable[Step], leader: ServerId, term: int, cause: object) -> Mapping[ServerId, int]:
-    """What a leader had learned of its followers' logs in its term, before it reacted to `cause`."""
+    """Reconstruct a leader's matchIndex values in `term`, as they were before it handled `cause`."""
     match: dict[ServerId, int] = {}
     if not isinstance(cause, AppendEntriesReply):
         return match

@@ -1,4 +1,4 @@
-"""What a program answers: JSON, checked field by field before anything of it happens."""
+"""Parsing of a program's JSON answers. Every field is validated before any of them takes effect."""
 
 import json
 from collections.abc import Callable
@@ -9,20 +9,20 @@ from raft_core.observe.observation import ROLES
 
 NUMBERS: Final = {name: number for number, name in enumerate(SIMULATED, 1)}
 INPUTS: Final = ("snapshot", "change")
-"""The inputs that a program gets only if it asks for them in `wants`."""
+"""The optional inputs, which a program only receives if it lists them in `wants`."""
 
 _decode: Final = json.JSONDecoder().raw_decode
 
 Span: TypeAlias = "tuple[int, int]"
-"""The least and the most time until a timer runs out, in microseconds."""
+"""The minimum and maximum duration of a timer, in microseconds."""
 
 
 class FormError(ValueError):
-    """An answer that has not the form of one: the field, its value, and what would be legal."""
+    """Raised for a malformed answer. The message names the field, its value and the valid values."""
 
 
 class Entry:
-    """A log entry as a program tells of it: a no-op without a command and without servers. `index` 0 is unsaid."""
+    """A log entry as a program reports it. A no-op has no command or servers, and `index` is 0 if omitted."""
 
     __slots__ = ("command", "index", "servers", "term")
 
@@ -34,9 +34,9 @@ class Entry:
 
 
 class Answer:
-    """One answer. None stands for what it does not speak of; `vote` and `leader` may also be NOBODY.
+    """A parsed answer. Omitted fields are None or empty, and `vote` and `leader` may also be NOBODY.
 
-    `is_refusal`: it says who leads, or that nobody does, and nothing else.
+    `is_refusal` is true if the answer contains only `not_leader`.
     """
 
     __slots__ = (
@@ -76,22 +76,22 @@ class Answer:
 
     @property
     def reports(self) -> bool:
-        """Whether it says anything of the server's state."""
+        """Whether the answer reports any server state."""
         return any(said is not None for said in (self.term, self.role, self.vote, self.log, self.commit))
 
 
 def _json_of(line: str) -> object:
-    """What a line of JSON says. Raises ValueError."""
+    """Parse a line of JSON. Raises ValueError."""
     try:
         said, end = _decode(line)
     except ValueError:
         said, end = None, 0
-    # Spaces around it, or a mistake: the long way knows what to say.
+    # Fall back to `json.loads`, which handles surrounding whitespace and raises the right error.
     return said if line[end:] == "\n" else json.loads(line)
 
 
 def read_answer(text: str) -> Answer:
-    """The answer that a line holds. Raises FormError."""
+    """Parse and validate an answer. Raises FormError."""
     try:
         said = _json_of(text)
     except (ValueError, RecursionError):
@@ -127,7 +127,7 @@ def _server(field: str, value: object) -> ServerId:
 
 
 def _object(field: str, value: object, needed: tuple[str, ...], legal: tuple[str, ...] = ()) -> dict[str, Any]:
-    """An object that has the fields it needs, and no others than those and the legal ones."""
+    """Validate an object that has the `needed` keys and, optionally, the `legal` ones."""
     if isinstance(value, dict) and value.keys() >= set(needed) and value.keys() <= {*needed, *legal}:
         return value
     example = f"an object with {' and '.join(needed)}"
@@ -165,7 +165,7 @@ def _timers(answer: Answer, value: object) -> None:
 
 
 def _entry(field: str, value: object) -> Entry:
-    """`{"index":4,"term":2,"command":".."}`: `apply` needs the index, `log` the term, and both may have either."""
+    """Parse an entry such as `{"index":4,"term":2,"command":".."}`. Callers check their required fields."""
     said = _object(field, value, (), ("index", "term", "command", "servers"))
     command, servers = said.get("command"), said.get("servers")
     if command is not None and not isinstance(command, str):

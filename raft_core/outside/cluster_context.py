@@ -1,4 +1,4 @@
-"""What surrounds the players of one cluster: the texts that programs know, and those who look on."""
+"""State shared by the program-run servers of one cluster: the command registry and the observers."""
 
 from typing import Protocol
 
@@ -13,11 +13,11 @@ class Witness(Protocol):
     """Observes a counterexample while it is replayed."""
 
     def saw(self, world: World, before: Node, machine: Server, moment: Moment, cause: object) -> None:
-        """An answer to `cause` took effect. `before` is the node as it was, for the witness to change as it likes."""
+        """Observe an answer to `cause` that has taken effect. `before` is a private copy of the earlier node."""
 
 
 class ClusterContext:
-    """What the played servers of one cluster share."""
+    """The state that a cluster's program-run servers share."""
 
     __slots__ = ("texts", "witnesses")
 

@@ -1,4 +1,4 @@
-"""An answer takes effect: it goes into the node, to the other servers, into our state machine, and to the clients."""
+"""Application of a program's answer to the node, the network, the state machine and the clients."""
 
 from typing import Final
 
@@ -23,7 +23,7 @@ STATE: Final = ("term", "role", "vote")
 
 
 def take_effect(player: Player, world: World, machine: Server, answer: Answer, cause: object, starts: bool) -> None:
-    """Let an answer happen; `cause` is the message or command that it answers. Raises Trouble."""
+    """Apply an answer to the message or command `cause`. Raises ProgramError."""
     if answer.error is not None:
         raise Trouble(f"the program found something wrong with itself: {answer.error}")
     if answer.write:
@@ -31,7 +31,7 @@ def take_effect(player: Player, world: World, machine: Server, answer: Answer, c
     if starts:
         player.wants = answer.wants
     if answer.is_refusal and isinstance(cause, Command) and machine.node.role.kind == FOLLOWER:
-        # What most requests get while nobody leads: there is nothing else to look at.
+        # Shortcut for the usual answer while there is no leader. It changes no state.
         reply(world, machine.id, cause, "not_leader", None, 0, answer.leader or NOBODY)
         return
     try:
@@ -50,12 +50,12 @@ def take_effect(player: Player, world: World, machine: Server, answer: Answer, c
 def reply(
     world: World, server: ServerId, command: Command, outcome: str, result: Result, index: int, hint: ServerId = NOBODY
 ) -> None:
-    """Answer the client of a command."""
+    """Queue a response to the client that sent `command`."""
     world.answers.append(Reply(server, command.client_id, command.serial_number, outcome, result, hint, index))
 
 
 def _report(player: Player, world: World, machine: Server, answer: Answer, cause: object, starts: bool) -> None:
-    """What the program says of its state goes into the node."""
+    """Copy the state that the program reported into the node."""
     node, events = machine.node, world.events
     report = Report(machine, answer, world.time_us, events)
     if starts:
@@ -72,7 +72,7 @@ def _report(player: Player, world: World, machine: Server, answer: Answer, cause
     if not resigns:
         report.role()
     if player.is_opaque:
-        # Nobody can tell who voted for it, so nobody judges that.
+        # The program's messages are opaque, so its votes are unknown and the election cannot be checked.
         events[told:] = [event for event in events[told:] if not isinstance(event, happened.BecameLeader)]
     _compact(player, report, answer, starts=starts)
     if answer.log is not None:
@@ -88,9 +88,9 @@ def _report(player: Player, world: World, machine: Server, answer: Answer, cause
 
 
 def _compact(player: Player, report: Report, answer: Answer, *, starts: bool) -> None:
-    """A snapshot comes in place of the log, or in place of the state machine."""
+    """Apply a snapshot that the program has taken or restored."""
     if starts:
-        # Our state machine is as new as the process; what it does not restore is not there.
+        # A new process starts with an empty state machine, unless it restores a snapshot.
         report.node.machine = Machine()
     if answer.restore is not None:
         try:
@@ -107,7 +107,7 @@ def _compact(player: Player, report: Report, answer: Answer, *, starts: bool) ->
 
 
 def _apply(player: Player, world: World, machine: Server, answer: Answer) -> None:
-    """Our state machine carries out what the program says is committed, and clients hear of it."""
+    """Execute the entries that the program applied, and respond to the waiting clients."""
     node, texts = machine.node, player.context.texts
     first, last = answer.apply[0].index, answer.apply[-1].index
     for place, told in enumerate(answer.apply):
@@ -132,7 +132,7 @@ def _apply(player: Player, world: World, machine: Server, answer: Answer) -> Non
 
 
 def _compare(player: Player, node: Node, told: Entry) -> None:
-    """What is applied must be what the log holds."""
+    """Raise ProgramError unless an applied entry matches the log."""
     if told.index > node.log.last_index:
         raise Trouble(f"it applies index {told.index}, and its log ends at {node.log.last_index}")
     if told.index > node.log.base_index:
@@ -160,7 +160,7 @@ def _answer_request(player: Player, world: World, machine: Server, answer: Answe
     player.accepted |= {(command.client_id, command.serial_number)}
     session = machine.node.machine.answer_to(command)
     if session is not None and session.serial_number == command.serial_number:
-        # A retry of what was applied before it was asked for here.
+        # The request is a retry of a command that this server has already applied.
         _answer_if_waiting(player, world, machine, command, session.result, session.index)
 
 

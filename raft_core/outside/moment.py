@@ -1,7 +1,7 @@
-"""The moments of a conversation with a program, as places in a tree of inputs.
+"""The states of a program, as nodes in a tree of inputs.
 
-A program is a function of its input since its last `start`. So a moment can be kept and returned to: with the same
-lines as input, the program gives the same answers.
+A program is a deterministic function of its input since the last `start`, so any state can be restored by replaying the
+same lines.
 """
 
 from abc import ABC, abstractmethod
@@ -11,7 +11,7 @@ from raft_core.outside.answer import Answer
 
 
 class Trouble(Exception):  # noqa: N818 - found in a program, and reported to its author
-    """A program broke the rules of the conversation: what it did, as sentences."""
+    """Raised when a program violates the protocol. `says` describes the violation to its author."""
 
     def __init__(self, says: str) -> None:
         super().__init__(says)
@@ -19,13 +19,13 @@ class Trouble(Exception):  # noqa: N818 - found in a program, and reported to it
 
 
 class Silence(Trouble):
-    """A program did not answer in time."""
+    """Raised when a program does not answer in time."""
 
 
 class Moment:
-    """A program after it got `line`: its answer, and what came before; None before a `start`.
+    """A program's state after it received `line`, with its answer. `before` is None if the line was a `start`.
 
-    `remarks` is what it printed to stderr meanwhile.
+    `remarks` is the program's stderr output for this line.
     """
 
     __slots__ = ("answer", "before", "line", "next", "remarks", "text")
@@ -40,13 +40,13 @@ class Moment:
 
     @property
     def starts(self) -> bool:
-        """Whether the line that led here was a `start`."""
+        """Whether the input line was a `start`."""
         return self.before is None
 
 
 class Conversation(ABC):
-    """A program that answers."""
+    """The interface for sending input to a program."""
 
     @abstractmethod
     def ask(self, server: ServerId, at: Moment | None, line: bytes) -> Moment:
-        """What a server's program says to a line, when it is at a moment; at None it starts. Raises Trouble."""
+        """Send a line to a server's program in state `at`, or to a new one if `at` is None. Raises ProgramError."""

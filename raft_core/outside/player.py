@@ -1,4 +1,4 @@
-"""What a played server has beside its node: the program's moment, its disk, its timers, the answers that wait."""
+"""The state of a program-run server: its position in the input tree, its disk, timers and pending answers."""
 
 from typing import Any
 
@@ -13,7 +13,7 @@ from raft_core.sim.world import World
 
 
 class Held:
-    """An answer that waits for the disk, and what it answers. Immutable."""
+    """An answer that is waiting for a disk write, and its cause. It is immutable."""
 
     __slots__ = ("cause", "done_us", "moment", "number")
 
@@ -25,15 +25,17 @@ class Held:
 
 
 class Player(ExternalServer):
-    """The state of a played server. A copy shares everything that never changes.
+    """The state of a program-run server. Copies share the immutable parts.
 
-    `at` is the moment that the program has reached, and `held` are the answers that wait for the disk, in order;
-    `latest` is the one that took effect last, with what it answers, at the position `took_effect_at`.
-    `accepted` are the operations whose clients wait here.
-    `offers` are the snapshots that it was handed and may still keep; `asked_until` is how far any went by policy.
-    `sent` counts its messages since `sent_since_us`, so that a program that floods the network is noticed.
-    `tells` is what it has reported at least once, of its term, its role and its vote.
-    `members` are the voters that the cluster began with, as far as this server knew them.
+    - `at`: the program's current state.
+    - `held`: the answers that are waiting for the disk, in order.
+    - `latest`: the last answer that took effect, at position `took_effect_at`, and its cause.
+    - `accepted`: the operations whose clients are waiting for this server.
+    - `offers`: the snapshots that the program has been offered and may still adopt.
+    - `asked_until`: the index of the last snapshot scheduled by `snapshot_every`.
+    - `sent`: the number of messages since `sent_since_us`, to detect flooding.
+    - `tells`: which of term, role and vote the program has ever reported.
+    - `members`: the initial voters, as far as this server knew them.
     """
 
     __slots__ = (
@@ -65,7 +67,7 @@ class Player(ExternalServer):
         super().__init__()
         self.conversation = conversation
         self.context = context
-        # What outlives a crash.
+        # State that survives a crash.
         self.disk: dict[str, Any] = {}
         self.members: tuple[ServerId, ...] | None = None
         self.starts = 0
@@ -74,7 +76,7 @@ class Player(ExternalServer):
         self.wants: frozenset[str] = frozenset()
         self.tells: frozenset[str] = frozenset()
         self.tells_log = self.tells_commit = False
-        # What does not.
+        # Volatile state.
         self.at: Moment | None = None
         self.held: tuple[Held, ...] = ()
         self.latest: tuple[Moment, object] | None = None
@@ -83,7 +85,7 @@ class Player(ExternalServer):
         self.asked_until = 0
         self.is_opaque = False
         self.sent = self.sent_since_us = 0
-        # By name: when it runs out, and the span from which that was drawn.
+        # For each timer: its deadline, and the range from which its duration was drawn.
         self.timers: dict[str, tuple[int, int, int]] = {}
         self._due: tuple[int, str] = (NEVER, "")
 
@@ -127,14 +129,14 @@ class Player(ExternalServer):
         self.find_due()
 
     def set_timer(self, world: World, machine: Server, name: str, least: int, most: int) -> None:
-        """Let a timer run for a time that is drawn from a span; `find_due` comes after the last of them."""
+        """Start a timer with a random duration in the given range. Call `find_due` after setting timers."""
         node = machine.node
         node.timer_draws += 1
         after = chance.between(least, most, world.settings.seed, chance.ELECTION_TIMEOUT, node.id, node.timer_draws)
-        # A timer that runs out at once would be due again at the same instant, for ever.
+        # A timer with a zero timeout would fire again at the same instant, forever.
         self.timers[name] = machine.local_us(world.time_us) + max(1, after), least, most
 
     def find_due(self) -> None:
-        """Find the timer that runs out next."""
+        """Update the cached next timer."""
         due = [(timer[0], name) for name, timer in self.timers.items()]
         self._due = min(due) if due else (NEVER, "")

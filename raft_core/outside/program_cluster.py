@@ -1,4 +1,4 @@
-"""A program as the player of all servers: what was said is remembered, so that a run can go back and forth."""
+"""A cluster whose servers are all run by one program. Answers are cached, so that runs can be replayed."""
 
 from abc import abstractmethod
 from dataclasses import replace
@@ -13,9 +13,10 @@ from raft_core.sim.world import ExternalCluster
 
 
 class ProgramCluster(Players, Conversation):
-    """Plays one cluster after the other. Subclasses know how to ask the program itself.
+    """Runs successive clusters with one program. Subclasses implement the communication with it.
 
-    With `remembers`, what was said is kept until the next cluster begins. `witnesses` look on from then on.
+    With `remembers`, answers are cached until the next cluster begins. Changes to `witnesses` apply to the next
+    cluster.
     """
 
     def __init__(self, remembers: bool = True) -> None:
@@ -25,16 +26,16 @@ class ProgramCluster(Players, Conversation):
 
     @abstractmethod
     def answer(self, server: ServerId, at: Moment | None, line: bytes) -> Moment | Trouble:
-        """Ask the program, which may have to be brought to the moment first."""
+        """Query the program, first replaying its input up to `at` if necessary."""
 
     @property
     def wants(self) -> frozenset[str]:
-        """The inputs for which the program asked in its latest answers to a start."""
+        """The optional inputs that the program requested in its latest answers to `start`."""
         told = [moment.answer.wants for moment in self._starts.values() if isinstance(moment, Moment)]
         return frozenset[str]().union(*told)
 
     def fit(self, scenario: Scenario) -> Scenario:
-        """What only Figure 2's own servers know of is left out: pre-votes, leases, learners, changed rules."""
+        """Remove everything beyond Figure 2 from a scenario: pre-votes, leases, learners and variants."""
         settings = replace(scenario.settings, variant=(), pre_vote=False, check_quorum=False, leader_stickiness=False)
         return replace(scenario, learners=(), settings=settings)
 

@@ -1,4 +1,4 @@
-"""The messages of programs: any JSON; those with the names of Figure 2 are understood by the views and the checkers."""
+"""Messages between programs. Any JSON is allowed, but views and checkers only understand Figure 2's names."""
 
 from typing import Any, Final, cast
 
@@ -24,9 +24,9 @@ UNDERSTOOD: Final = frozenset(
 
 
 ANSWERS: Final = frozenset({"RequestVoteReply", "AppendEntriesReply", "PreVoteReply"})
-"""What means nothing without a yes or a no."""
+"""The reply types that are only understood if they have a boolean result."""
 
-# What a program may call the fields of a message: as in a log, or as in Figure 2 in the style of its language.
+# The accepted names of each message field: those of the log format, and Figure 2's in camel and snake case.
 TERM: Final = ("term",)
 ACCEPTED: Final = ("granted", "success", "voteGranted", "vote_granted")
 PREV_INDEX: Final = (
@@ -44,7 +44,7 @@ MATCH: Final = ("match", "matchIndex", "match_index")
 
 
 def letter_of(payload: object, source: ServerId, target: ServerId) -> Letter | None:
-    """What a payload says in the terms of Figure 2; None where it does not."""
+    """Interpret a payload as a Raft message, or return None if it is not one."""
     if not isinstance(payload, dict) or payload.get("type") not in UNDERSTOOD:
         return None
     entries = payload.get("entries")
@@ -66,7 +66,7 @@ def letter_of(payload: object, source: ServerId, target: ServerId) -> Letter | N
 
 
 def message(payload: object, source: ServerId, target: ServerId, sender: Node) -> Message:
-    """The message to send: one of Raft's where the payload is understood, else a sealed one."""
+    """Wrap a payload in a Raft message if it is understood, or else in an opaque `ProgramMessage`."""
     letter = letter_of(payload, source, target)
     made = (
         message_of(letter, source, target, sender)

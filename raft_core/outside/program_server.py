@@ -1,8 +1,8 @@
-"""A server that a program plays: what happens to it becomes a line, and what the program answers happens.
+"""A server that is run by a program. Each input is sent as a JSON line, and the answer is applied.
 
-Output commit: what an answer does (messages, entries to apply, replies, the state it reports) happens when everything
-that was to be written until then is on the disk. Each answer has a step of its own, because the checkers look at the
-world after a step. Timers are set at once: nobody outside sees them.
+Answers follow the output commit rule: their messages, applied entries, replies and reported state take effect only when
+all writes so far are durable. Each answer gets its own step, because the checkers only see the world after a step.
+Timers are set immediately, since they are not visible to other servers.
 """
 
 import json
@@ -37,10 +37,10 @@ from raft_core.sim.world import WRITE, ExternalCluster, World
 
 BY_HAND: Final[dict[object, str]] = {on_heartbeat_timer: "heartbeat", on_election_by_hand: "election"}
 PER_SERVER: Final = 1_000_000_000
-"""The queue tells writes apart by the server's number times this, plus their own (World)."""
+"""The multiplier of the server ID in a write's queue key, as in `World`."""
 A_SECOND: Final = 1_000_000
 MOST_MESSAGES: Final = 5_000
-"""Within a second of simulated time, from one server. Whole solutions sent up to 400 in all stages."""
+"""The maximum number of messages per server and simulated second. Complete solutions sent up to 400."""
 FLOODS: Final = (
     "it sent more than {:,} messages within a second. The last one is {}. "
     "Does it send a refused request again at once, without changing it?"
@@ -50,12 +50,12 @@ _encoded = json.JSONEncoder(ensure_ascii=False, separators=(",", ":")).encode
 
 
 class ProgramServer(Player):
-    """A server that a program plays."""
+    """A server that is run by a program."""
 
     __slots__ = ()
 
     def react(self, world: World, machine: Server, handle: Callable[..., None], input_: object) -> None:
-        """Let it react to what `handle` would have handled, and carry out what it asks for."""
+        """Send the program the input that `handle` would have processed, and apply its answer."""
         try:
             if handle is on_write_completed and isinstance(input_, Write):
                 self._written(world, machine, input_)
@@ -97,7 +97,7 @@ class ProgramServer(Player):
             self._take_effect(world, machine, moment, cause)
 
     def _count(self, world: World, moment: Moment) -> None:
-        """Notice a program that floods the network, which would make a run endless."""
+        """Raise ProgramError if the program floods the network, which would make the run endless."""
         if world.time_us - self.sent_since_us > A_SECOND:
             self.sent, self.sent_since_us = 0, world.time_us
         self.sent += len(moment.answer.send)
@@ -107,7 +107,7 @@ class ProgramServer(Player):
     def _told(
         self, world: World, machine: Server, handle: Callable[..., None], input_: object
     ) -> dict[str, object] | None:
-        """The program's input; None when nothing happened that matters to it."""
+        """Return the program's input for a handler call, or None if the program does not need one."""
         if handle is receive and isinstance(input_, Carrier):
             self.is_opaque = self.is_opaque or isinstance(input_, ProgramMessage)
             return {"receive": {"from": SERVER_NAMES[input_.source], "message": input_.payload}}
@@ -131,7 +131,7 @@ class ProgramServer(Player):
         return self._start(world, machine) if handle in (wait_for_a_leader, come_back) else None
 
     def _snapshot(self, machine: Server) -> dict[str, object]:
-        """The state of our state machine, for the program to keep in place of its log."""
+        """Return a `snapshot` input with the serialized state machine, so that the program can compact its log."""
         node = machine.node
         known = [placed for placed in node.configurations if placed[0] <= node.last_applied]
         index, data = offer = node.last_applied, packed(node.machine, known[-1][1])
@@ -139,7 +139,7 @@ class ProgramServer(Player):
         return {"snapshot": {"index": index, "data": data}}
 
     def _start(self, world: World, machine: Server) -> dict[str, object]:
-        """A new process: it forgets everything, and gets its disk."""
+        """Return the `start` input for a new process, which knows only what is on its disk."""
         node, settings = machine.node, world.settings
         if self.members is None:
             self.members = node.configuration.voters
@@ -158,8 +158,8 @@ class ProgramServer(Player):
         }
 
     def _hold(self, world: World, machine: Server, moment: Moment, cause: object) -> None:
-        """Let an answer wait until all that was written before it, and with it, is on the disk."""
-        # What waited while the process was paused has a time that has passed.
+        """Delay an answer until its own write and all earlier ones are durable."""
+        # An answer that was held while the process was paused may have a time in the past.
         done_us = max(self.held[-1].done_us, world.time_us) if self.held else world.time_us
         self.issued += 1
         if moment.answer.write:
@@ -179,7 +179,7 @@ class ProgramServer(Player):
         world.schedule(until_us, WRITE, machine.id * PER_SERVER + number, (machine.id, write))
 
     def _written(self, world: World, machine: Server, write: Write) -> None:
-        """The disk is done with a write: the answer that waited for it takes effect."""
+        """Handle a completed write by applying the answer that was waiting for it."""
         if self.took_effect_at == world.position:
             self._wait(world, machine, write.number, world.time_us)
         elif any(waiting.number == write.number for waiting in self.held):
@@ -187,7 +187,7 @@ class ProgramServer(Player):
             self.held = tuple(rest)
             self._take_effect(world, machine, first.moment, first.cause)
         elif self.takes("snapshot") and machine.node.last_applied > machine.node.snapshot.index:
-            # What waited was no answer, but a snapshot to be handed over.
+            # This queue item was a scheduled snapshot offer, not an answer.
             self._tell(world, machine, take_snapshot, None)
 
     def _take_effect(self, world: World, machine: Server, moment: Moment, cause: object) -> None:
@@ -202,7 +202,7 @@ class ProgramServer(Player):
                 witness.saw(world, before.copy(), machine, moment, cause)
 
     def _offer_snapshot(self, world: World, machine: Server) -> None:
-        """By policy: after so many applied entries it is handed a snapshot, in a step of its own."""
+        """Schedule a snapshot offer, in its own step, after every `snapshot_every` applied entries."""
         every, node = world.settings.snapshot_every, machine.node
         if every and self.takes("snapshot"):
             done = max(self.asked_until, node.snapshot.index)
@@ -213,7 +213,7 @@ class ProgramServer(Player):
 
 
 class ProgramServers(ExternalCluster):
-    """The servers of one cluster, all of them played by one program."""
+    """The servers of one cluster, all run by the same program."""
 
     def __init__(self, conversation: Conversation, context: ClusterContext) -> None:
         self._conversation = conversation

@@ -1,4 +1,4 @@
-"""What Figure 2 would have done in a server's place: the reference takes the same input in the same state."""
+"""Comparison of a program's answers with the reference implementation, given the same state and input."""
 
 import json
 from collections.abc import Mapping, Sequence
@@ -33,16 +33,16 @@ DECIDES: Final[dict[str, tuple[str, ...]]] = {
     "currentTerm": ("observed_term", "may_campaign"),
     "role": ("wins_election", "counts_vote", "steps_down", "accepts_entries", "may_campaign"),
 }
-"""The rules that decide what is compared."""
+"""The rules that determine each compared value."""
 _BY_LOG: Final = frozenset({"vote granted", "votedFor", "success", "last entry", "commitIndex"})
-"""What is decided by comparing logs."""
+"""The compared values that depend on log contents."""
 
 
 @dataclass(slots=True, frozen=True)
 class Compared:
-    """One thing in which a program and the reference can differ, with what each of them made of it.
+    """One value, as computed by the program and by the reference.
 
-    `reference` is "" where the program did not tell enough for the reference to decide.
+    `reference` is "" if the program reported too little for the reference to compute it.
     """
 
     what: str
@@ -51,13 +51,13 @@ class Compared:
 
     @property
     def differs(self) -> bool:
-        """Whether they do."""
+        """Whether the reference computed a different value."""
         return self.reference != "" and self.yours != self.reference
 
 
 @dataclass(slots=True, frozen=True)
 class Comparison:
-    """A program's reaction beside the reference's, and the rules by which the reference decided."""
+    """The compared values for one input, and the verdicts of the rules that the reference applied."""
 
     about: str
     rows: Sequence[Compared]
@@ -65,13 +65,13 @@ class Comparison:
 
     @property
     def difference(self) -> Compared | None:
-        """The first thing in which they differ."""
+        """The first value that differs, if any."""
         return next((row for row in self.rows if row.differs), None)
 
 
 @dataclass(slots=True, frozen=True)
 class ReferenceReaction:
-    """Where a program and Figure 2 part: when, on what, what each did, and the clause that decides."""
+    """A point where a program deviates from Figure 2: the time, the input, the difference and the deciding clause."""
 
     time_us: int
     position: int
@@ -82,22 +82,22 @@ class ReferenceReaction:
 
     @property
     def says(self) -> str:
-        """It as sentences."""
+        """The deviation as text."""
         when = f"{self.time_us / 1_000_000:.3f} s"
         return f"{when}: {SERVER_NAMES[self.server]} {self.about}. {self.differs}. {self.clause}".rstrip()
 
 
 class Reference:
-    """Looks on while a program plays, and compares its answers with Figure 2's; `latest` is the last comparison."""
+    """An observer that compares a program's answers with Figure 2. `latest` is the most recent comparison."""
 
     def __init__(self) -> None:
         self.opinions: list[ReferenceReaction] = []
         self.latest: Comparison | None = None
-        # What each leader has learned of its followers' logs in its term: matchIndex by follower.
+        # The matchIndex of each follower, by leader and term.
         self._match: dict[tuple[ServerId, int], dict[ServerId, int]] = {}
 
     def saw(self, world: World, before: Node, machine: Server, moment: Moment, cause: object) -> None:
-        """Compare an answer that took effect."""
+        """Compare an answer that has taken effect, and record any deviation."""
         match = self._match.setdefault((before.id, before.current_term), {})
         was_in, voted_for = before.current_term, before.voted_for
         self.latest = compare(world, before, machine.node, moment, cause, match)
@@ -117,9 +117,9 @@ class Reference:
 def compare(
     world: World, before: Node, after: Node, moment: Moment, cause: object, match: Mapping[ServerId, int]
 ) -> Comparison | None:
-    """What a program and the reference made of one input; None for an input on which the two cannot be compared.
+    """Compare the program's and the reference's handling of one input. Return None if they are not comparable.
 
-    `before` is the node as it was, which is used up. `match` is what a leader had learned of its followers' logs.
+    `before` is the earlier node, and is modified. `match` has a leader's matchIndex values.
     """
     player = world.server(after.id).external
     if not isinstance(player, Player) or "term" not in player.tells:
@@ -150,9 +150,9 @@ def compare(
 
 
 def _untold(player: Player, node: Node, cause: object) -> set[str]:
-    """What the reference cannot decide, because the program does not report it, or its messages do not tell it.
+    """Return the values that the reference cannot compute, because the program's reports or messages lack data.
 
-    As long as all logs are empty, nothing has to be told of them.
+    Log data is not required while all logs are empty.
     """
     names = {name for field, name in (("role", "role"), ("vote", "votedFor")) if field not in player.tells}
     letter = letter_of(cause.payload, cause.source, cause.target) if isinstance(cause, Carrier) else None
@@ -175,13 +175,13 @@ def _untold(player: Player, node: Node, cause: object) -> set[str]:
 
 
 def _once(verdicts: Sequence[Verdict]) -> list[Verdict]:
-    """Each decision once: a leader that sends to four followers asks four times the same."""
+    """Remove duplicate verdicts, such as those of a leader that sends the same request to each follower."""
     told = {(verdict.title, *[clause.says for clause in verdict.clauses]): verdict for verdict in verdicts}
     return list(told.values())
 
 
 def _stands(before: Node, after: Node, moment: Moment, cause: object) -> bool:
-    """Whether this is an election timer at which Figure 2 has a server stand for election."""
+    """Return whether the input is an election timeout at which Figure 2 starts an election."""
     if cause is not None or before.role.kind == LEADER or after.role.kind == PRE_CANDIDATE:
         return False
     voters = before.configuration.voters
@@ -189,7 +189,7 @@ def _stands(before: Node, after: Node, moment: Moment, cause: object) -> bool:
 
 
 def _as_leader(node: Node, match: Mapping[ServerId, int]) -> Leader:
-    """The leader that the reference would be, if it had heard the same."""
+    """Build the leader state that the reference would have after the same acknowledgements."""
     peers = [member for member in node.configuration.members if member != node.id]
     return Leader({peer: Progress(match.get(peer, 0) + 1, match.get(peer, 0)) for peer in peers}, [], 0)
 
@@ -199,7 +199,7 @@ def _sent(events: Sequence[Event]) -> list[Message]:
 
 
 def _state(node: Node, cause: object, sent: Sequence[Message]) -> State:
-    """What a reaction is judged by."""
+    """Return the values to compare after an input."""
     state: State = {}
     for reply in sent:
         if reply.source != node.id or reply.target != getattr(cause, "source", None):
@@ -227,7 +227,7 @@ def _words(value: object) -> str:
 
 
 def _clause(verdicts: Sequence[Verdict], name: str) -> str:
-    """The clause that decides what is compared, with its place in the paper."""
+    """Return the clause that determines the value `name`, with its citation."""
     for rule in DECIDES[name]:
         for verdict in reversed(verdicts):
             deciding = verdict.deciding

@@ -1,4 +1,4 @@
-"""What a program reports of its state, on its way into the server's node, where the checkers and the views look."""
+"""Application of a program's reported state to its node, which the checkers and views read."""
 
 from raft_core import event as happened
 from raft_core.configuration import Configuration
@@ -16,7 +16,7 @@ from raft_core.snapshot import Snapshot
 
 
 class Report(ObservedReaction):
-    """One answer on its way into a server. Unlike what a log tells, it does not say that all of it is on the disk."""
+    """Applies one answer to a server. Unlike an imported log line, an answer is not assumed to be durable."""
 
     def __init__(self, server: Server, answer: Answer, time_us: int, events: list[happened.Event]) -> None:
         seen = Observation(0, SERVER_NAMES[server.id], "", None, answer.term, answer.role, commit=answer.commit)
@@ -25,7 +25,7 @@ class Report(ObservedReaction):
         self.events = events
 
     def entries(self, texts: Texts) -> None:
-        """Its log from an index on (5.3), with the configurations in it (4.1)."""
+        """Apply the reported log change (5.3) and any configurations in it (dissertation 4.1)."""
         change, node = self.answer.log, self.node
         if change is None:
             return
@@ -58,7 +58,7 @@ class Report(ObservedReaction):
             self._adopt_configurations(same + 1, appended)
 
     def take_snapshot(self, machine: Machine) -> None:
-        """A snapshot of its own in place of the log up to an index (7)."""
+        """Apply a snapshot that the program has taken, and compact the log (section 7)."""
         if self.answer.snapshot is None or self.answer.snapshot[0] <= self.node.snapshot.index:
             return
         index, term = self.answer.snapshot
@@ -73,9 +73,9 @@ class Report(ObservedReaction):
         self.events.append(happened.SnapshotTaken(node.id, index, term))
 
     def install(self, machine: Machine, configuration: Configuration, *, starts: bool) -> None:
-        """A snapshot in place of the state machine: its own when it `starts`, else another server's.
+        """Restore the state machine from a snapshot: the server's own if it `starts`, or else another server's.
 
-        That one also takes the place of the log where the two do not agree (7).
+        Another server's snapshot also replaces the log if the two conflict (section 7).
         """
         node, restored = self.node, self.answer.restore
         if restored is None:
@@ -102,7 +102,7 @@ class Report(ObservedReaction):
         self.events.append(happened.SnapshotInstalled(node.id, node.leader_id, index, max(0, term), is_kept))
 
     def forgotten(self) -> str:
-        """What a program that has just come back lacks of its log, though it was on the disk; "" when it has it all."""
+        """Describe the durable entries that a restarted program has lost, or return "" if it has them all."""
         held, change = self.node.disk.log.last_index, self.answer.log
         last = change[0] - 1 + len(change[1]) if change is not None else held
         if last >= held:
@@ -114,7 +114,7 @@ class Report(ObservedReaction):
 
 
 def silent_entry(node: Node, index: int, entry: Entry) -> None:
-    """An applied entry of a program that does not tell of its log: what it applied is all that is known of it."""
+    """Append an applied entry for a program that does not report its log, since nothing else is known of it."""
     log = node.change_log()
     if index == log.last_index + 1:
         log.append(entry)

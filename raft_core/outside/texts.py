@@ -1,4 +1,4 @@
-"""What programs keep and pass on without looking inside: commands of clients, and snapshots of our state machine."""
+"""The strings that programs store and forward without parsing them: client commands and snapshots."""
 
 import json
 from typing import Final
@@ -14,23 +14,23 @@ LONGEST: Final = 60
 
 
 class UnknownCommandError(LookupError):
-    """A program told of a command that no client ever sent."""
+    """Raised when a program reports a command that no client sent."""
 
 
 class Texts:
-    """The commands of one cluster by their texts, and its log entries, each made once.
+    """A cluster's commands by their text, and its interned log entries.
 
-    Equal entries are one object as long as all before them are, so that comparing one entry compares two logs.
+    Equal entries with equal predecessors are the same object, so comparing two entries compares their log prefixes.
     """
 
     def __init__(self) -> None:
         self._commands: dict[str, Command] = {}
-        # The newest command of each client with its text: clients ask again and again while nobody leads.
+        # Cache each client's newest command and its text, because clients retry often while there is no leader.
         self._newest: dict[str, tuple[Command, str]] = {}
         self._entries: dict[tuple[int, int, str | tuple[ServerId, ...] | None], Entry] = {}
 
     def request(self, command: Command) -> str:
-        """`c1/7 put x 1`: a command as programs know it."""
+        """Register a command and return its text for programs, such as `c1/7 put x 1`."""
         newest = self._newest.get(command.client_id)
         if newest is not None and newest[0] is command:
             return newest[1]
@@ -41,7 +41,7 @@ class Texts:
         return text
 
     def command(self, text: str) -> Command:
-        """The command that a program means. Raises UnknownCommandError."""
+        """Return the command for a text. Raises UnknownCommandError."""
         known = self._commands.get(text)
         if known is None:
             shown = text if len(text) <= LONGEST else f"{text[: LONGEST - 3]}..."
@@ -49,7 +49,7 @@ class Texts:
         return known
 
     def entry(self, before: Entry | None, told: answer.Entry) -> Entry:
-        """The log entry that a program reports, after another one. Raises UnknownCommandError."""
+        """Return the interned entry for a reported one that follows `before`. Raises UnknownCommandError."""
         content = told.command if told.servers is None else told.servers
         key = id(before), told.term, content
         found = self._entries.get(key)
@@ -65,13 +65,13 @@ class Texts:
 
 
 def packed(machine: Machine, configuration: Configuration) -> str:
-    """A snapshot as a text: keys and values, sessions, and who votes."""
+    """Serialize a snapshot: the values, sessions and voters."""
     sessions = {name: [s.serial_number, s.result, s.index, s.clock_us] for name, s in machine.sessions.items()}
     return json.dumps([machine.values, sessions, configuration.voters], sort_keys=True, separators=(",", ":"))
 
 
 def unpacked(text: str) -> tuple[Machine, Configuration]:
-    """The state in a snapshot's text. Raises ValueError for another text."""
+    """Parse a serialized snapshot. Raises ValueError if it is invalid."""
     try:
         values, sessions, voters = json.loads(text)
         told = {name: Session(*fields) for name, fields in sessions.items()}

@@ -1,4 +1,4 @@
-"""A run of programs as the log that `orbital-raft import` reads (docs/importing.md), a line for each answer."""
+"""Export of a program's run as a log for `orbital-raft import`, with one line per answer (docs/importing.md)."""
 
 import json
 from itertools import chain
@@ -21,9 +21,9 @@ STATE: Final = ("term", "role", "commit")
 
 
 class Transcript:
-    """Looks on while a program plays, and writes down what it reported, sent and received.
+    """An observer that logs the state and messages of a program's servers.
 
-    The note of a line has the program's input, its answer and its stderr, and what Figure 2 makes of the same input.
+    Each line's note has the program's input, answer and stderr, and the comparison with Figure 2.
     """
 
     def __init__(self, reference: Reference) -> None:
@@ -33,16 +33,16 @@ class Transcript:
         self._started: set[str] = set()
         self._stopped: set[str] = set()
         self._cut: dict[str, set[str]] = {}
-        # The number of each message, beside the message itself so that its identity stays its own.
+        # The number of each message, by `id()`. The message is kept too, so that its `id()` is not reused.
         self._sent: dict[int, tuple[int, Carrier]] = {}
 
     @property
     def text(self) -> str:
-        """The log."""
+        """The log as JSON Lines."""
         return self._log({})
 
     def of_failure(self, says: str) -> str:
-        """The log of a run that failed a test: it begins with what was wrong."""
+        """Return the log of a failed test, with the failure message in its first line."""
         return self._log({"note": {"failed": says}})
 
     def _log(self, note: dict[str, Any]) -> str:
@@ -50,7 +50,7 @@ class Transcript:
         return "".join([json.dumps(line, ensure_ascii=False) + "\n" for line in lines])
 
     def saw(self, world: World, before: Node, machine: Server, moment: Moment, cause: object) -> None:
-        """Write down an answer that took effect."""
+        """Log an answer that has taken effect."""
         self._servers = self._servers or [server.node.name for server in world.members()]
         self.look(world)
         said = json.loads(moment.text)
@@ -82,7 +82,7 @@ class Transcript:
         self._lines.append(line)
 
     def look(self, world: World) -> None:
-        """Write down which servers have stopped, and which links are cut."""
+        """Log newly stopped servers and changes to the cut links."""
         when = world.time_us / 1_000_000
         for machine in world.members():
             name = machine.node.name
@@ -91,7 +91,7 @@ class Transcript:
                 self._lines.append({"node": name, "time": when, "stop": True})
         cut = _cut_links(world)
         while changed := {name: there for name in cut if (there := cut[name] ^ self._cut.get(name, set()))}:
-            # A server that is cut off, or back, takes one line and not one for each link.
+            # Log an isolated or reconnected server in one line, rather than one per link.
             name = max(sorted(changed), key=lambda each: len(changed[each]))
             self._lines.append({"node": name, "time": when, "cut": sorted(cut[name])})
             self._cut[name] = cut[name]
@@ -99,7 +99,7 @@ class Transcript:
                 self._cut[other] = self._cut.get(other, set()) ^ {name}
 
     def _letter(self, message: Carrier, end: str) -> dict[str, Any]:
-        """A message as one of its ends reports it; empty for one that only programs understand."""
+        """Return a message's log fields, or an empty dict if the message is opaque."""
         letter = letter_of(message.payload, message.source, message.target)
         if letter is None:
             return {}
@@ -119,7 +119,7 @@ class Transcript:
 
 
 def _cut_links(world: World) -> dict[str, set[str]]:
-    """For each server, those whose link with it is cut in both directions."""
+    """Return, for each server, the servers to which its link is cut in both directions."""
     network, members = world.network, [machine.id for machine in world.members()]
     return {
         SERVER_NAMES[one]: {
@@ -130,7 +130,7 @@ def _cut_links(world: World) -> dict[str, set[str]]:
 
 
 def log_of(timeline: Timeline, branch: Branch) -> str:
-    """What programs did on a branch of a timeline, as a log."""
+    """Replay a branch and return the programs' activity as a log."""
     transcript = Transcript(Reference())
     for before, world in chain([(timeline.start, timeline.start)], timeline.again(branch)):
         for machine in world.members():
@@ -142,5 +142,5 @@ def log_of(timeline: Timeline, branch: Branch) -> str:
 
 
 def _entry(entry: dict[str, Any]) -> dict[str, Any]:
-    """An entry as a log has it: its term and its command."""
+    """Return an entry's log fields: its term, and its command or servers."""
     return {name: entry[name] for name in ("term", "command", "servers") if entry.get(name) is not None}

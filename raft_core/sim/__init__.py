@@ -1,1 +1,1 @@
-"""The simulated world around the servers: time, network, disks, clocks, clients, and what a learner does to them."""
+"""The simulator: time, network, disks, clocks, clients, and the interventions that change them."""

@@ -1,7 +1,7 @@
-"""Keyed, stateless randomness.
+"""Keyed, stateless random numbers.
 
-A draw depends on the seed, on what it is for and on a counter of the thing itself, never on draws made before. So
-dropping one message shifts no other draw, and two branches differ only by what was done to them.
+A draw depends only on the seed, its purpose, its subject and that subject's counter, never on earlier draws. Dropping a
+message therefore shifts no other draw, and two branches differ only by their interventions.
 """
 
 from typing import Final
@@ -19,12 +19,15 @@ _MASK: Final = 0xFFFF_FFFF_FFFF_FFFF
 
 
 def draw(seed: int, purpose: int, who: int, count: int) -> int:
-    """A number from 0 to 2**64 - 1, the same for the same four keys."""
+    """Return a number from 0 to 2**64 - 1 that is determined by the four keys."""
     return below(_MASK + 1, seed, purpose, who, count)
 
 
 def below(limit: int, seed: int, purpose: int, who: int, count: int) -> int:
-    """A number from 0 to limit - 1 (the finalizer of splitmix64). `tools/native_chance.py` has it in machine words."""
+    """Return a number from 0 to `limit` - 1, using the splitmix64 finalizer.
+
+    `tools/native_chance.py` has an equivalent for the compiled build.
+    """
     x = seed * 0x9E3779B97F4A7C15 + purpose * 0xD1342543DE82EF95 + who * 0xA0761D6478BD642F + count * 0xE7037ED1A0B428DB
     x &= _MASK
     x = ((x ^ (x >> 30)) * 0xBF58476D1CE4E5B9) & _MASK
@@ -33,12 +36,12 @@ def below(limit: int, seed: int, purpose: int, who: int, count: int) -> int:
 
 
 def between(low: int, high: int, seed: int, purpose: int, who: int, count: int) -> int:
-    """A number from low to high, both included."""
+    """Return a number from `low` to `high`, inclusive."""
     if low == high:
         return low
     return low + below(high - low + 1, seed, purpose, who, count)
 
 
 def happens(percent_hundredths: int, seed: int, purpose: int, who: int, count: int) -> bool:
-    """Whether something that happens in so many of 10,000 cases happens in this one."""
+    """Return True with a probability of `percent_hundredths` in 10,000."""
     return percent_hundredths > 0 and below(10_000, seed, purpose, who, count) < percent_hundredths

@@ -1,4 +1,4 @@
-"""A client (8, dissertation 6.3): finds the leader, follows redirects, retries with the same serial number."""
+"""The state of simulated clients and their operations (section 8, dissertation 6.3)."""
 
 from typing import Final
 
@@ -9,10 +9,10 @@ RECENT: Final = 8
 
 
 class Operation:
-    """One operation of a client, from invocation to completion.
+    """One client operation, from invocation to completion.
 
-    `outcome` is pending, ok, refused (it did not happen) or timeout (nobody knows). `asked` lists the servers asked
-    since the last pause; `attempt` numbers the requests, so that an old timer is recognized.
+    `outcome` is "pending", "ok", "refused" (not executed) or "timeout" (unknown). `asked` lists the servers tried since
+    the last backoff. `attempt` numbers the requests, so that stale timers can be ignored.
     """
 
     __slots__ = (
@@ -49,7 +49,6 @@ class Operation:
         self.asked: tuple[ServerId, ...] = ()
 
     def copy(self) -> "Operation":
-        """The same operation, apart."""
         twin = Operation(self.command, self.read, self.to, self.invoked_at_us)
         twin.completed_at_us = self.completed_at_us
         twin.outcome = self.outcome
@@ -65,13 +64,13 @@ class Operation:
 
 
 class Client:
-    """A client process: at most one operation at a time, the leader it believes in, its last few operations."""
+    """A client with at most one pending operation, a cached leader and a list of recent operations."""
 
     __slots__ = ("leader", "name", "number", "operation", "recent", "retry", "serial_number", "timeout_us")
 
     def __init__(self, name: str, retry: bool, timeout_us: int) -> None:
         self.name = name
-        # Of clients that wait until the same instant, the one with the lowest number goes on first.
+        # Breaks ties between client timers that expire at the same time: the lowest number runs first.
         self.number = int(name[1:]) if name[1:].isdigit() else 0
         self.retry = retry
         self.timeout_us = timeout_us
@@ -81,7 +80,6 @@ class Client:
         self.recent: tuple[Operation, ...] = ()
 
     def copy(self) -> "Client":
-        """The same client, apart."""
         twin = Client.__new__(Client)
         twin.name = self.name
         twin.number = self.number
@@ -95,12 +93,12 @@ class Client:
 
     @property
     def pending(self) -> Operation | None:
-        """The operation that waits for an answer, if any."""
+        """The operation that is waiting for a response, if any."""
         operation = self.operation
         return operation if operation is not None and operation.outcome == "pending" else None
 
     def complete(self, operation: Operation, outcome: str, result: Result, time_us: int) -> None:
-        """End the operation."""
+        """Record the outcome of an operation and add it to the recent ones."""
         operation.outcome = outcome
         operation.result = result
         operation.completed_at_us = time_us

@@ -1,4 +1,4 @@
-"""How clients and servers talk: requests and answers take no simulated time and are never lost."""
+"""Communication between clients and servers. Requests and responses take no simulated time and are never lost."""
 
 from raft_core.event import ClientCompleted, ClientInvoked, ClientRedirected, ClientRetried
 from raft_core.ids import NOBODY, ServerId
@@ -11,11 +11,11 @@ from raft_core.sim.server import Server
 from raft_core.sim.world import CLIENT, World
 
 PAUSE_DIVISOR = 10
-"""A client that found no leader anywhere pauses for a tenth of its timeout before it asks again."""
+"""A client that finds no leader backs off for a tenth of its timeout before it retries."""
 
 
 def invoke(world: World, client: Client, operation: Operation) -> None:
-    """Issue an operation: to the server it names, else to the leader the client knows, else to the lowest up server."""
+    """Send an operation to its fixed target, or else to the cached leader, or else to the first server that is up."""
     client.operation = operation
     command = operation.command
     world.events.append(ClientInvoked(client.name, command.serial_number, command.words))
@@ -27,7 +27,7 @@ def invoke(world: World, client: Client, operation: Operation) -> None:
 
 
 def on_client_timer(world: World, name: str) -> None:
-    """A client waited long enough: it gives up, or asks again with the same serial number (8)."""
+    """Handle a client timeout: give up, or retry with the same serial number (section 8)."""
     client = world.own_client(name)
     operation = client.pending
     if operation is None:
@@ -48,7 +48,7 @@ def on_client_timer(world: World, name: str) -> None:
 
 
 def give_answers(world: World) -> None:
-    """Deliver what the servers answered, including what they answer to requests that follow from it."""
+    """Deliver the servers' responses to the clients, including responses to any follow-up requests."""
     while world.answers:
         answers = world.answers[:]
         world.answers.clear()
@@ -100,7 +100,7 @@ def _ask(world: World, client: Client, operation: Operation, target: ServerId) -
 
 
 def deliver_request(world: World, server: Server, name: str) -> None:
-    """Hand a client's pending operation to a server; a paused one reads it later."""
+    """Deliver a client's pending operation to a server, or queue it if the server is paused."""
     operation = world.clients[name].pending
     if operation is None or operation.server != server.id:
         return
@@ -130,7 +130,7 @@ def _wait(world: World, client: Client, operation: Operation, duration_us: int) 
 
 
 def _next_target(world: World, operation: Operation, hint: ServerId) -> ServerId:
-    """The hinted leader, else the next server that was not asked since the last pause."""
+    """Return the hinted leader, or else the next server not tried since the last backoff."""
     if hint and hint not in operation.asked:
         return hint
     for first in (operation.server + 1, 1):

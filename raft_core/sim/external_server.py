@@ -1,13 +1,13 @@
-"""What a server has beside its node when a program plays it: the program's state, and its timers."""
+"""The interface of a server that is run by an external program."""
 
 from abc import ABC, abstractmethod
 
 
 class ExternalServer(ABC):
-    """One server's player.
+    """The state and timers of one externally run server.
 
-    `trouble` says how it broke the rules of the conversation, and `forgotten` what it lost of its log in a crash though
-    that was on its disk. Both are "" while all is well.
+    `trouble` describes a violation of the program protocol. `forgotten` describes durable log entries that the program
+    lost in a crash. Both are normally empty.
     """
 
     __slots__ = ("forgotten", "trouble")
@@ -18,25 +18,25 @@ class ExternalServer(ABC):
 
     @abstractmethod
     def copy(self) -> "ExternalServer":
-        """The same player at the same moment, free to go another way."""
+        """Return an independent copy in the same state."""
 
     @abstractmethod
     def stopped(self, wiped: bool = False) -> "ExternalServer":
-        """What a crash leaves: the disk, or not even that."""
+        """Return the state after a crash: only the disk survives, or nothing if `wiped` is true."""
 
     @abstractmethod
     def due_us(self) -> int:
-        """When its next timer runs out on the server's own clock, or NEVER."""
+        """Return the local time at which the next timer expires, or NEVER."""
 
     @property
     @abstractmethod
     def due_timer(self) -> str:
-        """The name of that timer; "" when none runs."""
+        """The name of the next timer to expire, or "" if no timer is running."""
 
     @abstractmethod
     def delay(self, by_us: int) -> None:
-        """Let every timer run out later by so much on the server's own clock."""
+        """Postpone every timer by `by_us` of local time."""
 
     @abstractmethod
     def takes(self, input_: str) -> bool:
-        """Whether the player asked for a kind of input that not every player knows: snapshot, change."""
+        """Return whether the program opted in to an optional input type, such as "snapshot" or "change"."""

@@ -1,11 +1,11 @@
-"""The links between servers: which directions are cut, slow or lossy."""
+"""The state of the links between servers: which directions are cut, slow or lossy."""
 
 from raft_core.ids import ServerId
 from raft_core.sim.settings import Settings
 
 
 class Link:
-    """The habits of one direction, where they differ from the cluster's: None means the cluster's setting."""
+    """The overrides for one direction of a link. None selects the cluster's setting."""
 
     __slots__ = ("duplicate", "latency", "loss")
 
@@ -17,7 +17,7 @@ class Link:
         self.duplicate = duplicate
 
     def habits(self, settings: Settings) -> tuple[tuple[int, int], int, int]:
-        """Latency, loss and duplicates in a cluster of these settings."""
+        """Return the effective latency, loss rate and duplication rate."""
         return (
             settings.latency if self.latency is None else self.latency,
             settings.loss if self.loss is None else self.loss,
@@ -26,9 +26,9 @@ class Link:
 
 
 class Network:
-    """Immutable: a change makes a new one, so that every world of a timeline can keep its own.
+    """The state of all links. It is immutable, so that the worlds of a timeline can share it.
 
-    `is_plain` says that no link is cut or has its own latency or loss.
+    `is_plain` is true if no link is cut or has overrides.
     """
 
     __slots__ = ("_cut", "is_plain", "links")
@@ -40,31 +40,31 @@ class Network:
 
     @property
     def changed(self) -> list[tuple[ServerId, ServerId]]:
-        """The directions that are cut or have habits of their own, in order."""
+        """The directions that are cut or have overrides, sorted."""
         return [divmod(key, 10) for key in sorted({*self._cut, *self.links})]
 
     def is_cut(self, source: ServerId, target: ServerId) -> bool:
-        """Whether nothing sent from source reaches target."""
+        """Return whether the link from `source` to `target` is cut."""
         return source * 10 + target in self._cut
 
     def link(self, source: ServerId, target: ServerId) -> Link | None:
-        """The direction's own habits, None when it has none."""
+        """Return the overrides for one direction, or None."""
         return self.links.get(source * 10 + target) if self.links else None
 
     def cutting(self, source: ServerId, target: ServerId) -> "Network":
-        """The network with one direction cut."""
+        """Return a copy with one direction cut."""
         return Network(self._cut | {source * 10 + target}, self.links)
 
     def healing(self, source: ServerId, target: ServerId) -> "Network":
-        """The network with one direction whole."""
+        """Return a copy with one direction no longer cut."""
         return Network(self._cut - {source * 10 + target}, self.links)
 
     def changing(self, source: ServerId, target: ServerId, link: Link) -> "Network":
-        """The network with habits of its own for one direction."""
+        """Return a copy with the given overrides for one direction."""
         return Network(self._cut, {**self.links, source * 10 + target: link})
 
     def restored(self, source: ServerId, target: ServerId) -> "Network":
-        """The network with one direction as the cluster's settings have it, and not cut."""
+        """Return a copy in which one direction is not cut and has no overrides."""
         key = source * 10 + target
         return Network(self._cut - {key}, {other: link for other, link in self.links.items() if other != key})
 

@@ -1,4 +1,4 @@
-"""Programs that play the servers instead of this package's protocol, in one cluster after the other."""
+"""The interface of external programs that run the servers in place of the built-in protocol."""
 
 from abc import ABC, abstractmethod
 
@@ -7,16 +7,16 @@ from raft_core.sim.world import ExternalCluster
 
 
 class Players(ABC):
-    """Who plays the servers of one cluster after the other."""
+    """A factory for clusters whose servers are run by external programs."""
 
     @abstractmethod
     def fit(self, scenario: Scenario) -> Scenario:
-        """A scenario without the settings that mean nothing to them."""
+        """Return the scenario without the settings that the programs do not support."""
 
     @abstractmethod
     def begin(self) -> ExternalCluster:
-        """Who plays the servers of a cluster that is about to begin."""
+        """Return the external implementation of a new cluster."""
 
     @abstractmethod
     def contradiction(self) -> str:
-        """Give all of them the same input again, and say where an answer differs; "" when none does."""
+        """Replay all inputs and describe the first response that differs. Return "" if none does."""

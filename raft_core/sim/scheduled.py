@@ -1,7 +1,7 @@
-"""What is to happen on a branch by plan: interventions that come in their time, without anybody's hand.
+"""Interventions that are scheduled to run automatically on a branch.
 
-A lesson plans the fault that a design has to stand. What is planned is done like any other intervention and recorded
-like one, so that a trace needs no plan to be executed again.
+Lessons schedule the faults that a design must survive. A scheduled intervention is applied and recorded like any other,
+so a trace can be replayed without the schedule.
 """
 
 from collections.abc import Sequence
@@ -12,7 +12,7 @@ from raft_core.sim.intervention import Intervention
 
 @dataclass(slots=True, frozen=True)
 class Planned:
-    """An intervention and its time. `done_at` is the position it became, or at which it was refused."""
+    """An intervention and its due time. `done_at` is the position at which it was applied or refused."""
 
     time_us: int
     intervention: Intervention
@@ -21,7 +21,7 @@ class Planned:
 
 @dataclass(slots=True, frozen=True)
 class Plan:
-    """Interventions in order of time, planned at position `since` by `who`."""
+    """Interventions in chronological order, scheduled by `who` at position `since`."""
 
     since: int
     who: str
@@ -29,28 +29,28 @@ class Plan:
 
 
 class ScheduledInterventions:
-    """The plans of one branch. Only the newest counts; older ones are kept for branches that leave before it."""
+    """The plans of one branch. Only the newest is active; older ones are kept for forks from earlier positions."""
 
     def __init__(self, plans: Sequence[Plan] = ()) -> None:
         self._plans = list(plans)
 
     def plan(self, plan: Plan) -> None:
-        """Replace the plan from a position on."""
+        """Activate a plan, replacing any that were made at or after its position."""
         self._plans = [*[known for known in self._plans if known.since < plan.since], plan]
 
     @property
     def who(self) -> str:
-        """Who made the newest plan."""
+        """The author of the active plan."""
         return self._plans[-1].who if self._plans else ""
 
     @property
     def left(self) -> tuple[Planned, ...]:
-        """What is still to come."""
+        """The interventions that are still pending."""
         return tuple(item for item in self._plans[-1].items if item.done_at is None) if self._plans else ()
 
     @property
     def next(self) -> Planned | None:
-        """What comes first."""
+        """The next pending intervention, if any."""
         if self._plans:
             for item in self._plans[-1].items:
                 if item.done_at is None:
@@ -58,13 +58,13 @@ class ScheduledInterventions:
         return None
 
     def done(self, planned: Planned, position: int) -> None:
-        """It happened, or was refused, at a position."""
+        """Mark an intervention as applied or refused at `position`."""
         newest = self._plans[-1]
         items = tuple(replace(item, done_at=position) if item is planned else item for item in newest.items)
         self._plans[-1] = replace(newest, items=items)
 
     def at(self, position: int) -> "ScheduledInterventions":
-        """The plans as they stood at a position."""
+        """Return the plans as they were at `position`."""
         return ScheduledInterventions([_as_of(plan, position) for plan in self._plans if plan.since <= position])
 
 

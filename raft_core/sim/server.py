@@ -1,4 +1,4 @@
-"""A machine in the simulated world: a node together with its process, its clock and its disk."""
+"""A simulated machine (a node with its process, clock and disk), and messages in flight."""
 
 from typing import Final
 
@@ -13,10 +13,10 @@ FULL: Final = "full"
 
 
 class Flight:
-    """A message on its way. `deliver_at_us` is NEVER while it is held (network=manual).
+    """A message in flight. `deliver_at_us` is NEVER while it is held (network=manual).
 
-    `order` is its place among what arrives at one instant, or is held: that of its number, and a copy's right behind
-    the original. Flights are shared between worlds and never change once they are under way.
+    `order` sorts messages that are held or arrive at the same time: by number, with a duplicate immediately after its
+    original. Flights are shared between worlds and must not be modified.
     """
 
     __slots__ = ("deliver_at_us", "message", "number", "order", "sent_at_position", "sent_at_us")
@@ -38,22 +38,23 @@ class Flight:
         self.order = order or number << 32
 
     def arriving(self, deliver_at_us: int) -> "Flight":
-        """The same message, with another time of arrival."""
+        """Return a copy with a different arrival time."""
         return Flight(self.number, self.message, self.sent_at_us, deliver_at_us, self.sent_at_position, self.order)
 
     def second(self, number: int, deliver_at_us: int) -> "Flight":
-        """Another copy of the same message, under a number of its own."""
+        """Return a duplicate with its own number and arrival time."""
         order = self.order >> 32 << 32 | number
         return Flight(number, self.message, self.sent_at_us, deliver_at_us, self.sent_at_position, order)
 
 
 class Server:
-    """A node and what surrounds it. `sent` counts the messages sent to each other server, as keys for chance.
+    """A node with its process, clock and disk.
 
-    The own clock shows `clock_anchor_local_us` at world time `clock_anchor_us` and runs at `clock_percent` of it.
-    `disk` says why the disk takes no writes, and is empty while it does. While the process is paused, `mailbox` gathers
-    the messages that arrive, `requests` the clients that ask, and `finished` the writes that the disk completed.
-    `external` is None for a server that runs the protocol itself.
+    `sent` counts the messages sent to each server, and is a key for random draws. The local clock reads
+    `clock_anchor_local_us` at world time `clock_anchor_us` and runs at `clock_percent` of world time. `disk` is the
+    disk's failure mode, or "" while it works. While the process is paused, `mailbox` queues incoming messages,
+    `requests` client requests, and `finished` completed writes. `external` is None if the server runs the built-in
+    protocol.
     """
 
     __slots__ = (
@@ -92,7 +93,6 @@ class Server:
         self.external: ExternalServer | None = None
 
     def copy(self) -> "Server":
-        """The same machine, apart."""
         twin = Server.__new__(Server)
         twin.id = self.id
         twin.node = self.node.copy()
@@ -113,30 +113,30 @@ class Server:
 
     @property
     def runs(self) -> bool:
-        """Whether its process does anything at all."""
+        """Whether the process is up and not paused."""
         return self.up and not self.paused
 
     def local_us(self, time_us: int) -> int:
-        """What the own clock shows at a world time."""
+        """Convert a world time to the server's local time."""
         if self.clock_percent == 100:
             return self.clock_anchor_local_us + time_us - self.clock_anchor_us
         return self.clock_anchor_local_us + (time_us - self.clock_anchor_us) * self.clock_percent // 100
 
     def world_us(self, local_us: int) -> int:
-        """The first world time at which the own clock shows `local_us`."""
+        """Return the earliest world time at which the local clock reads `local_us`."""
         ahead = local_us - self.clock_anchor_local_us
         if self.clock_percent == 100:
             return self.clock_anchor_us + ahead
         return self.clock_anchor_us - (-ahead * 100 // self.clock_percent)
 
     def set_clock(self, percent: int, time_us: int) -> None:
-        """Let the own clock run at another rate from now on."""
+        """Change the clock rate, starting at `time_us`."""
         self.clock_anchor_local_us = self.local_us(time_us)
         self.clock_anchor_us = time_us
         self.clock_percent = percent
 
     def due_us(self) -> int:
-        """The world time at which the next of its timers runs out, or NEVER."""
+        """Return the world time at which the next timer expires, or NEVER."""
         if self.external is not None:
             deadline = self.external.due_us()
             return deadline if deadline == NEVER else self.world_us(deadline)

@@ -1,4 +1,4 @@
-"""The settings of a cluster: the keys of a script's `cluster` line."""
+"""Cluster settings (the keys of a script's `cluster` line) and scenarios."""
 
 from dataclasses import dataclass, field, replace
 from typing import Any, Final, TypeAlias
@@ -8,15 +8,15 @@ from raft_core.reaction import Options
 from raft_core.units import format_duration, format_percent, format_range, parse_duration, parse_percent, parse_range
 
 EDITION: Final = 2
-"""The edition of new runs. `raft_core.edition` holds how earlier ones decided."""
+"""The edition of the rules that new runs use. `raft_core.edition` has the rules of earlier editions."""
 
 Range: TypeAlias = tuple[int, int]
-"""Lowest and highest value, in microseconds."""
+"""A minimum and a maximum, in microseconds."""
 
 
 @dataclass(slots=True, frozen=True)
 class Settings:
-    """What can be set of a cluster. Times in microseconds, probabilities in hundredths of a percent."""
+    """The settings of a cluster. Times are in microseconds, probabilities in hundredths of a percent."""
 
     seed: int = 1
     timing: str = "lan"
@@ -43,7 +43,7 @@ class Settings:
 
     @property
     def options(self) -> Options:
-        """The part that the protocol looks at."""
+        """The subset of the settings that the protocol reads."""
         return Options(
             self.election_timeout,
             self.heartbeat,
@@ -81,7 +81,7 @@ TIMINGS: Final[dict[str, dict[str, Any]]] = {
         "fsync": (1_000, 5_000),
     },
 }
-"""The presets of `timing=`: what each sets."""
+"""The values that each `timing=` preset sets."""
 
 SETTING_KINDS: Final = {
     "seed": "seed",
@@ -107,18 +107,18 @@ SETTING_KINDS: Final = {
     "timers": "auto|manual",
     "variant": "names",
 }
-"""The keys of the `cluster` line, in the order in which they are written, and what each takes."""
+"""The value type of each key of the `cluster` line, in formatting order."""
 
 _LIMITS: Final = {"seed": (0, 2**63 - 1), "count": (1, 10_000), "off|count": (1, 10_000), "count0": (0, 10_000)}
-"""The lowest and highest whole number that each kind takes."""
+"""The minimum and maximum of each integer value type."""
 
 CLIENT_TIMEOUT_US: Final = {"lan": 500_000, "classroom": 5_000_000, "wan": 500_000}
 
 
 def changed(settings: Settings, pairs: tuple[tuple[str, str], ...]) -> Settings:
-    """The settings with some keys changed, values as a script writes them.
+    """Return the settings with `pairs` applied. Values are in script syntax.
 
-    `timing` sets its whole preset; keys after it override. Raises ValueError with what would be legal.
+    `timing` applies a whole preset, which later keys override. Raises ValueError for an invalid key or value.
     """
     for key, text in pairs:
         fields: dict[str, Any] = {key: parse_setting(key, text)}
@@ -129,12 +129,12 @@ def changed(settings: Settings, pairs: tuple[tuple[str, str], ...]) -> Settings:
 
 
 def parse_setting(key: str, text: str) -> "int | bool | str | Range | tuple[str, ...]":
-    """The value of one key. Raises ValueError that says what would be legal."""
+    """Parse the value of one setting. Raises ValueError with a message that lists the valid values."""
     kind = SETTING_KINDS.get(key)
     if kind is None:
         raise ValueError(f"{key!r} is not a setting; settings are {', '.join(SETTING_KINDS)}")
     if kind == "range" or kind == "duration":
-        # A timer that runs out at once would be due again at the same instant, for ever.
+        # A timer with a zero timeout would fire again at the same instant, forever.
         if key in ("election_timeout", "heartbeat") and parse_range(text)[0] == 0:
             raise ValueError(f"{text!r} leaves {key} no time; write 1us or more")
         return parse_range(text) if kind == "range" else parse_duration(text)
@@ -156,7 +156,7 @@ def parse_setting(key: str, text: str) -> "int | bool | str | Range | tuple[str,
 
 
 def format_setting(settings: Settings, key: str) -> str:
-    """The value of one key as a script writes it."""
+    """Format the value of one setting in script syntax."""
     value = getattr(settings, key)
     kind = SETTING_KINDS[key]
     if kind == "range":
@@ -174,7 +174,7 @@ def format_setting(settings: Settings, key: str) -> str:
 
 @dataclass(slots=True, frozen=True)
 class ServerStart:
-    """A server's state at position 0: `log` lists the terms of its entries after the snapshot (index, term)."""
+    """A server's initial state. `log` lists the terms of the entries after `snapshot`, an (index, term) pair."""
 
     server: ServerId
     term: int
@@ -187,7 +187,7 @@ class ServerStart:
 
 @dataclass(slots=True, frozen=True)
 class ClientStart:
-    """A client's habits: whether it retries, and after how many microseconds without an answer."""
+    """A client's initial options: whether it retries, and its request timeout."""
 
     name: str
     retry: bool = True
@@ -196,10 +196,9 @@ class ClientStart:
 
 @dataclass(slots=True, frozen=True)
 class Scenario:
-    """Everything that a cluster begins with.
+    """The initial state and settings of a cluster.
 
-    `edition` says which version of the rules runs it. The same cluster under another edition counts as equal, so that
-    a saved run still belongs to its lesson.
+    `edition` selects the version of the rules. Comparisons ignore it, so that a saved run still matches its lesson.
     """
 
     servers: tuple[ServerId, ...]

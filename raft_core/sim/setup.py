@@ -1,4 +1,4 @@
-"""The world at position 0."""
+"""Construction of the initial world from a scenario."""
 
 from dataclasses import replace
 
@@ -16,9 +16,9 @@ from raft_core.snapshot import Snapshot
 
 
 def initial_world(scenario: Scenario, rules_for: RulesFor, players: Players | None = None) -> World:
-    """The cluster as the scenario describes it, with every timer armed. Raises ValueError for an unknown variant.
+    """Build the world at position 0, with all timers started. Raises ValueError for an unknown variant.
 
-    With players, they play the servers, which begin empty whatever state the scenario gives them.
+    If `players` run the servers, the servers start empty and the scenario's initial states are ignored.
     """
     if players is not None:
         scenario = replace(players.fit(scenario), starts=())
@@ -39,7 +39,7 @@ def initial_world(scenario: Scenario, rules_for: RulesFor, players: Players | No
 
 
 def seeded_entry(index: int, term: int) -> Entry:
-    """The entry of a starting state: equal (index, term) means an equal entry."""
+    """Return the log entry for an initial state. The same index and term always give an equal entry."""
     return Entry(term, COMMAND, Command("put", f"e{index}", f"t{term}"))
 
 
@@ -61,7 +61,7 @@ def _server(start: ServerStart, configuration: Configuration, starts: tuple[Serv
 
 
 def _known_term(starts: tuple[ServerStart, ...], index: int) -> int:
-    """The term of an entry that a snapshot replaced: another server's where one holds it, else the snapshot's."""
+    """Return the term of a compacted entry, from a server that has it committed or else from a snapshot."""
     for start in starts:
         base = start.snapshot[0]
         if base < index <= base + len(start.log) and index <= max(start.commit, base):

@@ -1,4 +1,4 @@
-"""What a server does first: when it begins, when it comes back from a crash, and when its timers may run again."""
+"""Handlers that start a server's timers: at startup, after a crash, and when timers are re-enabled."""
 
 from raft_core.ids import NOBODY
 from raft_core.reaction import Reaction
@@ -6,14 +6,15 @@ from raft_core.role import LEADER, Leader
 
 
 def wait_for_a_leader(reaction: Reaction, _: None) -> None:
-    """What a server does when it begins (5.2)."""
+    """Start the election timer of a new server (5.2)."""
     reaction.arm_election_timer()
 
 
 def come_back(reaction: Reaction, _: None) -> None:
-    """What a server does after a crash (5.2).
+    """Start the election timer after a crash (5.2).
 
-    It does not know whether it heard a leader just before it stopped; with leases, that leader relies on it (6.4.1).
+    With leader stickiness, the server assumes that it has just heard from a leader, because that leader's lease may
+    depend on it (dissertation 6.4.1).
     """
     reaction.arm_election_timer()
     if reaction.options.leader_stickiness:
@@ -21,7 +22,7 @@ def come_back(reaction: Reaction, _: None) -> None:
 
 
 def start_timers(reaction: Reaction, _: None) -> None:
-    """Start the timers that go with its role, after they stood still."""
+    """Start the timers of the server's current role after timers were disabled."""
     if reaction.node.role.kind == LEADER:
         reaction.arm_heartbeat_timer()
         if reaction.options.check_quorum:

@@ -1,4 +1,4 @@
-"""One step of the world: the next thing that is due, or an intervention."""
+"""A single simulation step, caused by the next scheduled item or by an intervention."""
 
 from dataclasses import dataclass
 from heapq import heappop
@@ -26,19 +26,19 @@ BY_INTERVENTION: Final = 5
 
 
 class HasDirective(Protocol):
-    """What an intervention is to a cause: something that can be written down."""
+    """The part of an intervention's interface that `Cause` needs."""
 
     @property
     def directive(self) -> str:
-        """Its line of Raft script."""
+        """The intervention as a line of Raft script."""
 
 
 @dataclass(slots=True, eq=False)
 class Cause:
-    """Why a step happened. `position` is the step that sent the message, armed the timer or issued the write.
+    """The cause of a step. `position` is the step that sent the message, started the timer or issued the write.
 
-    `number` is the message's, or the write's; `timer` is election, heartbeat, check-quorum or transfer;
-    `settled_from_us` is the time from which timers stood still (settle), else NEVER.
+    `number` identifies the message or write. `timer` is "election", "heartbeat", "check-quorum" or "transfer".
+    `settled_from_us` is the time from which `settle` froze the timers, or NEVER.
     """
 
     kind: int
@@ -70,18 +70,18 @@ class Cause:
 
     @property
     def directive(self) -> str:
-        """The intervention as a line of Raft script; "" for any other cause."""
+        """The intervention as a line of Raft script, or "" for any other cause."""
         return self.intervention.directive if self.intervention is not None else ""
 
 
 UNTOLD: Final = Cause(START, NOBODY, 0)
 UNTOLD_INTERVENTION: Final = Cause(BY_INTERVENTION, NOBODY, 0)
-"""What stands for a cause where nobody wants to know it."""
+"""Placeholder causes for worlds that do not record causes."""
 
 
 @dataclass(slots=True, eq=False)
 class Step:
-    """What one step did. `position` counts steps from 1; position 0 is the initial world."""
+    """The cause and events of one step. Positions count steps from 1; position 0 is the initial world."""
 
     position: int
     time_us: int
@@ -90,12 +90,12 @@ class Step:
 
     @property
     def is_settling(self) -> bool:
-        """Whether timers stood still for it."""
+        """Whether the step is part of a `settle`, which freezes the timers."""
         return self.cause.settled_from_us != NEVER
 
     @property
     def interesting(self) -> bool:
-        """Whether any of its events is of a kind worth stopping at."""
+        """Whether stepping should stop at any of the step's events."""
         for event in self.events:
             if event.interesting:
                 return True
@@ -103,19 +103,19 @@ class Step:
 
 
 def advance(world: World) -> Step:
-    """Let the next thing happen, in place. Raises IndexError when nothing is due (see World.next_us)."""
+    """Run the next step in place. Raises IndexError if nothing is scheduled (see `World.next_us`)."""
     if world.next_us() == NEVER:
         raise IndexError("nothing is due")
     return happen(world)
 
 
 def happen(world: World) -> Step:
-    """Carry out the front of the queue, which must be due (`World.next_us` says so)."""
+    """Run the first item in the queue. The caller must first call `World.next_us`, which drops stale timers."""
     return _carry_out(world, heappop(world.queue))
 
 
 def settle_one(world: World, now_us: int) -> Step:
-    """Deliver or persist whatever is first in flight, while every server's timers stand still."""
+    """Deliver the next message or complete the next write, with all server timers frozen."""
     world.wait_until(now_us)
     from_us = max(now_us, world.time_us)
     happening = world.take_in_flight()
@@ -152,21 +152,21 @@ def _carry_out(world: World, happening: Happening) -> Step:
 
 
 def begin(world: World, time_us: int) -> None:
-    """Start a step: the next position, at a time."""
+    """Start a step at the next position and the given time."""
     world.position += 1
     world.time_us = time_us
     world.events = []
 
 
 def finish(world: World, cause: Cause) -> Step:
-    """End a step: clients hear what servers answered."""
+    """Deliver pending responses to the clients and return the completed step."""
     if world.answers:
         give_answers(world)
     return Step(world.position, world.time_us, cause, world.events)
 
 
 def arrive(world: World, flight: Flight) -> Cause:
-    """A message reaches its target: a stopped one loses it, a paused one reads it later."""
+    """Deliver a message. It is dropped if the target is down, and queued if the target is paused."""
     number, message = flight.number, flight.message
     server = message.target
     target = world.server(server)
@@ -184,7 +184,7 @@ def arrive(world: World, flight: Flight) -> Cause:
 
 
 def expire(world: World, server: ServerId) -> Cause:
-    """A timer runs out by hand: a leader's heartbeat interval, else the election timeout."""
+    """Fire a leader's heartbeat timer, or any other server's election timer."""
     node = world.server(server).node
     leads = node.role.kind == LEADER
     cause = Cause(BY_TIMER, server, node.timer_armed_at_position, timer="heartbeat" if leads else "election")
@@ -204,7 +204,7 @@ def _timer(world: World, server: ServerId) -> Cause:
 
 
 def _timer_name(machine: Server, now_us: int) -> str:
-    """Which of a server's timers has run out; the order is the one in which a leader looks at them."""
+    """Return the name of the expired timer, checking in the same order as the leader's timer handler."""
     if machine.external is not None:
         return machine.external.due_timer
     node = machine.node
@@ -217,7 +217,7 @@ def _timer_name(machine: Server, now_us: int) -> str:
 
 def _written(world: World, server: ServerId, write: Write) -> Cause:
     if world.server(server).paused:
-        # The data is safe; the process learns of it when it resumes.
+        # The write is durable, but the process is not notified until it resumes.
         machine = world.own(server)
         if machine.external is None:
             machine.node.disk = write.state

@@ -1,4 +1,4 @@
-"""The steps of a branch. Only the newest are kept: older ones are taken again when somebody asks for them."""
+"""The steps of a branch. Only the newest are stored, and older ones are recomputed on demand."""
 
 from collections.abc import Callable, Iterator, Sequence
 from typing import Final, overload
@@ -6,11 +6,11 @@ from typing import Final, overload
 from raft_core.sim.step import Step
 
 BLOCK: Final = 64
-"""Who asks for an old step probably asks for its neighbours next, so that many are taken again together."""
+"""The number of old steps that are recomputed together, since neighbouring steps are usually requested next."""
 
 
 class StepHistory(Sequence[Step]):
-    """Steps by number, from 0. `take_again` returns those from one number to before another."""
+    """A sequence of steps, indexed from 0. `take_again(start, stop)` recomputes discarded steps."""
 
     __slots__ = ("_block", "_block_from", "_forgotten", "_kept", "_take_again")
 
@@ -22,11 +22,10 @@ class StepHistory(Sequence[Step]):
         self._block_from = 0
 
     def append(self, step: Step) -> None:
-        """Add the newest step."""
         self._kept.append(step)
 
     def forget_until(self, number: int) -> None:
-        """Keep no step before this one."""
+        """Discard the stored steps before index `number`."""
         if number > self._forgotten:
             del self._kept[: number - self._forgotten]
             self._forgotten = number

@@ -1,8 +1,7 @@
-"""The history of a simulation, with every branch that was ever taken.
+"""The history of a simulation, including all of its branches.
 
-A recording is a scenario, the interventions with their positions, and a length; everything else follows from it. The
-timeline keeps the worlds it passed, so that looking back costs nothing; over a cap it thins them and runs again from
-the nearest one kept.
+A run is fully determined by its scenario, its interventions with their positions, and its length. The timeline caches
+past worlds for fast scrubbing. Above a limit it discards most of them, and replays from the nearest cached one.
 """
 
 from collections.abc import Callable, Iterator, Sequence
@@ -30,10 +29,10 @@ LONGEST_SETTLE: Final = 10_000
 
 @dataclass(slots=True, frozen=True)
 class Recorded:
-    """An intervention as it is recorded: the position it became, the time, and who did it.
+    """A recorded intervention with its position, time and author.
 
-    A `settle` takes as many positions as it takes; `position` is its first, and `intervention` is None. `count` says
-    how many it took when it was left before all came to rest.
+    For a `settle`, which can span several steps, `intervention` is None and `position` is the first step. `count` is
+    the number of steps if it ended before the cluster had settled.
     """
 
     position: int
@@ -44,7 +43,7 @@ class Recorded:
 
     @property
     def directive(self) -> str:
-        """Its line of Raft script."""
+        """The record as a line of Raft script."""
         if self.intervention is not None:
             return self.intervention.directive
         return "settle" if self.count is None else f"settle {self.count}"
@@ -52,11 +51,11 @@ class Recorded:
 
 @dataclass(slots=True, eq=False)
 class Branch:
-    """One line of history: shared with `parent` up to `fork_position`, its own afterwards.
+    """A line of history that is shared with `parent` up to `fork_position`.
 
-    `steps[i]` is the step of position fork_position + 1 + i, and `last_position` that of the newest. `now_us` is the
-    time reached, which may be later than the last step's. `settled_from` says of each step of a `settle` from when on
-    timers stood still.
+    `steps[i]` is the step at position `fork_position + 1 + i`, and `last_position` is the position of the newest step.
+    `now_us` is the current time, which may be later than the last step. `settled_from` maps each step of a `settle` to
+    the time from which timers were frozen.
     """
 
     id: str
@@ -72,7 +71,7 @@ class Branch:
 
 
 class Timeline:
-    """Branches of worlds. A branch keeps its newest `keep` / 2 worlds at least, and some of the older ones."""
+    """A tree of branches. Each caches at least its newest `keep / 2` worlds, and some older ones."""
 
     def __init__(
         self, scenario: Scenario, rules_for: RulesFor, keep: int = KEEP, players: Players | None = None
@@ -85,7 +84,7 @@ class Timeline:
         self._begin(MAIN, None, self.start)
 
     def __getstate__(self) -> tuple[object, ...]:
-        """What a saved timeline consists of: few of the worlds. All others, and the steps, follow from them."""
+        """Return the state to pickle. Most worlds and all steps are omitted, because they can be recomputed."""
         branches = [
             (
                 branch.id,
@@ -117,10 +116,10 @@ class Timeline:
             branch.steps.forget_until(last_position - branch.fork_position)
         self.start = self.branches[MAIN].worlds[0]
 
-    # Going forward.
+    # Advancing.
 
     def advance(self, branch: Branch, until_us: int) -> Step | None:
-        """The next step that is due at or before a time; None when there is none, and then that time is reached."""
+        """Run the next step that is due by `until_us`. If there is none, advance the clock and return None."""
         edge = branch.worlds[branch.last_position]
         due = edge.next_us()
         if due == NEVER or due > until_us:
@@ -129,12 +128,12 @@ class Timeline:
         return self._extend(branch, edge, happen)
 
     def next_due_us(self, branch: Branch) -> int:
-        """When the next step is due, or NEVER."""
-        # Asking moves alarms, and a run must not depend on how often somebody asked.
+        """Return the time at which the next step is due, or NEVER."""
+        # `next_us` reschedules alarms. Call it on a copy, so that a run does not depend on how often it is queried.
         return branch.worlds[branch.last_position].copy().next_us()
 
     def intervene(self, branch: Branch, intervention: Intervention, who: str = "") -> Step | Refusal:
-        """Carry out an intervention at the branch's edge, now; a refused one leaves no trace."""
+        """Apply and record an intervention at the end of the branch. A refused intervention is not recorded."""
         edge = branch.worlds[branch.last_position]
         refusal = intervention.refusal(edge)
         if refusal is not None:
@@ -144,9 +143,9 @@ class Timeline:
         return step
 
     def settle(self, branch: Branch, count: int | None = None) -> Iterator[Step]:
-        """With all timers frozen, deliver and persist until nothing is in flight, or so many times.
+        """Deliver messages and complete writes with all timers frozen, until none remain or for `count` steps.
 
-        Raises RuntimeError when it does not come to rest.
+        Raises RuntimeError if the cluster does not settle.
         """
         if self.edge(branch).is_settled():
             return
@@ -155,7 +154,7 @@ class Timeline:
             step = self._extend(branch, self.edge(branch), partial(settle_one, now_us=branch.now_us))
             branch.settled_from[step.position] = step.cause.settled_from_us
             is_settled = self.edge(branch).is_settled()
-            # Noted with every step, since the caller may stop after any of them.
+            # Update the record after every step, because the caller may stop iterating at any point.
             branch.recorded[record.position] = record if is_settled else replace(record, count=taken)
             yield step
             if is_settled:
@@ -164,7 +163,7 @@ class Timeline:
             raise RuntimeError(f"settle did not come to rest within {LONGEST_SETTLE} steps")
 
     def fork(self, branch: Branch, position: int) -> Branch:
-        """A new branch that shares history up to a position. Raises IndexError for a position that is not there."""
+        """Create a branch that shares history up to `position`. Raises IndexError if that is out of range."""
         if not 0 <= position <= branch.last_position:
             raise IndexError(f"branch {branch.id} has positions 0 to {branch.last_position}, not {position}")
         origin = branch
@@ -174,16 +173,16 @@ class Timeline:
         identity = _letter(len(self.branches) - 1)
         return self._begin(identity, origin, world)
 
-    # Looking back.
+    # Reading the history.
 
     def step(self, branch: Branch, position: int) -> Step | None:
-        """The step that led to a position; None for position 0."""
+        """Return the step that led to `position`, or None for position 0."""
         while position <= branch.fork_position and branch.parent is not None:
             branch = branch.parent
         return branch.steps[position - branch.fork_position - 1] if position > branch.fork_position else None
 
     def steps(self, branch: Branch) -> list[Step]:
-        """Every step of a branch from position 1 on, inherited ones included."""
+        """Return all steps of a branch, including inherited ones."""
         own = branch.steps[:]
         until = branch.fork_position
         while branch.parent is not None:
@@ -193,7 +192,7 @@ class Timeline:
         return own
 
     def recorded(self, branch: Branch) -> list[Recorded]:
-        """Every intervention of a branch, inherited ones included."""
+        """Return all recorded interventions of a branch, including inherited ones."""
         own, until = list(branch.recorded.values()), branch.fork_position
         while branch.parent is not None:
             branch = branch.parent
@@ -203,14 +202,14 @@ class Timeline:
 
     @staticmethod
     def _recorded_until(branch: Branch, position: int) -> list[Recorded]:
-        """The recorded interventions of a branch up to a fork, which may be in the middle of a settle."""
+        """Return a branch's recorded interventions up to a fork, which may be in the middle of a settle."""
         found = [record for record in branch.recorded.values() if record.position <= position]
         if found and position + 1 not in branch.recorded and position + 1 in branch.settled_from:
             found[-1] = replace(found[-1], count=position + 1 - found[-1].position)
         return found
 
     def world(self, branch: Branch, position: int) -> World:
-        """The world at a position, which must not be changed. Raises IndexError for one that is not there."""
+        """Return the world at `position`, which must not be modified. Raises IndexError if that is out of range."""
         if not 0 <= position <= branch.last_position:
             raise IndexError(f"branch {branch.id} has positions 0 to {branch.last_position}, not {position}")
         while position < branch.fork_position and branch.parent is not None:
@@ -219,9 +218,9 @@ class Timeline:
         return kept if kept is not None else self._run_again(branch, position)
 
     def stretch(self, branch: Branch, first: int, last: int) -> tuple[list[World], list[Step]]:
-        """The worlds at the positions first to last, which must be a branch's own, and the steps from each to the next.
+        """Return the worlds at positions `first` to `last`, and the steps between them.
 
-        The worlds share what did not change.
+        The positions must not be inherited from the parent branch. The worlds share their unchanged parts.
         """
         kept = [branch.worlds[position] for position in range(first, last + 1) if position in branch.worlds]
         if len(kept) > last - first:
@@ -234,7 +233,7 @@ class Timeline:
         return worlds, steps
 
     def explain(self, branch: Branch, position: int) -> list[Verdict]:
-        """Every decision of a step with its reasons, by taking the step again and listening. Empty at position 0."""
+        """Replay a step with a listener and return the verdict of each decision. Position 0 has none."""
         if position == 0:
             return []
         world = self.world(branch, position - 1).copy()
@@ -244,7 +243,7 @@ class Timeline:
         return self._listener.verdicts
 
     def again(self, branch: Branch) -> Iterator[tuple[World, World]]:
-        """The worlds before and after each step of a branch, from the first on, with every step taken once more."""
+        """Replay a branch from the start, yielding the worlds before and after each step."""
         world = self.start
         for _ in range(branch.last_position):
             before, world = world, world.copy()
@@ -252,11 +251,11 @@ class Timeline:
             yield before, world
 
     def edge(self, branch: Branch) -> World:
-        """The newest world of a branch."""
+        """Return the newest world of a branch."""
         return branch.worlds[branch.last_position]
 
     def _begin(self, identity: str, parent: Branch | None, world: World) -> Branch:
-        """A branch that leaves its parent at a world; or the first one."""
+        """Create a branch that starts at `world`. `parent` is None for the main branch."""
         position = world.position
 
         def take_again(first: int, until: int) -> list[Step]:
@@ -270,7 +269,7 @@ class Timeline:
         return branch
 
     def _run_again(self, branch: Branch, position: int) -> World:
-        """Reach a position whose world was thinned out, from the nearest one kept before it."""
+        """Recompute a discarded world by replaying from the nearest earlier cached one."""
         nearest = position - position % KEEP_EVERY
         if nearest not in branch.worlds:
             nearest = max(kept for kept in branch.worlds if kept <= position)
@@ -278,14 +277,14 @@ class Timeline:
         while world.position < position:
             self._take_again(branch, world)
             if world.position % KEEP_EVERY == 0:
-                # Few worlds are saved. A viewer who looks here will probably look at the next ones, too.
+                # Checkpoints contain few worlds. Cache this one, since nearby positions are usually requested next.
                 branch.worlds[world.position] = world
                 world = world.copy()
         return world
 
     @staticmethod
     def _take_again(branch: Branch, world: World) -> Step:
-        """Take the step after a world in place, as the branch took it."""
+        """Replay in place the branch's step that follows `world`."""
         position = world.position + 1
         while position <= branch.fork_position and branch.parent is not None:
             branch = branch.parent
@@ -307,20 +306,20 @@ class Timeline:
         return step
 
     def _thin(self, branch: Branch) -> None:
-        """Keep the newest worlds and steps, and one in KEEP_EVERY of the older worlds."""
+        """Discard old steps, and all but one in KEEP_EVERY of the old worlds."""
         dense = branch.last_position - self._keep // 2
         branch.worlds = {
             position: world
             for position, world in branch.worlds.items()
             if position > dense or position % KEEP_EVERY == 0 or position == branch.fork_position
         }
-        # To take the steps of programs again, they would have to be asked again.
+        # Keep the steps of external programs: replaying them would mean querying the programs again.
         if self.start.external is None:
             branch.steps.forget_until(dense - branch.fork_position)
 
 
 class Lineage(Sequence[Step]):
-    """The steps of a branch from position 1 on, inherited ones included. It looks up no more than is asked for."""
+    """A lazy sequence of all steps of a branch, including inherited ones."""
 
     def __init__(self, timeline: Timeline, branch: Branch) -> None:
         self._timeline = timeline
@@ -345,7 +344,7 @@ class Lineage(Sequence[Step]):
 
 
 def _letter(number: int) -> str:
-    """A, B, ... Z, AA, AB, ..."""
+    """Return the branch ID for a zero-based number: A, B, ... Z, AA, AB and so on."""
     letters = ""
     number += 1
     while number:

@@ -1,7 +1,6 @@
-"""The whole simulated world at one position, and the means to change it.
+"""The complete state of the simulation at one position, and the operations that change it.
 
-Mutable inside, pure at the edge: to keep a world, copy it and advance the copy. A copy shares every server and
-client until it writes to it.
+A world is mutable. To keep one, copy it and advance the copy. Servers and clients are copied on write.
 """
 
 from abc import ABC, abstractmethod
@@ -32,47 +31,47 @@ X = TypeVar("X")
 
 _NOT_SAVED: Final = frozenset({"_reaction", "answers", "events", "listener", "options", "rules"})
 
-# The order of what happens at one instant.
+# The processing order of items that are due at the same time.
 WRITE: Final = 0
 MESSAGE: Final = 1
 CLIENT: Final = 2
 TIMER: Final = 3
 
 RulesFor: TypeAlias = Callable[[tuple[str, ...]], Rules]
-"""Finds the rules for the names of variants; raises ValueError for an unknown one."""
+"""A function that returns the rules for a tuple of variant names, or raises ValueError for an unknown name."""
 
 Happening: TypeAlias = tuple[int, int, int, object]
-"""(time_us, kind, id, what): the total order of events is (time, kind, id)."""
+"""A queue item (time_us, kind, id, payload). Items are totally ordered by (time, kind, id)."""
 
 
 def is_write_of(happening: Happening, server: ServerId) -> bool:
-    """Whether what is due is a server's write."""
+    """Return whether a queue item is a disk write of `server`."""
     what = happening[3]
     return happening[1] == WRITE and isinstance(what, tuple) and what[0] == server
 
 
 class ExternalCluster(ABC):
-    """Who plays the servers of a cluster in place of this package's protocol.
+    """An implementation that runs a cluster's servers in place of the built-in protocol.
 
-    They learn of whatever happens to a server, and put what follows into its node, the step's events and the network.
-    `raft_core.outside` has those that programs play.
+    It receives every input of a server, and updates the node, the step's events and the network. `raft_core.outside`
+    implements it for external programs.
     """
 
     @abstractmethod
     def begin(self, server: ServerId) -> ExternalServer:
-        """What a new server has beside its node."""
+        """Return the external state of a new server."""
 
     @abstractmethod
     def react(self, world: "World", machine: Server, handle: Callable[..., None], input_: object) -> None:
-        """Let a server react to what `handle` would have handled, and carry out what it asks for."""
+        """Pass a server the input that `handle` would have processed, and apply its output."""
 
 
 class World:
-    """Servers, clients, network and everything that is due, at `position` and `time_us`.
+    """The servers, clients, network and event queue at `position` and `time_us`.
 
-    `events` gathers what the current step does. `listener` is None when nobody wants explanations. `is_recorded` says
-    that somebody wants to know the cause of each step, and which messages arrived: no checker does.
-    `external` is None unless somebody else plays the servers.
+    `events` collects the events of the current step. `listener` is None unless explanations are requested.
+    `is_recorded` enables step causes and message delivery events, which no checker needs. `external` is None unless an
+    external implementation runs the servers.
     """
 
     __slots__ = (
@@ -123,7 +122,7 @@ class World:
         self._reaction: Reaction | None = None
 
     def copy(self) -> "World":
-        """A world in the same state that can advance without changing this one."""
+        """Return a copy that can advance without changing this world."""
         twin = World.__new__(World)
         twin.settings = self.settings
         twin.options = self.options
@@ -149,7 +148,7 @@ class World:
         return twin
 
     def __getstate__(self) -> dict[str, object]:
-        """What a saved world consists of: not its rules, which are code, nor what the last step did."""
+        """Return the state to pickle, which omits the rules (they are code) and the output of the last step."""
         return {name: getattr(self, name) for name in self.__slots__ if name not in _NOT_SAVED}
 
     def __setstate__(self, state: dict[str, object]) -> None:
@@ -162,24 +161,24 @@ class World:
     # Reading.
 
     def server(self, server: ServerId) -> Server:
-        """A server for looking at. Raises KeyError when it does not exist."""
+        """Return a server for reading only. Raises KeyError if it does not exist."""
         found = self.servers[server]
         if found is None:
             raise KeyError(f"there is no S{server}")
         return found
 
     def members(self) -> list[Server]:
-        """Every server that exists, by number."""
+        """Return all servers, ordered by ID."""
         return [server for server in self.servers if server is not None]
 
     def flights(self) -> list[Flight]:
-        """The messages in flight, oldest first."""
+        """Return the messages in flight, oldest first."""
         flying = [what for _, kind, _, what in self.queue if kind == MESSAGE and isinstance(what, Flight)]
         return sorted([*flying, *self.held], key=lambda flight: flight.order)
 
     def flights_on(self, source: ServerId, target: ServerId) -> list[Flight]:
-        """The messages in flight from one server to another, oldest first."""
-        # Even a network that waits for a hand has some in the queue: those that a server finds when it resumes.
+        """Return the messages in flight from one server to another, oldest first."""
+        # Even with network=manual the queue can contain messages: those that a resumed server has yet to read.
         found: list[Flight] = []
         for _, _, _, what in self.queue:
             if isinstance(what, Flight) and what.message.target == target and what.message.source == source:
@@ -190,7 +189,7 @@ class World:
         return sorted(found, key=lambda flight: flight.order) if len(found) > 1 else found
 
     def next_us(self) -> int:
-        """When the next thing is due, or NEVER. Forgets timers that no longer mean anything."""
+        """Return the time of the next queue item, or NEVER. Stale timers are dropped from the queue."""
         queue = self.queue
         while queue:
             time_us, kind, who, what = queue[0]
@@ -203,15 +202,15 @@ class World:
     # Writing.
 
     def wait_until(self, time_us: int) -> None:
-        """Forget the alarms that a run forgets while it waits. A replay jumps to the time of an action instead.
+        """Drop the stale alarms that a live run drops while waiting, before a replay jumps to `time_us`.
 
-        Otherwise a paused server would keep an alarm from the past, and act on it before it reads its messages.
+        Otherwise a paused server would keep an old alarm, and handle it before its queued messages.
         """
         if time_us > self.time_us:
             self.next_us()
 
     def own(self, server: ServerId) -> Server:
-        """A server for changing. Raises KeyError when it does not exist."""
+        """Return a server for modification, copying it first if it is shared. Raises KeyError if it does not exist."""
         found = self.servers[server]
         if found is None:
             raise KeyError(f"there is no S{server}")
@@ -222,7 +221,7 @@ class World:
         return found
 
     def own_client(self, name: str) -> Client:
-        """A client for changing. Raises KeyError when it does not exist."""
+        """Return a client for modification, copying it first if it is shared. Raises KeyError if it does not exist."""
         client = self.clients[name]
         if self._own_clients is not None and name not in self._own_clients:
             client = client.copy()
@@ -231,13 +230,12 @@ class World:
         return client
 
     def add_client(self, client: Client) -> None:
-        """Let a client join."""
         self.clients[client.name] = client
         if self._own_clients is not None:
             self._own_clients.add(client.name)
 
     def change_settings(self, settings: Settings) -> None:
-        """Go on under other settings; other variants bring other rules."""
+        """Replace the settings, and reload the rules if the variants changed."""
         if settings.variant != self.settings.variant:
             self.rules = self.rules_for(settings.variant)
             self._reaction = None
@@ -245,11 +243,11 @@ class World:
         self.options = settings.options
 
     def schedule(self, time_us: int, kind: int, who: int, what: object) -> None:
-        """Let something happen at a time."""
+        """Add an item to the event queue."""
         heappush(self.queue, (time_us, kind, who, what))
 
     def unschedule(self, keep: Callable[[Happening], bool]) -> list[Happening]:
-        """Take everything out of the queue that is not to be kept; returns what was taken, in order."""
+        """Remove the queue items for which `keep` is false, and return them in order."""
         kept: list[Happening] = []
         taken: list[Happening] = []
         for happening in self.queue:
@@ -262,11 +260,11 @@ class World:
         return taken
 
     def is_settled(self) -> bool:
-        """Whether no message is in flight and no write is on its way to a disk."""
+        """Return whether no message is in flight and no write is in progress."""
         return not self.held and all(kind not in (WRITE, MESSAGE) for _, kind, _, _ in self.queue)
 
     def take_in_flight(self) -> Happening | None:
-        """Take the first message or write out of the queue; None when only held messages are left."""
+        """Remove and return the earliest queued message or write, or None if only held messages remain."""
         flying = [happening for happening in self.queue if happening[1] in (WRITE, MESSAGE)]
         if not flying:
             return None
@@ -276,7 +274,7 @@ class World:
         return first
 
     def delay_timers(self, by_us: int) -> None:
-        """Let every server's timers run out later by as much as their clocks advance in that time."""
+        """Postpone every server's timers by `by_us` of world time, scaled by the server's clock rate."""
         for server in self.members():
             machine, local_us = self.own(server.id), by_us * server.clock_percent // 100
             node = machine.node
@@ -292,13 +290,13 @@ class World:
                 node.transfer_deadline_us += local_us
 
     def react(self, server: ServerId, handle: Callable[[Reaction, X], None], input_: X) -> None:
-        """Let a server react to something, and carry out what it asks for."""
+        """Run a handler on a server, then perform the writes, sends and timer changes that it requested."""
         machine = self.own(server)
         if self.external is not None:
             self.external.react(self, machine, handle, input_)
             return
         node, reaction = machine.node, self._reaction
-        # A server cannot send in parallel what its disk does not even take.
+        # A server whose disk has stopped cannot send entries in parallel with writing them.
         options = self.options if not machine.disk else replace(self.options, parallel_disk=False)
         now_us, position, events = machine.local_us(self.time_us), self.position, self.events
         if reaction is None or reaction.listener is not self.listener:
@@ -319,13 +317,13 @@ class World:
             self.transmit(machine, message)
         if self.settings.timers == "manual":
             node.stop_timers()
-        elif reaction.timer_wanted or self.alarms[server] < self.time_us:  # It has no alarm, or an overdue one.
+        elif reaction.timer_wanted or self.alarms[server] < self.time_us:  # The alarm is unset or overdue.
             if reaction.timer_wanted and not isinstance(node.role, Leader):
                 self._draw_election_timeout(node, now_us)
             self.set_alarm(machine)
 
     def transmit(self, source: Server, message: Message) -> None:
-        """Put a message on its link: it may be cut, lost, or doubled (settings; link)."""
+        """Send a message, applying the cut, loss, latency and duplication of its link."""
         number = self.messages_sent = self.messages_sent + 1
         sender, target = message.source, message.target
         count = source.sent[target] = source.sent[target] + 1
@@ -353,21 +351,21 @@ class World:
             self.duplicate(flight, self._arrival(latency, key, chance.DUPLICATE_LATENCY, count))
 
     def duplicate(self, flight: Flight, deliver_at_us: int) -> None:
-        """Put a second copy of a message in flight, right behind it when it is held."""
+        """Send a duplicate of a message. If it is held, it is placed immediately after the original."""
         self.messages_sent += 1
         twin = flight.second(self.messages_sent, deliver_at_us)
         self.events.append(MessageDuplicated(flight.number, flight.message, twin.number))
         self.launch(twin)
 
     def launch(self, flight: Flight) -> None:
-        """Let a message travel to its time of arrival, or hold it when it has none."""
+        """Queue a message for its arrival time, or hold it if it has none."""
         if flight.deliver_at_us == NEVER:
             insort(self.held, flight, key=lambda held: held.order)
         else:
             heappush(self.queue, (flight.deliver_at_us, MESSAGE, flight.order, flight))
 
     def switch_network(self) -> None:
-        """Hold everything that is in flight, or let everything held arrive within the latency from now on."""
+        """Apply the `network` setting: hold all messages in flight, or release the held ones with a new latency."""
         if self.settings.network == "manual":
             for _, _, _, flight in self.unschedule(lambda happening: happening[1] != MESSAGE):
                 if isinstance(flight, Flight):
@@ -381,7 +379,7 @@ class World:
             self.launch(flight.arriving(self._arrival(latency, key, chance.RELEASE, flight.number)))
 
     def _arrival(self, latency: tuple[int, int], key: int, purpose: int, count: int) -> int:
-        """When a message sent now arrives; NEVER while the network waits for a hand."""
+        """Return the arrival time of a message sent now, or NEVER with network=manual."""
         settings = self.settings
         if settings.network == "manual":
             return NEVER
@@ -389,28 +387,28 @@ class World:
         return self.time_us + chance.between(low, high, settings.seed, purpose, key, count)
 
     def set_alarm(self, machine: Server) -> None:
-        """See to it that the queue wakes the server when its next timer runs out."""
+        """Ensure that the queue has an alarm for the server's next timer."""
         if self.settings.timers == "manual" or not machine.up or machine.paused:
             return
         due, server = machine.due_us(), machine.node.id
         if due == NEVER:
             return
         alarm = self.alarms[server]
-        # A later deadline needs no new alarm: the old one is moved when it goes off.
+        # A later deadline needs no new alarm: the old one is rescheduled when it fires.
         if alarm == NEVER or due < alarm:
             due = max(due, self.time_us)
             self.alarms[server] = due
             heappush(self.queue, (due, TIMER, server, None))
 
     def stop_disk(self, machine: Server, why: str) -> None:
-        """Let a disk take no more writes; those on their way wait as well."""
+        """Stop a disk from accepting writes, and suspend the writes in progress."""
         machine.disk = why
         node = machine.node
         self.unschedule(lambda happening: not is_write_of(happening, node.id))
         node.writes = tuple([write.done_at(NEVER) for write in node.writes])
 
     def start_disk(self, machine: Server) -> None:
-        """Let a disk take writes again, first those that wait for it."""
+        """Restart a stopped disk and reschedule its pending writes."""
         machine.disk = ""
         node, done_at_us = machine.node, self.time_us
         writes: list[Write] = []
@@ -429,7 +427,7 @@ class World:
         heappush(self.queue, (write.done_at_us, WRITE, server * 1_000_000_000 + write.number, (server, write)))
 
     def _start_write(self, machine: Server, write: Write) -> bool:
-        """Give a write to the disk. Whether it is durable at once: fsync=0us, and nothing before it is on its way."""
+        """Start a disk write. Return True if it is durable at once (fsync=0us and no earlier write is pending)."""
         server = machine.node.id
         if machine.disk:
             write.started_at_us, write.done_at_us = self.time_us, NEVER

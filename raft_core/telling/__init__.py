@@ -1,4 +1,4 @@
-"""What happened, in words: for each kind of event its sentence, its line in a transcript and its label in a diagram.
+"""Text descriptions of events: a sentence, a transcript line and a diagram label for each event type.
 
-`table` has them all, one row for each kind. `texts` has the sentences, which are translated.
+`table` has one row per event type. `texts` has the translatable sentences.
 """

@@ -1,4 +1,4 @@
-"""The sentences for each kind of event: a new event gets its row here."""
+"""The table of texts for each event type. Add a row here for a new event."""
 
 from collections.abc import Callable, Mapping
 from typing import Any, Final, NamedTuple, TypeAlias
@@ -10,15 +10,14 @@ from raft_core.telling.texts import Events
 from raft_core.telling.values import value_of
 
 Choice: TypeAlias = Text | Callable[[Any], Text | None] | None
-"""A text for all events of a kind, or the one that fits an event; None where there is nothing to say."""
+"""A fixed text, a function that selects the text for an event, or None for no text."""
 
 
 class Telling(NamedTuple):
-    """One kind of event. The fields in braces are those of the event, or are in `values`.
+    """The texts for one event type. Placeholders name fields of the event, or derived fields from `values`.
 
-    `sentence` is for headlines, "Why" and the lab. `line` is for transcripts, which add what only they know: {entries},
-    {why} a rule said no, {commits} or learns of it, the {operation}, its {answer}, and that its end is {unsure}.
-    `label` comes after the server's name in diagrams.
+    `sentence` is used in headlines, explanations and the lab. `line` is used in transcripts, which also supply
+    {entries}, {why}, {commits}, {operation}, {answer} and {unsure}. `label` follows the server's name in diagrams.
     """
 
     sentence: Choice
@@ -27,19 +26,19 @@ class Telling(NamedTuple):
 
 
 def either(field: str, yes: Text | None, no: Text | None) -> Choice:
-    """One text for events in which a field says something, another one for the rest."""
+    """Select `yes` if the event's `field` is truthy, and `no` otherwise."""
     return lambda event: yes if getattr(event, field) else no
 
 
 def by(field: str, texts: Mapping[str, Text]) -> Choice:
-    """A text for each value of a field."""
+    """Select a text by the value of the event's `field`."""
     return lambda event: texts[getattr(event, field)]
 
 
 def _vote_counted(event: happened.VoteCounted) -> Text:
     if not event.granted:
         return Events.refusal_arrived
-    # Whether it counts, and towards how many, depends on the configuration; the reason says that.
+    # Whether the vote counts, and how many are needed, depends on the configuration. The explanation covers that.
     return Events.has_own_vote if event.voter == event.server else Events.got_vote
 
 
@@ -127,7 +126,7 @@ TABLE: Final[dict[type[Any], Telling]] = {
     happened.CommitAdvanced: Telling(
         Events.knows_committed,
         line=Text("{server} {commits} {indices}: {entries}."),
-        # The log of another implementation can tell of a commitIndex that goes back.
+        # In a log imported from another implementation, commitIndex can decrease.
         label=lambda event: COMMITS if event.new > event.old else COMMIT_IS,
     ),
     happened.EntriesTruncated: Telling(
@@ -252,25 +251,25 @@ TABLE: Final[dict[type[Any], Telling]] = {
     ),
     happened.WriteCompleted: Telling(Events.log_on_disk),
 }
-"""A row for each kind of event that says something, the weightiest kinds first."""
+"""The texts for each event type that has any, most important type first."""
 
 WEIGHT: Final = {kind: weight for weight, kind in enumerate(TABLE)}
-"""The smaller, the more a headline is about such an event."""
+"""The rank of each event type. Headlines prefer events with a lower rank."""
 
 
 def text_for(choice: Choice, event: Event) -> Text | None:
-    """The text that fits an event."""
+    """Resolve a choice to the text for `event`."""
     return choice if choice is None or isinstance(choice, Text) else choice(event)
 
 
 def tell(event: Event) -> Phrase | None:
-    """The event as a sentence; None for kinds that say nothing by themselves."""
+    """Return the sentence for an event, or None if its type has none."""
     telling = TABLE.get(type(event))
     return _filled(text_for(telling.sentence, event), event) if telling is not None else None
 
 
 def label(event: Event) -> str | None:
-    """What an event says of its server, to come after the server's name; None for kinds that have none."""
+    """Return the diagram label that follows the server's name, or None if the event has none."""
     telling = TABLE.get(type(event))
     return _filled(text_for(telling.label, event), event) if telling is not None else None
 

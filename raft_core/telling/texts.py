@@ -1,10 +1,10 @@
-"""What happened, as sentences that can be translated: servers act, and a sentence says what they did."""
+"""Translatable sentences that describe events."""
 
 from raft_core.phrase import Text, Texts
 
 
 class Events(Texts):
-    """What happened, with the fields of the event. The browser gets them too, and fills them in by itself."""
+    """Sentence templates whose placeholders are event fields. The browser receives them and fills them in itself."""
 
     heartbeat = Text("heartbeat")
     a_heartbeat = Text("A heartbeat")
@@ -84,7 +84,7 @@ class Events(Texts):
 
 
 class Links(Texts):
-    """Links that were cut, healed or changed together."""
+    """Sentences for links that were cut, healed or changed in the same step."""
 
     isolated = Text("{server} was cut off from all other servers.")
     cut = Text("The link from {source} to {target} was cut.")

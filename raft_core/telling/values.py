@@ -1,4 +1,4 @@
-"""The fields of events as sentences have them: servers by their names, ranges of indices in words."""
+"""Formatting of event fields for sentences, such as server names and index ranges."""
 
 from collections.abc import Callable
 from typing import Any, Final
@@ -11,31 +11,31 @@ from raft_core.phrase import Value, span
 from raft_core.telling.texts import Events
 
 SERVERS: Final = frozenset({"server", "candidate", "voter", "leader", "follower"})
-"""The fields that hold a server."""
+"""The event fields that contain a server ID."""
 
 
 def is_heartbeat(message: Message) -> bool:
-    """Whether it is an AppendEntries that brings nothing."""
+    """Return whether a message is an AppendEntries without entries."""
     return isinstance(message, AppendEntries) and not message.entries
 
 
 def message_name(message: Message) -> str:
-    """The type of a message; an AppendEntries without entries is a heartbeat."""
+    """Return the message's type name, or "heartbeat" for an empty AppendEntries."""
     return Events.heartbeat() if is_heartbeat(message) else message.type_name
 
 
 def opening(message: Message) -> str:
-    """A message as a sentence begins with it."""
+    """Return the message's name for use at the start of a sentence."""
     return Events.a_heartbeat() if is_heartbeat(message) else message.type_name
 
 
-def entries_of(event: Any) -> tuple[int, int]:  # noqa: ANN401 - the events have no type in common
-    """The first and the last of the entries that an event is about."""
+def entries_of(event: Any) -> tuple[int, int]:  # noqa: ANN401 - events have no common base class
+    """Return the first and last log index that an event refers to."""
     return (event.old + 1, event.new) if hasattr(event, "old") else (event.first_index, event.last_index)
 
 
 def brief_span(first: int, last: int) -> str:
-    """Indices in the fewest characters: 4, or 4..6."""
+    """Format an index range compactly, as "4" or "4..6"."""
     return str(first) if first == last else f"{first}..{last}"
 
 
@@ -58,11 +58,11 @@ FOUND: Final[dict[str, Callable[[Any], Value]]] = {
     "source": lambda event: SERVER_NAMES[getattr(event, "message", event).source],
     "target": lambda event: SERVER_NAMES[getattr(event, "message", event).target],
 }
-"""What is made of several fields."""
+"""Placeholders that are derived from one or more event fields."""
 
 
 def value_of(event: Event, field: str) -> Value:
-    """What a sentence has in place of {field}."""
+    """Return the value to substitute for the placeholder `field`."""
     found = FOUND.get(field)
     if found is not None:
         return found(event)

@@ -1,6 +1,6 @@
-"""Deliberate changes of single decisions: one file each, found by looking, never listed by hand.
+"""Variants of Raft, each of which deliberately changes one decision. Their modules are discovered automatically.
 
-A variant replaces an entry of the record of rules; the protocol itself knows nothing of variants.
+A variant replaces an entry of `Rules`, so the protocol code never refers to variants.
 """
 
 from collections.abc import Iterator, Mapping
@@ -25,7 +25,7 @@ def _discovered() -> Iterator[Variant]:
 
 
 VARIANTS: Final[Mapping[str, Variant]] = MappingProxyType({variant.name: variant for variant in _discovered()})
-"""Every variant by its name."""
+"""All variants, by name."""
 
 _BY_ID: Final[Mapping[str, Variant]] = MappingProxyType(
     {identity.upper(): variant for variant in VARIANTS.values() for identity in variant.ids}
@@ -33,7 +33,7 @@ _BY_ID: Final[Mapping[str, Variant]] = MappingProxyType(
 
 
 def find(name: str) -> Variant:
-    """The variant with a name or an id, in any letter case. Raises ValueError that names the legal ones."""
+    """Look up a variant by name or ID, ignoring case. Raises ValueError for an unknown one."""
     variant = VARIANTS.get(name.lower()) or _BY_ID.get(name.upper())
     if variant is None:
         raise ValueError(f"{name!r} is not a variant; variants are {', '.join(VARIANTS)}, or an id like E-06")
@@ -41,9 +41,9 @@ def find(name: str) -> Variant:
 
 
 def rules_for(names: tuple[str, ...], rules: Rules = RAFT, replaced: Mapping[str, Variant] = VARIANTS) -> Rules:
-    """The rules with the named variants applied, in order. Raises ValueError for an unknown name.
+    """Return the rules with the named variants applied in order. Raises ValueError for an unknown name.
 
-    `replaced` holds the variants of an earlier edition that have changed since.
+    `replaced` has an earlier edition's versions of the variants that have changed since.
     """
     for name in names:
         variant = find(name)

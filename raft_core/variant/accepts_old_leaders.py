@@ -1,4 +1,4 @@
-"""A follower takes entries from a leader of an earlier term."""
+"""A follower accepts entries from a leader of an earlier term."""
 
 from dataclasses import replace
 from typing import Final

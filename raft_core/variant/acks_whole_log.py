@@ -1,4 +1,4 @@
-"""A follower acknowledges all of its log, not what it was sent."""
+"""A follower acknowledges its whole log instead of only the entries that it was sent."""
 
 from dataclasses import replace
 from typing import Final

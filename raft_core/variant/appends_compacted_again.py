@@ -1,4 +1,4 @@
-"""Entries that a snapshot has replaced are appended once more."""
+"""A follower appends entries again that it has already compacted."""
 
 from dataclasses import replace
 from typing import Final

@@ -1,4 +1,4 @@
-"""A server applies entries as soon as it has them."""
+"""A server applies entries before they are committed."""
 
 from dataclasses import replace
 from typing import Final

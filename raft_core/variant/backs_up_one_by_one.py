@@ -1,4 +1,4 @@
-"""A leader goes back by one entry for every refusal."""
+"""A leader decrements nextIndex by only one for each rejection."""
 
 from dataclasses import replace
 from typing import Final

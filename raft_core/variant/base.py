@@ -1,4 +1,4 @@
-"""What a variant is: one decision of the protocol, changed on purpose."""
+"""The definition of a variant: a deliberate change to one decision of the protocol."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -8,11 +8,11 @@ from raft_core.rules import Rules
 
 @dataclass(slots=True, frozen=True)
 class Variant:
-    """A change of one decision, with its story.
+    """A change to one decision, and a description of its consequences.
 
-    `ids` are its short names, listed in docs/exploring.md. `citation` is the section whose sentence it breaks,
-    `violates` the properties that must find it, `smallest_cluster` how many servers it takes, and `rules` changes the
-    rules.
+    `ids` are the short names listed in the documentation. `citation` is the section that the variant violates, and
+    `violates` the properties that must detect it. `smallest_cluster` is the number of servers needed to show the fault.
+    `rules` applies the change.
     """
 
     name: str

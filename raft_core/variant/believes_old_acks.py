@@ -1,4 +1,4 @@
-"""A leader counts acknowledgements that were given in an earlier term."""
+"""A leader counts acknowledgements from an earlier term."""
 
 from dataclasses import replace
 from typing import Final

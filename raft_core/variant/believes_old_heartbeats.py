@@ -1,4 +1,4 @@
-"""Any answer to any heartbeat of the term confirms a read."""
+"""A leader confirms a read with replies to heartbeats that it sent before the read."""
 
 from dataclasses import replace
 from typing import Final

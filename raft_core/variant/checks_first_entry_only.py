@@ -1,4 +1,4 @@
-"""Of several new entries only the first is compared for a conflict."""
+"""A follower checks only the first of several new entries for a conflict."""
 
 from dataclasses import replace
 from typing import Final

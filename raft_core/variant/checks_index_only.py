@@ -1,4 +1,4 @@
-"""A follower compares prevLogIndex and not prevLogTerm."""
+"""A follower checks prevLogIndex but not prevLogTerm."""
 
 from dataclasses import replace
 from typing import Final

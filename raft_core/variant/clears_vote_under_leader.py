@@ -1,4 +1,4 @@
-"""A follower that recognizes the leader of its term takes its vote back."""
+"""A follower clears votedFor when it hears from the leader of its term."""
 
 from dataclasses import replace
 from typing import Final

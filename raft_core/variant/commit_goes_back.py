@@ -1,4 +1,4 @@
-"""A follower's commitIndex follows the leader's, down too."""
+"""A follower lowers its commitIndex when leaderCommit is lower."""
 
 from dataclasses import replace
 from typing import Final

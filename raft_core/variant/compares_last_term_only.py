@@ -1,4 +1,4 @@
-"""Of two logs with the same last term either is taken for up to date."""
+"""A voter compares only the last terms of two logs, and ignores their lengths."""
 
 from dataclasses import replace
 from typing import Final

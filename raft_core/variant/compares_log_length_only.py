@@ -1,4 +1,4 @@
-"""Of two logs the longer one is taken for the more up-to-date one."""
+"""A voter compares only the lengths of two logs, and ignores their last terms."""
 
 from dataclasses import replace
 from typing import Final

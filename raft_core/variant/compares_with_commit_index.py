@@ -1,4 +1,4 @@
-"""A voter compares a candidate's log with what it knows to be committed, not with its log."""
+"""A voter compares a candidate's log with its own committed entries instead of its whole log."""
 
 from dataclasses import replace
 from typing import Final

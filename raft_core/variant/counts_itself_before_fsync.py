@@ -1,4 +1,4 @@
-"""A leader counts entries that are not on its own disk yet."""
+"""A leader counts itself towards a majority before the entries are on its disk."""
 
 from dataclasses import replace
 from typing import Final

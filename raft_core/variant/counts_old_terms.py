@@ -1,4 +1,4 @@
-"""A leader commits entries of earlier terms by counting."""
+"""A leader commits entries of earlier terms by counting replicas."""
 
 from dataclasses import replace
 from typing import Final

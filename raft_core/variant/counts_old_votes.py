@@ -1,4 +1,4 @@
-"""A candidate counts votes that were given in an earlier term."""
+"""A candidate counts votes from an earlier term."""
 
 from dataclasses import replace
 from typing import Final

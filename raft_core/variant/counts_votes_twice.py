@@ -1,4 +1,4 @@
-"""A candidate counts every reply, not every voter."""
+"""A candidate counts duplicate replies from one voter as separate votes."""
 
 from dataclasses import replace
 from typing import Final

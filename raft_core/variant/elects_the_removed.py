@@ -1,4 +1,4 @@
-"""A server that is no voter stands for election and counts its own vote."""
+"""A server that is not a voter starts elections and counts its own vote."""
 
 from dataclasses import replace
 from typing import Final

@@ -1,4 +1,4 @@
-"""All servers wait equally long."""
+"""All servers use the same election timeout, without randomization."""
 
 from dataclasses import replace
 from typing import Final

@@ -1,4 +1,4 @@
-"""Each server forgets sessions by its own clock."""
+"""Each server expires client sessions by its own clock."""
 
 from dataclasses import replace
 from typing import Final
@@ -10,7 +10,7 @@ from raft_core.rules.all_servers import Moment
 from raft_core.variant.base import Variant
 
 AGE_US: Final = 1_000_000
-"""How long a session lasts on each server's clock."""
+"""The lifetime of a session, on each server's own clock."""
 
 
 def _pick(node: Node, moment: Moment) -> "tuple[str, ...]":

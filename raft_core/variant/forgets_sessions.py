@@ -1,4 +1,4 @@
-"""Commands that a client sends again are executed again."""
+"""A command is executed again when its client retries it."""
 
 from dataclasses import replace
 from typing import Final

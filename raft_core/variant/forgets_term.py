@@ -1,4 +1,4 @@
-"""currentTerm is not kept on disk."""
+"""A server does not persist currentTerm."""
 
 from dataclasses import replace
 from typing import Final

@@ -1,4 +1,4 @@
-"""votedFor is not kept on disk."""
+"""A server does not persist votedFor."""
 
 from dataclasses import replace
 from typing import Final

@@ -1,4 +1,4 @@
-"""Half of the voters are taken for a majority."""
+"""Exactly half of the voters count as a majority."""
 
 from dataclasses import replace
 from typing import Final

@@ -1,4 +1,4 @@
-"""A snapshot that is older than the state is installed all the same."""
+"""A follower installs a snapshot that is older than its state."""
 
 from dataclasses import replace
 from typing import Final

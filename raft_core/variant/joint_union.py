@@ -1,4 +1,4 @@
-"""While joint, a majority of old and new voters together is enough."""
+"""Joint consensus uses one majority of all voters instead of separate old and new majorities."""
 
 from dataclasses import replace
 from typing import Final

@@ -1,4 +1,4 @@
-"""A leader starts with the matchIndex of its last time in office."""
+"""A re-elected leader keeps the matchIndex values from its previous term."""
 
 from dataclasses import replace
 from typing import Final

@@ -1,4 +1,4 @@
-"""A configuration stays in force although its entry was removed from the log."""
+"""A server keeps using a configuration after its entry is truncated from the log."""
 
 from dataclasses import replace
 from typing import Final

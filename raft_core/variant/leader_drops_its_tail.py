@@ -1,4 +1,4 @@
-"""A new leader removes what it does not know to be committed."""
+"""A new leader removes the entries after its commitIndex."""
 
 from dataclasses import replace
 from typing import Final

@@ -1,4 +1,4 @@
-"""Learners are counted like voters."""
+"""Learners count towards majorities."""
 
 from dataclasses import replace
 from typing import Final

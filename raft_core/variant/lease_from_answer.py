@@ -1,4 +1,4 @@
-"""A lease is counted from when the answers came, not from when the heartbeats left."""
+"""A lease starts when the heartbeat replies arrive instead of when the heartbeats were sent."""
 
 from dataclasses import replace
 from typing import Final

@@ -1,4 +1,4 @@
-"""A lease lasts a whole election timeout, as if all clocks ran alike."""
+"""A lease lasts a whole election timeout, with no allowance for clock drift."""
 
 from dataclasses import replace
 from typing import Final

@@ -1,4 +1,4 @@
-"""A lease stays valid while leadership is handed over."""
+"""A lease stays valid during a leadership transfer."""
 
 from dataclasses import replace
 from typing import Final

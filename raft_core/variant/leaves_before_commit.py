@@ -1,4 +1,4 @@
-"""A removed leader steps down when the change is appended."""
+"""A leader that removes itself steps down before the change is committed."""
 
 from dataclasses import replace
 from typing import Final

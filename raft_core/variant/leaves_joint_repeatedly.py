@@ -1,4 +1,4 @@
-"""C_new is appended again and again until it is committed."""
+"""A leader appends C_new repeatedly until it is committed."""
 
 from dataclasses import replace
 from typing import Final

@@ -1,4 +1,4 @@
-"""A candidate counts its own vote without writing it down."""
+"""A candidate counts its own vote without setting votedFor."""
 
 from dataclasses import replace
 from typing import Final

@@ -1,4 +1,4 @@
-"""A leader takes a refusal for an acknowledgement of what came before."""
+"""A leader treats a rejection as an acknowledgement up to prevLogIndex."""
 
 from dataclasses import replace
 from typing import Final

@@ -1,4 +1,4 @@
-"""A leader sets matchIndex to what the latest answer says."""
+"""A leader sets matchIndex from the latest reply, even if that lowers it."""
 
 from dataclasses import replace
 from typing import Final

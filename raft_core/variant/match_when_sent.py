@@ -1,4 +1,4 @@
-"""A leader takes for stored what it has sent."""
+"""A leader treats entries as replicated as soon as it has sent them."""
 
 from dataclasses import replace
 from typing import Final

@@ -1,4 +1,4 @@
-"""A leader does not notice that the entry just before the rest of its log is gone."""
+"""A leader fails to send its snapshot when a follower needs exactly the last compacted entry."""
 
 from dataclasses import replace
 from typing import Final

@@ -1,4 +1,4 @@
-"""A chunk is stored whichever snapshot it belongs to, and wherever it begins."""
+"""A follower stores snapshot chunks without checking their snapshot or offset."""
 
 from dataclasses import replace
 from typing import Final

@@ -1,4 +1,4 @@
-"""A leader waits for ever for the server that it hands over to."""
+"""A leadership transfer never times out."""
 
 from dataclasses import replace
 from typing import Final

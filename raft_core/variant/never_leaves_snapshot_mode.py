@@ -1,4 +1,4 @@
-"""A leader goes back to sending entries only to a follower that is entirely up to date."""
+"""A leader keeps sending snapshots to a follower until that follower is fully up to date."""
 
 from dataclasses import replace
 from typing import Final

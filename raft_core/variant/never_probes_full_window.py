@@ -1,4 +1,4 @@
-"""While a follower's window is full, heartbeats ask about what is known to match."""
+"""While a follower's window is full, heartbeats probe only the entries known to match."""
 
 from dataclasses import replace
 from typing import Final

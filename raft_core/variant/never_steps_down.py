@@ -1,4 +1,4 @@
-"""A leader or candidate that sees a newer term adopts it and stays what it is."""
+"""A leader or candidate adopts a newer term without reverting to follower."""
 
 from dataclasses import replace
 from typing import Final

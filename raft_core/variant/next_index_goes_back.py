@@ -1,4 +1,4 @@
-"""A leader sets nextIndex behind what the latest answer says."""
+"""A leader sets nextIndex from the latest reply, even if that lowers it."""
 
 from dataclasses import replace
 from typing import Final

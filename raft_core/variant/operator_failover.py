@@ -1,4 +1,4 @@
-"""Nobody stands for election by itself: an operator promotes a leader by hand."""
+"""Servers never start elections automatically, so an operator must promote a leader manually."""
 
 from dataclasses import replace
 from typing import Final

@@ -1,4 +1,4 @@
-"""A leader begins a change of membership before the last one is committed."""
+"""A leader starts a membership change before the previous one is committed."""
 
 from dataclasses import replace
 from typing import Final

@@ -1,4 +1,4 @@
-"""A promise to vote is counted as a vote."""
+"""A candidate counts pre-votes as real votes."""
 
 from dataclasses import replace
 from typing import Final

@@ -1,4 +1,4 @@
-"""A leader answers reads without making sure that it still leads."""
+"""A leader answers reads without confirming that it is still the leader."""
 
 from dataclasses import replace
 from typing import Final

@@ -1,4 +1,4 @@
-"""A voter refuses the very candidate it has voted for."""
+"""A voter denies a repeated request from the candidate that it has voted for."""
 
 from dataclasses import replace
 from typing import Final

@@ -1,4 +1,4 @@
-"""A voter refuses candidates that its own configuration does not name."""
+"""A voter denies its vote to candidates that are not in its own configuration."""
 
 from dataclasses import replace
 from typing import Final

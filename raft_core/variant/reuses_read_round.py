@@ -1,4 +1,4 @@
-"""A read joins the round of heartbeats that is already under way."""
+"""A leader confirms a read with a heartbeat round that is already in progress."""
 
 from dataclasses import replace
 from typing import Final

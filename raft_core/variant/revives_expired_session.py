@@ -1,4 +1,4 @@
-"""A session ends after a few entries, and a late retry silently begins a new one."""
+"""Sessions expire after a few entries, and a late retry silently starts a new one."""
 
 from dataclasses import replace
 from typing import Final
@@ -10,7 +10,7 @@ from raft_core.rules.all_servers import Moment
 from raft_core.variant.base import Variant
 
 ENTRIES: Final = 3
-"""After how many entries a session ends."""
+"""The number of applied entries after which a session expires."""
 
 
 def _pick(node: Node, moment: Moment) -> "tuple[str, ...]":

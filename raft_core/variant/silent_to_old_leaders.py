@@ -1,4 +1,4 @@
-"""A leader of an older term is not answered."""
+"""A server does not reply to a leader of an older term."""
 
 from dataclasses import replace
 from typing import Final

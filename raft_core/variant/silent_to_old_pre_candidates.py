@@ -1,4 +1,4 @@
-"""A pre-vote of an older term is not answered."""
+"""A server does not reply to a pre-vote request of an older term."""
 
 from dataclasses import replace
 from typing import Final

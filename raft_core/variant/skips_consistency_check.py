@@ -1,4 +1,4 @@
-"""A follower appends entries wherever its log ends."""
+"""A follower appends entries without checking prevLogIndex and prevLogTerm."""
 
 from dataclasses import replace
 from typing import Final

@@ -1,4 +1,4 @@
-"""Of several newly committed entries only the last is applied."""
+"""A server applies only the last of several newly committed entries."""
 
 from dataclasses import replace
 from typing import Final

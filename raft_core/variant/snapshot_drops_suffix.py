@@ -1,4 +1,4 @@
-"""A snapshot replaces the whole log, also what follows it."""
+"""Installing a snapshot discards the whole log, including matching entries after it."""
 
 from dataclasses import replace
 from typing import Final

@@ -1,4 +1,4 @@
-"""A snapshot carries the configuration of the beginning."""
+"""A snapshot contains the initial configuration instead of the latest."""
 
 from dataclasses import replace
 from typing import Final

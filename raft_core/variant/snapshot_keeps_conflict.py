@@ -1,4 +1,4 @@
-"""A log is kept behind a snapshot although it does not hold the snapshot's last entry."""
+"""A follower keeps its log after installing a snapshot that conflicts with it."""
 
 from dataclasses import replace
 from typing import Final

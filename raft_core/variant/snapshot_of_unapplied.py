@@ -1,4 +1,4 @@
-"""A snapshot reaches to the end of the log, committed or not."""
+"""A snapshot covers the whole log, including entries that have not been applied."""
 
 from dataclasses import replace
 from typing import Final

@@ -1,4 +1,4 @@
-"""A snapshot holds keys and values, but not the clients' sessions."""
+"""A snapshot contains keys and values, but no client sessions."""
 
 from dataclasses import replace
 from typing import Final

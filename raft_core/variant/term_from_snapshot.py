@@ -1,4 +1,4 @@
-"""A server that installs a snapshot takes over the term of its last entry."""
+"""A server that installs a snapshot adopts the term of the snapshot's last entry."""
 
 from dataclasses import replace
 from typing import Final

@@ -1,4 +1,4 @@
-"""A follower removes everything after prevLogIndex, conflict or not."""
+"""A follower truncates its log after prevLogIndex even if there is no conflict."""
 
 from dataclasses import replace
 from typing import Final

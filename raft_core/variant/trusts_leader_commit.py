@@ -1,4 +1,4 @@
-"""A follower commits as far as the leader says, whatever it holds there."""
+"""A follower sets commitIndex to leaderCommit without limiting it to the last new entry."""
 
 from dataclasses import replace
 from typing import Final

@@ -1,4 +1,4 @@
-"""A vote leaves before it is on disk."""
+"""A server sends its vote before the vote is on disk."""
 
 from dataclasses import replace
 from typing import Final

@@ -1,4 +1,4 @@
-"""Votes are given without a look at the logs."""
+"""A server grants its vote without checking that the candidate's log is up to date."""
 
 from dataclasses import replace
 from typing import Final

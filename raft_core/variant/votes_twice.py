@@ -1,4 +1,4 @@
-"""A server grants its vote to everyone who asks in a term."""
+"""A server grants its vote to every candidate in a term."""
 
 from dataclasses import replace
 from typing import Final

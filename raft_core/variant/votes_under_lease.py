@@ -1,4 +1,4 @@
-"""Voters look at every request for a vote, though leaders rely on leases."""
+"""Voters grant votes while they have a current leader, although leases rely on them not to."""
 
 from dataclasses import replace
 from typing import Final

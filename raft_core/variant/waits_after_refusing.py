@@ -1,4 +1,4 @@
-"""A server restarts its wait after every request for a vote, also after one that it refuses."""
+"""A server resets its election timer on every vote request, even one that it denies."""
 
 from dataclasses import replace
 from typing import Final

@@ -1,7 +1,7 @@
-"""What a learner, a script or an adversary does to the world: one class each, in the imperative.
+"""Interventions: the actions that a learner, a script or an adversary performs on the simulation.
 
-An intervention first says whether the world lets it (`refusal`), then does it (`carry_out`). A refused one changes
-nothing. `directive` is its line of Raft script.
+Each is a class named in the imperative. `refusal` checks whether it is possible, `carry_out` applies it, and
+`directive` is its line of Raft script. A refused intervention changes nothing.
 """
 
 from raft_core.sim.intervention.base import REFUSAL_RULES, Intervention, Refusal
@@ -71,13 +71,13 @@ __all__ = [
 
 
 def perform(world: World, intervention: Intervention, time_us: int, who: str = "") -> Step | Refusal:
-    """Carry an intervention out as the next step, in place; or refuse it and change nothing."""
+    """Apply an intervention in place as the next step, or return its refusal and change nothing."""
     refusal = intervention.refusal(world)
     return carry_out(world, intervention, time_us, who) if refusal is None else refusal
 
 
 def carry_out(world: World, intervention: Intervention, time_us: int, who: str = "") -> Step:
-    """Carry out, in place, an intervention that is not refused."""
+    """Apply an intervention in place. The caller must have checked that it is not refused."""
     world.wait_until(time_us)
     begin(world, time_us)
     found = intervention.carry_out(world)

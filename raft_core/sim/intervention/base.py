@@ -1,4 +1,4 @@
-"""What every intervention offers, and what a refusal says."""
+"""The base class of interventions, and the refusals that several of them share."""
 
 from abc import ABC, abstractmethod
 from dataclasses import dataclass
@@ -39,12 +39,12 @@ REFUSAL_RULES: Final = (
     "too_many_clients",
     "transfer_pending",
 )
-"""Every rule that refuses: what `refused.RULE` may name."""
+"""The names of all refusal rules, as accepted by `refused.RULE` in scripts."""
 
 
 @dataclass(slots=True, frozen=True)
 class Refusal:
-    """Why an intervention is impossible now: the rule's name, a sentence, and where the rule comes from."""
+    """The reason why an intervention is impossible: a rule name, a message and a citation."""
 
     rule: str
     says: str
@@ -52,24 +52,24 @@ class Refusal:
 
 
 class Intervention(ABC):
-    """Something done to the world from outside."""
+    """An external action on the simulated world."""
 
     @property
     @abstractmethod
     def directive(self) -> str:
-        """Its line of Raft script; parsing it gives an equal intervention."""
+        """The line of Raft script that parses to an equal intervention."""
 
     @abstractmethod
     def refusal(self, world: World) -> Refusal | None:
-        """Why the world does not let it happen now; None when it does."""
+        """Return the reason why the intervention is impossible now, or None if it is possible."""
 
     @abstractmethod
     def carry_out(self, world: World) -> Cause | None:
-        """Do it, in place. Returns the cause when it is more than the intervention itself (a message, a timer)."""
+        """Apply the intervention in place. Return a cause if it delivers a message or fires a timer."""
 
 
 def missing_server(world: World, *servers: ServerId) -> Refusal | None:
-    """The refusal for a server that does not exist."""
+    """Return a refusal if any of the servers does not exist."""
     for server in servers:
         if world.servers[server] is None:
             names = ", ".join(SERVER_NAMES[member.id] for member in world.members())
@@ -78,7 +78,7 @@ def missing_server(world: World, *servers: ServerId) -> Refusal | None:
 
 
 def not_running(world: World, server: ServerId) -> Refusal | None:
-    """The refusal for a server on which nothing runs."""
+    """Return a refusal if the server is stopped or paused."""
     found = world.server(server)
     if found.runs:
         return None
@@ -87,7 +87,7 @@ def not_running(world: World, server: ServerId) -> Refusal | None:
 
 
 def not_taken(world: World, server: ServerId, what: str) -> Refusal | None:
-    """The refusal for an input that the program which plays the server did not ask for."""
+    """Return a refusal if the server's external program did not opt in to the input type `what`."""
     external = world.server(server).external
     if external is None or external.takes(what):
         return None

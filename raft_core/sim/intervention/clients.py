@@ -17,9 +17,9 @@ MAX_CLIENTS = 1_000
 
 @dataclass(slots=True, frozen=True)
 class InvokeClient(Intervention):
-    """A client issues put, append, delete, cas or get; `read` is index, lease, log or local for a get.
+    """Make a client issue a put, append, delete, cas or get.
 
-    `to` fixes the server.
+    For a get, `read` is "index", "lease", "log" or "local". `to` pins the operation to one server.
     """
 
     client: str
@@ -59,7 +59,7 @@ class InvokeClient(Intervention):
 
 
 def add_client(world: World, name: str, retry: bool = True, timeout_us: int | None = None) -> None:
-    """A new client; without a timeout it takes the one that goes with the cluster's timing."""
+    """Add a client. The timeout defaults to that of the cluster's timing preset."""
     if timeout_us is None:
         timeout_us = CLIENT_TIMEOUT_US[world.settings.timing]
     world.add_client(Client(name, retry, timeout_us))

@@ -14,7 +14,7 @@ from raft_core.sim.world import World
 
 @dataclass(slots=True, frozen=True)
 class SetSetting(Intervention):
-    """Change settings of the running cluster: pairs of key and value as a script writes them."""
+    """Change settings of the running cluster. `pairs` holds keys and values in script syntax."""
 
     pairs: tuple[tuple[str, str], ...]
 
@@ -42,7 +42,7 @@ class SetSetting(Intervention):
                     world.react(server.id, _start_or_stop_check, None)
 
     def _switch_timers(self, world: World) -> None:
-        """Stop every timer, or restart every timer."""
+        """Stop or restart all timers, depending on the `timers` setting."""
         for server in world.members():
             world.alarms[server.id] = NEVER
             if world.settings.timers == "auto" and server.up:

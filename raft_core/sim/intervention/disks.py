@@ -1,4 +1,4 @@
-"""Interventions on a server's disk: how fast it is, and whether it takes writes at all."""
+"""Interventions that change a disk's speed or stop it from accepting writes."""
 
 from dataclasses import dataclass
 from typing import Final
@@ -12,14 +12,14 @@ from raft_core.sim.world import World
 from raft_core.units import format_range
 
 STOPPED: Final = {"hang": HANGS, "full": FULL}
-"""The ways in which a disk stops taking writes, by the word of a script."""
+"""The disk failure modes, by script keyword."""
 
 
 @dataclass(slots=True, frozen=True)
 class ChangeDisk(Intervention):
-    """Make a server's disk slower or faster: the time until a write is durable, in microseconds.
+    """Set a server's fsync latency, in microseconds.
 
-    A disk that had stopped takes writes again, first those that wait for it.
+    A stopped disk accepts writes again, starting with the pending ones.
     """
 
     server: ServerId
@@ -42,7 +42,7 @@ class ChangeDisk(Intervention):
 
 @dataclass(slots=True, frozen=True)
 class StopDisk(Intervention):
-    """Let a server's disk take no more writes, while the process keeps running: it hangs, or it is full."""
+    """Make a server's disk hang or report that it is full. The process keeps running."""
 
     server: ServerId
     how: str

@@ -1,4 +1,4 @@
-"""Interventions on the network: cutting, healing, partitioning, slowing."""
+"""Interventions that cut, heal, partition or slow down the network."""
 
 from dataclasses import dataclass
 
@@ -13,7 +13,7 @@ from raft_core.units import format_percent, format_range
 
 @dataclass(slots=True, frozen=True)
 class _OnLink(Intervention):
-    """An intervention on a link: both directions, or only from source to target."""
+    """An intervention on a link, in both directions or only from `source` to `target`."""
 
     source: ServerId
     target: ServerId
@@ -21,12 +21,12 @@ class _OnLink(Intervention):
 
     @property
     def link(self) -> str:
-        """The link as it is written: S1-S2, or S1>S2."""
+        """The link in script syntax: S1-S2 or S1>S2."""
         return f"{SERVER_NAMES[self.source]}{'>' if self.one_way else '-'}{SERVER_NAMES[self.target]}"
 
     @property
     def directions(self) -> tuple[tuple[ServerId, ServerId], ...]:
-        """The directions it changes."""
+        """The affected (source, target) pairs."""
         there, back = (self.source, self.target), (self.target, self.source)
         return (there,) if self.one_way else (there, back)
 
@@ -35,7 +35,7 @@ class _OnLink(Intervention):
 
 
 class CutLink(_OnLink):
-    """Cut a link; what is in flight on it is lost."""
+    """Cut a link and drop the messages in flight on it."""
 
     @property
     def directive(self) -> str:
@@ -47,7 +47,7 @@ class CutLink(_OnLink):
 
 
 class HealLink(_OnLink):
-    """Make a link whole again, with the cluster's own latency and loss."""
+    """Restore a link and reset it to the cluster's default latency and loss."""
 
     @property
     def directive(self) -> str:
@@ -60,7 +60,7 @@ class HealLink(_OnLink):
 
 @dataclass(slots=True, frozen=True)
 class HealEverything(Intervention):
-    """Make every link whole again."""
+    """Restore every link."""
 
     @property
     def directive(self) -> str:
@@ -76,9 +76,9 @@ class HealEverything(Intervention):
 
 @dataclass(slots=True, frozen=True)
 class Partition(Intervention):
-    """Cut exactly the links between the groups, both ways; links inside a group are healed.
+    """Cut the links between the groups in both directions, and heal the links within each group.
 
-    A server that no group names keeps its links.
+    The links of a server that is in no group are unchanged.
     """
 
     groups: tuple[tuple[ServerId, ...], ...]
@@ -103,7 +103,7 @@ class Partition(Intervention):
 
 @dataclass(slots=True, frozen=True)
 class Isolate(Intervention):
-    """Cut a server off from every other, both ways."""
+    """Cut all links to and from a server."""
 
     server: ServerId
 
@@ -122,7 +122,10 @@ class Isolate(Intervention):
 
 @dataclass(slots=True, frozen=True)
 class ChangeLink(_OnLink):
-    """Give a link its own latency (microseconds), loss and duplication (hundredths of a percent); None leaves it."""
+    """Override a link's latency (microseconds), loss and duplication (hundredths of a percent).
+
+    A value of None leaves that setting unchanged.
+    """
 
     latency: tuple[int, int] | None = None
     loss: int | None = None
@@ -152,7 +155,7 @@ class ChangeLink(_OnLink):
 
 
 def cut(world: World, source: ServerId, target: ServerId) -> None:
-    """Cut one direction, unless it is cut; messages in flight on it are lost."""
+    """Cut one direction of a link, unless it is already cut, and drop the messages in flight on it."""
     if world.network.is_cut(source, target):
         return
     world.network = world.network.cutting(source, target)
@@ -174,7 +177,7 @@ def cut(world: World, source: ServerId, target: ServerId) -> None:
 
 
 def heal(world: World, source: ServerId, target: ServerId) -> None:
-    """Give one direction back the cluster's own habits, unless it has them."""
+    """Restore one direction of a link and remove its overrides, if it is cut or has any."""
     network = world.network
     if network.is_cut(source, target) or network.link(source, target) is not None:
         world.network = network.restored(source, target)

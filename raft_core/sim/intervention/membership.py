@@ -1,4 +1,4 @@
-"""Interventions on the cluster's membership, its snapshots and its leadership: requests to a server."""
+"""Interventions that ask a server for a membership change, a snapshot or a leadership transfer."""
 
 from dataclasses import dataclass
 from typing import Final
@@ -32,12 +32,12 @@ CLAUSE_REFUSALS: Final = {
     "another": "leads",
     "voter": "not_a_voter",
 }
-"""What a refusal is called, by the clause that refuses."""
+"""The name of the refusal rule for each failing clause."""
 
 
 @dataclass(slots=True, frozen=True)
 class TakeSnapshot(Intervention):
-    """Let a server compact its log now, up to lastApplied (7)."""
+    """Make a server compact its log up to lastApplied (section 7)."""
 
     server: ServerId
 
@@ -64,27 +64,27 @@ class TakeSnapshot(Intervention):
 
 @dataclass(slots=True, frozen=True)
 class _AskedOfLeader(Intervention):
-    """Something asked of the current leader, or of the server `to`."""
+    """A request to the current leader, or to the server given as `to`."""
 
     @property
     def asked(self) -> ServerId:
-        """The server that is named, or nobody."""
+        """The explicitly addressed server, or NOBODY."""
         raise NotImplementedError
 
     @property
     def suffix(self) -> str:
-        """The end of the directive."""
+        """The directive's `to=` argument, or ""."""
         return f" to={SERVER_NAMES[self.asked]}" if self.asked != NOBODY else ""
 
     def find(self, world: World) -> ServerId:
-        """The server that gets the request: the named one, else the running leader of the highest term, or nobody."""
+        """Return the addressed server, or else the running leader with the highest term, or else NOBODY."""
         if self.asked != NOBODY:
             return self.asked
         chiefs = [server for server in world.members() if server.runs and server.node.role.kind == LEADER]
         return max(chiefs, key=lambda server: server.node.current_term).id if chiefs else NOBODY
 
     def missing(self, world: World) -> Refusal | None:
-        """The refusal when no server can get the request."""
+        """Return a refusal if no server can receive the request."""
         if self.asked != NOBODY:
             return missing_server(world, self.asked) or not_running(world, self.asked)
         if self.find(world) == NOBODY:
@@ -94,7 +94,7 @@ class _AskedOfLeader(Intervention):
 
 @dataclass(slots=True, frozen=True)
 class ChangeMembership(_AskedOfLeader):
-    """Ask for a change of the configuration (4.1, 4.3)."""
+    """Request a configuration change (dissertation 4.1, 4.3)."""
 
     change: Change
     to: ServerId = NOBODY
@@ -117,7 +117,7 @@ class ChangeMembership(_AskedOfLeader):
         asked = self.find(world)
         node = world.server(asked).node
         if world.server(asked).external is not None:
-            # Whether it may change its members is for the player to decide; the checkers look at what it does.
+            # The external program decides whether the change is allowed, and the checkers verify the result.
             return _unfit(node, self.change) or _no_step(node, self.change) or not_taken(world, asked, "change")
         return _unfit(node, self.change) or judged(world.rules.may_change_membership, node, self.change)
 
@@ -131,7 +131,7 @@ class ChangeMembership(_AskedOfLeader):
 
 @dataclass(slots=True, frozen=True)
 class TransferLeadership(_AskedOfLeader):
-    """Ask a leader to hand over to another server (3.10)."""
+    """Ask a leader to transfer leadership to another server (dissertation 3.10)."""
 
     target: ServerId
     to: ServerId = NOBODY
@@ -159,7 +159,7 @@ class TransferLeadership(_AskedOfLeader):
 
 
 def create(world: World, server: ServerId) -> None:
-    """A server that was not there: empty, and in no configuration."""
+    """Create an empty server that belongs to no configuration."""
     disk = Durable(0, NOBODY, Log(), Snapshot.beginning(Configuration(())))
     machine = Server(Node(server, disk), up=True)
     machine.set_clock(100, world.time_us)
@@ -174,8 +174,8 @@ def create(world: World, server: ServerId) -> None:
 def judged(
     rule: "Judgement[Node, Change] | Judgement[Node, Target]", node: Node, what: "Change | Target"
 ) -> Refusal | None:
-    """The refusal of a rule in its own words: the clause that decides."""
-    verdict = rule.explain(node, what)  # type: ignore[arg-type]  # each rule is asked about what it is for
+    """Evaluate a rule, and return a refusal built from the deciding clause if it fails."""
+    verdict = rule.explain(node, what)  # type: ignore[arg-type]  # callers pass matching types
     deciding = verdict.deciding
     if verdict.holds or deciding is None:
         return None
@@ -183,7 +183,7 @@ def judged(
 
 
 def _unfit(node: Node, change: Change) -> Refusal | None:
-    """The refusal of a change that does not fit the members."""
+    """Return a refusal if the change promotes a non-learner or removes a non-member."""
     configuration, names = node.configuration, SERVER_NAMES
     if change.verb == PROMOTE and change.server not in configuration.learners:
         return Refusal(
@@ -199,7 +199,10 @@ def _unfit(node: Node, change: Change) -> Refusal | None:
 
 
 def _no_step(node: Node, change: Change) -> Refusal | None:
-    """The refusal of anything but one voter more or less, which is all that players are asked for (4.1)."""
+    """Return a refusal unless the change adds or removes exactly one voter (dissertation 4.1).
+
+    External programs support no other changes.
+    """
     old = node.configuration
     new = change.applied_to(old)
     if new.learners == old.learners and old.voters_that_differ(new) == 1 and new.voters:
@@ -209,20 +212,20 @@ def _no_step(node: Node, change: Change) -> Refusal | None:
 
 
 def add_server(server: ServerId, *, as_learner: bool = False, to: ServerId = NOBODY) -> ChangeMembership:
-    """`add S4`: a voter, or a learner."""
+    """Return the intervention for `add S4`, which adds a voter or a learner."""
     return ChangeMembership(Change(ADD_LEARNER if as_learner else ADD_VOTER, (server,)), to)
 
 
 def promote(server: ServerId, to: ServerId = NOBODY) -> ChangeMembership:
-    """`promote S4`: a learner becomes a voter."""
+    """Return the intervention for `promote S4`, which makes a learner a voter."""
     return ChangeMembership(Change(PROMOTE, (server,)), to)
 
 
 def remove(server: ServerId, to: ServerId = NOBODY) -> ChangeMembership:
-    """`remove S1`."""
+    """Return the intervention for `remove S1`."""
     return ChangeMembership(Change(REMOVE, (server,)), to)
 
 
 def reconfigure(servers: tuple[ServerId, ...], to: ServerId = NOBODY) -> ChangeMembership:
-    """`reconfigure S1 S2 S4`: an arbitrary set of voters, by way of joint consensus."""
+    """Return the intervention for `reconfigure S1 S2 S4`, which changes the voters through joint consensus."""
     return ChangeMembership(Change(RECONFIGURE, tuple(sorted(servers))), to)

@@ -15,7 +15,10 @@ from raft_core.units import format_duration
 
 @dataclass(slots=True, frozen=True)
 class _OnMessage(Intervention):
-    """An intervention on the oldest matching message of one direction, or on all. `type_name` "" matches any."""
+    """An intervention on the oldest matching message in one direction, or on all of them if `every` is true.
+
+    An empty `type_name` matches any message type.
+    """
 
     source: ServerId
     target: ServerId
@@ -24,7 +27,7 @@ class _OnMessage(Intervention):
 
     @property
     def which(self) -> str:
-        """The messages as they are written: S1>S2 AppendEntries all."""
+        """The message selector in script syntax, such as "S1>S2 AppendEntries all"."""
         words = [f"{SERVER_NAMES[self.source]}>{SERVER_NAMES[self.target]}"]
         words += [self.type_name] if self.type_name else []
         words += ["all"] if self.every else []
@@ -39,7 +42,7 @@ class _OnMessage(Intervention):
         return missing
 
     def matching(self, world: World) -> list[Flight]:
-        """The messages it acts on, oldest first."""
+        """Return the selected messages, oldest first."""
         found = world.flights_on(self.source, self.target)
         if self.type_name:
             found = [flight for flight in found if flight.message.type_name == self.type_name]
@@ -47,7 +50,7 @@ class _OnMessage(Intervention):
 
 
 class DeliverMessage(_OnMessage):
-    """Let a message arrive now."""
+    """Deliver a message immediately."""
 
     @property
     def directive(self) -> str:
@@ -62,7 +65,7 @@ class DeliverMessage(_OnMessage):
 
 
 class DropMessage(_OnMessage):
-    """Lose a message."""
+    """Drop a message."""
 
     @property
     def directive(self) -> str:
@@ -75,7 +78,7 @@ class DropMessage(_OnMessage):
 
 
 class DuplicateMessage(_OnMessage):
-    """Put a copy of a message right behind it."""
+    """Duplicate a message. The copy arrives immediately after the original."""
 
     @property
     def directive(self) -> str:
@@ -88,7 +91,7 @@ class DuplicateMessage(_OnMessage):
 
 @dataclass(slots=True, frozen=True)
 class DelayMessage(_OnMessage):
-    """Let a message arrive later by some microseconds. A held message has no arrival time to move."""
+    """Delay a message by `by_us`. Refused with network=manual, where messages have no arrival time."""
 
     by_us: int = 0
 
@@ -109,7 +112,7 @@ class DelayMessage(_OnMessage):
 
 
 def take_out(world: World, flight: Flight) -> None:
-    """Remove a message from where it travels or waits."""
+    """Remove a message from the event queue or from the held messages."""
     if flight.deliver_at_us == NEVER:
         world.held.remove(flight)
     else:

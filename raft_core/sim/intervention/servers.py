@@ -1,4 +1,4 @@
-"""Interventions on one server: its process, its clock, its timers."""
+"""Interventions on a server's process, clock and timers."""
 
 from dataclasses import dataclass
 
@@ -33,12 +33,11 @@ class _OnServer(Intervention):
 
     @property
     def name(self) -> str:
-        """The server's name."""
         return SERVER_NAMES[self.server]
 
 
 class Crash(_OnServer):
-    """Stop a server: it loses its volatile state and every write that is not durable yet."""
+    """Stop a server. It loses its volatile state and all writes that are not yet durable."""
 
     @property
     def directive(self) -> str:
@@ -52,7 +51,7 @@ class Crash(_OnServer):
 
 
 class Restart(_OnServer):
-    """Start a stopped server from what its disk holds."""
+    """Start a stopped server from its persistent state."""
 
     @property
     def directive(self) -> str:
@@ -73,7 +72,7 @@ class Restart(_OnServer):
 
 
 class Wipe(_OnServer):
-    """Lose the disk of a stopped server, its configuration included."""
+    """Erase the disk of a stopped server, including its configuration."""
 
     @property
     def directive(self) -> str:
@@ -98,7 +97,7 @@ class Wipe(_OnServer):
 
 
 class Pause(_OnServer):
-    """Stall a server's process: nothing runs and nothing is lost."""
+    """Suspend a server's process without losing any state."""
 
     @property
     def directive(self) -> str:
@@ -116,7 +115,7 @@ class Pause(_OnServer):
 
 
 class Resume(_OnServer):
-    """Let a stalled server resume: timers that ran out fire, and messages that arrived are read."""
+    """Resume a paused server. It handles its expired timers and queued messages."""
 
     @property
     def directive(self) -> str:
@@ -145,7 +144,7 @@ class Resume(_OnServer):
 
 
 class ExpireElectionTimer(_OnServer):
-    """Let a server's election timer run out now."""
+    """Fire a server's election timer immediately."""
 
     @property
     def directive(self) -> str:
@@ -162,7 +161,7 @@ class ExpireElectionTimer(_OnServer):
 
 
 class ExpireHeartbeatTimer(_OnServer):
-    """Let a leader's heartbeat interval end now."""
+    """Fire a leader's heartbeat timer immediately."""
 
     @property
     def directive(self) -> str:
@@ -181,7 +180,7 @@ class ExpireHeartbeatTimer(_OnServer):
 
 @dataclass(slots=True, frozen=True)
 class ChangeClock(Intervention):
-    """Let a server's clock run fast or slow: percent of real time."""
+    """Set a server's clock rate, as a percentage of real time."""
 
     server: ServerId
     percent: int
@@ -203,7 +202,7 @@ class ChangeClock(Intervention):
 
 
 def stop(world: World, stopped: ServerId) -> None:
-    """End a server's process, with all that was only in memory or on its way to the disk."""
+    """Stop a server's process, discarding its volatile state and pending writes."""
     server = world.own(stopped)
     lost = max(0, server.node.log.last_index - server.node.durable_index)
     world.unschedule(lambda happening: not is_write_of(happening, stopped))

@@ -1,10 +1,10 @@
-"""Why an intervention is impossible now: a clause without a full stop."""
+"""The messages for refused interventions. Each is a clause without a full stop."""
 
 from raft_core.phrase import Text, Texts
 
 
 class Refused(Texts):
-    """What refusals say."""
+    """Refusal messages."""
 
     runs_nothing_paused = Text("{server} is paused; nothing runs on it")
     runs_nothing_stopped = Text("{server} is stopped; nothing runs on it")

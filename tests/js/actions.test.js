@@ -1,4 +1,4 @@
-// What the actions of the views do: to the playhead, and to the room.
+// The effects of view actions on the playhead and on the room.
 
 import assert from "node:assert/strict";
 import { createSend } from "../../static/js/room/actions.js";
@@ -12,7 +12,7 @@ import { electionStory } from "./fixtures/cluster_story.js";
 
 const branch = { id: "main", name: "main", parent: null, fork_position: 0, last_position: 10, time_us: 3_500_000 };
 
-function opened() {
+function openTestLab() {
   /** @type {BrowserFrame[]} */
   const sent = [];
   /** @type {Notice[]} */
@@ -53,8 +53,8 @@ function opened() {
   return { lab, sent, notices, receive, send: createSend(lab), steps };
 }
 
-Deno.test("at the live edge an intervention acts there, in the past it acts at what is shown", () => {
-  const { send, sent } = opened();
+Deno.test("an intervention applies at the live edge, or at the displayed position in the past", () => {
+  const { send, sent } = openTestLab();
   send({ type: "directive", text: "crash S1" });
   send({ type: "seek", position: 4 });
   send({ type: "directive", text: "crash S2" });
@@ -64,8 +64,8 @@ Deno.test("at the live edge an intervention acts there, in the past it acts at w
   ]);
 });
 
-Deno.test("an instant before what a newcomer was told of is asked for, and shown when all that came before it is there", () => {
-  const { lab, send, sent, receive, steps } = opened();
+Deno.test("seeking to a time before the received history requests it and shows it on arrival", () => {
+  const { lab, send, sent, receive, steps } = openTestLab();
   const known = 6;
   const late = new Store();
   late.addKeyframe("main", /** @type {import("../../static/js/state_types.js").State} */ (lab.store.stateAt("main", known)), steps[known - 1].time_us);
@@ -76,21 +76,21 @@ Deno.test("an instant before what a newcomer was told of is asked for, and shown
   lab.playhead.toEdge();
   const wanted_us = steps[2].time_us;
   send({ type: "seek_time", time_us: wanted_us });
-  assert.ok(lab.playhead.live, "what is not known is not shown");
+  assert.ok(lab.playhead.live, "the playhead waits for the history");
   const asked = [{ type: "seek", branch: "main", position: 0 }, { type: "resume", branch: "main", position: 0 }];
   assert.deepEqual(sent, asked);
   send({ type: "seek_time", time_us: wanted_us });
-  assert.deepEqual(sent, asked, "it is asked for once");
+  assert.deepEqual(sent, asked, "the history is requested once");
   receive({ type: "keyframe", branch: "main", position: 0, time_us: 0, state: electionStory().keyframe });
   receive({ type: "steps", branch: "main", steps: steps.slice(0, 2), time_us: 0 });
-  assert.ok(lab.playhead.live, "not all that came before has arrived");
+  assert.ok(lab.playhead.live, "earlier steps are still missing");
   receive({ type: "steps", branch: "main", steps: steps.slice(2, known), time_us: 0 });
   assert.equal(lab.playhead.time_us, wanted_us);
   assert.equal(lab.playhead.position, late.positionAt("main", wanted_us));
 });
 
-Deno.test("several lines go one after the other, on the branch that the first one made", () => {
-  const { send, sent, receive } = opened();
+Deno.test("script lines are sent one at a time, on the branch that the first one created", () => {
+  const { send, sent, receive } = openTestLab();
   send({ type: "seek", position: 4 });
   send({ type: "directive", text: "crash S2; wipe S2" });
   assert.equal(sent.length, 1);
@@ -101,8 +101,8 @@ Deno.test("several lines go one after the other, on the branch that the first on
   assert.equal(sent.length, 2);
 });
 
-Deno.test("a step forward is a step of the run at the edge, and a look forward in the past", () => {
-  const { lab, send, sent, steps } = opened();
+Deno.test("stepping forward advances the run at the edge and only seeks in the past", () => {
+  const { lab, send, sent, steps } = openTestLab();
   send({ type: "step", by: 1 });
   assert.deepEqual(sent, [{ type: "step", count: 1 }]);
   send({ type: "step", by: -1 });
@@ -115,16 +115,16 @@ Deno.test("a step forward is a step of the run at the edge, and a look forward i
   assert.equal(lab.playhead.position, 1);
 });
 
-Deno.test("going back from a run that goes on stops it", () => {
-  const { lab, send, sent } = opened();
+Deno.test("stepping back pauses a running cluster", () => {
+  const { lab, send, sent } = openTestLab();
   lab.desk.pace = { playing: true, speed: 1 };
   send({ type: "step", by: -1 });
   assert.deepEqual(sent, [{ type: "pause" }]);
   assert.equal(lab.desk.pace.playing, false);
 });
 
-Deno.test("play in the past replays what is there, and then the run goes on", () => {
-  const { lab, send, sent } = opened();
+Deno.test("play in the past replays the history and then resumes the run", () => {
+  const { lab, send, sent } = openTestLab();
   send({ type: "seek", position: 2 });
   send({ type: "play" });
   assert.equal(lab.playhead.replaying, true);
@@ -132,16 +132,16 @@ Deno.test("play in the past replays what is there, and then the run goes on", ()
   assert.deepEqual(sent, []);
 });
 
-Deno.test("an open question holds playback, and says so", () => {
-  const { lab, send, sent, notices } = opened();
+Deno.test("an open question blocks playback with a notice", () => {
+  const { lab, send, sent, notices } = openTestLab();
   lab.desk.questions = new Map([["q", /** @type {Question} */ ({ id: "q", state: "open", branch: null, picks: null })]]);
   send({ type: "play" });
   assert.deepEqual(sent, []);
   assert.match(notices[0].says, /Answer the question first/);
 });
 
-Deno.test("who only watches is told so, and sends nothing", () => {
-  const { lab, send, sent, notices } = opened();
+Deno.test("a viewer without control gets a notice and sends nothing", () => {
+  const { lab, send, sent, notices } = openTestLab();
   lab.desk.role = "watch";
   send({ type: "play" });
   send({ type: "directive", text: "crash S1" });
@@ -150,11 +150,11 @@ Deno.test("who only watches is told so, and sends nothing", () => {
   assert.equal(notices.length, 3);
 });
 
-Deno.test("a fork is shown on its branch, and can be undone", () => {
-  const { lab, send, sent, notices, receive } = opened();
+Deno.test("a fork switches to the new branch and can be undone", () => {
+  const { lab, send, sent, notices, receive } = openTestLab();
   send({ type: "seek", position: 4 });
-  const twig = { id: "A", name: "A", parent: "main", fork_position: 4, last_position: 5, time_us: 0 };
-  receive({ type: "branches", branches: [branch, twig], branch: "A", because: "You are now on A, forked at 2.5 s." });
+  const fork = { id: "A", name: "A", parent: "main", fork_position: 4, last_position: 5, time_us: 0 };
+  receive({ type: "branches", branches: [branch, fork], branch: "A", because: "You are now on A, forked at 2.5 s." });
   assert.equal(lab.playhead.branch, "A");
   assert.equal(lab.playhead.position, 4);
   assert.equal(notices[0].says, "You are now on A, forked at 2.5 s.");
@@ -164,10 +164,10 @@ Deno.test("a fork is shown on its branch, and can be undone", () => {
   assert.equal(lab.playhead.position, 4);
 });
 
-Deno.test("the last thing that was done is taken back, however much has happened since", () => {
-  const { lab, send, sent, notices, receive, steps } = opened();
+Deno.test("undo reverts the last intervention even if time has passed", () => {
+  const { lab, send, sent, notices, receive, steps } = openTestLab();
   const acts = steps.filter(({ cause }) => cause.kind === "intervention").map(({ position }) => position);
-  assert.ok(acts.length > 0 && (acts.at(-1) ?? 0) < lab.playhead.edge.position, "the story goes on after what was done");
+  assert.ok(acts.length > 0 && (acts.at(-1) ?? 0) < lab.playhead.edge.position, "the run continues after the intervention");
   lab.desk.pace.playing = true;
   send({ type: "undo" });
   assert.deepEqual(sent, [{ type: "pause" }, { type: "fork", branch: "main", position: (acts.at(-1) ?? 0) - 1 }]);
@@ -184,8 +184,8 @@ Deno.test("the last thing that was done is taken back, however much has happened
   assert.ok(!lab.desk.acted.has("one/0"), "and it can be pressed again");
 });
 
-Deno.test("a position that was never received is asked for, and shown when it comes", () => {
-  const { lab, sent, receive } = opened();
+Deno.test("seeking to a missing position requests it and shows it on arrival", () => {
+  const { lab, sent, receive } = openTestLab();
   const store = new Store();
   Object.assign(lab, { store, playhead: new Playhead(store) });
   const { keyframe, steps, states } = electionStory();
@@ -199,8 +199,8 @@ Deno.test("a position that was never received is asked for, and shown when it co
   assert.deepEqual(sent[1], { type: "resume", branch: "main", position: 0 });
 });
 
-Deno.test("a semicolon in a value ends no line", () => {
-  const { send, sent, receive } = opened();
+Deno.test("a semicolon in a quoted value does not split the line", () => {
+  const { send, sent, receive } = openTestLab();
   send({ type: "directive", text: 'client c1 put x "a; b\\"; c"; crash S2' });
   receive({ type: "accepted", request: 1, branch: "main", position: 11 });
   const said = sent.map((frame) => frame.type === "intervene" && frame.directive);
@@ -209,8 +209,8 @@ Deno.test("a semicolon in a value ends no line", () => {
   assert.equal(sent.length, 3);
 });
 
-Deno.test("who comes back after a lost connection goes where everybody has gone meanwhile", () => {
-  const { lab, receive, send } = opened();
+Deno.test("after a reconnect the viewer follows the room to its current branch", () => {
+  const { lab, receive, send } = openTestLab();
   const branches = [branch, { id: "A", name: "A", parent: "main", fork_position: 4, last_position: 6, time_us: 2_000_000 }];
   const welcome = { type: "welcome", branches, pace: { playing: false, speed: 1 }, stage_names: {}, lesson: null, kept: null };
   send({ type: "seek", position: 2 });
@@ -221,8 +221,8 @@ Deno.test("who comes back after a lost connection goes where everybody has gone 
   assert.deepEqual([lab.playhead.branch, lab.playhead.live, lab.joined], ["A", true, 6]);
 });
 
-Deno.test("an action in the text acts at what is shown, and is done once it was accepted", () => {
-  const { lab, send, sent, receive } = opened();
+Deno.test("a lesson action applies at the displayed position and is done once accepted", () => {
+  const { lab, send, sent, receive } = openTestLab();
   const crash = /** @type {const} */ ({ type: "act", text: "crash {leader}; play until leaders = 1", step: "lose", id: "lose/0" });
   send(crash);
   assert.deepEqual(sent, [{ type: "act", text: crash.text, speed: 1, branch: "main", position: null }]);
@@ -234,15 +234,15 @@ Deno.test("an action in the text acts at what is shown, and is done once it was 
   assert.deepEqual(sent.at(-1), { type: "act", text: crash.text, speed: 1, branch: "main", position: 4 });
 });
 
-Deno.test("who looks at what a question has led to goes on from now", () => {
-  const { send, sent } = opened();
+Deno.test("a lesson action applies at the live edge while evidence is displayed", () => {
+  const { send, sent } = openTestLab();
   send({ type: "seek", position: 4, evidence: true });
   send({ type: "act", text: "crash S1", step: "lose", id: "lose/0" });
   assert.deepEqual(sent.at(-1), { type: "act", text: "crash S1", speed: 1, branch: "main", position: null });
 });
 
-Deno.test("an action that was refused is still to be done, and none is done while a question is open", () => {
-  const { lab, send, sent, notices, receive } = opened();
+Deno.test("a refused lesson action is not done, and an open question blocks actions", () => {
+  const { lab, send, sent, notices, receive } = openTestLab();
   send({ type: "act", text: "crash S1", step: "lose", id: "lose/0" });
   receive({ type: "refused", request: 1, rule: "not_running", says: "S1 is down.", section: null });
   assert.equal(lab.desk.acted.size, 0);
@@ -251,8 +251,8 @@ Deno.test("an action that was refused is still to be done, and none is done whil
   assert.deepEqual([sent.length, notices.length], [1, 2]);
 });
 
-Deno.test("an action that was done shows again what came of it, and then one is back where one was", () => {
-  const { lab, send, sent, receive, steps } = opened();
+Deno.test("a completed lesson action replays its result and returns to the previous position", () => {
+  const { lab, send, sent, receive, steps } = openTestLab();
   lab.done.set("lose/0", { branch: "main", from: 4, to: 6 });
   lab.desk.acted = new Set(["lose/0"]);
   const crash = /** @type {const} */ ({ type: "act", text: "crash {leader}; play until leaders = 1", step: "lose", id: "lose/0" });
@@ -268,18 +268,18 @@ Deno.test("an action that was done shows again what came of it, and then one is 
 
   send(crash);
   send({ type: "act", text: "restart S1", step: "lose", id: "lose/1" });
-  assert.deepEqual(sent.at(-1), { type: "act", text: "restart S1", speed: 1, branch: "main", position: null }, "the next one goes on from now");
+  assert.deepEqual(sent.at(-1), { type: "act", text: "restart S1", speed: 1, branch: "main", position: null }, "the next action applies at the live edge");
   receive({ type: "accepted", request: 1, branch: "main", position: 11 });
   assert.deepEqual([...lab.desk.acted], ["lose/0", "lose/1"]);
 
   send({ type: "seek", position: 3 });
   send(crash);
   receive({ type: "accepted", request: 2, branch: "A", position: 4 });
-  assert.deepEqual([...lab.desk.acted], ["lose/0"], "before it happened it is done there, and what follows it is still to be done");
+  assert.deepEqual([...lab.desk.acted], ["lose/0"], "repeating an action earlier unmarks later ones");
 });
 
-Deno.test("who tries another design does again what the text had done under the first", () => {
-  const { lab, receive } = opened();
+Deno.test("trying another design unmarks the lesson actions after the fork", () => {
+  const { lab, receive } = openTestLab();
   lab.done.set("alone/0", { branch: "main", from: 2, to: 3 });
   lab.done.set("alone/1", { branch: "main", from: 5, to: 6 });
   lab.desk.acted = new Set(["alone/0", "alone/1"]);
@@ -292,8 +292,8 @@ Deno.test("who tries another design does again what the text had done under the 
   assert.deepEqual([...lab.desk.acted], ["alone/0"]);
 });
 
-Deno.test("who looks at the time before a step and presses its button goes on from now", () => {
-  const { lab, send, sent, receive } = opened();
+Deno.test("a lesson action applies at the live edge when the playhead is before its step", () => {
+  const { lab, send, sent, receive } = openTestLab();
   lab.desk.lesson = { id: "a", title: "A", languages: [], scenario: { steps: [{ id: "elect" }, { id: "lose" }] } };
   receive({ type: "goals", branch: "main", goals: [], step: 1, points: 0, possible_points: 0, began: [0, 6] });
   send({ type: "seek", position: 3 });
@@ -301,8 +301,8 @@ Deno.test("who looks at the time before a step and presses its button goes on fr
   assert.deepEqual(sent, [{ type: "act", text: "crash S1", speed: 1, branch: "main", position: null }]);
 });
 
-Deno.test("a notice that stays is closed by turning the page", () => {
-  const { lab, send } = opened();
+Deno.test("navigating to another lesson step closes persistent notices", () => {
+  const { lab, send } = openTestLab();
   let closed = 0;
   lab.dismiss = () => void closed++;
   send({ type: "read", step: "lose", turned: false });
@@ -311,16 +311,16 @@ Deno.test("a notice that stays is closed by turning the page", () => {
   assert.deepEqual([closed, lab.desk.reading], [1, "lose"]);
 });
 
-Deno.test("rewinding shows where the step began", () => {
-  const { lab, send, receive } = opened();
+Deno.test("rewind seeks to the start of the lesson step", () => {
+  const { lab, send, receive } = openTestLab();
   lab.desk.lesson = { id: "a", title: "A", languages: [], scenario: { steps: [{ id: "elect" }, { id: "lose" }] } };
   receive({ type: "goals", branch: "main", goals: [], step: 1, points: 0, possible_points: 0, began: [0, 6] });
   send({ type: "act", text: "rewind", step: "lose", id: "lose/1" });
   assert.deepEqual([lab.playhead.position, lab.playhead.live, [...lab.desk.acted]], [6, false, ["lose/1"]]);
 });
 
-Deno.test("who begins a step again is rid of what they did by hand before its first action", () => {
-  const { lab, send, receive } = opened();
+Deno.test("restarting a step also discards manual changes made before its first action", () => {
+  const { lab, send, receive } = openTestLab();
   lab.desk.lesson = { id: "a", title: "A", languages: [], scenario: { steps: [{ id: "elect" }, { id: "lose" }] } };
   receive({ type: "goals", branch: "main", goals: [], step: 1, points: 0, possible_points: 0, began: [0, 3] });
   lab.done.set("elect/0", { branch: "main", from: 1, to: 4 });
@@ -329,8 +329,8 @@ Deno.test("who begins a step again is rid of what they did by hand before its fi
   assert.deepEqual([lab.playhead.position, [...lab.desk.acted]], [4, []]);
 });
 
-Deno.test("a beginner who looks at the time before a step goes on from now", () => {
-  const { lab, send, sent, receive } = opened();
+Deno.test("a beginner's action applies at the live edge unless it follows a rewind", () => {
+  const { lab, send, sent, receive } = openTestLab();
   lab.desk.lesson = { id: "a", title: "A", languages: [], scenario: { steps: [{ id: "elect" }, { id: "lose" }] } };
   receive({ type: "goals", branch: "main", goals: [], step: 1, points: 0, possible_points: 0, began: [0, 6] });
   lab.desk.shown = new Set(["stage", "timeline"]);
@@ -341,11 +341,11 @@ Deno.test("a beginner who looks at the time before a step goes on from now", () 
   receive({ type: "refused", request: 1, rule: "not_running", says: "S1 is down.", section: null });
   send({ type: "act", text: "rewind", step: "lose", id: "lose/1" });
   send(crash);
-  assert.deepEqual(sent.at(-1), { type: "act", text: crash.text, speed: 1, branch: "main", position: 6 }, "an action that goes back is meant");
+  assert.deepEqual(sent.at(-1), { type: "act", text: crash.text, speed: 1, branch: "main", position: 6 }, "after a rewind it applies there");
 });
 
-Deno.test("a beginner who looks at the old version goes on with the new one", () => {
-  const { lab, send, sent, receive } = opened();
+Deno.test("a beginner's action applies to the newest branch", () => {
+  const { lab, send, sent, receive } = openTestLab();
   const fork = { id: "A", name: "A", parent: "main", fork_position: 4, last_position: 6, time_us: 1_500_000 };
   lab.store.setBranches([branch, fork]);
   lab.desk.shown = new Set(["stage", "timeline"]);
@@ -357,11 +357,11 @@ Deno.test("a beginner who looks at the old version goes on with the new one", ()
   ]);
   receive({ type: "accepted", request: 2, branch: "A", position: 7 });
   receive({ type: "pace", playing: false, speed: 1, because: "in_vain" });
-  assert.equal(lab.desk.acted.size, 0, "what never happens is still to be done");
+  assert.equal(lab.desk.acted.size, 0, "an action that timed out is not done");
 });
 
-Deno.test("whoever loads the page again finds ticked what the run shows to be done", () => {
-  const { lab, send, receive, steps } = opened();
+Deno.test("after a reload, lesson actions found in the run are ticked", () => {
+  const { lab, send, receive, steps } = openTestLab();
   lab.desk.lesson = { id: "a", title: "A", languages: [], scenario: { steps: [{ id: "elect" }, { id: "lose" }] } };
   receive({ type: "goals", branch: "main", goals: [], step: 1, points: 0, possible_points: 0, began: [0, 10] });
   const deed = (/** @type {number} */ position, /** @type {string} */ directive) => ({ ...steps[0], position, cause: { ...steps[0].cause, kind: "intervention", directive }, events: [] });
@@ -373,8 +373,8 @@ Deno.test("whoever loads the page again finds ticked what the run shows to be do
   assert.deepEqual(lab.done.get("lose/2"), { branch: "main", from: 11, to: 13 });
 });
 
-Deno.test("who began a step again is told of branches only when the lesson has come to the timeline", () => {
-  const { lab, notices, receive } = opened();
+Deno.test("branch notices appear only after the lesson has introduced the timeline", () => {
+  const { lab, notices, receive } = openTestLab();
   const branches = [branch, { id: "A", name: "A", parent: "main", fork_position: 4, last_position: 4, time_us: 2_000_000 }];
   lab.desk.shown = new Set(["stage"]);
   receive({ type: "branches", branches, branch: "A", because: "This new run is branch A." });

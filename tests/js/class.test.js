@@ -1,4 +1,4 @@
-// A class as it is told: what changed, one's own answers, how one stands, and what the dashboard makes of it.
+// Class state in the browser: updates, the user's own answers, the status bar and the dashboard model.
 
 /** @import { ClassDocument, Row, Split } from "../../static/js/class/frames.js" */
 /** @import { Question } from "../../static/js/frames.js" */
@@ -52,7 +52,7 @@ const question = {
 };
 const WAYS = { explore: () => {}, back: () => {}, hand: () => {}, giveBack: () => {}, take: () => {}, thaw: () => {}, dashboard: () => {} };
 
-Deno.test("what changed takes the place of what was, and what did not stays the same object", () => {
+Deno.test("changes replace old values and keep the identity of unchanged ones", () => {
   const known = course();
   const now = applied(known, { type: "changes", head: null, lesson: null, me: null, presence: null, splits: [split({})], rows: [student({ id: "elif", name: "Elif" })], gone: null, hidden: null });
   assert.deepEqual(now?.rows?.map(({ id }) => id), ["ben", "elif"]);
@@ -63,39 +63,39 @@ Deno.test("what changed takes the place of what was, and what did not stays the 
   assert.deepEqual(later?.splits, []);
 });
 
-Deno.test("who may not see the rows of others gets none", () => {
+Deno.test("rows stay null for a member who may not see them", () => {
   const known = { ...course(), rows: null };
   assert.equal(applied(known, { type: "changes", head: null, lesson: null, me: null, presence: null, splits: null, rows: null, gone: null, hidden: null })?.rows, null);
 });
 
-Deno.test("news of a class of which nothing is known is no news", () => {
+Deno.test("an update before the first class document is ignored", () => {
   assert.equal(applied(null, { type: "view", view: null }), null);
 });
 
-Deno.test("a question is one's own: what the presenter answered is not shown as one's answer", () => {
+Deno.test("the presenter's answer is not shown as the student's own", () => {
   const told = asVoted({ ...question, state: "right", chosen: "a", feedback: "Right.", came_true: "a" }, undefined);
   assert.equal(told.chosen, null);
   assert.equal(told.feedback, null);
 });
 
-Deno.test("who came too late for a question has missed it, and skipped nothing", () => {
+Deno.test("a student who joined after a question closed has missed it, not skipped it", () => {
   assert.equal(asVoted({ ...question, state: "locked", chosen: null }, undefined).missed, true);
   assert.equal(asVoted({ ...question, state: "locked", chosen: null }, { question: "q", choice: null, right: null, feedback: null }).missed, undefined);
   assert.equal(asVoted(question, undefined).missed, undefined);
 });
 
-Deno.test("a ballot locks the question for who gave it, while it is open for the others", () => {
+Deno.test("a ballot locks the question for its voter while it stays open for others", () => {
   const mine = asVoted(question, { question: "q", choice: "a", right: null, feedback: null });
   assert.deepEqual([mine.state, mine.chosen, mine.again], ["locked", "a", false]);
 });
 
-Deno.test("a ballot is judged by itself, whatever the presenter answered", () => {
+Deno.test("a ballot is judged independently of the presenter's answer", () => {
   const judged = { ...question, state: /** @type {const} */ ("right"), chosen: "b", came_true: "b" };
   const mine = asVoted(judged, { question: "q", choice: "a", right: false, feedback: "S2 refused." });
   assert.deepEqual([mine.state, mine.chosen, mine.feedback], ["wrong", "a", "S2 refused."]);
 });
 
-Deno.test("a question is told anew when a ballot comes, and not otherwise", () => {
+Deno.test("a question is emitted again only when its ballot changes", () => {
   /** @type {string[]} */
   const told = [];
   const ballots = new Ballots(({ state }) => void told.push(state));
@@ -104,13 +104,13 @@ Deno.test("a question is told anew when a ballot comes, and not otherwise", () =
   ballots.refresh([{ question: "q", choice: "a", right: null, feedback: null }]);
   ballots.refresh([{ question: "q", choice: "a", right: null, feedback: null }]);
   assert.deepEqual(told, ["open", "locked"]);
-  // whoever comes in again, as after a restart of the server, has forgotten
+  // After a reconnect, such as on a server restart, the question is emitted again.
   ballots.begin();
   ballots.take(question, [{ question: "q", choice: "a", right: null, feedback: null }]);
   assert.deepEqual(told, ["open", "locked", "locked"]);
 });
 
-Deno.test("what is selected is named so that every page finds it again", () => {
+Deno.test("selections survive a round trip through their names", () => {
   /** @type {import("../../static/js/view_types.js").Selection[]} */
   const selections = [
     { kind: "server", id: "S1" },
@@ -123,13 +123,13 @@ Deno.test("what is selected is named so that every page finds it again", () => {
   for (const name of [null, "", "server:", "event:x", "entry:S1", "planet:S1"]) assert.equal(selectionOf(name), null);
 });
 
-Deno.test("a follower is told whom they follow, and can go off alone", () => {
+Deno.test("a follower sees the presenter's name and can explore alone", () => {
   const standing = standingOf(course(), "class", "", WAYS);
   assert.equal(standing?.title, "Following Dr. Okafor");
   assert.equal(standing?.button?.says, "Explore alone");
 });
 
-Deno.test("whoever has the control is told so, and the others follow them", () => {
+Deno.test("the status bar names the member who has control", () => {
   const known = course();
   known.head = { ...known.head, control: "elif", control_name: "Elif" };
   assert.equal(standingOf(known, "class", "", WAYS)?.title, "Following Elif");
@@ -137,7 +137,7 @@ Deno.test("whoever has the control is told so, and the others follow them", () =
   assert.equal(standingOf(known, "class", "", WAYS)?.title, "You have control");
 });
 
-Deno.test("a frozen class is said before everything but its end", () => {
+Deno.test("the frozen status takes precedence over all others except ended", () => {
   const known = course();
   known.head = { ...known.head, frozen: true };
   assert.equal(standingOf(known, "alone", "", WAYS)?.key, "frozen");
@@ -145,13 +145,13 @@ Deno.test("a frozen class is said before everything but its end", () => {
   assert.equal(standingOf(known, "alone", "", WAYS)?.title, "Dr. Okafor ended the session.");
 });
 
-Deno.test("the presenter is told nothing while all is as usual", () => {
+Deno.test("the presenter has no status bar by default", () => {
   const known = course();
   known.me = { ...known.me, role: "owner", control: true };
   assert.equal(standingOf(known, "class", "", WAYS), null);
 });
 
-Deno.test("steps are counted from one, goals are told in words, and a skipped answer is none", () => {
+Deno.test("the dashboard numbers steps from 1, describes goals and marks skipped answers", () => {
   const known = course();
   known.rows = [student({
     step: 2,
@@ -169,7 +169,7 @@ Deno.test("steps are counted from one, goals are told in words, and a skipped an
   assert.equal(dash.link, "http://127.0.0.1/join#K7F-2QX");
 });
 
-Deno.test("who gave no answer to a question that is closed has skipped nothing", () => {
+Deno.test("missing answers to a closed question count as away or late, not skipped", () => {
   const known = course();
   known.rows = [student({ missed: { p: "away", q: "late" }, hand: 7 })];
   known.splits = [split({ closed: true, missed: { away: 1, late: 2 } })];
@@ -178,25 +178,25 @@ Deno.test("who gave no answer to a question that is closed has skipped nothing",
   assert.equal(dash.polls[0].missed, "1 was away, 2 came later");
 });
 
-Deno.test("the notes are those of the step that the presenter reads", () => {
+Deno.test("the dashboard shows the notes of the presenter's current step", () => {
   const known = course();
   assert.deepEqual([dashOf(known, "open", "").reading, dashOf(known, "open", "").notes], [1, "<p>Ask them.</p>"]);
   known.view = { branch: "main", position: null, selection: null, tab: null, view: null, step: "two" };
   assert.deepEqual([dashOf(known, "open", "").reading, dashOf(known, "open", "").notes], [2, ""]);
 });
 
-Deno.test("students stand in the order of their names, and numbers in theirs", () => {
+Deno.test("students are sorted by name, with numbers in numeric order", () => {
   const known = course();
   known.rows = ["Learner 10", "Élif", "Learner 2", "Ben"].map((name) => student({ id: name, name }));
   assert.deepEqual(dashOf(known, "open", "").students.map(({ name }) => name), ["Ben", "Élif", "Learner 2", "Learner 10"]);
 });
 
-Deno.test("a person has at most two letters, and a number keeps its digits", () => {
+Deno.test("initials have at most two letters, and numbers keep their digits", () => {
   const names = { "Rosa Jiménez": "RJ", "Liam O’Shea": "LO", "Learner 12": "12", "李雷": "李", "ben": "B", "Dr. A. B. Okafor": "DO", "": "", "🙂": "" };
   for (const [name, letters] of Object.entries(names)) assert.equal(initials(name), letters, name);
 });
 
-Deno.test("the line of a class knows the frames that the server has", () => {
+Deno.test("the class socket knows every frame type of the server", () => {
   const root = new URL("../../", import.meta.url);
   const text = (/** @type {string} */ path) => readFileSync(new URL(path, root), "utf8");
   const said = [...text("app/wire/classroom.py").matchAll(/^class \w+\(ServerFrame\):[\s\S]*?type: Literal\["(\w+)"\]/gm)].map(([, type]) => type);

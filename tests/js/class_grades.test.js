@@ -1,4 +1,4 @@
-// The grades dialog: what is typed is what counts.
+// The points fields of the grades dialog.
 
 import assert from "node:assert/strict";
 import { pointsOf } from "../../static/js/class/grades.js";
@@ -6,7 +6,7 @@ import { pointsOf } from "../../static/js/class/grades.js";
 /** @param {string} value */
 const field = (value) => /** @type {HTMLInputElement} */ (/** @type {unknown} */ ({ value }));
 
-Deno.test("what is left empty is as the lesson has it, and a zero is a zero", () => {
+Deno.test("empty fields keep the lesson's points, and zero is not treated as empty", () => {
   const fields = { goals: field("0"), questions: field(""), participation: field(" 2.5 "), total: field("") };
   assert.deepEqual(pointsOf(fields), { goals: 0, participation: 2.5 });
 });

@@ -1,10 +1,10 @@
-// What a file is that is dropped on the lab.
+// Detecting and decoding files that are dropped on the lab.
 
 import assert from "node:assert/strict";
 import { readText } from "../../static/js/class/ask.js";
 import { kindOf, openFile } from "../../static/js/input/files.js";
 
-Deno.test("a script, a trace and a log of another implementation are told apart by their first line", () => {
+Deno.test("scripts, traces and logs are detected by their first line", () => {
   assert.equal(kindOf("cluster S1 S2 S3\nrun 1s\n"), "script");
   assert.equal(kindOf("# a remark\n\ncluster S1\n"), "script");
   assert.equal(kindOf(""), "script");
@@ -17,12 +17,12 @@ Deno.test("a script, a trace and a log of another implementation are told apart 
   assert.equal(kindOf('{"level":"debug","event":{"name":"InitState","nid":"1"}}\n'), "log");
 });
 
-Deno.test("a first line that is cut off is no reason to give up", () => {
+Deno.test("a truncated first line is still detected", () => {
   assert.equal(kindOf('{"format":"orbital-raft-trace","script":"clus'), "trace");
   assert.equal(kindOf('{"node":"n1","log":{"from":1,"entr'), "log");
 });
 
-Deno.test("what cannot be read, such as a folder, is told", async () => {
+Deno.test("an unreadable file, such as a folder, shows a notice", async () => {
   /** @type {string[]} */
   const said = [];
   const arrayBuffer = () => Promise.reject(new DOMException("no", "NotFoundError"));
@@ -32,7 +32,7 @@ Deno.test("what cannot be read, such as a folder, is told", async () => {
   assert.match(said[0], /^logs cannot be read/);
 });
 
-Deno.test("a script in another encoding is not opened with wrong letters, but told", async () => {
+Deno.test("a script in an unsupported encoding is rejected with a notice", async () => {
   /** @type {import("../../static/js/view_types.js").Action[]} */
   const sent = [];
   const latin = Uint8Array.from("cluster S1\n# Zoë\n", (letter) => letter.charCodeAt(0));
@@ -40,7 +40,7 @@ Deno.test("a script in another encoding is not opened with wrong letters, but to
   assert.deepEqual(sent, [{ type: "toast", says: "a.raft: The file is not UTF-8. Save it as UTF-8 and open it again." }]);
 });
 
-Deno.test("a file in UTF-16 is read, and a log is sent as it is", async () => {
+Deno.test("a UTF-16 script is decoded, and a log is uploaded unchanged", async () => {
   /** @type {import("../../static/js/view_types.js").Action[]} */
   const sent = [];
   /** @param {string} text */
@@ -53,7 +53,7 @@ Deno.test("a file in UTF-16 is read, and a log is sent as it is", async () => {
   assert.equal(opened[1].type === "open_log" && opened[1].file, log);
 });
 
-Deno.test("a gradebook is read as Excel saves it, or the person is told how to save it", async () => {
+Deno.test("gradebooks in UTF-8 or UTF-16 are read, and other encodings are rejected", async () => {
   const text = "Student;ID\nZoë;7\n";
   const utf16 = new Uint8Array([0xff, 0xfe, ...[...text].flatMap((letter) => [letter.charCodeAt(0), 0])]);
   assert.equal(await readText(new Blob([utf16])), text);

@@ -1,4 +1,4 @@
-// Geometry of the stage: the measures of the design, and what must never overlap.
+// Geometry of the stage: its dimensions, and elements that must not overlap.
 
 import assert from "node:assert/strict";
 import { along, crossing, hubSegments, hull, ringLayout, wayBetween } from "../../static/js/views/stage/layout.js";
@@ -12,11 +12,11 @@ function near(found, expected, by = 0.5) {
 /** @param {number} n */
 const names = (n) => Array.from({ length: n }, (_, i) => `S${i + 1}`);
 
-/** How wide the words of "Svalbard" get, and those of stations with longer names. @param {number} n */
+/** Return label widths, with "Svalbard" for S1 and longer station names for the rest. @param {number} n */
 const words = (n) => new Map(names(n).map((id) => [id, { role: 66, name: id === "S1" ? 50 : 107, lines: [122, 128] }]));
 
 /**
- * The boxes of all words on a ring.
+ * Return the bounding boxes of all labels on a ring.
  * @param {import("../../static/js/views/stage/layout.js").Ring} ring
  * @param {ReturnType<typeof words>} widths
  */
@@ -39,7 +39,7 @@ Deno.test("five servers fill the stage below its buttons", () => {
   assert.equal(ring.halo, 43);
 });
 
-Deno.test("words stand outside, the top server's to its right", () => {
+Deno.test("labels are outside the ring, and the top server's is on its right", () => {
   const ring = ringLayout(names(5), 800, 364);
   const anchors = [...ring.spots.values()].map(({ tag }) => tag.anchor);
   assert.equal(anchors.join(), "start,start,start,end,end");
@@ -47,7 +47,7 @@ Deno.test("words stand outside, the top server's to its right", () => {
 
 const STAGES = [[700, 268], [700, 284], [700, 331], [804, 313], [804, 394], [1016, 304], [1016, 400], [1400, 800], [390, 250], [390, 322], [360, 250]];
 
-Deno.test("no word touches a server, another word or the edge, from three servers to nine", () => {
+Deno.test("labels overlap no server, label or edge for three to nine servers", () => {
   for (const [width, height] of STAGES) {
     for (let n = 3; n <= 9; n++) {
       for (const plain of [false, true]) {
@@ -67,7 +67,7 @@ Deno.test("no word touches a server, another word or the edge, from three server
   }
 });
 
-Deno.test("every server says its role and its name where up to seven stand on a stage that is not a phone's", () => {
+Deno.test("up to seven servers show role and name on stages larger than a phone's", () => {
   for (const [width, height] of STAGES.filter(([wide]) => wide > 560)) {
     for (let n = 3; n <= 7; n++) {
       for (const { id, tag } of ringLayout(names(n), width, height, words(n)).spots.values()) {
@@ -77,7 +77,7 @@ Deno.test("every server says its role and its name where up to seven stand on a 
   }
 });
 
-Deno.test("every size of cluster fits every size of stage, and bodies keep apart", () => {
+Deno.test("clusters of every size fit every stage without overlapping servers", () => {
   for (const [width, height] of [[800, 364], [700, 283], [390, 322], [1400, 800], [640, 300]]) {
     for (let n = 1; n <= 9; n++) {
       const ring = ringLayout(names(n), width, height);
@@ -93,21 +93,21 @@ Deno.test("every size of cluster fits every size of stage, and bodies keep apart
   }
 });
 
-Deno.test("on a phone up to five servers say their roles, and of more none does", () => {
+Deno.test("on a phone, roles are shown for up to five servers and hidden for nine", () => {
   for (const [n, says] of /** @type {const} */ ([[3, true], [4, true], [5, true], [9, false]])) {
     const { spots } = ringLayout(names(n), 390, 250, words(n));
     assert.deepEqual(new Set([...spots.values()].map(({ tag }) => tag.form !== null)), new Set([says]));
   }
 });
 
-Deno.test("on a phone up to three servers tell beginners what they are and what they keep, in large letters", () => {
+Deno.test("on a phone, up to three servers have the large labels for beginners", () => {
   for (const n of [1, 2, 3]) {
     const { spots } = ringLayout(names(n), 390, 250, new Map(names(n).map((id) => [id, { role: 155, name: 0, lines: [] }])), undefined, true);
     assert.ok([...spots.values()].every(({ tag }) => tag.form !== null), `${n} servers`);
   }
 });
 
-Deno.test("a way runs between two timer arcs, and a message is never on a body", () => {
+Deno.test("message paths never cross a server's body", () => {
   const ring = ringLayout(names(9), 800, 364);
   for (const from of names(9)) {
     for (const to of names(9)) {
@@ -121,7 +121,7 @@ Deno.test("a way runs between two timer arcs, and a message is never on a body",
   assert.equal(wayBetween(ring, "S1", "S10"), null);
 });
 
-Deno.test("stepping aside is to the right of travel, from either end", () => {
+Deno.test("a sideways offset is to the right of the direction of travel", () => {
   const ring = ringLayout(names(5), 800, 364);
   const there = wayBetween(ring, "S5", "S2");
   const back = wayBetween(ring, "S2", "S5");
@@ -130,7 +130,7 @@ Deno.test("stepping aside is to the right of travel, from either end", () => {
   near(along(back, 0.5, 9).y - along(back, 0.5).y, -9, 0.01);
 });
 
-Deno.test("each segment of the hub faces its voter, and together they close the ring", () => {
+Deno.test("each hub segment faces its voter, and the segments form a full circle", () => {
   for (let n = 1; n <= 9; n++) {
     const ring = ringLayout(names(n), 800, 364);
     const segments = hubSegments(ring, names(n));
@@ -144,7 +144,7 @@ Deno.test("each segment of the hub faces its voter, and together they close the 
   }
 });
 
-Deno.test("an outline goes round all that it holds, and a link crosses it once", () => {
+Deno.test("an outline encloses all its circles, and a link crosses it once", () => {
   const outline = hull([{ x: 0, y: 0, r: 50 }, { x: 100, y: 0, r: 50 }]);
   near(Math.min(...outline.map(({ x }) => x)), -50, 0.5);
   near(Math.max(...outline.map(({ x }) => x)), 150, 0.5);

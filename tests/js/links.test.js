@@ -1,4 +1,4 @@
-// Links as pairs, partitions as groups, and the questions that need a majority.
+// Link pairs, network partitions and majority tallies.
 
 import assert from "node:assert/strict";
 import { anythingToHeal, groupsOf, pairsOf } from "../../static/js/raft/links.js";
@@ -17,7 +17,7 @@ function withLinks(change) {
 /** @param {ReturnType<typeof initialState>} state @param {string} id */
 const lookOf = (state, id) => pairsOf(state).find((pair) => pair.id === id)?.look;
 
-Deno.test("two directions make one look", () => {
+Deno.test("the two directions of a link combine into one appearance", () => {
   const state = withLinks(({ from, to }) => {
     const way = `${from}${to}`;
     if (way === "S1S2") return { up: false };
@@ -37,7 +37,7 @@ Deno.test("two directions make one look", () => {
   assert.equal(anythingToHeal(initialState()), false);
 });
 
-Deno.test("groups are those that no message passes between, the largest first", () => {
+Deno.test("partitions are groups that no message can pass between, largest first", () => {
   const minority = new Set(["S1", "S2"]);
   const parted = withLinks(({ from, to }) => (minority.has(from) === minority.has(to) ? null : { up: false }));
   assert.deepEqual(groupsOf(parted), [["S3", "S4", "S5"], ["S1", "S2"]]);
@@ -46,7 +46,7 @@ Deno.test("groups are those that no message passes between, the largest first", 
   assert.equal(groupsOf(oneWay).length, 1);
 });
 
-Deno.test("an open election is the question, with everyone's stand", () => {
+Deno.test("an open election has a tally with each voter's answer", () => {
   const { states } = electionStory();
   const [question] = questionsOf(states[2]);
   assert.equal(question.kind, "vote");
@@ -57,7 +57,7 @@ Deno.test("an open election is the question, with everyone's stand", () => {
   assert.deepEqual([...stands.values()], ["wait", "wait", "wait", "wait", "yes"]);
 });
 
-Deno.test("who cannot be heard is out of reach, and a crashed server too", () => {
+Deno.test("crashed and disconnected voters are unreachable", () => {
   const state = structuredClone(electionStory().states[2]);
   state.servers.S1.up = false;
   state.links = state.links.map((link) => (link.from === "S5" && link.to === "S2" ? { ...link, up: false } : link));
@@ -67,7 +67,7 @@ Deno.test("who cannot be heard is out of reach, and a crashed server too", () =>
   assert.equal(circles[0].stands.get("S3"), "wait");
 });
 
-Deno.test("an entry that is not committed asks who holds it; a committed one stays as the last answer", () => {
+Deno.test("an uncommitted entry has an open tally, which remains after it commits", () => {
   const { states } = electionStory();
   const [open] = questionsOf(states[7]);
   assert.deepEqual([open.kind, open.index, open.decided], ["index", 1, false]);
@@ -76,7 +76,7 @@ Deno.test("an entry that is not committed asks who holds it; a committed one sta
   assert.equal(closed.circles[0].yes, 4);
 });
 
-Deno.test("a leader that was left behind counts too, as long as it is up", () => {
+Deno.test("a stale leader has its own tally while it is up", () => {
   const state = structuredClone(electionStory().states[7]);
   assert.equal(countingIn(state), 1);
   state.servers.S1.role = "leader";
@@ -85,7 +85,7 @@ Deno.test("a leader that was left behind counts too, as long as it is up", () =>
   assert.equal(countingIn(state), 1);
 });
 
-Deno.test("a candidate that has lost is counted after the winner, and one of a newer term before it", () => {
+Deno.test("a defeated candidate is listed after the winner, and one with a newer term before it", () => {
   const state = structuredClone(electionStory().states[7]);
   const askers = () => questionsOf(state).map(({ asker }) => asker);
   Object.assign(state.servers.S4, { role: "candidate", term: state.servers.S5.term });
@@ -94,14 +94,14 @@ Deno.test("a candidate that has lost is counted after the winner, and one of a n
   assert.deepEqual(askers(), ["S4", "S5"]);
 });
 
-Deno.test("a leader that was replaced is counted after the new one, even if that has nothing open", () => {
+Deno.test("a deposed leader is listed after the new one, even if that has no open tally", () => {
   const { states } = electionStory();
   const state = structuredClone(states[states.length - 1]);
   state.servers.S1 = { ...structuredClone(states[7].servers.S5), term: state.servers.S5.term - 1 };
   assert.deepEqual(questionsOf(state).map(({ asker, decided }) => [asker, decided]), [["S5", true], ["S1", false]]);
 });
 
-Deno.test("a joint configuration asks both majorities", () => {
+Deno.test("a joint configuration needs both majorities", () => {
   const state = structuredClone(electionStory().states[2]);
   state.servers.S5.configuration = { voters: ["S1", "S2", "S5"], outgoing_voters: ["S3", "S4", "S5"], learners: [] };
   const [{ circles, decided }] = questionsOf(state);

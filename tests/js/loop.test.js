@@ -1,10 +1,10 @@
-// When the lab is drawn: at once for what a hand moves, seldom while nothing happens, never while all stands still.
+// The render loop draws immediately after a change, rarely during idle playback, and never while paused.
 
 import assert from "node:assert/strict";
 import { Loop } from "../../static/js/state/loop.js";
 import { Playhead } from "../../static/js/state/playhead.js";
 
-/** Frames and timers as a browser has them, on a clock that is moved by hand. */
+/** A fake clock that provides animation frames and timers. */
 class Clock {
   now_ms = 0;
   /** @type {{at_ms: number, id: number, does: (now_ms: number) => void}[]} */
@@ -38,7 +38,7 @@ class Clock {
   }
 }
 
-/** A lab in which nothing happens but that time goes on. @param {any} [state] */
+/** Create a lab in which time advances without any events. @param {any} [state] */
 function quietLab(state = null) {
   const clock = new Clock();
   const track = {
@@ -63,7 +63,7 @@ function quietLab(state = null) {
   let last_us = 0;
   const view = { update: (/** @type {any} */ vm) => (drawn++, last_us = vm.time_us, undefined) };
   const loop = new Loop(lab, [view]);
-  /** The server tells of time 14 times a second. @param {number} for_ms */
+  /** Play, with a time update from the server 14 times a second. @param {number} for_ms */
   const play = (for_ms) => {
     const end_ms = clock.now_ms + for_ms;
     while (clock.now_ms < end_ms) {
@@ -75,7 +75,7 @@ function quietLab(state = null) {
   return { clock, track, desk, lab, loop, play, drawn: () => drawn, seen_us: () => last_us };
 }
 
-Deno.test("a run that stands is drawn when something changed, and then no more", () => {
+Deno.test("a paused run is drawn once per change", () => {
   const { clock, loop, drawn } = quietLab();
   loop.changed();
   clock.run(1_000);
@@ -84,8 +84,8 @@ Deno.test("a run that stands is drawn when something changed, and then no more",
   assert.equal(drawn(), 1);
 });
 
-/** How many pictures a second of a run that plays. @param {number} speed @param {any} [state] */
-function picturesASecond(speed, state) {
+/** Measure the draws per second during playback. @param {number} speed @param {any} [state] */
+function drawsPerSecond(speed, state) {
   const { desk, loop, play, drawn } = quietLab(state);
   desk.pace = { playing: true, speed };
   loop.changed();
@@ -96,27 +96,30 @@ function picturesASecond(speed, state) {
 }
 
 /** @param {number} rate @param {number} least @param {number} most */
-const between = (rate, least, most) => assert.ok(rate >= least && rate <= most, `${rate} pictures a second`);
+const between = (rate, least, most) => assert.ok(rate >= least && rate <= most, `${rate} draws per second`);
 
-Deno.test("while nothing happens the clock is drawn four times a second, and more often at speed", () => {
-  between(picturesASecond(1), 3, 5);
-  between(picturesASecond(5), 9, 13);
+Deno.test("idle playback is drawn four times a second, and more often at high speed", () => {
+  between(drawsPerSecond(1), 3, 5);
+  between(drawsPerSecond(5), 9, 13);
 });
 
-/** A leader and a follower, or a follower that nobody leads; its timer runs for `timeout_s`. @param {boolean} led @param {number} timeout_s */
+/**
+ * Build a state with a follower whose timer runs for `timeout_s`, and a leader if `led` is true.
+ * @param {boolean} led @param {number} timeout_s
+ */
 function stateWith(led, timeout_s) {
   const timer = { kind: "election", armed_at_us: 0, fires_at_us: timeout_s * 1_000_000 };
   const servers = { S1: { up: led, paused: false, role: "leader", timer: null }, S2: { up: true, paused: false, role: "follower", timer } };
   return { position: 0, servers, violations: [], messages: [], links: [] };
 }
 
-Deno.test("while an election is near its timers run smoothly", () => {
-  between(picturesASecond(1, stateWith(true, 60)), 3, 5);
-  between(picturesASecond(1, stateWith(true, 2.5)), 15, 30);
-  between(picturesASecond(1, stateWith(false, 60)), 15, 30);
+Deno.test("the draw rate increases when an election is imminent", () => {
+  between(drawsPerSecond(1, stateWith(true, 60)), 3, 5);
+  between(drawsPerSecond(1, stateWith(true, 2.5)), 15, 30);
+  between(drawsPerSecond(1, stateWith(false, 60)), 15, 30);
 });
 
-Deno.test("what was paused comes to rest at the edge, and is then left alone", () => {
+Deno.test("after a pause, drawing stops once the playhead reaches the edge", () => {
   const { clock, track, desk, loop, play, drawn, seen_us } = quietLab();
   desk.pace = { playing: true, speed: 1 };
   loop.changed();
@@ -130,7 +133,7 @@ Deno.test("what was paused comes to rest at the edge, and is then left alone", (
   assert.equal(drawn(), before);
 });
 
-Deno.test("while nothing is due time runs on without a word of the server, and no further", () => {
+Deno.test("time advances locally up to the end of a quiet period", () => {
   const { clock, track, desk, loop, seen_us } = quietLab();
   desk.pace = { playing: true, speed: 1 };
   track.quiet_us = 3_000_000;

@@ -1,4 +1,4 @@
-// Menus: every item is a line of script, and what is impossible says why.
+// Context menus: their script lines, and the reasons for disabled items.
 
 import assert from "node:assert/strict";
 import { completions } from "../../static/js/input/completions.js";
@@ -31,7 +31,7 @@ Deno.test("a leader can be crashed but has no election timer", () => {
   assert.equal(menu.get("I")?.script, "isolate S5");
 });
 
-Deno.test("a server that is down is restarted, and nothing else can be asked of it", () => {
+Deno.test("a crashed server can be restarted or wiped, but not paused", () => {
   const state = structuredClone(leading);
   state.servers.S1.up = false;
   const menu = items(state, { kind: "server", id: "S1" });
@@ -40,7 +40,7 @@ Deno.test("a server that is down is restarted, and nothing else can be asked of 
   assert.equal(menu.get("⇧C")?.script, "wipe S1");
 });
 
-Deno.test("an isolated server rejoins by its own links", () => {
+Deno.test("rejoining an isolated server heals only its own links", () => {
   const state = structuredClone(leading);
   state.links = state.links.map((link) => (link.from === "S4" || link.to === "S4" ? { ...link, up: false } : link));
   assert.equal(items(state, { kind: "server", id: "S4" }).get("I")?.script, "heal S1-S4; heal S2-S4; heal S3-S4; heal S4-S5");
@@ -54,14 +54,14 @@ Deno.test("a link that is cut one way can be cut the other way, and healed", () 
   assert.equal(menu.get("H")?.script, "heal S1-S3");
 });
 
-Deno.test("healing a slow link gives it the cluster's latency again", () => {
+Deno.test("healing a slow link restores the cluster's latency", () => {
   const state = structuredClone(leading);
   state.links = state.links.map((link) => (link.from === "S1" && link.to === "S2" ? { ...link, latency: [2_400_000, 2_400_000] } : link));
   const heal = items(state, { kind: "link", id: "S1-S2" }).get("H");
   assert.equal(heal?.script, "link S1-S2 latency=200ms..500ms loss=0% duplicate=0%");
 });
 
-Deno.test("messages are delivered by hand only where they move by hand, and only the oldest of its kind", () => {
+Deno.test("manual delivery needs a manual network and the oldest message of its type", () => {
   const asked = structuredClone(states[1]);
   const first = asked.messages[0];
   const menu = items(asked, { kind: "message", id: String(first.id) });
@@ -74,12 +74,12 @@ Deno.test("messages are delivered by hand only where they move by hand, and only
   assert.equal(items(asked, { kind: "message", id: "99" }).get("W")?.why, "Messages that move by hand wait as long as you like");
 });
 
-Deno.test("nothing can be done to what is not there any more", () => {
+Deno.test("a missing target has no menu", () => {
   assert.equal(menuFor({ kind: "message", id: "1234" }, model(leading)), null);
   assert.equal(menuFor(null, model(leading)), null);
 });
 
-Deno.test("times are written as the script reads them", () => {
+Deno.test("durations are formatted in script syntax", () => {
   const written = [15_000, 200_000, 2_400_000, 10_000_000, 1_500, 600].map(scriptTime);
   assert.deepEqual(written, ["15ms", "200ms", "2.4s", "10s", "1500us", "600us"]);
 });
@@ -92,7 +92,7 @@ Deno.test("the palette completes a verb first, then whole lines", () => {
   assert.ok(completions("heartbeat ", leading).every(({ line }) => line === "heartbeat S5"));
 });
 
-Deno.test("a playhead takes the store as its track", () => {
+Deno.test("the playhead can use the store as its track", () => {
   const store = new Store();
   const story = electionStory();
   store.addKeyframe("main", story.keyframe, 0);
@@ -103,7 +103,7 @@ Deno.test("a playhead takes the store as its track", () => {
   assert.equal(head.time_us, 3_500_000);
 });
 
-Deno.test("nothing runs on a server that is paused, and no leader that is paused can be asked", () => {
+Deno.test("actions that need a running server or leader are disabled while it is paused", () => {
   const state = structuredClone(leading);
   state.servers.S1.paused = true;
   const menu = items(state, { kind: "server", id: "S1" });
@@ -115,7 +115,7 @@ Deno.test("nothing runs on a server that is paused, and no leader that is paused
   assert.equal(items(state, { kind: "server", id: "S5" }).get("⇧E")?.why, "S5 is paused; nothing runs on it");
 });
 
-Deno.test("the voters that are offered are others than those there are", () => {
+Deno.test("the reconfiguration presets differ from the current voters", () => {
   const state = structuredClone(leading);
   state.servers.S5.configuration = { voters: ["S1", "S5"], outgoing_voters: [], learners: ["S2"] };
   const offered = items(state, { kind: "server", id: "S1" }).get("J")?.prompt?.presets.map(({ says }) => says);

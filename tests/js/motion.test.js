@@ -1,4 +1,4 @@
-// Messages between two frames: linear in simulated time, and out of each other's way.
+// Message positions between steps: linear in simulated time, and without overlaps.
 
 import assert from "node:assert/strict";
 import { ringLayout } from "../../static/js/views/stage/layout.js";
@@ -26,7 +26,7 @@ const message = (id, from, to, sent_ms, deliver_ms) => ({
 /** @param {Message[]} messages @param {number} time_ms */
 const placed = (messages, time_ms) => placeMessages({ ...initialState(), messages }, ring, time_ms * 1000);
 
-Deno.test("a message shows its one short write, or else how many entries it brings", () => {
+Deno.test("a message shows a single short write, or else its number of entries", () => {
   const put = (/** @type {string} */ key) => /** @type {Entry} */ ({ index: 1, term: 1, kind: "command", data: { op: "put", key, value: "5" } });
   const cargo = (/** @type {Entry[]} */ ...entries) => cargoOf({ ...message(1, "S1", "S2", 0, 1), type: "AppendEntries", entries });
   assert.equal(cargo(put("x")), "x=5");
@@ -35,18 +35,18 @@ Deno.test("a message shows its one short write, or else how many entries it brin
   assert.equal(cargo(put("x"), put("y")), "[2]");
 });
 
-Deno.test("a message is as far as its time", () => {
+Deno.test("a message's progress is proportional to its time in flight", () => {
   const one = message(1, "S1", "S2", 100, 300);
   assert.deepEqual([50, 100, 150, 300, 900].map((ms) => flightPart(one, ms * 1000)), [0, 0, 0.25, 1, 1]);
 });
 
-Deno.test("with motion reduced a message stands at five places and nowhere else", () => {
+Deno.test("with reduced motion, a message has only five positions", () => {
   const state = { ...initialState(), messages: [message(1, "S1", "S2", 0, 1000)] };
   const parts = Array.from({ length: 101 }, (_, i) => placeMessages(state, ring, i * 10_000, true)[0].part);
   assert.deepEqual([...new Set(parts)], [0, 0.25, 0.5, 0.75, 1]);
 });
 
-Deno.test("two that meet on a link pass each other on the right", () => {
+Deno.test("messages in opposite directions pass each other on the right", () => {
   const [there, back] = placed([message(1, "S1", "S2", 0, 200), message(2, "S2", "S1", 0, 200)], 100);
   assert.equal(there.aside, 9);
   assert.equal(back.aside, 9);
@@ -54,17 +54,17 @@ Deno.test("two that meet on a link pass each other on the right", () => {
   assert.equal(apart.aside, 0);
 });
 
-Deno.test("two that travel together go side by side", () => {
+Deno.test("messages in the same direction travel side by side", () => {
   const [one, two] = placed([message(1, "S1", "S2", 0, 200), message(2, "S1", "S2", 2, 202)], 100);
   assert.deepEqual([one.aside, two.aside], [9, -9]);
 });
 
-Deno.test("messages moved by hand queue up at the sender, the oldest first", () => {
+Deno.test("manually delivered messages queue at the sender, oldest first", () => {
   const parts = placed([1, 2, 3].map((id) => message(id, "S1", "S3", 0, null)), 5000).map(({ part }) => part);
   assert.ok(parts[0] > 0 && parts[0] < parts[1] && parts[1] < parts[2] && parts[2] < 1);
 });
 
-Deno.test("what is too fast for the eye flows, but only while it plays", () => {
+Deno.test("fast messages are drawn as a flow, but only during playback", () => {
   const state = initialState();
   assert.equal(mannerOf(state, true, 1).flow, false);
   assert.equal(mannerOf(state, true, 10).flow, true);
@@ -72,7 +72,7 @@ Deno.test("what is too fast for the eye flows, but only while it plays", () => {
   assert.ok(mannerOf(state, true, 5).tail > mannerOf(state, true, 1).tail);
 });
 
-Deno.test("a crowd makes heartbeats small", () => {
+Deno.test("heartbeats are drawn small when many messages are in flight", () => {
   const state = initialState();
   state.messages = Array.from({ length: 13 }, (_, i) => message(i, "S1", "S2", 0, 100));
   assert.equal(mannerOf(state, false, 1).small, true);
@@ -98,7 +98,7 @@ const operation = (fields) => ({
   ...fields,
 });
 
-Deno.test("outcomes are told newest first, each with its mark and words", () => {
+Deno.test("outcomes are listed newest first, each with a kind and a description", () => {
   const state = initialState();
   const done = operation({ serial: 1, invoked_at_us: 0 });
   state.clients.c1 = {
@@ -110,7 +110,7 @@ Deno.test("outcomes are told newest first, each with its mark and words", () => 
       operation({ serial: 4, op: "get", read: "local", result: null, invoked_at_us: 4e6, completed_at_us: 4e6 }),
       operation({ serial: 3, op: "cas", expected: "7", result: false, invoked_at_us: 3e6, completed_at_us: 3.1e6 }),
       operation({ serial: 2, outcome: "timeout", invoked_at_us: 1e6 }),
-      // a read changes nothing, so nothing about it is unsure
+      // A read has no effect, so its timeout leaves nothing uncertain.
       operation({ serial: 6, op: "get", read: "index", outcome: "timeout", invoked_at_us: 0.9e6 }),
       done,
     ],
@@ -126,7 +126,7 @@ Deno.test("outcomes are told newest first, each with its mark and words", () => 
   ]);
 });
 
-Deno.test("a write that was acknowledged and is gone stays lost while nobody leads", () => {
+Deno.test("a lost write stays lost while there is no leader", () => {
   const state = initialState();
   const gone = operation({ serial: 1, index: 3 });
   state.clients.c1 = { last: "ok", value: null, leader: null, operation: null, recent: [gone] };
@@ -134,7 +134,7 @@ Deno.test("a write that was acknowledged and is gone stays lost while nobody lea
   assert.equal(outcomesOf(state, 9)[0].kind, "gone");
 });
 
-Deno.test("a write is lost once its place is committed without it", () => {
+Deno.test("a write is lost once another entry is committed at its index", () => {
   const state = initialState();
   state.clients.c1 = { last: "ok", value: null, leader: null, operation: null, recent: [operation({ serial: 1, index: 3 })] };
   for (const server of Object.values(state.servers)) Object.assign(server, { role: "follower", commit_index: 2, log: { ...server.log, entries: [] } });
@@ -149,7 +149,7 @@ Deno.test("a write is lost once its place is committed without it", () => {
   assert.equal(outcomesOf(state, 9)[0].note, "was done, but logs disagree");
 });
 
-Deno.test("of two requests at the same moment, the first client's is the older one", () => {
+Deno.test("of two simultaneous requests, the first client's counts as older", () => {
   const state = initialState();
   for (const [client, value] of [["c1", "1"], ["c2", "2"]]) state.clients[client] = { last: "ok", value: null, leader: "S5", operation: null, recent: [operation({ serial: 1, invoked_at_us: 5e6, value })] };
   assert.deepEqual(outcomesOf(state, 9).map(({ client }) => client), ["c2", "c1"]);

@@ -1,4 +1,4 @@
-// What a screen reader is told: the words of the design, one sentence for what matters.
+// The sentences that describe steps to screen readers.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -57,7 +57,7 @@ const TOLD = [
     ["S4 was cut off from all other servers."],
   ],
   [
-    "a link cut both ways, told once",
+    "a link cut both ways in one sentence",
     [{ kind: "LinkCut", from: "S1", to: "S2" }, { kind: "LinkCut", from: "S2", to: "S1" }],
     {},
     ["The link between S1 and S2 was cut."],
@@ -67,10 +67,10 @@ const TOLD = [
 ];
 
 for (const [name, events, cause, expected] of TOLD) {
-  Deno.test(`words for ${name}`, () => assert.deepEqual(narrate(step(events, cause)), expected));
+  Deno.test(`narrates ${name}`, () => assert.deepEqual(narrate(step(events, cause)), expected));
 }
 
-Deno.test("what a leader commits is told with its term, what a follower learns as hearsay", () => {
+Deno.test("a leader's commit includes the term, and a follower's does not", () => {
   const { states, steps } = electionStory();
   const last = steps[steps.length - 1];
   assert.deepEqual(narrate(last, states[last.position], states[last.position - 1]), ["Index 1 committed in term 1."]);
@@ -78,14 +78,14 @@ Deno.test("what a leader commits is told with its term, what a follower learns a
   assert.deepEqual(narrate(follower, states[last.position]), ["S1 marked index 1 as committed."]);
 });
 
-Deno.test("removed entries are told with their term", () => {
+Deno.test("truncated entries are described with their term", () => {
   const before = initialState();
   before.servers.S5.log.entries = [1, 2, 3].map((index) => ({ index, term: 2, kind: "noop", data: null }));
   const told = narrate(step([{ kind: "EntriesTruncated", server: "S5", first_index: 2, last_index: 3 }]), before, before);
   assert.deepEqual(told, ["S5 removed 2 entries, 2 to 3 of term 2."]);
 });
 
-Deno.test("the weightiest comes first, and what only follows from it is left out", () => {
+Deno.test("the most important event comes first, and minor events are omitted", () => {
   const told = narrate(step([
     { kind: "WriteCompleted", server: "S5", write: 1, durable_index: 3 },
     { kind: "VoteCounted", server: "S5", voter: "S1", term: 2, granted: true, votes: 3, needed: 3 },
@@ -95,7 +95,7 @@ Deno.test("the weightiest comes first, and what only follows from it is left out
   assert.ok(!told.some((sentence) => sentence.includes("disk")));
 });
 
-Deno.test("the whole cluster in a few sentences", () => {
+Deno.test("describe summarizes the whole cluster", () => {
   const { states } = electionStory();
   assert.equal(describe(states[0]), "Term 0. Nobody leads.");
   assert.equal(describe(states[2]), "Term 1. S5 is a candidate with 1 of 3 votes. Nobody leads. 4 messages are in flight.");
@@ -112,7 +112,7 @@ Deno.test("the whole cluster in a few sentences", () => {
   assert.ok(describe(end).startsWith("Safety is broken. Term 2."));
 });
 
-Deno.test("why a vote was refused is read from the logs and votes before it", () => {
+Deno.test("the reason for a refused vote is derived from the logs and earlier votes", () => {
   const before = initialState();
   const message = { id: 7, type: "RequestVote", from: "S5", to: "S3", term: 5 };
   before.messages = [{ ...message, sent_at_us: 0, deliver_at_us: 1, sent_at_position: 0, last_log_index: 4, last_log_term: 2 }];
@@ -128,7 +128,7 @@ Deno.test("why a vote was refused is read from the logs and votes before it", ()
   assert.equal(told(after), "S3 refused to vote for S5 in term 5. S3 is in term 6 already.");
 });
 
-Deno.test("links that are cut together are told as the groups that they part", () => {
+Deno.test("links that are cut together are described as a partition", () => {
   const state = initialState();
   const side = new Set(["S1", "S2"]);
   /** @type {Event[]} */
@@ -141,7 +141,7 @@ Deno.test("links that are cut together are told as the groups that they part", (
   assert.deepEqual(narrate(step(cuts), state), ["The cluster was split: S3, S4 and S5 | S1 and S2."]);
 });
 
-Deno.test("the server has every sentence that is asked for", () => {
+Deno.test("the server defines every template that narration uses", () => {
   const code = readFileSync(new URL("../../static/js/raft/narrate.js", import.meta.url), "utf8");
   const asked = [...code.matchAll(/"((?:events|links|phrases)\.\w+)"/g)].map(([, key]) => key);
   const ofLinks = ["cut", "healed", "changed"].flatMap((change) => [`links.${change}`, `links.${change}_both_ways`, `links.many_${change}`]);

@@ -1,4 +1,4 @@
-// What the inspector and the lesson panel tell, from view models alone.
+// The models behind the inspector and the lesson panel.
 
 import assert from "node:assert/strict";
 import { emptyMetrics, histogram, latency, percentile, stability, takeMetrics } from "../../static/js/views/inspector/metric_model.js";
@@ -15,22 +15,22 @@ import { sampleMoment, sampleSteps, sampleWhy } from "./fixtures/sample_moment.j
 /** @param {Partial<ViewModel>} changes */
 const moment = (changes) => ({ ...sampleMoment(), ...changes });
 
-Deno.test("Why is about the selected event, or about what the selected server did", () => {
+Deno.test("Why explains the selected event, or the selected server's part in the step", () => {
   assert.deepEqual(targetOf(moment({ selection: { kind: "event", id: "7", position: 7 } })), { position: 7, server: null });
   assert.deepEqual(targetOf(moment({ selection: { kind: "server", id: "S4" } })), { position: 412, server: "S4" });
   assert.deepEqual(targetOf(moment({ selection: null })), { position: 412, server: null });
 });
 
-Deno.test("while time runs, Why is about the last interesting event", () => {
+Deno.test("during playback, Why explains the last interesting event", () => {
   const steps = sampleSteps().map((step) => ({ ...step, interesting: step.position === 400 }));
   assert.deepEqual(targetOf(moment({ selection: null, playing: true, steps })), { position: 400, server: null });
 });
 
-Deno.test("a log cell was asked about by the logs, which know the event that wrote it", () => {
+Deno.test("Why leaves the request for a selected log entry to the logs view", () => {
   assert.equal(targetOf(moment({ selection: { kind: "entry", id: "S3:50", server: "S3", index: 50 } })), null);
 });
 
-Deno.test("the server is asked once, after a scrub has settled, and only while Why is on show", async () => {
+Deno.test("explanations are requested once after scrubbing, and only while Why is visible", async () => {
   /** @type {Action[]} */
   const sent = [];
   const asker = new Asker((action) => void sent.push(action));
@@ -44,14 +44,14 @@ Deno.test("the server is asked once, after a scrub has settled, and only while W
   assert.equal(sent.length, 1);
 });
 
-Deno.test("State shows the selected server, or the owner of the selected entry, or the one shown before", () => {
+Deno.test("State shows the selected server, the selected entry's server, or the previous one", () => {
   assert.equal(serverOf(moment({ selection: { kind: "server", id: "S4" } })), "S4");
   assert.equal(serverOf(moment({ selection: { kind: "entry", id: "", server: "S5", index: 50 } })), "S5");
   assert.equal(serverOf(moment({ selection: null }), "S2"), "S2");
   assert.equal(serverOf(moment({ selection: null }), "S9"), "S1");
 });
 
-Deno.test("a citation names the paper's section, or says that it is the dissertation's", () => {
+Deno.test("citations distinguish the paper from the dissertation", () => {
   assert.equal(words.why.cite("5.4.1"), "§5.4.1");
   assert.equal(words.why.cite("diss. 10.2.1"), "dissertation §10.2.1");
   assert.equal(words.why.cite("Figure 2"), "Figure 2");
@@ -62,17 +62,17 @@ Deno.test("a citation names the paper's section, or says that it is the disserta
   assert.match(words.why.citeTitle("raft-dev 2015"), /correction of his dissertation/);
 });
 
-Deno.test("the next commit is told with who holds the entry and what is missing", () => {
+Deno.test("the next commit is described by its replicas and what is missing", () => {
   assert.equal(words.state.moreMatches(51, ["S2", "S3"], 1), "Entry 51 is on S2 and S3. One more match commits it.");
   assert.equal(words.state.oldTerm(51, 2, 3), "Entry 51 is on a majority, but of term 2. It commits together with the first entry of term 3.");
 });
 
-Deno.test("a percentile is a value that occurred", () => {
+Deno.test("a percentile is always one of the samples", () => {
   assert.equal(percentile([], .5), null);
   assert.deepEqual([percentile([5, 1, 9], .5), percentile([5, 1, 9], .99)], [5, 9]);
 });
 
-Deno.test("commit latency runs from the leader's append to the first that knew of the commit", () => {
+Deno.test("commit latency is measured from the leader's append to the first commit", () => {
   const metrics = emptyMetrics();
   for (const step of sampleSteps()) takeMetrics(metrics, step);
   const told = latency(metrics.commits, 38_266_000, 4);
@@ -81,7 +81,7 @@ Deno.test("commit latency runs from the leader's append to the first that knew o
   assert.equal(latency(metrics.commits, 1_000_000, 4).p50, null, "not before it happened");
 });
 
-Deno.test("stability counts the time that anyone led, up to the playhead", () => {
+Deno.test("stability measures the time with a leader, up to the playhead", () => {
   const metrics = emptyMetrics();
   for (const step of sampleSteps()) takeMetrics(metrics, step);
   const { bands, led_us } = stability(metrics.lanes.slices, 20_000_000);
@@ -90,7 +90,7 @@ Deno.test("stability counts the time that anyone led, up to the playhead", () =>
   assert.deepEqual(histogram(metrics.lanes.candidacies, 38_266_000, 4), [1, 1, 1, 3]);
 });
 
-Deno.test("snapshots are counted apart: taken by the server itself, and installed because it was too far behind", () => {
+Deno.test("taken and installed snapshots are counted separately", () => {
   const metrics = emptyMetrics();
   const event = (/** @type {object} */ event) => /** @type {Step} */ (/** @type {unknown} */ ({ position: 1, time_us: 7, events: [event], delta: {} }));
   takeMetrics(metrics, event({ kind: "SnapshotTaken", server: "S1", index: 5, term: 3 }));
@@ -98,7 +98,7 @@ Deno.test("snapshots are counted apart: taken by the server itself, and installe
   assert.deepEqual(metrics.snapshots.map(({ server, installed }) => [server, installed]), [["S1", false], ["S3", true]]);
 });
 
-Deno.test("how much of a goal is met is read from its words", () => {
+Deno.test("a goal's progress is parsed from its text", () => {
   const goal = (/** @type {string|null} */ partial) => /** @type {Goal} */ ({ id: "g", title: "", met: false, partial, met_at_position: null, met_at_us: null, lost: false });
   assert.deepEqual([partOf(goal("2 of 3")), partOf(goal("3 of 2")), partOf(goal(null)), partOf(goal("almost"))], [2 / 3, 1, null, null]);
 });

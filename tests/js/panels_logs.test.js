@@ -1,4 +1,4 @@
-// What the log matrix shows, from states alone.
+// The model behind the log matrix.
 
 import assert from "node:assert/strict";
 import { termClass } from "../../static/js/views/elements.js";
@@ -27,13 +27,13 @@ import { sampleServers, sampleState, sampleSteps } from "./fixtures/sample_momen
 const state = sampleState();
 const { S1, S2, S3, S5 } = state.servers;
 
-Deno.test("the columns begin after what every server has compacted away", () => {
+Deno.test("the columns start after the entries that all servers have compacted", () => {
   const columns = columnsOf(state);
   assert.deepEqual([columns.base, columns.last, columns.leader], [40, 52, "S2"]);
   assert.equal(columns.noted, true, "S5's last entry conflicts, so there is room for the note");
 });
 
-Deno.test("the leader that counts is the one of the highest term that is up", () => {
+Deno.test("the current leader is the running leader with the highest term", () => {
   const servers = sampleServers();
   servers.S1 = { ...servers.S1, role: "leader", term: 2 };
   assert.equal(currentLeader({ ...state, servers }), "S2");
@@ -41,7 +41,7 @@ Deno.test("the leader that counts is the one of the highest term that is up", ()
   assert.equal(currentLeader({ ...state, servers }), "S1");
 });
 
-Deno.test("an entry gains ink as it becomes safer", () => {
+Deno.test("a cell's style shows whether its entry is being written, stored, committed or applied", () => {
   assert.equal(cellAt(S3, null, 49)?.look, "cell applied tk3 noop");
   assert.equal(cellAt(S3, null, 50)?.look, "cell committed tk3");
   assert.equal(cellAt(S3, null, 51)?.look, "cell stored tk3");
@@ -49,24 +49,24 @@ Deno.test("an entry gains ink as it becomes safer", () => {
   assert.equal(cellAt({ ...S3, durable_index: 49 }, null, 50)?.look, "cell committed tk3 writing-too");
 });
 
-Deno.test("a log is in conflict from its first difference with the leader on, also past the leader's end", () => {
+Deno.test("entries conflict from the first difference with the leader, even beyond its last index", () => {
   assert.deepEqual([48, 49, 51, 52].map((index) => isConflicting(S5, S2, index)), [false, true, true, true]);
   assert.deepEqual([45, 48].map((index) => isConflicting(S1, S2, index)), [false, false]);
   assert.equal(isConflicting(S2, S2, 51), false);
 });
 
-Deno.test("what the leader has compacted away cannot be said to conflict", () => {
+Deno.test("entries that the leader has compacted never conflict", () => {
   assert.equal(isConflicting(S3, S2, 42), false);
 });
 
-Deno.test("a cell is told in one line", () => {
+Deno.test("a cell has a one-line label", () => {
   const cell = cellAt(S3, S2, 50);
   assert.equal(cell && cellLabel(cell, "S2"), "index 50, term 3, a7 equals 54, committed, not applied");
   const stray = cellAt(S5, S2, 49);
   assert.equal(stray && cellLabel(stray, "S2"), "index 49, term 2, e3 equals 71, stored, conflicts with S2");
 });
 
-Deno.test("commands are written short in a cell and whole in a wide one", () => {
+Deno.test("commands are abbreviated in narrow cells and complete in wide ones", () => {
   const entry = (/** @type {Partial<import("../../static/js/state_types.js").Command>} */ data) =>
     /** @type {Entry} */ ({ index: 1, term: 1, kind: "command", data: { client: "c1", serial: 1, key: "x", ...data } });
   assert.deepEqual(["put", "append", "delete", "cas", "get"].map((op) => shortText(entry(/** @type {any} */ ({ op, value: "2", expected: "1" })))), ["x=2", "x+2", "del x", "x→2", "get x"]);
@@ -82,14 +82,14 @@ Deno.test("cells are as wide as the longest command in view", () => {
   assert.ok(longestText(wordy, 51, 60) < "t7=commit".length);
 });
 
-Deno.test("an entry is known by index and term: another term is another entry", () => {
+Deno.test("entries with the same index but different terms are distinct", () => {
   const stray = /** @type {Entry} */ (entryAt(S5, 50));
   const chosen = /** @type {Entry} */ (entryAt(S2, 50));
   assert.deepEqual([holders(state, stray), holders(state, chosen)], [["S5"], ["S2", "S3", "S4"]]);
   assert.deepEqual([isCommitted(state, stray), isCommitted(state, chosen)], [false, true]);
 });
 
-Deno.test("a cell leads to the steps that wrote and committed it", () => {
+Deno.test("a cell links to the steps that wrote and committed it", () => {
   const steps = sampleSteps();
   const position = steps.at(-1)?.position ?? 0;
   const written = writtenAt(steps, "S2", 50, position);
@@ -98,7 +98,7 @@ Deno.test("a cell leads to the steps that wrote and committed it", () => {
   assert.equal(writtenAt(steps, "S2", 50, 10), null, "not before it happened");
 });
 
-Deno.test("runs of terms are found without looking at every entry", () => {
+Deno.test("term runs are found without reading every entry", () => {
   const entries = Array.from({ length: 10_000 }, (_, i) => {
     const term = i < 7000 ? 1 : i < 9999 ? 4 : 6;
     return /** @type {Entry} */ ({ index: i + 1, term, kind: "noop", data: null });
@@ -123,7 +123,7 @@ Deno.test("the keyboard moves from cell to cell and stays inside each log", () =
   assert.equal(moveBy(state, { server: "S3", index: 50 }, "x"), null);
 });
 
-Deno.test("only what is in view, and eight columns more, is built of ten thousand", () => {
+Deno.test("only the visible columns and a margin of eight are rendered", () => {
   const sizes = /** @type {Record<string, string>} */ ({ "--cell-w": "46px", "--g": "100px", "--snap-w": "70px", "--note-w": "30px" });
   const wrap = /** @type {any} */ ({ clientWidth: 800, scrollWidth: 100 + 10_001 * 46, scrollLeft: 0 });
   globalThis.getComputedStyle = /** @type {any} */ (() => ({ getPropertyValue: (/** @type {string} */ name) => sizes[name] }));
@@ -145,7 +145,7 @@ Deno.test("only what is in view, and eight columns more, is built of ten thousan
   assert.equal(window.follow, true, "cells that shrink move the end, and it still follows");
 });
 
-Deno.test("twelve terms in a row look different, and the thirteenth begins again", () => {
+Deno.test("term colours repeat after twelve terms", () => {
   const looks = Array.from({ length: 13 }, (_, at) => termClass(at + 1));
   assert.equal(new Set(looks.slice(0, 12)).size, 12);
   assert.equal(looks[12], looks[0]);

@@ -1,4 +1,4 @@
-// What the timeline's lanes show, from steps alone.
+// The model behind the timeline's lanes.
 
 import assert from "node:assert/strict";
 import { createFold, stepAt } from "../../static/js/views/fold.js";
@@ -34,13 +34,13 @@ function lanesOf(list) {
   return lanes;
 }
 
-Deno.test("leadership is drawn from election to stepping down, to the live edge where it goes on", () => {
+Deno.test("a leadership bar runs from the election to the step-down or the live edge", () => {
   const { slices } = lanesOf(sampleSteps());
   const told = slices.map(({ from_us, to_us, leaders }) => [leaders.map((l) => `${l.server} T${l.term}`).join(), from_us / 1e6, to_us === null ? null : to_us / 1e6]);
   assert.deepEqual(told, [["S1 T1", .9, 12], ["S5 T2", 13.1, 26.3], ["S2 T3", 26.506, null]]);
 });
 
-Deno.test("two who lead at once share the lane for that time", () => {
+Deno.test("simultaneous leaders share the lane", () => {
   const { slices } = lanesOf(steps(
     [10, { kind: "BecameLeader", server: "S1", term: 1, votes: [] }],
     [20, { kind: "BecameLeader", server: "S2", term: 2, votes: [] }],
@@ -67,7 +67,7 @@ function between(kind, some, others) {
   return some.flatMap((a) => others.flatMap((b) => [{ kind, from: a, to: b }, { kind, from: b, to: a }]));
 }
 
-Deno.test("a partition is one bar, named after all groups but the largest, and takes over what it cuts", () => {
+Deno.test("a partition is one bar that is named after the smaller groups and replaces earlier cuts", () => {
   const { faults } = lanesOf(steps(
     [10, { kind: "LinkCut", from: "S1", to: "S3" }],
     [20, ...between("LinkCut", ["S1", "S2"], ["S3", "S4", "S5"]).filter((event) => !("from" in event && event.from === "S1" && event.to === "S3"))],
@@ -76,7 +76,7 @@ Deno.test("a partition is one bar, named after all groups but the largest, and t
   assert.deepEqual(faults.bars.map((bar) => [bar.says, bar.from_us, bar.to_us]), [["S1→S3 cut", 10, 20], ["S1, S2 cut", 20, 30]]);
 });
 
-Deno.test("a partition that heals one link and cuts another is named after who is alone now", () => {
+Deno.test("a changed partition is named after the newly isolated server", () => {
   const faults = createFaults(new Set(["S1", "S2", "S3"]));
   const story = steps(
     [10, ...between("LinkCut", ["S3"], ["S1", "S2"])],
@@ -86,7 +86,7 @@ Deno.test("a partition that heals one link and cuts another is named after who i
   assert.deepEqual(faults.bars.map((bar) => [bar.says, bar.from_us, bar.to_us]), [["S3 cut", 10, 20], ["S1 cut", 20, null]]);
 });
 
-Deno.test("cut links that part nobody are counted, two directions are a pair", () => {
+Deno.test("cuts that cause no partition are counted, with both directions as one link", () => {
   const { faults } = lanesOf(steps(
     [10, ...between("LinkCut", ["S1"], ["S2"])],
     [20, ...between("LinkCut", ["S3"], ["S4", "S5"])],
@@ -94,7 +94,7 @@ Deno.test("cut links that part nobody are counted, two directions are a pair", (
   assert.deepEqual(faults.bars.map((bar) => [bar.says, bar.row]), [["S1–S2 cut", 0], ["2 links cut", 1]]);
 });
 
-Deno.test("each commit is marked once, when it was first known", () => {
+Deno.test("each commit is marked once, at its first occurrence", () => {
   const { commits } = lanesOf(steps(
     [10, { kind: "CommitAdvanced", server: "S1", old: 0, new: 1 }],
     [20, { kind: "CommitAdvanced", server: "S2", old: 0, new: 1 }],
@@ -103,14 +103,14 @@ Deno.test("each commit is marked once, when it was first known", () => {
   assert.deepEqual(commits.map((mark) => mark.time_us), [10, 30]);
 });
 
-Deno.test("an operation lasts from its call to its answer, and stays open without one", () => {
+Deno.test("an operation lasts from invocation to response, and stays open without one", () => {
   const { calls, open } = lanesOf(sampleSteps());
   assert.equal(calls.filter((call) => call.outcome === "ok").length, 12);
   assert.equal(calls.find((call) => call.client === "c3")?.outcome, "timeout");
   assert.deepEqual([...open.keys()], ["c1"]);
 });
 
-Deno.test("an index over steps looks at each step once, and starts over on another branch", () => {
+Deno.test("a fold processes each step once and restarts on another branch", () => {
   let looks = 0;
   const fold = createFold(() => ({ count: 0 }), (index) => {
     looks++;
@@ -125,7 +125,7 @@ Deno.test("an index over steps looks at each step once, and starts over on anoth
   assert.equal(fold.sync("A", main.slice(0, 30)).count, 30);
 });
 
-Deno.test("whoever led before the first step that was received leads from there, and what was before is unread", () => {
+Deno.test("with partial history, the initial leader's bar starts at the first received step", () => {
   const steps = sampleSteps();
   const first = steps.findIndex(({ events }) => events.some(({ kind }) => kind === "BecameLeader")) + 1;
   const leader = { up: true, role: "leader", term: 1, commit_index: 7 };
@@ -134,16 +134,16 @@ Deno.test("whoever led before the first step that was received leads from there,
   for (const step of steps.slice(first)) takeStep(lanes, step);
   assert.deepEqual(lanes.slices[0].leaders.map(({ server, term }) => [server, term]), [["S1", 1]]);
   assert.deepEqual([lanes.unread_us, lanes.slices[0].from_us, lanes.slices[0].to_us], [origin.time_us, origin.time_us, 12_000_000]);
-  assert.equal(emptyLanes(new Set(), { ...origin, position: 0 }).unread_us, 0, "a run is read from its start on");
+  assert.equal(emptyLanes(new Set(), { ...origin, position: 0 }).unread_us, 0, "a complete history has no gap");
 });
 
-Deno.test("a step is found by its position, also where earlier ones were never received", () => {
+Deno.test("a step is found by position even if earlier steps are missing", () => {
   const late = sampleSteps().slice(300);
   assert.equal(stepAt(late, 350)?.position, 350);
   assert.equal(stepAt(late, 12), null);
 });
 
-Deno.test("the axis stands still while time runs, and makes room before the edge arrives", () => {
+Deno.test("the axis grows in occasional jumps, before the edge reaches its end", () => {
   const axis = new Axis();
   axis.resize(1000);
   let jumps = 0;
@@ -157,7 +157,7 @@ Deno.test("the axis stands still while time runs, and makes room before the edge
   assert.ok(jumps < 30, `${jumps} jumps in a minute`);
 });
 
-Deno.test("the wheel zooms at the pointer and never past the ends", () => {
+Deno.test("the wheel zooms around the pointer and stays within bounds", () => {
   const axis = new Axis();
   axis.resize(1000);
   axis.grow(40_000_000, true, false);
@@ -170,7 +170,7 @@ Deno.test("the wheel zooms at the pointer and never past the ends", () => {
   assert.equal(axis.isWhole, true);
 });
 
-Deno.test("a zoomed view that held the live edge moves on with it", () => {
+Deno.test("a zoomed view that contains the live edge follows it", () => {
   const axis = new Axis();
   axis.resize(1000);
   axis.grow(10_000_000, true, false);
@@ -179,12 +179,12 @@ Deno.test("a zoomed view that held the live edge moves on with it", () => {
   assert.ok(axis.from_us < 13_990_000 && 13_990_000 <= axis.to_us);
 });
 
-Deno.test("the ruler has round marks with as many decimals as they need", () => {
+Deno.test("ruler ticks are round numbers with only the necessary decimals", () => {
   assert.equal(rulerStep(45_000_000, 10), 5_000_000);
   assert.deepEqual([rulerText(10_000_000, 5_000_000), rulerText(1_500_000, 500_000), rulerText(12_345, 5)], ["10", "1.5", "0.012345"]);
 });
 
-Deno.test("branches stand in the order they were forked, and each remembers when", () => {
+Deno.test("branches are ordered by fork, and their fork times are cached", () => {
   const vm = sampleMoment();
   const forks = new Forks();
   forks.learn(vm);
@@ -194,11 +194,11 @@ Deno.test("branches stand in the order they were forked, and each remembers when
   assert.equal(forks.time(main), 0);
 });
 
-Deno.test("a speed between two stops is shown at the nearer one", () => {
+Deno.test("a speed between two slider stops is shown at the nearer one", () => {
   assert.deepEqual([.1, .24, 1, 1.3, 4, 20].map(nearestStop), [0, 1, 3, 3, 5, 7]);
 });
 
-Deno.test("lanes are drawn some way ahead, and anew only when little of that is left", () => {
+Deno.test("lanes are drawn ahead of the edge and redrawn when the margin runs low", () => {
   const axis = new Axis();
   axis.resize(1000);
   axis.grow(10_000_000, true, false);

@@ -1,4 +1,4 @@
-// Where a class can go on.
+// Choosing the next scenario for a class.
 
 /** @import { Offered } from "../../static/js/class/places.js" */
 
@@ -12,18 +12,18 @@ const lesson = (id, scenarios) => ({
 });
 const LESSONS = [lesson("a", ["one", "two"]), lesson("b", ["one"])];
 
-Deno.test("next is the next scenario of the lesson, then the first of the next lesson", () => {
+Deno.test("the next scenario is the lesson's next one, or the first of the next lesson", () => {
   assert.deepEqual(nextOf(LESSONS, { lesson: "a", scenario: "one" }), { lesson: "a", scenario: "two" });
   assert.deepEqual(nextOf(LESSONS, { lesson: "a", scenario: "two" }), { lesson: "b", scenario: "one" });
 });
 
-Deno.test("after the last scenario and from the sandbox the course begins", () => {
+Deno.test("after the last scenario or the sandbox, the next scenario is the course's first", () => {
   assert.deepEqual(nextOf(LESSONS, { lesson: "b", scenario: "one" }), { lesson: "a", scenario: "one" });
   assert.deepEqual(nextOf(LESSONS, { lesson: null, scenario: null }), { lesson: "a", scenario: "one" });
   assert.equal(nextOf([], { lesson: null, scenario: null }), null);
 });
 
-Deno.test("what is picked is what is asked for", () => {
+Deno.test("a scenario survives a round trip through its option value", () => {
   assert.deepEqual(placeOf(valueOf({ lesson: "a", scenario: "two" })), { lesson: "a", scenario: "two" });
   assert.deepEqual(placeOf(""), {});
   assert.equal(offerOf(LESSONS, "b/one")?.lesson, "Lesson b");

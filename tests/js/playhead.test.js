@@ -1,4 +1,4 @@
-// The playhead: live it trails the server smoothly, in the past it plays on its own.
+// The playhead trails the server smoothly while live, and replays locally in the past.
 
 import assert from "node:assert/strict";
 import { Playhead, TRAIL_US } from "../../static/js/state/playhead.js";
@@ -8,7 +8,7 @@ function near(found, expected, by = 0.5) {
   assert.ok(Math.abs(found - expected) <= by, `found ${found}, expected ${expected} to within ${by}`);
 }
 
-/** A run with a step every 100 ms of simulated time. @param {number} reached_us */
+/** Create a run with a step every 100 ms of simulated time. @param {number} reached_us */
 function track(reached_us) {
   const run = {
     reached_us,
@@ -26,7 +26,7 @@ const playing = { playing: true, speed: 1 };
 const still = { playing: false, speed: 1 };
 const FRAME = 16_667;
 
-Deno.test("live, it trails the server and never overtakes it, whatever the rhythm of its frames", () => {
+Deno.test("the live playhead trails the server smoothly despite irregular frames", () => {
   const run = track(1_000_000);
   const head = new Playhead(run);
   head.toEdge();
@@ -44,7 +44,7 @@ Deno.test("live, it trails the server and never overtakes it, whatever the rhyth
   near(run.reached_us - head.time_us, TRAIL_US, 60_000);
 });
 
-Deno.test("after a pause it runs on to the edge and stops there", () => {
+Deno.test("after a pause, the playhead continues to the edge and stops", () => {
   const run = track(5_000_000);
   const head = new Playhead(run);
   head.toEdge();
@@ -55,7 +55,7 @@ Deno.test("after a pause it runs on to the edge and stops there", () => {
   assert.equal(head.moving(still), false);
 });
 
-Deno.test("after a pause it is at the edge in the same time, however few frames the browser draws", () => {
+Deno.test("the time to reach the edge after a pause does not depend on the frame rate", () => {
   const run = track(5_000_000);
   const head = new Playhead(run);
   head.toEdge();
@@ -64,7 +64,7 @@ Deno.test("after a pause it is at the edge in the same time, however few frames 
   assert.equal(head.position, 52);
 });
 
-Deno.test("a tab that slept does not play back what it missed", () => {
+Deno.test("a tab that was in the background skips what it missed", () => {
   const run = track(1_000_000);
   const head = new Playhead(run);
   head.toEdge();
@@ -73,7 +73,7 @@ Deno.test("a tab that slept does not play back what it missed", () => {
   assert.ok(run.reached_us - head.time_us <= TRAIL_US);
 });
 
-Deno.test("in the past it plays at its speed, and is live again at the edge", () => {
+Deno.test("replay runs at the chosen speed and becomes live at the edge", () => {
   const run = track(2_000_000);
   const head = new Playhead(run);
   head.toEdge();
@@ -90,7 +90,7 @@ Deno.test("in the past it plays at its speed, and is live again at the edge", ()
   assert.equal(head.position, 20);
 });
 
-Deno.test("a step is shown as motion and ends at its position", () => {
+Deno.test("a step is animated and ends at its position", () => {
   const run = track(2_000_000);
   const head = new Playhead(run);
   head.seek(5);
@@ -108,7 +108,7 @@ Deno.test("a step is shown as motion and ends at its position", () => {
   assert.equal(head.moving(still), false);
 });
 
-Deno.test("quick steps add up, though each is still in motion", () => {
+Deno.test("rapid steps accumulate during their animations", () => {
   const head = new Playhead(track(2_000_000));
   head.seek(5);
   for (let i = 0; i < 4; i++) {
@@ -118,7 +118,7 @@ Deno.test("quick steps add up, though each is still in motion", () => {
   assert.equal(head.target, 9);
 });
 
-Deno.test("it does not go where nothing was received", () => {
+Deno.test("seeking to a position that was not received fails", () => {
   const run = { ...track(2_000_000), timeOf: (/** @type {string} */ _, /** @type {number} */ position) => (position < 10 ? null : position * 100_000) };
   const head = new Playhead(run);
   head.toEdge();
@@ -126,7 +126,7 @@ Deno.test("it does not go where nothing was received", () => {
   assert.equal(head.position, 20);
 });
 
-Deno.test("steps at one time are told apart while it stands still, and passed together when it plays", () => {
+Deno.test("simultaneous steps are distinct when seeking and passed together when playing", () => {
   const run = track(2_000_000);
   run.timeOf = (_, position) => (position <= 3 ? 100_000 : position * 100_000);
   run.positionAt = (_, time_us) => (time_us < 100_000 ? 0 : time_us < 400_000 ? 3 : Math.floor(time_us / 100_000));
@@ -139,7 +139,7 @@ Deno.test("steps at one time are told apart while it stands still, and passed to
   assert.equal(head.position, 3);
 });
 
-Deno.test("who goes back to the beginning before the rest of the run has come stays there", () => {
+Deno.test("seeking to the start before the history has arrived stays at the start", () => {
   const run = track(0);
   const head = new Playhead(run);
   head.toEdge();

@@ -1,4 +1,4 @@
-// What is kept of a learner: the best of every run, and the run to go on with.
+// Saved progress: the best results of all runs, and the run to resume.
 
 import assert from "node:assert/strict";
 import { beforeDeed } from "../../static/js/views/lesson/goals.js";
@@ -13,21 +13,21 @@ const goals = (...met) => ["a", "b", "c"].map((id) => ({ id, title: id, required
 /** @param {Partial<Parameters<typeof taken>[1]>} [own] */
 const now = (own = {}) => ({ all: goals(), step: 0, steps: 4, points: 0, of: 10, at_ms: 1, seat: SEAT, ...own });
 
-Deno.test("goals that were met once stay met, and the best points stand", () => {
+Deno.test("met goals stay met, and the best score is kept", () => {
   const first = taken(undefined, now({ all: goals("a", "b"), points: 7, step: 2 }));
   const second = taken(first, now({ all: goals("c"), points: 3, step: 1 }));
   assert.deepEqual(second.met, ["a", "b", "c"]);
   assert.deepEqual([second.points, second.of, second.step], [7, 10, 1]);
 });
 
-Deno.test("a goal that the lesson no longer has is no goal, and points of another sum do not count", () => {
+Deno.test("removed goals and scores with a different maximum are discarded", () => {
   const old = taken(undefined, now({ all: [{ ...goals("a")[0], id: "gone" }, ...goals("a")], points: 9, of: 12 }));
   const fresh = taken({ ...old, met: ["gone", "a"] }, now({ points: 2 }));
   assert.deepEqual(fresh.met, ["a"]);
   assert.equal(fresh.points, 2);
 });
 
-Deno.test("what was done stays done when it is taken again", () => {
+Deno.test("a finished scenario stays finished when it is repeated", () => {
   const done = taken(undefined, now({ step: 4, seat: null }));
   assert.equal(done.done, true);
   assert.equal(isUnderWay(done), false);
@@ -36,14 +36,14 @@ Deno.test("what was done stays done when it is taken again", () => {
   assert.equal(isUnderWay(again), true);
 });
 
-Deno.test("a run is under way once something was achieved in it, and only then", () => {
+Deno.test("a run is in progress only once something has been achieved", () => {
   assert.equal(isUnderWay(taken(undefined, now())), false);
   assert.equal(isUnderWay(taken(undefined, now({ all: goals("a") }))), true);
   assert.equal(isUnderWay(taken(undefined, now({ step: 1, seat: null }))), false);
   assert.equal(isUnderWay(undefined), false);
 });
 
-Deno.test("one goes on with the last scenario, or with the latest that is not over", () => {
+Deno.test("the scenario to resume is the last one opened, or else the latest unfinished one", () => {
   const going = (/** @type {number} */ at_ms) => taken(undefined, now({ step: 1, at_ms }));
   const over = taken(undefined, now({ step: 4, seat: null }));
   assert.equal(underWay({ version: 1, last: "x/a", scenarios: { "x/a": going(1), "x/b": going(2) } }), "x/a");
@@ -53,7 +53,7 @@ Deno.test("one goes on with the last scenario, or with the latest that is not ov
   assert.equal(underWay({ version: 1, last: null, scenarios: {} }), null);
 });
 
-Deno.test("what cannot be read is no progress, and keeps nothing from working", () => {
+Deno.test("invalid saved progress is ignored", () => {
   const one = taken(undefined, now({ step: 1 }));
   const text = JSON.stringify({ version: 1, last: "x/a", scenarios: { "x/a": one, "x/b": { step: "far" }, "x/c": null } });
   assert.deepEqual(Object.keys(progressIn(text).scenarios), ["x/a"]);
@@ -62,7 +62,7 @@ Deno.test("what cannot be read is no progress, and keeps nothing from working", 
   }
 });
 
-Deno.test("the way back from what is too late leads to before the deed that made it so", () => {
+Deno.test("a missed goal links to the position before the intervention that caused it", () => {
   const step = (/** @type {number} */ position, /** @type {string} */ kind) => /** @type {any} */ ({ position, time_us: position * 1000, cause: { kind } });
   const steps = [step(1, "intervention"), step(2, "message"), step(3, "intervention"), step(4, "message"), step(5, "intervention")];
   assert.deepEqual(beforeDeed(steps, 4), { position: 2, time_us: 3000 });

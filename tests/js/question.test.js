@@ -1,4 +1,4 @@
-// Questions of every kind: what is picked, ordered and typed, and which question holds playback.
+// Picking, ordering and typing answers, and which question blocks playback.
 
 import assert from "node:assert/strict";
 import { choiceOf, pickableIn, pickedBy, pickingOf, pickLook } from "../../static/js/raft/picking.js";
@@ -16,7 +16,7 @@ const question = (own = {}) => ({
   state: "open", chosen: null, came_true: null, feedback: null, position: null, again: false, decided: null, ...own,
 });
 
-Deno.test("selecting a server or an entry that may be picked picks it", () => {
+Deno.test("selecting a candidate server or entry picks it", () => {
   const servers = pickingOf(question(), null);
   assert.deepEqual(pickedBy(servers, { kind: "server", id: "S2" }), { question: "q", choice: "S2" });
   assert.equal(pickedBy(servers, { kind: "server", id: "S3" }), null);
@@ -28,7 +28,7 @@ Deno.test("selecting a server or an entry that may be picked picks it", () => {
   assert.equal(choiceOf(null), null);
 });
 
-Deno.test("only what may be picked is marked, and the pick among it", () => {
+Deno.test("candidates are marked as pickable, and the chosen one as picked", () => {
   const picking = pickingOf(question(), { question: "q", choice: "S1" });
   assert.deepEqual(["S1", "S2", "S3"].map((id) => pickLook(picking, id)), ["picked", "pickable", ""]);
   assert.equal(pickingOf(question(), { question: "another", choice: "S1" })?.chosen, null);
@@ -39,12 +39,12 @@ Deno.test("only what may be picked is marked, and the pick among it", () => {
   assert.equal(pickableIn(picking, "S1"), "");
 });
 
-Deno.test("a pick is told in words", () => {
+Deno.test("a pick has a readable description", () => {
   assert.equal(pickWords("S1"), "S1");
   assert.equal(pickWords("S1:4"), "index 4 of S1");
 });
 
-Deno.test("an item is moved to a place, and never out of the list", () => {
+Deno.test("moving an item keeps it within the list", () => {
   const order = ["a", "b", "c"];
   assert.deepEqual(moved(order, "c", 0), ["c", "a", "b"]);
   assert.deepEqual(moved(order, "a", 1), ["b", "a", "c"]);
@@ -52,18 +52,18 @@ Deno.test("an item is moved to a place, and never out of the list", () => {
   assert.deepEqual(moved(order, "c", 9), order);
 });
 
-Deno.test("what came true at the same moment is right in either order", () => {
+Deno.test("simultaneous events are correct in either order", () => {
   assert.deepEqual(groupsOf("a,b=c"), [["a"], ["b", "c"]]);
   assert.deepEqual(inPlace(["a", "c", "b"], "a,b=c"), ["a", "c", "b"]);
   assert.deepEqual(inPlace(["b", "a", "c"], "a,b=c"), ["c"]);
 });
 
-Deno.test("a number is read as people type it", () => {
+Deno.test("numbers may contain spaces and a decimal comma", () => {
   assert.deepEqual([" 3 ", "3,5", "1 200", "-0.25"].map(numberIn), ["3", "3.5", "1200", "-0.25"]);
   assert.deepEqual(["", "three", "1e3", "3.", ".5", "1,200.5", "9".repeat(10)].map(numberIn), [null, null, null, null, null, null, null]);
 });
 
-Deno.test("a design holds only the branch that it belongs to, any other question holds them all", () => {
+Deno.test("a design question blocks only its own branch, and other questions block all", () => {
   const of = (/** @type {Question} */ one) => ({ questions: new Map([[one.id, one]]) });
   assert.equal(openQuestion(of(question({ branch: "A" })), "main"), null);
   assert.equal(openQuestion(of(question({ branch: "A" })), "A")?.id, "q");
@@ -71,7 +71,7 @@ Deno.test("a design holds only the branch that it belongs to, any other question
   assert.equal(openQuestion(of(question({ state: "locked" })), "main"), null);
 });
 
-Deno.test("an event that decided a question is shown where it belongs to the past", () => {
+Deno.test("a deciding event is shown only on branches that contain it", () => {
   const branch = (/** @type {string} */ id, /** @type {string|null} */ parent, /** @type {number} */ fork_position) =>
     ({ id, name: id, parent, fork_position, last_position: 99, time_us: 0 });
   const branches = [branch("main", null, 0), branch("A", "main", 20), branch("B", "A", 30)];

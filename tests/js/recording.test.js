@@ -1,4 +1,4 @@
-// A recording as the source of a lab: everything can be looked at, nothing can be done.
+// A recording as the lab's source: fully viewable, but read-only.
 
 import assert from "node:assert/strict";
 import { createSend } from "../../static/js/room/actions.js";
@@ -55,7 +55,7 @@ const LINES = [
   { type: "file", branch: "main", format: "script", name: "story.raft", text: "cluster S1 S2 S3\n" },
 ];
 
-function opened() {
+function openTestLab() {
   /** @type {Notice[]} */
   const notices = [];
   const store = new Store();
@@ -91,8 +91,8 @@ function opened() {
   return { lab, notices, recording };
 }
 
-Deno.test("the frames of a recording make the history that the room had", () => {
-  const { lab, recording } = opened();
+Deno.test("a recording's frames rebuild the room's history", () => {
+  const { lab, recording } = openTestLab();
   assert.equal(recording.about.source, "story.trace.jsonl");
   assert.deepEqual(lab.store.edge("main"), { position: last.position, time_us: last.time_us });
   assert.deepEqual(lab.store.edge("A").position, FORK + 1);
@@ -100,8 +100,8 @@ Deno.test("the frames of a recording make the history that the room had", () => 
   for (const { position } of steps) assert.ok(lab.store.stateAt("main", position));
 });
 
-Deno.test("a recording answers why, with the chain that led there", () => {
-  const { lab } = opened();
+Deno.test("a recording answers Why requests with the causal chain", () => {
+  const { lab } = openTestLab();
   lab.send({ type: "explain", position: 3, server: null });
   const { why } = lab.desk;
   assert.equal(why?.headline, "Event 3.");
@@ -111,8 +111,8 @@ Deno.test("a recording answers why, with the chain that led there", () => {
   assert.equal(why?.bare, false);
 });
 
-Deno.test("of a server that did nothing it says why not, and of one that acted what it did", () => {
-  const { lab } = opened();
+Deno.test("a recording explains both active and idle servers", () => {
+  const { lab } = openTestLab();
   lab.send({ type: "explain", position: 2, server: "S2" });
   assert.equal(lab.desk.why?.headline, "S2 did nothing.");
   assert.deepEqual(lab.desk.why?.verdicts, []);
@@ -123,8 +123,8 @@ Deno.test("of a server that did nothing it says why not, and of one that acted w
   assert.equal(lab.desk.why?.headline, "Event 0.");
 });
 
-Deno.test("a branch is asked for its own events, and its parent for those before the fork", () => {
-  const { lab, notices } = opened();
+Deno.test("explanations before a fork come from the parent branch", () => {
+  const { lab, notices } = openTestLab();
   lab.send({ type: "branch", branch: "A" });
   assert.equal(lab.playhead.branch, "A");
   assert.deepEqual(notices, []);
@@ -137,7 +137,7 @@ Deno.test("a branch is asked for its own events, and its parent for those before
   assert.equal(why?.chain.length, FORK + 1);
 });
 
-Deno.test("whatever acts does nothing, and says that this is a recording", () => {
+Deno.test("actions on the cluster are rejected with a notice", () => {
   const acts = /** @type {Action[]} */ ([
     { type: "directive", text: "crash S1" },
     { type: "rename", branch: "main", name: "mine" },
@@ -146,7 +146,7 @@ Deno.test("whatever acts does nothing, and says that this is a recording", () =>
     { type: "palette" },
   ]);
   for (const act of acts) {
-    const { lab, notices } = opened();
+    const { lab, notices } = openTestLab();
     lab.send({ type: "seek", position: 2 });
     lab.send(act);
     assert.match(notices[0]?.says ?? "", /^This is a recording\./, act.type);
@@ -155,8 +155,8 @@ Deno.test("whatever acts does nothing, and says that this is a recording", () =>
   }
 });
 
-Deno.test("at its end a recording goes no further, and play begins again", () => {
-  const { lab, notices } = opened();
+Deno.test("stepping stops at the end of a recording, and play restarts it", () => {
+  const { lab, notices } = openTestLab();
   lab.send({ type: "live" });
   lab.send({ type: "step", by: 1 });
   lab.send({ type: "interesting", by: 1 });
@@ -168,8 +168,8 @@ Deno.test("at its end a recording goes no further, and play begins again", () =>
   assert.equal(lab.playOn, false);
 });
 
-Deno.test("menus keep what looks, and a question that nobody answered holds nothing", () => {
-  const { lab } = opened();
+Deno.test("menus keep only read-only items, and open questions do not block playback", () => {
+  const { lab } = openTestLab();
   lab.desk.questions = new Map([["q", /** @type {any} */ ({ id: "q", state: "open", branch: null, picks: null })]]);
   lab.send({ type: "seek", position: 1 });
   const vm = viewModel(lab.store, lab.playhead, lab.desk, 0);
@@ -183,13 +183,13 @@ Deno.test("menus keep what looks, and a question that nobody answered holds noth
 });
 
 Deno.test("the files in a recording can be saved", async () => {
-  const { lab } = opened();
+  const { lab } = openTestLab();
   const { href, name } = lab.source.file("script", "main");
   assert.equal(name, "story.raft");
   assert.equal(await (await fetch(href)).text(), "cluster S1 S2 S3\n");
 });
 
-Deno.test("the address of a page may name an event and a branch", () => {
+Deno.test("the URL fragment can name an event and a branch", () => {
   assert.deepEqual(placeIn(""), { branch: null, position: null });
   assert.deepEqual(placeIn("#event=412"), { branch: null, position: 412 });
   assert.deepEqual(placeIn("#branch=A&event=31"), { branch: "A", position: 31 });

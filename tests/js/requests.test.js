@@ -1,11 +1,11 @@
-// What became of the clients' requests.
+// The outcomes of client requests.
 
 import assert from "node:assert/strict";
 import { outcomesOf } from "../../static/js/raft/outcomes.js";
 
 /** @import { State } from "../../static/js/state_types.js" */
 
-Deno.test("a write is lost when nobody has it, or another entry was committed in its place, and no sooner", () => {
+Deno.test("a write is lost only when no server has it or another entry is committed at its index", () => {
   const operation = { serial: 1, op: "put", key: "a", value: "1", expected: null, read: null, to: null, invoked_at_us: 0, completed_at_us: 9, outcome: "ok", result: null, index: 2, server: "S1", redirects: 0, retries: 0 };
   const written = { index: 2, term: 1, kind: "command", data: { op: "put", key: "a", value: "1", client: "c1", serial: 1 } };
   const noop = { index: 2, term: 3, kind: "noop", data: null };

@@ -1,4 +1,4 @@
-// A ride: the browser carries something along, and is told only what it cannot know.
+// Browser animations along a path, which are only updated when the path or the rate changes.
 
 import assert from "node:assert/strict";
 import { Ride } from "../../static/js/views/stage/message_animation.js";
@@ -33,7 +33,7 @@ function track() {
 
 const WAY = [{ time_us: 1_000_000, transform: "a" }, { time_us: 3_000_000, transform: "b" }];
 
-Deno.test("it begins so that it is where it has to be now, and then runs by itself", () => {
+Deno.test("an animation starts at the current time and needs no further updates", () => {
   const { told, animation, ride } = track();
   ride.go(WAY, { time_us: 2_000_000, rate: 1, at_ms: 5_000 });
   assert.equal(animation.start, 4_000);
@@ -41,7 +41,7 @@ Deno.test("it begins so that it is where it has to be now, and then runs by itse
   assert.deepEqual(told, ["animate 0.0000,0.0323,1.0000", "start"]);
 });
 
-Deno.test("a change of pace moves its beginning, and a new way is laid without a new animation", () => {
+Deno.test("a new rate adjusts the start time, and a new path reuses the animation", () => {
   const { told, animation, ride } = track();
   ride.go(WAY, { time_us: 2_000_000, rate: 1, at_ms: 5_000 });
   ride.go(WAY, { time_us: 2_100_000, rate: 2, at_ms: 5_100 });
@@ -51,7 +51,7 @@ Deno.test("a change of pace moves its beginning, and a new way is laid without a
   assert.deepEqual(told.slice(1), ["start", "start", "keyframes"]);
 });
 
-Deno.test("what was stopped begins anew", () => {
+Deno.test("a stopped animation is recreated", () => {
   const { told, ride } = track();
   ride.go(WAY, { time_us: 2_000_000, rate: 1, at_ms: 5_000 });
   ride.stop();

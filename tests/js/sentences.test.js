@@ -1,29 +1,29 @@
-// Nothing that is read by people stands in the code: every sentence of the interface lives in static/js/words.
+// Checks that all user-visible text is in static/js/words rather than in the code.
 
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 
 const SCRIPTS = new URL("../../static/js/", import.meta.url);
 
-/** Comments, regular expressions and texts, in the order in which one of them begins. */
+/** Matches comments, regular expressions and string literals. */
 const TOKEN = /(?<comment>\/\*[\s\S]*?\*\/|\/\/[^\n]*)|(?<pattern>(?<=[=(,:[!&|?{};]\s*)\/(?:[^/\\[\n]|\\.|\[(?:[^\]\\\n]|\\.)*\])+\/[a-z]*)|(?<text>"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|`(?:[^`\\]|\\.)*`)/g;
 
-/** What a person reads or hears: these attributes and properties, whatever they are set to. */
+/** Attributes and properties whose values are always shown or spoken to users. */
 const READ = /(?:aria-label|aria-description|aria-roledescription|aria-valuetext|\btitle|\balt|placeholder|textContent|innerText|innerHTML|\bsays|ariaLabel)"?\s*(?:[:,=]|\+=)\s*$/;
-/** What only programmers read. */
+/** Contexts in which strings are only seen by programmers. */
 const SILENT = /(?:Error\(|console\.\w+\(|\bimport\s*\(?|\bfrom|querySelector(?:All)?\(|matches\(|closest\(|matchMedia\(|endsWith\(|startsWith\(|includes\(|reportError\(|\bclass:|className\s*=|\bd:|\bpoints:|transform:|viewBox:|"use strict")\s*$/;
 const BRAND = "Orbital Raft";
-/** Two words one after the other, one of them such as only sentences have. */
+/** Two consecutive words, one of which is a common function word. */
 const SPOKEN = /(?:^|[^\w-])(?:the|a|an|is|are|was|of|to|no|not|for|and|or|has|have|from|with|on|in|it|this|that|your|you|than|by|at)\s+[A-Za-z]|[A-Za-z]\s+(?:the|a|an|is|are|was|of|to|no|not|for|and|or|has|have|from|with|on|in|it|this|that|your|you|than|by|at)(?:$|[^\w-])/;
-/** A beginning in capitals, as labels have it: Play, New request. */
+/** A capitalized label, such as "Play" or "New request". */
 const LABEL = /^[A-Z][a-z]+(?: [a-z]+)*[.…?]?$/;
-/** What the keys of a keyboard and the platform are called. */
+/** Key names and other identifiers defined by the platform. */
 const GIVEN_NAMES = /^(?:Enter|Escape|Tab|Home|End|Space|Backspace|Delete|Arrow|Arrow[A-Z]\w+|Page(?:Up|Down)|Files)$/;
-/** A word of the interface beside a number or a name: term ${term}. */
+/** An interface word next to an interpolated value, such as `term ${term}`. */
 const FILLED = /\b(?:term|index|commit|committed|applied|voted?|event|entry|entries|server|leader|step|message|of)s? \$\{|\} (?:s|ms|min|%)\b/;
 
 /**
- * Texts of the code that somebody would read, with the lines they stand in.
+ * Find the user-visible strings in source code, with their line numbers.
  * @param {string} code
  */
 export function sentences(code) {
@@ -48,12 +48,12 @@ const modules = (folder = "") => readdirSync(new URL(folder, SCRIPTS), { withFil
   entry.isDirectory() ? (entry.name === "words" ? [] : modules(`${folder}${entry.name}/`)) : entry.name.endsWith(".js") ? [folder + entry.name] : []);
 
 for (const module of modules()) {
-  Deno.test(`${module} says nothing of its own`, () => {
-    assert.deepEqual(sentences(readFileSync(new URL(module, SCRIPTS), "utf8")), [], "a sentence belongs into static/js/words");
+  Deno.test(`${module} has no hard-coded text`, () => {
+    assert.deepEqual(sentences(readFileSync(new URL(module, SCRIPTS), "utf8")), [], "move the text to static/js/words");
   });
 }
 
-Deno.test("a sentence in the code is found, whatever it looks like", () => {
+Deno.test("hard-coded text is detected in all its forms", () => {
   const found = (/** @type {string} */ code) => sentences(code).length;
   for (const code of [
     'el("button", { "aria-label": "Close" })',

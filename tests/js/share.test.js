@@ -1,10 +1,10 @@
-// Links that hold a run, and a cluster's line with the hint about its times.
+// Share links, and the `cluster` line and timing hint of the setup panel.
 
 import assert from "node:assert/strict";
 import { BadLink, fragmentOf, sharedIn } from "../../static/js/room/share.js";
 import { clusterLine, sandbox, stability, TIMINGS } from "../../static/js/views/side/cluster.js";
 
-Deno.test("a script comes back from its link, with the position", async () => {
+Deno.test("a script and position survive a round trip through a link", async () => {
   const script = `cluster S1 S2 S3 seed=7\n${"client c1 put x Ümläut\nrun 200ms\n".repeat(40)}`;
   const fragment = await fragmentOf(script, 2, 412);
   assert.match(fragment, /^#edition=2&open=1\.\w+\.[\w-]+&at=412$/);
@@ -13,29 +13,29 @@ Deno.test("a script comes back from its link, with the position", async () => {
   assert.deepEqual(await sharedIn(await fragmentOf(script, 2, null)), { script, edition: 2, at: null });
 });
 
-Deno.test("a link survives a mail program that breaks it, and a sentence that ends behind it", async () => {
+Deno.test("a link survives inserted line breaks and trailing punctuation", async () => {
   const script = `cluster S1 S2 S3\n${"client c1 put x Ümläut\n".repeat(9)}`;
   const fragment = await fragmentOf(script, 2, null);
   const broken = fragment.replace(/.{50}/g, "$&%20\n");
   for (const written of [broken, `${fragment}).`]) assert.deepEqual(await sharedIn(written), { script, edition: 2, at: null });
 });
 
-Deno.test("a run of any length has a fragment, be it too long for a link", async () => {
+Deno.test("a script of any length can be encoded", async () => {
   const script = Array.from({ length: 20_000 }, () => Math.random().toString(36)).join("\n");
   assert.ok((await fragmentOf(script, 2, null)).length > 200_000);
 });
 
-Deno.test("a link without an edition is of the first", async () => {
+Deno.test("a link without an edition uses edition 1", async () => {
   const fragment = (await fragmentOf("cluster S1 S2\n", 2, null)).replace("edition=2&", "");
   assert.equal((await sharedIn(fragment))?.edition, 1);
 });
 
-Deno.test("an address without a link shares nothing", async () => {
+Deno.test("a fragment without a share link returns null", async () => {
   assert.equal(await sharedIn(""), null);
   assert.equal(await sharedIn("#room=a&key=b"), null);
 });
 
-Deno.test("a link that lost its end is damaged", async () => {
+Deno.test("a truncated link is damaged", async () => {
   const fragment = await fragmentOf("cluster S1 S2 S3\nrun 5s\ncrash S1\nrun 5s\n", 2, null);
   for (let length = "#edition=2&open=1.".length; length < fragment.length; length++) {
     await assert.rejects(sharedIn(fragment.slice(0, length)), BadLink);
@@ -48,13 +48,13 @@ for (const [fragment, why] of [["#open=2.abc", "newer"], ["#open=abc", "damaged"
   });
 }
 
-Deno.test("a link that unfolds to more than a script may be is damaged", async () => {
+Deno.test("a link that decompresses beyond the script size limit is damaged", async () => {
   const fragment = await fragmentOf("#".repeat(3_000_000), 2, null);
   assert.ok(fragment.length < 8_000);
   await assert.rejects(sharedIn(fragment), BadLink);
 });
 
-Deno.test("a cluster's line says what differs from its preset", () => {
+Deno.test("the cluster line lists only settings that differ from the preset", () => {
   const cluster = { ...sandbox(), seed: 7 };
   assert.equal(clusterLine(cluster), "cluster S1 S2 S3 S4 S5 seed=7 timing=classroom");
   assert.equal(
@@ -63,7 +63,7 @@ Deno.test("a cluster's line says what differs from its preset", () => {
   );
 });
 
-Deno.test("a broadcast that is a tenth of the shortest timeout is steady, and the presets are fair", () => {
+Deno.test("timing is steady when broadcast time is under a tenth of the timeout, and presets are fair", () => {
   for (const times of Object.values(TIMINGS)) assert.equal(stability(times).verdict, "fair");
   const { verdict, broadcast_us, ratio } = stability({ election_timeout: [150_000, 300_000], heartbeat: 50_000, latency: [1_000, 5_000], fsync: [0, 2_000] });
   assert.deepEqual([verdict, broadcast_us, Math.round(ratio)], ["steady", 7_000, 21]);

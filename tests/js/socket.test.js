@@ -1,4 +1,4 @@
-// The line to the room: numbers on what is answered, new tries ever further apart, none when it is pointless.
+// The room's socket: request numbers, reconnection with backoff, and final close codes.
 
 import assert from "node:assert/strict";
 import { downloadUrl, seatIn, wish } from "../../static/js/room/session.js";
@@ -7,10 +7,10 @@ import { Socket } from "../../static/js/room/socket.js";
 /** @import { ServerFrame } from "../../static/js/frames.js" */
 /** @import { Connection } from "../../static/js/view_types.js" */
 
-/** Stands in for the browser's WebSocket, and for its clock. */
-class Line {
+/** A fake WebSocket. */
+class FakeWebSocket {
   static OPEN = 1;
-  /** @type {Line[]} */
+  /** @type {FakeWebSocket[]} */
   static made = [];
   readyState = 0;
   /** @type {string[]} */
@@ -24,7 +24,7 @@ class Line {
   constructor(url, protocol) {
     this.url = url;
     this.protocol = protocol;
-    Line.made.push(this);
+    FakeWebSocket.made.push(this);
   }
 
   /** @param {string} text */
@@ -40,20 +40,20 @@ class Line {
 }
 
 /** @param {(talk: {socket: Socket, frames: ServerFrame[], connections: Connection[], waits: number[], runTimer: () => void}) => void} test */
-function withLine(test) {
+function withFakeSocket(test) {
   const real = { WebSocket: globalThis.WebSocket, setTimeout: globalThis.setTimeout };
   /** @type {number[]} */
   const waits = [];
   /** @type {() => void} */
   let pending = () => {};
   const fake = /** @type {Record<string, unknown>} */ (/** @type {unknown} */ (globalThis));
-  fake.WebSocket = Line;
+  fake.WebSocket = FakeWebSocket;
   fake.setTimeout = (/** @type {() => void} */ does, /** @type {number} */ wait_ms) => {
     waits.push(wait_ms);
     pending = does;
     return 1;
   };
-  Line.made = [];
+  FakeWebSocket.made = [];
   /** @type {ServerFrame[]} */
   const frames = [];
   /** @type {Connection[]} */
@@ -63,16 +63,16 @@ function withLine(test) {
     connection: (/** @type {Connection} */ connection) => void connections.push(connection),
   };
   try {
-    test({ socket: new Socket(() => `ws://host/${Line.made.length}`, listeners), frames, connections, waits, runTimer: () => pending() });
+    test({ socket: new Socket(() => `ws://host/${FakeWebSocket.made.length}`, listeners), frames, connections, waits, runTimer: () => pending() });
   } finally {
     Object.assign(fake, real);
   }
 }
 
-Deno.test("it speaks the room's protocol and numbers what will be answered, and nothing else", () => {
-  withLine(({ socket, frames }) => {
+Deno.test("the socket uses the room protocol and numbers only frames that get a reply", () => {
+  withFakeSocket(({ socket, frames }) => {
     socket.connect();
-    const [line] = Line.made;
+    const [line] = FakeWebSocket.made;
     assert.equal(line.protocol, "orbital-raft.v1");
     assert.equal(socket.send({ type: "pause" }), null);
     line.says({ type: "viewers", count: 1 });
@@ -88,16 +88,16 @@ Deno.test("it speaks the room's protocol and numbers what will be answered, and 
   });
 });
 
-Deno.test("new tries come after 1, 2, 4, 8, 15 and 15 s, and soon again once it worked", () => {
-  withLine(({ socket, connections, waits, runTimer }) => {
+Deno.test("retries back off by 1, 2, 4, 8, 15 and 15 s, and reset after a success", () => {
+  withFakeSocket(({ socket, connections, waits, runTimer }) => {
     socket.connect();
     for (let i = 0; i < 6; i++) {
-      Line.made[Line.made.length - 1].onclose({ code: 1006 });
+      FakeWebSocket.made[FakeWebSocket.made.length - 1].onclose({ code: 1006 });
       runTimer();
     }
     assert.deepEqual(waits, [1000, 2000, 4000, 8000, 15_000, 15_000]);
     assert.ok(connections.every(({ state }) => state === "lost"));
-    const line = Line.made[Line.made.length - 1];
+    const line = FakeWebSocket.made[FakeWebSocket.made.length - 1];
     assert.equal(line.url, "ws://host/6");
     line.says({ type: "welcome" });
     assert.equal(connections.at(-1)?.state, "open");
@@ -106,43 +106,43 @@ Deno.test("new tries come after 1, 2, 4, 8, 15 and 15 s, and soon again once it 
   });
 });
 
-Deno.test("while the server restarts a browser says so, tries often, and not all browsers at the same moment", () => {
-  withLine(({ socket, connections, waits, runTimer }) => {
+Deno.test("during a server restart, retries are frequent and jittered", () => {
+  withFakeSocket(({ socket, connections, waits, runTimer }) => {
     socket.connect();
-    Line.made[0].onclose({ code: 1012 });
+    FakeWebSocket.made[0].onclose({ code: 1012 });
     for (let n = 1; n < 5; n++) {
       runTimer();
-      Line.made[n].onclose({ code: 1006 });
+      FakeWebSocket.made[n].onclose({ code: 1006 });
     }
     assert.ok(connections.every(({ state, restarting }) => state === "lost" && restarting));
     const least = [1000, 2000, 4000, 4000, 4000];
     waits.forEach((wait_ms, n) => assert.ok(wait_ms >= least[n] && wait_ms <= least[n] + 1000, `${waits}`));
     runTimer();
-    Line.made[5].says({ type: "welcome" });
-    Line.made[5].onclose({ code: 1006 });
+    FakeWebSocket.made[5].says({ type: "welcome" });
+    FakeWebSocket.made[5].onclose({ code: 1006 });
     assert.equal(connections.at(-1)?.restarting, false);
   });
 });
 
-Deno.test("a room that is gone, or a wrong key, is not tried again", () => {
+Deno.test("a missing room or a wrong key is not retried", () => {
   for (const code of [4401, 4404, 4410]) {
-    withLine(({ socket, connections, waits }) => {
+    withFakeSocket(({ socket, connections, waits }) => {
       socket.connect();
-      Line.made[0].onclose({ code });
+      FakeWebSocket.made[0].onclose({ code });
       assert.equal(connections.at(-1)?.state, "ended");
       assert.deepEqual(waits, []);
     });
   }
 });
 
-Deno.test("a frame of a kind that nobody knows is an error and not ignored", () => {
-  withLine(({ socket }) => {
+Deno.test("an unknown frame type throws", () => {
+  withFakeSocket(({ socket }) => {
     socket.connect();
-    assert.throws(() => Line.made[0].says({ type: "surprise" }), TypeError);
+    assert.throws(() => FakeWebSocket.made[0].says({ type: "surprise" }), TypeError);
   });
 });
 
-Deno.test("the address tells the seat and what is wished for", () => {
+Deno.test("the room, key, lesson and scenario are parsed from the URL", () => {
   assert.deepEqual(seatIn("#room=abc&key=d-e%2Bf"), { room: "abc", key: "d-e+f" });
   assert.equal(seatIn("#room=abc"), null);
   assert.deepEqual(wish("?lesson=the-raft-algorithm&scenario=an-election&x=1"), { lesson: "the-raft-algorithm", scenario: "an-election" });

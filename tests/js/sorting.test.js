@@ -1,4 +1,4 @@
-// The dashboard of a large class: who is shown, and in which order.
+// Filtering and sorting students on the dashboard.
 
 import assert from "node:assert/strict";
 import { chosen, counts } from "../../static/js/class/sorting.js";
@@ -20,16 +20,16 @@ const dash = /** @type {Dash} */ (/** @type {unknown} */ ({ students, polls: [{ 
 /** @param {Partial<Parameters<typeof chosen>[1]>} wanted */
 const names = (wanted) => chosen(dash, { text: "", filter: "all", order: "first", ...wanted }).map(({ name }) => name);
 
-Deno.test("who has not answered the newest question is found, also who was away", () => {
+Deno.test("the unanswered filter uses the newest question and includes absent students", () => {
   assert.deepEqual(names({ filter: "unanswered" }), ["Ada Byron (2)", "Ben Adler"]);
   assert.deepEqual(counts(dash), { all: 4, unanswered: 2, help: 1, hands: 1, away: 1 });
 });
 
-Deno.test("every word that is typed has to be in the name", () => {
+Deno.test("a search matches names that contain every typed word", () => {
   assert.deepEqual(names({ text: " st ADA" }), ["Ada Stone"]);
 });
 
-Deno.test("students stand by their last names, by who needs help, and by their goals", () => {
+Deno.test("students can be sorted by last name, need for help, or goals", () => {
   assert.deepEqual(names({ order: "last" }), ["Ben Adler", "Ada Byron (2)", "Cy", "Ada Stone"]);
   assert.deepEqual(names({ order: "help" }).slice(0, 2), ["Cy", "Ben Adler"]);
   assert.equal(names({ order: "many" })[0], "Ada Stone");

@@ -1,4 +1,4 @@
-// The space-time view without a document: lives, flights, folds, the axis, causal cones, and what a click means.
+// The space-time view without a DOM: lifelines, messages, folds, the time axis, causal cones and hit testing.
 
 import assert from "node:assert/strict";
 import { CompareFrame, GAP } from "../../static/js/views/spacetime/compare_frame.js";
@@ -15,7 +15,7 @@ import { hiddenBy, nameOfFold, quietTime, TimeScale } from "../../static/js/view
 import { Story } from "./fixtures/space_time_story.js";
 
 const LATENCY = 350_000;
-const wishes = { fold: true, latency_us: LATENCY, zoom: 1, opened: new Set(), shown: [] };
+const options = { fold: true, latency_us: LATENCY, zoom: 1, opened: new Set(), shown: [] };
 
 /** @param {Story} story */
 function historyOf(story) {
@@ -24,7 +24,7 @@ function historyOf(story) {
   return history;
 }
 
-/** S1 is elected by S2 while S3's vote is on its way, then S3 crashes. */
+/** Build a history in which S1 is elected with S2's vote, without a reply from S3. */
 function election() {
   const story = new Story(["S1", "S2", "S3"]);
   story.stand("S1", 1, .5);
@@ -37,7 +37,7 @@ function election() {
 
 /** @param {import("../../static/js/views/spacetime/history.js").History} history @param {Partial<import("../../static/js/views/spacetime/scene.js").Part>} [part] */
 function sceneIn(history, part = {}) {
-  const scale = new TimeScale(history, history.to_us, wishes);
+  const scale = new TimeScale(history, history.to_us, options);
   const lanes = new Map([...history.lives.keys()].map((id, i) => [id, 50 + 60 * i]));
   const scene = sceneOf(history, scale, {
     lanes, from: -10, to: scale.length + 10, until_us: history.to_us, heartbeats: false, latency_us: LATENCY, cone: null, selected: null, ...part,
@@ -45,7 +45,7 @@ function sceneIn(history, part = {}) {
   return { scale, lanes, scene };
 }
 
-Deno.test("a life changes its look with role, term and health, and keeps the row it was given", () => {
+Deno.test("a lifeline changes with role, term and crashes, and keeps its row", () => {
   const { story } = election();
   story.crash("S3", 2);
   story.restart("S3", 3);
@@ -62,7 +62,7 @@ Deno.test("a life changes its look with role, term and health, and keeps the row
   assert.equal(life && spanAt(life, 2.5e6)?.up, false);
 });
 
-Deno.test("a message flies from its sending to its receipt, or to where it was lost", () => {
+Deno.test("a message runs from sending to receipt or loss", () => {
   const { story } = election();
   const lost = story.send("S1", "S3", "RequestVote", 1, 1.2);
   story.lose(lost, 1.3, "dropped");
@@ -78,7 +78,7 @@ Deno.test("a message flies from its sending to its receipt, or to where it was l
   ]);
 });
 
-Deno.test("heartbeats and their answers are quiet, but not one that changed something", () => {
+Deno.test("heartbeats and their replies are quiet unless they change something", () => {
   const { story } = election();
   const beat = story.send("S1", "S2", "AppendEntries", 1, 1.2);
   story.receive(beat, 1.5, { reply: "AppendEntriesReply" });
@@ -100,18 +100,18 @@ Deno.test("heartbeats and their answers are quiet, but not one that changed some
   assert.equal(sceneIn(history, { heartbeats: true }).scene.arrows.length, history.flights.length);
 });
 
-Deno.test("causes are what happened before, by the order at each server and by messages alone", () => {
+Deno.test("causes follow the happened-before relation", () => {
   const { history } = election();
   const elected = history.happenings[history.happenings.length - 1].position;
   const cone = coneOf(history, elected, "causes");
   assert.ok(cone);
-  // the vote of S2 led to it; that S3 heard of the term did not
+  // S2's vote is a cause, but S3 learning the term is not.
   assert.deepEqual([...cone.bounds].map(([id, { time_us }]) => [id, time_us / 1e6]), [["S1", 1.1], ["S2", .8]]);
   assert.deepEqual(history.flights.map((flight) => carries(cone, flight)), [true, false, true]);
   assert.deepEqual([holds(cone, "S1", 1), holds(cone, "S3", 5)], [true, false]);
 });
 
-Deno.test("effects are what an event led to", () => {
+Deno.test("effects are the events that an event happened before", () => {
   const { history } = election();
   const cone = coneOf(history, 1, "effects");
   assert.ok(cone);
@@ -122,7 +122,7 @@ Deno.test("effects are what an event led to", () => {
   assert.deepEqual(history.flights.map((flight) => carries(late, flight)), [false, false, false]);
 });
 
-Deno.test("the two cones agree: whatever is a cause of an event has that event among its effects", () => {
+Deno.test("the cause and effect cones are consistent with each other", () => {
   const { history } = election();
   const at = history.happenings;
   for (const one of at) {
@@ -135,23 +135,23 @@ Deno.test("the two cones agree: whatever is a cause of an event has that event a
   }
 });
 
-Deno.test("an event at no server has no cone", () => {
+Deno.test("an event without a server has no cone", () => {
   const story = new Story(["S1", "S2"]);
   story.cut("S1", "S2", 1);
   assert.equal(coneOf(historyOf(story), 1, "causes"), null);
 });
 
-Deno.test("neighbouring interesting events are at least 40 pixels apart, and time never runs back", () => {
+Deno.test("interesting events are at least 40 pixels apart, and the scale is invertible", () => {
   const story = new Story(["S1", "S2"]);
   for (const time of [1, 1.001, 1.01, 1.5, 1.5, 2.4]) story.cut("S1", "S2", time);
   const history = historyOf(story);
-  const scale = new TimeScale(history, 3e6, wishes);
+  const scale = new TimeScale(history, 3e6, options);
   const places = [1, 1.001, 1.01, 1.5, 2.4].map((time) => scale.at(time * 1e6));
   for (let i = 1; i < places.length; i++) assert.ok(places[i] - places[i - 1] >= 40 - 1e-6, String(places));
   for (let along = 0; along < scale.length; along += 7) assert.ok(Math.abs(scale.at(scale.time(along)) - along) < 1e-6);
 });
 
-/** Interesting at 1, 9 and 10 seconds. */
+/** Build a history with interesting events at 1, 9 and 10 seconds. */
 function calm() {
   const story = new Story(["S1", "S2"]);
   story.cut("S1", "S2", 1);
@@ -162,9 +162,9 @@ function calm() {
   return historyOf(story);
 }
 
-Deno.test("a stretch of quiet time is folded, tells what it hides, and opens", () => {
+Deno.test("a quiet period is folded, summarized, and can be expanded", () => {
   const history = calm();
-  const scale = new TimeScale(history, 10e6, wishes);
+  const scale = new TimeScale(history, 10e6, options);
   const [fold] = scale.folds;
   assert.equal(scale.folds.length, 1);
   assert.ok(fold.to - fold.from >= 24 && fold.to - fold.from <= 36);
@@ -173,26 +173,26 @@ Deno.test("a stretch of quiet time is folded, tells what it hides, and opens", (
   assert.equal(nameOfFold(history, fold), 1e6);
   assert.ok(scale.hides(4e6, 4.2e6) && !scale.hides(1e6, 4e6));
 
-  assert.equal(new TimeScale(history, 10e6, { ...wishes, opened: new Set([1e6]) }).folds.length, 0);
-  assert.equal(new TimeScale(history, 10e6, { ...wishes, fold: false }).folds.length, 0);
-  assert.equal(new TimeScale(history, 10e6, { ...wishes, shown: [4e6] }).folds.length, 0);
+  assert.equal(new TimeScale(history, 10e6, { ...options, opened: new Set([1e6]) }).folds.length, 0);
+  assert.equal(new TimeScale(history, 10e6, { ...options, fold: false }).folds.length, 0);
+  assert.equal(new TimeScale(history, 10e6, { ...options, shown: [4e6] }).folds.length, 0);
 });
 
-Deno.test("what is quiet follows the pace of the network", () => {
+Deno.test("the threshold for folding scales with network latency", () => {
   assert.equal(quietTime(LATENCY), 1_500_000);
-  assert.ok(new TimeScale(calm(), 10e6, { ...wishes, latency_us: LATENCY * 10 }).folds.length === 0);
+  assert.ok(new TimeScale(calm(), 10e6, { ...options, latency_us: LATENCY * 10 }).folds.length === 0);
 });
 
-Deno.test("the stretch that still goes on is folded in whole pages, so that the picture stands still", () => {
+Deno.test("an ongoing quiet period is folded in whole pages to keep the diagram stable", () => {
   const history = calm();
   const ends = [];
-  for (let to_us = 20e6; to_us < 21e6; to_us += 50_000) ends.push(new TimeScale(history, to_us, wishes).folds[1].to_us);
+  for (let to_us = 20e6; to_us < 21e6; to_us += 50_000) ends.push(new TimeScale(history, to_us, options).folds[1].to_us);
   assert.ok(new Set(ends).size <= 2, String(ends));
   assert.ok(Math.max(...ends) <= 20e6 - quietTime(LATENCY));
 });
 
-Deno.test("the ruler has round times, none inside a fold, none on top of another", () => {
-  const scale = new TimeScale(calm(), 12e6, wishes);
+Deno.test("ruler ticks avoid folds and do not overlap", () => {
+  const scale = new TimeScale(calm(), 12e6, options);
   const { times } = scale.ticks(0, scale.length);
   const [fold] = scale.folds;
   assert.ok(times.length > 1);
@@ -200,7 +200,7 @@ Deno.test("the ruler has round times, none inside a fold, none on top of another
   times.reduce((before, time) => (assert.ok(scale.at(time) - scale.at(before) >= 56), time));
 });
 
-Deno.test("a scene draws each life in its lane, each arrow from lane to lane, a disc at each change of term", () => {
+Deno.test("a scene has a lifeline per lane, arrows between lanes and a disc per term change", () => {
   const { history } = election();
   const { scene, scale, lanes } = sceneIn(history);
   assert.deepEqual(scene.discs.map(({ server, term }) => [server, term]), [["S1", 1], ["S2", 1], ["S3", 1]]);
@@ -211,7 +211,7 @@ Deno.test("a scene draws each life in its lane, each arrow from lane to lane, a 
   assert.deepEqual(scene.segments.filter(({ server }) => server === "S1").map(({ look }) => look), ["follower", "candidate", "leader"]);
 });
 
-Deno.test("what is outside a cone is dim, and a life is cut where the cone leaves it", () => {
+Deno.test("everything outside a cone is dimmed, and lifelines are split at its boundary", () => {
   const { history } = election();
   const cone = coneOf(history, 4, "causes");
   const { scene } = sceneIn(history, { cone });
@@ -220,7 +220,7 @@ Deno.test("what is outside a cone is dim, and a life is cut where the cone leave
   assert.ok(scene.segments.filter(({ server }) => server === "S3").every(({ dim }) => dim));
 });
 
-Deno.test("nothing of what is still to come is drawn", () => {
+Deno.test("future events are not drawn", () => {
   const { history } = election();
   const { scene } = sceneIn(history, { until_us: 850_000 });
   assert.deepEqual(scene.discs.map(({ server }) => server), ["S1", "S2"]);
@@ -228,7 +228,7 @@ Deno.test("nothing of what is still to come is drawn", () => {
   assert.ok(sceneIn(history, { until_us: 501_000 }).scene.arrows.length === 1);
 });
 
-Deno.test("a click means a disc, an arrow, a fold, an event on a line, or else the time", () => {
+Deno.test("a click hits a disc, an arrow, a fold or an event, or else picks a time", () => {
   const { history } = election();
   const { scale, scene, lanes } = sceneIn(history);
   /** @param {number} seconds @param {number} across */
@@ -243,7 +243,7 @@ Deno.test("a click means a disc, an arrow, a fold, an event on a line, or else t
   assert.ok(time.kind === "time" && Math.abs(time.time_us - 300_000) < 1);
 });
 
-Deno.test("keys walk along a life, to its neighbours, and along a message and back", () => {
+Deno.test("keys move along a lifeline, between lanes and along messages", () => {
   const { history } = election();
   const order = ["S1", "S2", "S3"];
   const elected = { server: "S1", position: 6 };
@@ -257,7 +257,7 @@ Deno.test("keys walk along a life, to its neighbours, and along a message and ba
   assert.deepEqual(vote && moveOn(history, order, vote, "along"), { server: "S1", position: 2 });
 });
 
-Deno.test("the table leaves out what the drawing hides", () => {
+Deno.test("the table omits what the diagram hides", () => {
   const { story } = election();
   const beat = story.send("S1", "S2", "AppendEntries", 1, 1.2);
   story.receive(beat, 1.5, {});
@@ -268,7 +268,7 @@ Deno.test("the table leaves out what the drawing hides", () => {
   assert.deepEqual(happeningsIn(history, stretch, true).map(({ position }) => position), [5, 6, 7, 8, 9]);
 });
 
-Deno.test("time runs to the right, on a phone down; a place on screen leads back to the axis", () => {
+Deno.test("screen coordinates map back to the axis in both orientations", () => {
   for (const turned of [false, true]) {
     const frame = new Frame(["S1", "S2", "S3"], 400, 300, turned);
     frame.scroll = 120;
@@ -281,14 +281,14 @@ Deno.test("time runs to the right, on a phone down; a place on screen leads back
   }
 });
 
-Deno.test("a silhouette tells the RPC, its mark the answer, or a heartbeat's ring", () => {
+Deno.test("a glyph's shape shows the RPC, and its mark shows a reply or heartbeat", () => {
   assert.deepEqual(["rv", "rv-ok", "rv-no", "ae", "ae-ok", "hb", "pv", "pv rv-ok", "is", "tn"].map((look) => glyphOf(look).mark !== null), [
     false, true, true, false, true, true, false, true, false, false,
   ]);
   assert.deepEqual(["rv", "pv"].map((look) => glyphOf(look).hollow), [false, true]);
 });
 
-/** Both branches share the election; then S3 crashes in one, and in the other it hears a heartbeat. */
+/** Build two branches that share an election. S3 then crashes in only one, and S2 starts an election in both. */
 function twoBranches() {
   const { story } = election();
   const shared = story.steps;
@@ -302,7 +302,7 @@ function twoBranches() {
   return { one, two, shared };
 }
 
-Deno.test("two branches share the very steps before their fork, and differ first in what was not done to them", () => {
+Deno.test("branches share the steps before their fork, and the first difference ignores interventions", () => {
   const { one, two, shared } = twoBranches();
   assert.equal(sharedSteps(one.steps, two.steps), shared.length);
   const differs = firstDifference(one.steps, two.steps, shared.length);
@@ -310,12 +310,12 @@ Deno.test("two branches share the very steps before their fork, and differ first
   assert.deepEqual(firstDifference(one.steps, one.steps.slice(0, -1), shared.length), []);
 });
 
-Deno.test("what is shared is drawn once, in the middle; each branch has a panel of its own, on one axis", () => {
+Deno.test("shared history is drawn once, and each branch has its own panel on a common axis", () => {
   const { one, two } = twoBranches();
   const histories = [historyOf(one), historyOf(two)];
   const fork_us = 1_100_000;
   const frame = new CompareFrame(["S1", "S2", "S3"], 900, 500, 0);
-  const scale = new TimeScale({ interesting: interestingIn(histories, fork_us), from_us: 0 }, 4e6, { ...wishes, gap: { at_us: fork_us, length: GAP } });
+  const scale = new TimeScale({ interesting: interestingIn(histories, fork_us), from_us: 0 }, 4e6, { ...options, gap: { at_us: fork_us, length: GAP } });
   const { gap } = scale;
   assert.ok(gap);
   frame.gap = gap;
@@ -335,10 +335,10 @@ Deno.test("what is shared is drawn once, in the middle; each branch has a panel 
   assert.deepEqual([frame.ranges(0).length, frame.ranges(gap.to).length], [1, 2]);
 });
 
-Deno.test("a message that was on its way at the fork is drawn in two pieces that meet", () => {
+Deno.test("a message in flight at the fork is drawn in two pieces that meet", () => {
   const { story, history } = election();
   const fork_us = 700_000;
-  const scale = new TimeScale({ interesting: interestingIn([history], fork_us), from_us: 0 }, 2e6, { ...wishes, gap: { at_us: fork_us, length: GAP } });
+  const scale = new TimeScale({ interesting: interestingIn([history], fork_us), from_us: 0 }, 2e6, { ...options, gap: { at_us: fork_us, length: GAP } });
   const { gap } = scale;
   assert.ok(gap && story.steps.length > 0);
   const lanes = new Map([["S1", 50], ["S2", 110], ["S3", 170]]);

@@ -1,4 +1,4 @@
-// History of a run in the browser: states from deltas, shared structure, branches, nothing twice.
+// The store: states from deltas, structural sharing, branches and duplicate steps.
 
 import assert from "node:assert/strict";
 import { applyDelta, Store } from "../../static/js/state/store.js";
@@ -16,12 +16,12 @@ function filled() {
   return { store, ...story };
 }
 
-Deno.test("every state that deltas lead to is the state that the room had", () => {
+Deno.test("applying deltas reproduces every state of the room", () => {
   const { store, states } = filled();
   for (const state of states) assert.deepEqual(store.stateAt("main", state.position), state);
 });
 
-Deno.test("a state shares with the one before it all that a step left alone", () => {
+Deno.test("a state shares its unchanged parts with the previous state", () => {
   const { store } = filled();
   const before = store.stateAt("main", 2);
   const after = store.stateAt("main", 3);
@@ -32,7 +32,7 @@ Deno.test("a state shares with the one before it all that a step left alone", ()
   assert.ok(after.servers.S1 !== before.servers.S1);
 });
 
-Deno.test("no state is changed by the steps that follow it", () => {
+Deno.test("applying a delta does not mutate earlier states", () => {
   const { keyframe, steps } = electionStory();
   const untouched = structuredClone(keyframe);
   let state = keyframe;
@@ -40,7 +40,7 @@ Deno.test("no state is changed by the steps that follow it", () => {
   assert.deepEqual(keyframe, untouched);
 });
 
-Deno.test("a log change keeps what is before it and replaces the rest", () => {
+Deno.test("a log change keeps earlier entries and replaces the rest", () => {
   const { keyframe } = electionStory();
   /** @param {number} index @param {number} term */
   const entry = (index, term) => ({ index, term, kind: /** @type {const} */ ("noop"), data: null });
@@ -52,7 +52,7 @@ Deno.test("a log change keeps what is before it and replaces the rest", () => {
   assert.deepEqual(compacted.servers.S1.log.entries.map(({ index }) => index), [2]);
 });
 
-Deno.test("going back over many steps finds the states again from a checkpoint", () => {
+Deno.test("old states are recomputed from checkpoints", () => {
   const { keyframe } = electionStory();
   const store = new Store();
   store.addKeyframe("main", keyframe, 0);
@@ -70,13 +70,13 @@ Deno.test("going back over many steps finds the states again from a checkpoint",
   }
 });
 
-Deno.test("steps that come again after a lost connection are there once", () => {
+Deno.test("steps that are resent after a reconnect are not duplicated", () => {
   const { store, steps } = filled();
   assert.deepEqual(store.addSteps("main", steps.slice(4), 3_200_000), []);
   assert.deepEqual(store.stepsOf("main").map(({ position }) => position), steps.map(({ position }) => position));
 });
 
-Deno.test("a branch is looked at while the history that it shares is still on its way", () => {
+Deno.test("a branch's steps stay correct while inherited history is still arriving", () => {
   const { keyframe, steps } = electionStory();
   const store = new Store();
   store.setBranches([branch("main", null, 0), branch("A", "main", 6), branch("B", "A", 8)]);
@@ -105,7 +105,7 @@ Deno.test("a branch has its parent's history up to the fork, and its own after i
   assert.equal(store.stepAt("main", 5), steps[4]);
 });
 
-Deno.test("a part of the run that was not received is not made up", () => {
+Deno.test("states that were not received are null until their steps arrive", () => {
   const { keyframe, steps, states } = electionStory();
   const store = new Store();
   store.addKeyframe("main", states[6], states[6].time_us);
@@ -118,7 +118,7 @@ Deno.test("a part of the run that was not received is not made up", () => {
   assert.equal(store.stepsOf("main").length, steps.length);
 });
 
-Deno.test("the position of an instant is that of the last step at or before it", () => {
+Deno.test("the position at a time is the last step at or before it", () => {
   const { store, steps } = filled();
   assert.equal(store.positionAt("main", 0), 0);
   assert.equal(store.positionAt("main", steps[0].time_us), 1);
@@ -126,7 +126,7 @@ Deno.test("the position of an instant is that of the last step at or before it",
   assert.equal(store.positionAt("main", 9e9), steps.length);
 });
 
-Deno.test("what the server did not keep is dropped, and may come again otherwise", () => {
+Deno.test("unsaved steps are dropped and can be replaced by different ones", () => {
   const { store, states, steps } = filled();
   store.setBranches([branch("main", null, 0), branch("A", "main", 2)]);
   store.cut({ main: 4 });
@@ -140,7 +140,7 @@ Deno.test("what the server did not keep is dropped, and may come again otherwise
   assert.equal(store.stepAt("main", 5)?.time_us, other.time_us);
 });
 
-Deno.test("time passes by itself up to what is due next", () => {
+Deno.test("time advances locally up to the next scheduled event", () => {
   const { store } = filled();
   const last_us = store.edge("main").time_us;
   store.letTimePass("main", 1_000);

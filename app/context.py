@@ -6,9 +6,9 @@ from dataclasses import dataclass
 
 from starlette.requests import HTTPConnection
 
+from app.assets.static_files import Files
 from app.classroom.classes import Classes
 from app.homework.studies import Studies
-from app.http.static_files import Files
 from app.journal import Journal
 from app.languages import COOKIE, Languages, Words
 from app.lessons import Catalogue, Library

@@ -12,12 +12,12 @@ from fastapi import APIRouter, FastAPI
 from fastapi.routing import APIRoute
 from starlette.middleware.trustedhost import TrustedHostMiddleware
 
+from app.assets.static_files import Files
 from app.classroom.classes import Classes
 from app.context import Context
 from app.data import data_folder
 from app.homework.studies import Studies
 from app.http.forwarded import Proxied
-from app.http.static_files import Files
 from app.journal import SqliteJournal
 from app.journal.figures import commit_lag, watch
 from app.languages import Languages

@@ -29,6 +29,7 @@ CHECKS: Final[Mapping[str, tuple[str, ...]]] = {
     "layers": ("lint-imports",),
     "javascript lint": ("deno", "lint", *JAVASCRIPT),
     "javascript types": ("deno", "check", *OFFLINE, *JAVASCRIPT),
+    "javascript bundles": ("python", "-m", "tools.bundles"),
     "javascript tests": ("deno", "test", "--no-check", "--allow-read", *OFFLINE, "tests/js"),
 }
 

@@ -1,1 +1,1 @@
-"""HTTP below the routes: files, bodies, limits, proxies, and where we go below uvicorn's public interface."""
+"""HTTP support below the routes: request bodies, limits, proxies, and the uses of uvicorn's internals."""

@@ -14,7 +14,7 @@ from typing import Final, Protocol
 
 import orjson
 
-from app.browser_modules import bundle, without_comments
+from app.assets.linker import link_standalone
 from app.data import data_folder
 from app.languages import Languages, Words
 from app.offline.recording import Difference
@@ -97,7 +97,7 @@ class SavedFile:
 def offline_page(told: RenderedSession, origin: Origin, files: Sequence[SavedFile]) -> str:
     """The page."""
     static = data_folder("static")
-    modules = _packed([orjson.dumps(_modules(static / "js", told.words.tag))])
+    modules = _packed([offline_script(static / "js", told.words.tag).encode()])
     recording = _packed(_lines(told, origin, files))
     # Made from the content, so that the same recording makes the same page.
     nonce = b64encode(sha256(recording.encode()).digest()[:18]).decode()
@@ -125,13 +125,12 @@ def policy_of(page: str) -> str:
     return unescape(found[1]) + "; frame-ancestors 'none'"
 
 
-def _modules(folder: Path, tag: str) -> dict[str, str]:
-    """The modules of the lab, and those that speak the page's language where that is not English."""
-    modules = bundle(folder, ENTRY)
+def offline_script(folder: Path, tag: str) -> str:
+    """Link the modules in `folder` into the page's script, for the language `tag`."""
+    # A translation must replace the English texts before any view reads them.
     words = f"words/{tag}.js"
-    if (folder / words).exists():
-        modules |= bundle(folder, words)
-    return {name: without_comments(code) for name, code in modules.items()}
+    entries = [words, ENTRY] if tag != "en" and (folder / words).exists() else [ENTRY]
+    return link_standalone(lambda path: _text(folder / path), entries).code
 
 
 def _lines(told: RenderedSession, origin: Origin, files: Sequence[SavedFile]) -> Iterator[bytes]:

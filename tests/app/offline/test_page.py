@@ -71,11 +71,10 @@ def test_no_style_refers_to_anything_outside(page: str) -> None:
 
 
 def test_no_module_asks_anybody_for_anything(page: str) -> None:
-    modules = json.loads(unpacked(page, "modules"))
-    assert "lab/offline/main.js" in modules
-    for name, code in modules.items():
-        assert not FETCHES.search(code), name
-        assert not [found for found in ADDRESS.findall(code.replace(NAMESPACE, "")) if found], name
+    script = unpacked(page, "modules").decode()
+    assert "function openLab(" in script
+    assert not FETCHES.search(script)
+    assert not ADDRESS.search(script.replace(NAMESPACE, ""))
 
 
 def test_the_policy_lets_nothing_in_but_the_page_itself(page: str) -> None:

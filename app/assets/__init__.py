@@ -1,0 +1,1 @@
+"""Static files for the browser, and the linker that joins JavaScript modules into scripts."""

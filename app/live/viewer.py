@@ -61,6 +61,7 @@ class Viewer:
         self._metrics = metrics
         self._stall_seconds = settings.stall_seconds
         self._replies: deque[str] = deque()
+        self._last_replies: deque[str] = deque()
         self._wake = asyncio.Event()
         self._has_room = asyncio.Event()
         self._has_room.set()
@@ -75,10 +76,11 @@ class Viewer:
         """Something is new."""
         self._wake.set()
 
-    def reply(self, frame: ServerFrame | str) -> None:
-        """Answer this viewer alone."""
-        self._replies.append(frame if isinstance(frame, str) else frame.encode())
-        if len(self._replies) >= MAX_REPLIES:
+    def reply(self, frame: ServerFrame | str, *, last: bool = False) -> None:
+        """Send a frame to this viewer alone: ahead of the broadcast, or with `last` once the viewer has caught up."""
+        queue = self._last_replies if last else self._replies
+        queue.append(frame if isinstance(frame, str) else frame.encode())
+        if len(self._replies) + len(self._last_replies) >= MAX_REPLIES:
             self._has_room.clear()
         self._wake.set()
 
@@ -121,11 +123,16 @@ class Viewer:
 
     def _next(self) -> Outgoing | None:
         if self._replies:
-            text = self._replies.popleft()
-            if len(self._replies) < MAX_REPLIES:
-                self._has_room.set()
-            return Outgoing(text)
-        return None if self._is_over else self.cursor.next()
+            return self._pop(self._replies)
+        if self._is_over:
+            return None
+        return self.cursor.next() or (self._pop(self._last_replies) if self._last_replies else None)
+
+    def _pop(self, queue: deque[str]) -> Outgoing:
+        text = queue.popleft()
+        if len(self._replies) + len(self._last_replies) < MAX_REPLIES:
+            self._has_room.set()
+        return Outgoing(text)
 
     def _count(self, outgoing: Outgoing) -> None:
         metrics = self._metrics

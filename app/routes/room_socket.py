@@ -34,7 +34,8 @@ from app.routes.connections import (
 from app.settings import Settings
 from app.texts import Errors, Legal
 from app.wire import PROTOCOL
-from app.wire.browser import read_frame
+from app.wire.browser import Sync, read_frame
+from app.wire.server import Accepted
 
 
 def socket_router(context: Context) -> APIRouter:
@@ -121,6 +122,12 @@ async def _read(websocket: WebSocket, room: Room, viewer: Viewer, settings: Sett
         try:
             frame = read_frame(text, settings.max_frame_bytes)
             request = getattr(frame, "request", None)
+            if isinstance(frame, Sync):
+                branch = room.branch
+                viewer.reply(
+                    Accepted(request=frame.request, branch=branch.id, position=branch.last_position), last=True
+                )
+                continue
             answer = await room.guard(partial(handle_frame, room, viewer, frame))
         except RequestError as error:
             metrics.errors.labels(error.code).inc()

@@ -148,6 +148,16 @@ class CancelSearch(BrowserFrame):
     type: Literal["cancel_search"]
 
 
+class Sync(BrowserFrame):
+    """Ask for an `accepted` frame that arrives after all the effects of the earlier frames.
+
+    Other replies overtake the steps, questions and changes of pace that their request causes.
+    """
+
+    type: Literal["sync"]
+    request: Request
+
+
 AnyBrowserFrame: TypeAlias = (
     Intervene
     | Act
@@ -164,6 +174,7 @@ AnyBrowserFrame: TypeAlias = (
     | Answer
     | FindBreak
     | CancelSearch
+    | Sync
 )
 
 BROWSER_FRAMES: Final[tuple[type[BrowserFrame], ...]] = get_args(AnyBrowserFrame)

@@ -169,7 +169,7 @@
  *   {type: "seek", branch: string, position: number} | {type: "resume", branch: string, position: number} |
  *   {type: "explain", branch: string, position: number, server: string|null} |
  *   {type: "answer", question: string, choice: string|null} |
- *   {type: "find_break", variant: string, seed: number} | {type: "cancel_search"} |
+ *   {type: "find_break", variant: string, seed: number} | {type: "cancel_search"} | {type: "sync"} |
  *   {type: "fork", branch: string, position: number}
  * )} BrowserFrame
  */

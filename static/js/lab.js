@@ -69,6 +69,7 @@
  * @property {() => void} openPalette
  * @property {Map<number, string[]>} toFollow script lines to send once a request is accepted, by request number
  * @property {Map<number, Deed>} acting pending lesson actions, by request number
+ * @property {Action[]} deferred playback commands that wait for the server to confirm an answer
  * @property {Map<string, Deed>} deeds accepted lesson actions, by branch and position of their last line
  * @property {Map<string, Done>} done the result of each lesson action, by its ID
  * @property {{branch: string, position: number, deed: number|undefined}|null} rewound the position that the last lesson action rewound to, and the position of the last intervention at that time

@@ -44,6 +44,7 @@ function emptyDesk(recorded) {
   return {
     pace: { playing: false, speed: 1 },
     rests: false,
+    syncRequest: null,
     paused: null,
     shown: partsShown(),
     acted: new Set(),
@@ -90,7 +91,13 @@ function emptyDesk(recorded) {
 function tellConnection(lab, connection) {
   const { branch, edge } = lab.playhead;
   if (connection.state === "lost" && edge.position > 0) lab.resumeFrom ??= { branch, position: edge.position };
-  if (connection.state !== "open") lab.desk.pace = { ...lab.desk.pace, playing: false };
+  if (connection.state !== "open") {
+    lab.desk.pace = { ...lab.desk.pace, playing: false };
+    // No reply will arrive, so the buttons must not wait for one.
+    lab.acting.clear();
+    lab.deferred = [];
+    lab.desk.syncRequest = null;
+  }
   lab.desk.connection = connection;
   lab.changed();
 }
@@ -172,6 +179,7 @@ export function openLab(makeSource, recorded = null, more = []) {
     openPalette: () => palette.open(),
     toFollow: new Map(),
     acting: new Map(),
+    deferred: [],
     deeds: new Map(),
     done: new Map(),
     rewound: null,

@@ -64,6 +64,16 @@ def test_a_room_streams_what_happens_in_it(serve: Serve) -> None:
     assert line.positions() == list(range(1, last + 1))
 
 
+def test_the_reply_to_sync_follows_the_effects_of_earlier_frames(serve: Serve) -> None:
+    served = serve()
+    line = served.join(served.open_room(lesson="why-consensus-is-hard", scenario="the-november-storm"))
+    line.send(type="act", request=1, text="timeout S2", speed=1, branch="main", position=None)
+    line.send(type="sync", request=2)
+    assert line.until("accepted", lambda frame: frame["request"] == 2)["position"] == 1
+    assert line.positions() == [1]
+    assert [frame["state"] for frame in line.seen if frame["type"] == "question"] == ["open"]
+
+
 def test_what_is_streamed_adds_up_to_what_is_there(serve: Serve) -> None:
     """A keyframe and the steps after it lead to the next keyframe: the deltas forget nothing."""
     served = serve()

@@ -36,6 +36,7 @@ LEGAL: list[dict[str, Any]] = [
     {"type": "answer", "request": 6, "question": "who", "choice": None},
     {"type": "find_break", "request": 7, "variant": "forgets_vote", "seed": 1},
     {"type": "cancel_search"},
+    {"type": "sync", "request": 1},
 ]
 
 

@@ -48,6 +48,7 @@ class Lab:
         self.notices = self.stage.get_by_role("list", name="Notices")
         self.inspector = page.locator("#inspector")
         self.lesson = page.locator("#lesson")
+        self.next_action = self.lesson.locator("button.act.next")
         self.play = self.time.get_by_role("button", name="Play", exact=True)
         self.pause = self.time.get_by_role("button", name="Pause", exact=True)
         self.live = self.time.get_by_role("button", name="Live edge")
@@ -67,6 +68,10 @@ class Lab:
     def ready(self) -> None:
         """Wait until the room is on show. An expectation would describe the whole page each time it looks in vain."""
         self.server("S1").wait_for()
+
+    def next_frame(self) -> None:
+        """Wait until the page has drawn the effects of the last input."""
+        self.page.evaluate("new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))")
 
     def server(self, name: str) -> Locator:
         """One server on the stage."""

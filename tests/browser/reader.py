@@ -1,4 +1,4 @@
-"""Somebody who knows nothing but the page: answers what is asked, presses the button that is next, and goes on."""
+"""A learner who follows the page: answers each question, presses the highlighted button, and moves on."""
 
 from __future__ import annotations
 
@@ -8,48 +8,41 @@ from playwright.sync_api import ElementHandle
 
 from tests.browser.lab import Lab
 
-MOMENT_MS: Final = 200
-PATIENCE: Final = 150
-"""So many moments may pass without anything to press."""
+NEXT_INPUT: Final = """() => {
+  const has = (selector) => document.querySelector(`#lesson ${selector}`) !== null;
+  if (has("[aria-busy]") || has(".act:is(.sent, .goes)")) return null;
+  if (has(".predict.open input[type=radio]")) return "answer";
+  if (has("button.act.next")) return "action";
+  if (has(".btn.next.ready")) return has(".steps i.c:last-child") ? "end" : "next";
+  return null;
+}"""
 
 
 def read_on(lab: Lab, *, steps: int = 0, twice: bool = False) -> int:
-    """Take a scenario from the step on show to the end of its last one, or of the first few; how many steps that were.
+    """Play a scenario from the current step to its end, or for `steps` steps, and return the number of steps played.
 
-    Who presses everything `twice` wants to see again what each button did.
+    With `twice`, press each action's button a second time to replay it.
     """
     read = 1
-    waited = 0
-    ask, act, following = (
-        lab.lesson.locator(selector)
-        for selector in (".predict.open input[type=radio]", "button.act.next", ".btn.next.ready")
-    )
     while True:
-        if ask.count() > 0:
-            ask.first.check()
-            lab.lesson.get_by_role("button", name="Lock in answer").click()
-        elif act.count() > 0:
-            pressed = act.element_handle()
-            act.click()
-            if twice:
-                _press_again(lab, pressed)
-        elif following.count() > 0:
-            if read == steps or lab.lesson.locator(".steps i.c:last-child").count() > 0:
+        lab.next_frame()
+        match lab.page.wait_for_function(NEXT_INPUT).json_value():
+            case "answer":
+                lab.lesson.locator(".predict.open input[type=radio]").first.check()
+                lab.lesson.get_by_role("button", name="Lock in answer").click()
+            case "action":
+                button = lab.next_action.element_handle()
+                button.click()
+                if twice:
+                    _press_again(lab, button)
+            case "next" if read != steps:
+                lab.lesson.locator(".btn.next.ready").click()
+                read += 1
+            case _:
                 return read
-            following.click()
-            read += 1
-        else:
-            waited += 1
-            assert waited < PATIENCE, f"nothing to press: {lab.lesson.inner_text()}"
-            lab.page.wait_for_timeout(MOMENT_MS)
-            continue
-        waited = 0
-        lab.page.wait_for_timeout(MOMENT_MS)
 
 
 def _press_again(lab: Lab, button: ElementHandle) -> None:
-    """Press a button once more when it is ticked, and wait until that was shown."""
+    """Wait until an action is done, then press its button again."""
     lab.page.wait_for_function("button => button.matches('.done')", arg=button)
     button.click()
-    lab.page.wait_for_timeout(MOMENT_MS)
-    lab.page.wait_for_function("button => !button.matches('.goes')", arg=button)

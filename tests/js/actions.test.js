@@ -12,6 +12,8 @@ import { electionStory } from "./fixtures/cluster_story.js";
 
 const branch = { id: "main", name: "main", parent: null, fork_position: 0, last_position: 10, time_us: 3_500_000 };
 
+const SYNC_REQUEST = 1000;
+
 function openTestLab() {
   /** @type {BrowserFrame[]} */
   const sent = [];
@@ -19,8 +21,8 @@ function openTestLab() {
   const notices = [];
   const store = new Store();
   const playhead = new Playhead(store);
-  const desk = { pace: { playing: false, speed: 1 }, role: "control", calm: true, selection: null, questions: new Map(), pick: null, tab: "state", acted: new Set(), actedAt: 0, began: [] };
-  const source = { send: (/** @type {BrowserFrame} */ frame) => sent.push(frame) };
+  const desk = { pace: { playing: false, speed: 1 }, role: "control", calm: true, selection: null, questions: new Map(), pick: null, tab: "state", acted: new Set(), actedAt: 0, began: [], syncRequest: null };
+  const source = { send: (/** @type {BrowserFrame} */ frame) => frame.type === "sync" ? SYNC_REQUEST : sent.push(frame) };
   const lab = /** @type {Lab} */ (/** @type {unknown} */ ({
     store,
     playhead,
@@ -32,6 +34,7 @@ function openTestLab() {
     speak: () => {},
     toFollow: new Map(),
     acting: new Map(),
+    deferred: [],
     deeds: new Map(),
     done: new Map(),
     rewound: null,
@@ -50,7 +53,8 @@ function openTestLab() {
   receive({ type: "steps", branch: "main", steps, time_us: 3_500_000 });
   store.setBranches([branch]);
   playhead.toEdge();
-  return { lab, sent, notices, receive, send: createSend(lab), steps };
+  lab.send = createSend(lab);
+  return { lab, sent, notices, receive, send: lab.send, steps };
 }
 
 Deno.test("an intervention applies at the live edge, or at the displayed position in the past", () => {

@@ -6,7 +6,7 @@
 import { menuFor } from "./menus.js";
 import { isTyping, keysWanted } from "../page/shell.js";
 import { viewModel } from "../state/view_model.js";
-import { NEXT_ACT } from "../views/lesson/acts.js";
+import { NEXT_ACTION_EVENT } from "../views/lesson/acts.js";
 import { pressed } from "../views/menu.js";
 
 export const SPEEDS = [0.1, 0.25, 0.5, 1, 2, 5, 10, 20];
@@ -172,7 +172,7 @@ function handle(lab, event) {
     return true;
   }
   if (nameOf(event) === "q") {
-    /** @type {HTMLElement|null} */ (document.querySelector(NEXT_ACT))?.click();
+    if (!event.repeat) document.dispatchEvent(new Event(NEXT_ACTION_EVENT));
     return true;
   }
   if (doToSelection(lab, event)) return true;

@@ -15,6 +15,8 @@ import { mayAnswer, openQuestion, pausedAct } from "../state/view_model.js";
 import { toast as words } from "../words/en.js";
 import { share } from "../words/en_side.js";
 
+const PLAYBACK = new Set(["play", "pause", "step", "interesting"]);
+
 /**
  * Return whether the user has control, and show a notice if not.
  * @param {Lab} lab
@@ -184,6 +186,23 @@ function act(lab, { text, step: id, id: done }) {
   if (request === null) return sayUnasked(lab);
   const lines = deedsOf(text).length;
   lab.acting.set(request, { id: done, tries: /(^|; )try /.test(text), lines });
+  sync(lab);
+}
+
+/** @param {Lab} lab @param {string} question @param {string|null} choice */
+function answer(lab, question, choice) {
+  if (ask(lab, { type: "answer", question, choice })) sync(lab);
+  else sayUnasked(lab);
+}
+
+/** Mark the lab as pending until all effects of the last request have arrived. @param {Lab} lab */
+function sync(lab) {
+  lab.desk.syncRequest = lab.source.send({ type: "sync" });
+}
+
+/** Check whether an action would be refused only because the answer to a question is not confirmed yet. @param {Lab} lab @param {Action} action */
+function mustWait({ desk, playhead }, { type }) {
+  return desk.syncRequest !== null && PLAYBACK.has(type) && openQuestion(desk, playhead.branch) !== null;
 }
 
 /**
@@ -497,7 +516,7 @@ export function createSend(lab) {
     tool: ({ tool }) => void (desk.tool = tool),
     compare: ({ branch }) => compare(lab, branch),
     explain: ({ position, server }) => explain(lab, position, server),
-    answer: ({ question, choice }) => askOrSay(lab, { type: "answer", question, choice }),
+    answer: ({ question, choice }) => answer(lab, question, choice),
     menu: ({ target, at }) => lab.openMenu(target, at),
     export: ({ format }) => download(lab, format),
     theme: () => changeTheme(lab),
@@ -536,7 +555,8 @@ export function createSend(lab) {
     },
   };
   return (action) => {
-    /** @type {(action: any) => void} */ (doings[action.type])(action);
+    if (mustWait(lab, action)) lab.deferred.push(action);
+    else /** @type {(action: any) => void} */ (doings[action.type])(action);
     lab.changed();
   };
 }

@@ -232,6 +232,11 @@ export function createReceive(lab) {
     pace: (frame) => pace(lab, frame),
     standing: (frame) => void (desk.standing = frame.reason === null ? null : frame),
     accepted: ({ request, branch, position }) => {
+      if (request === desk.syncRequest) {
+        desk.syncRequest = null;
+        for (const action of lab.deferred.splice(0)) lab.send(action);
+        return;
+      }
       const act = lab.acting.get(request);
       lab.acting.delete(request);
       // An action that a question interrupted ends no later than where the next one begins.

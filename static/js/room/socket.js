@@ -14,7 +14,7 @@ const SPREAD_MS = 1000;
 /** While the server restarts, the pauses between two tries do not grow beyond this one. */
 const RESTARTING_AT_MOST = 2;
 /** Frames that the server answers by their number. */
-const NUMBERED = new Set(["intervene", "act", "step", "next_interesting", "seek", "explain", "answer", "find_break", "fork"]);
+const NUMBERED = new Set(["intervene", "act", "step", "next_interesting", "seek", "explain", "answer", "find_break", "fork", "sync"]);
 const ASKED_AT_MOST = 200;
 const KNOWN = new Set([
   "welcome",

@@ -16,6 +16,7 @@ import { pickingOf } from "../raft/picking.js";
  * @property {Tab} tab
  * @property {ReadonlySet<string>|null} shown
  * @property {{id: string, branch: string}|null} paused the lesson action that was paused before it finished
+ * @property {number|null} syncRequest the `sync` request that follows the last lesson action or answer, until its reply arrives
  * @property {boolean} rests
  * @property {ReadonlySet<string>} acted
  * @property {number} actedAt
@@ -127,6 +128,7 @@ export function viewModel(store, playhead, desk, at_ms) {
     playing: playhead.live ? desk.pace.playing : playhead.replaying,
     speed: desk.pace.speed,
     rests: desk.rests,
+    pending: desk.syncRequest !== null,
     paused: playhead.replaying ? null : pausedAct(desk, branch),
     shown: desk.shown,
     acted: desk.acted,

@@ -5,8 +5,8 @@ import { el, icon, setAttribute, setText } from "../elements.js";
 
 /** @import { Send, ViewModel } from "../../view_types.js" */
 
-/** The button that the key presses. */
-export const NEXT_ACT = "#lesson .act.next";
+/** The event, dispatched on the document, that presses the button of the next action. */
+export const NEXT_ACTION_EVENT = "nextaction";
 
 /** @typedef {{id: string, says: string, button: HTMLButtonElement, mark: Element, label: Element}} Act */
 
@@ -19,6 +19,14 @@ export class LessonActs {
   #position = 0;
   /** What was pressed, whether or not the room has confirmed it. @type {Set<string>} */
   #pressed = new Set();
+  /** Whether the effects of the last press or answer are still to arrive. The buttons' states are out of date until then. */
+  #pending = false;
+  /** The button whose press is pending. @type {HTMLButtonElement|null} */
+  #sent = null;
+  /** Presses made while another was pending; null stands for the next action. @type {(HTMLButtonElement|null)[]} */
+  #queue = [];
+  /** The button of the next action, even if it has to wait. @type {HTMLButtonElement|null} */
+  #nextButton = null;
   /** Another one is still playing. */
   #busy = false;
   /** Beginners press the buttons in order, because they cannot know which actions depend on each other. */
@@ -37,6 +45,19 @@ export class LessonActs {
   /** @param {Send} send */
   constructor(send) {
     this.send = send;
+    document.addEventListener(NEXT_ACTION_EVENT, () => this.#press(null));
+  }
+
+  /** Press a button, or with null the next action's, once the previous press has taken effect. @param {HTMLButtonElement|null} button */
+  #press(button) {
+    if (!this.#pending) (button ?? this.#nextButton)?.click();
+    // A double click counts once.
+    else if (button === null || (button !== this.#sent && !this.#queue.includes(button))) this.#queue.push(button);
+  }
+
+  /** Replay the queued presses, up to one that is pending in turn. */
+  #flush() {
+    while (!this.#pending && this.#queue.length > 0) this.#press(this.#queue.shift() ?? null);
   }
 
   /**
@@ -47,6 +68,7 @@ export class LessonActs {
   begin(text, { id: step, begins_ms }) {
     this.#offered = [];
     this.#pressed.clear();
+    this.#queue = [];
     this.#acts = [...text.querySelectorAll("span.act")].map((place, number) => this.#dress(place, step, `${step}/${number}`));
     this.#drawn = "";
     if (begins_ms) setTimeout(() => this.#beginItself(), begins_ms);
@@ -73,6 +95,7 @@ export class LessonActs {
     const label = el("span", {}, says);
     const button = el("button", { class: "act", type: "button", "data-do": does }, mark, label);
     button.addEventListener("click", () => {
+      if (this.#pending) return this.#press(button);
       const first = id && !this.#isDone(id) ? this.#acts.find((act) => !this.#isDone(act.id)) : null;
       const skips = first && first.id !== id ? first.says : "";
       if (this.#busy) this.send({ type: "toast", says: words.lesson.acts.wait });
@@ -82,6 +105,11 @@ export class LessonActs {
         this.send({ type: "toast", says: words.lesson.acts.skips(skips) });
       } else {
         this.#pressed.add(id);
+        this.#pending = true;
+        this.#sent = button;
+        // Show the press at once, without waiting for the next animation frame.
+        button.classList.replace("next", "sent");
+        this.#drawn = "";
         this.send({ type: "act", text: does, step, id });
       }
     });
@@ -141,7 +169,11 @@ export class LessonActs {
    * @param {boolean} open whether the step is still to come to what it is about
    * @returns {Element|null} the button of the next one, when it has just become its turn
    */
-  update({ acted, branch, playing, rests, paused, role, held, position, showing, shown }, open) {
+  update({ acted, branch, playing, rests, paused, role, held, position, showing, shown, pending }, open) {
+    this.#pending = pending === true;
+    if (!pending) this.#sent = null;
+    // A press sends actions, which must not happen in the middle of drawing.
+    if (!pending && this.#queue.length > 0) queueMicrotask(() => this.#flush());
     this.#open = open;
     this.#inOrder = Boolean(shown && !shown.has("tools"));
     this.#position = position;
@@ -157,13 +189,14 @@ export class LessonActs {
     const from = open ? 0 : this.#acts.findLastIndex(({ id }) => this.#isDone(id)) + 1;
     const resumes = this.#acts.findIndex(({ id }) => id === paused);
     const next = resumes >= 0 ? resumes : this.#acts.findIndex(({ id }, at) => at >= from && !this.#isDone(id));
-    const key = JSON.stringify([next, resumes, last, busy, mayAct, held, showing, this.#inOrder, this.#acts.map(({ id }) => acted?.has(id))]);
+    this.#nextButton = mayAct ? this.#acts[next]?.button ?? null : null;
+    const key = JSON.stringify([next, resumes, last, busy, pending, mayAct, held, showing, this.#inOrder, this.#acts.map(({ id }) => acted?.has(id))]);
     if (key === this.#drawn) return null;
     this.#drawn = key;
     this.#acts.forEach(({ id, says, button, mark, label }, at) => {
       const done = this.#isDone(id);
       const goesOn = showing ? showing === id : busy && id === last;
-      const state = goesOn ? "goes" : done ? "done" : at === next && mayAct && !waits ? "next" : "";
+      const state = goesOn ? "goes" : button === this.#sent ? "sent" : done ? "done" : at === next && mayAct && !waits && !pending ? "next" : "";
       button.className = `act ${state}`.trim();
       mark.replaceChildren(icon(done && !goesOn ? "check" : "play"));
       setAttribute(button, "aria-disabled", (waits || (this.#inOrder && at !== next)) && !done ? "true" : null);

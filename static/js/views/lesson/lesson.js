@@ -166,6 +166,7 @@ class LessonPanel {
     const question = questionOf(step, vm);
     const isDecided = question ? question.state === "right" || question.state === "wrong" : isDone(goalsOf(step, vm.goals));
     const turn = this.#acts.update(vm, !isDecided);
+    setAttribute(this.#body, "aria-busy", vm.pending ? "true" : null);
     const left = this.#acts.left;
     if (question && left && !this.#rest.firstChild && !vm.recorded && (question.state === "open" || this.#acts.begun)) moveRest(this.#narrative, this.#rest, left);
     const goals = goalsOf(step, vm.goals);
@@ -358,7 +359,7 @@ class LessonPanel {
     const missing = this.#missing();
     if (missing) return step && this.#keepsSecret(step) ? words.lesson.goOnFirst : words.lesson.notYet(missing.title);
     // without a goal a step is done when its last action has come to rest
-    if (step?.goals.length === 0 && this.#acts.begun && this.#vm?.playing && this.#vm.rests) return words.lesson.acts.wait;
+    if (step?.goals.length === 0 && this.#acts.begun && (this.#vm?.pending || (this.#vm?.playing && this.#vm.rests))) return words.lesson.acts.wait;
     const act = this.#vm?.edge.position === 0 ? this.#acts.next : null;
     return act ? words.lesson.firstMissing(act) : "";
   }

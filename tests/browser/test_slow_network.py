@@ -1,0 +1,117 @@
+"""Input that a learner gives before the server has confirmed the previous one is not lost."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+from playwright.sync_api import Page, WebSocketRoute, expect
+
+from tests.browser.conftest import Server
+from tests.browser.lab import Lab
+
+STORM = "/lab?lesson=why-consensus-is-hard&scenario=the-november-storm"
+ELECTION = "/lab?lesson=the-raft-algorithm&scenario=an-election"
+
+
+class Network:
+    """The page's websockets, with a switch that holds back the frames from the server."""
+
+    def __init__(self, page: Page) -> None:
+        self.held: list[str | bytes] | None = None
+        page.route_web_socket("**/ws/rooms/**", self._connect)
+
+    def _connect(self, socket: WebSocketRoute) -> None:
+        self.socket = socket
+        socket.connect_to_server().on_message(self._forward)
+
+    def _forward(self, frame: str | bytes) -> None:
+        if self.held is None:
+            self.socket.send(frame)
+        else:
+            self.held.append(frame)
+
+    def hold(self) -> None:
+        self.held = []
+
+    def release(self) -> None:
+        # More frames may arrive while these are sent.
+        while self.held:
+            self.socket.send(self.held.pop(0))
+        self.held = None
+
+
+@pytest.fixture
+def network(page: Page) -> Network:
+    return Network(page)
+
+
+def open_storm(page: Page, server: Server) -> Lab:
+    lab = Lab(page).open(server.url + STORM)
+    expect(lab.next_action).to_have_text("Split the network")
+    return lab
+
+
+def test_a_second_button_pressed_before_the_reply_takes_effect(page: Page, server: Server, network: Network) -> None:
+    lab = open_storm(page, server)
+    network.hold()
+    lab.next_action.dblclick()
+    lab.lesson.get_by_role("button", name="Name S2 on one side").dblclick(force=True)
+    network.release()
+    expect(lab.lesson.locator(".act.done")).to_have_text(["Split the network", "Name S2 on one side"])
+    expect(lab.lesson.locator(".predict.open")).to_be_visible()
+    expect(lab.notices.get_by_role("listitem")).to_have_count(0)
+
+
+def test_the_key_pressed_twice_before_the_reply_does_two_actions(page: Page, server: Server, network: Network) -> None:
+    lab = open_storm(page, server)
+    network.hold()
+    page.keyboard.press("q")
+    page.keyboard.press("q")
+    network.release()
+    expect(lab.lesson.locator(".act.done")).to_have_text(["Split the network", "Name S2 on one side"])
+
+
+def test_a_queued_press_does_not_skip_a_question(page: Page, server: Server, network: Network) -> None:
+    lab = open_storm(page, server)
+    network.hold()
+    for _ in range(3):
+        page.keyboard.press("q")
+    network.release()
+    expect(lab.notices).to_contain_text("Answer the question first")
+    expect(lab.lesson.locator(".predict.open")).to_be_visible()
+    expect(lab.lesson.locator(".act.done")).to_have_count(2)
+
+
+def test_a_button_pressed_right_after_an_answer_takes_effect(page: Page, server: Server, network: Network) -> None:
+    lab = open_storm(page, server)
+    for _ in range(2):
+        lab.next_action.click()
+    lab.lesson.get_by_role("radio").first.check()
+    network.hold()
+    lab.lesson.get_by_role("button", name="Lock in answer").click()
+    lab.lesson.get_by_role("button", name="Name S3 on the other side").click(force=True)
+    network.release()
+    expect(lab.lesson.locator(".act.done")).to_have_count(3)
+
+
+def test_play_pressed_right_after_an_answer_takes_effect(page: Page, server: Server, network: Network) -> None:
+    lab = Lab(page).open(server.url + ELECTION)
+    skip = lab.lesson.get_by_role("button", name="Skip")
+    skip.wait_for()
+    network.hold()
+    skip.click()
+    lab.time.get_by_role("button", name=re.compile("^Play")).click(force=True)
+    network.release()
+    expect(lab.pause).to_be_visible()
+
+
+def test_a_press_lost_with_the_connection_can_be_repeated(page: Page, server: Server, network: Network) -> None:
+    lab = open_storm(page, server)
+    broken = network.socket
+    broken.on_message(lambda _: broken.close(code=1011))
+    lab.next_action.click()
+    expect(page.locator(".session")).to_have_attribute("data-state", "lost")
+    expect(page.locator(".session")).not_to_have_attribute("data-state", "lost")
+    lab.next_action.click()
+    expect(lab.lesson.locator(".act.done")).to_have_text(["Split the network"])

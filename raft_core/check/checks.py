@@ -10,8 +10,8 @@ from raft_core.check.commit_backing import CommitBacking
 from raft_core.check.configuration import Membership
 from raft_core.check.durability import Durability
 from raft_core.check.exactly_once import ExactlyOnce
+from raft_core.check.fast_path import FastPath, Shortcut
 from raft_core.check.finding import Finding, Findings
-from raft_core.check.glance import Glance, Look
 from raft_core.check.history import Call
 from raft_core.check.lease import LeaseExclusion
 from raft_core.check.liveness import Liveness
@@ -34,10 +34,10 @@ from raft_core.sim.world import World
 
 NOTHING: Final[Mapping[type, type]] = MappingProxyType({})
 
-Watched: TypeAlias = tuple[Look | None, list[Watch]]
+Watched: TypeAlias = tuple[Shortcut | None, list[Watch]]
 """The fast-path test for an event type, if it has one, and the handlers that run when the test fails."""
 
-_OF_A_LOG: Final = (
+_FOR_IMPORTED_LOGS: Final = (
     ElectionSafety,
     LeaderAppendOnly,
     LogMatching,
@@ -60,7 +60,7 @@ class Checks:
     which has no data about disks or leases, to skip those checks.
     """
 
-    __slots__ = ("_checkers", "_clients", "_find", "_findings", "_glance", "_history", "_liveness", "findings")
+    __slots__ = ("_checkers", "_clients", "_fast_path", "_find", "_findings", "_history", "_liveness", "findings")
 
     def __init__(self, start: World, replaced: Mapping[type, type] = NOTHING, *, is_observed: bool = False) -> None:
         self._findings = Findings()
@@ -89,12 +89,12 @@ class Checks:
             self._clients,
         ]
         if is_observed:
-            self._checkers = [checker for checker in self._checkers if isinstance(checker, _OF_A_LOG)]
+            self._checkers = [checker for checker in self._checkers if isinstance(checker, _FOR_IMPORTED_LOGS)]
         self._liveness: Liveness = replaced.get(Liveness, Liveness)(self._findings)
         self._liveness.begin(start)
         # The fast path is only valid for the built-in protocol, not for external programs or imported logs.
-        has_glance = not is_observed and start.external is None
-        self._glance = Glance(self._history, self._checkers) if has_glance else None
+        has_fast_path = not is_observed and start.external is None
+        self._fast_path = FastPath(self._history, self._checkers) if has_fast_path else None
         self._find = self._table().get
 
     def copy(self) -> "Checks":
@@ -109,18 +109,18 @@ class Checks:
             twin._clients if checker is self._clients else checker.copy(*shared) for checker in self._checkers
         ]
         twin._liveness = self._liveness.copy(twin._findings)
-        twin._glance = Glance(twin._history, twin._checkers) if self._glance is not None else None
+        twin._fast_path = FastPath(twin._history, twin._checkers) if self._fast_path is not None else None
         twin._find = twin._table().get
         return twin
 
     def __getstate__(self) -> tuple[object, ...]:
         """Return the state to pickle. The dispatch table is rebuilt on load."""
-        return self._findings, self._history, self._clients, self._checkers, self._liveness, self._glance is not None
+        return self._findings, self._history, self._clients, self._checkers, self._liveness, self._fast_path is not None
 
     def __setstate__(self, state: tuple[Any, ...]) -> None:
-        self._findings, self._history, self._clients, self._checkers, self._liveness, has_glance = state
+        self._findings, self._history, self._clients, self._checkers, self._liveness, has_fast_path = state
         self.findings = self._findings.all
-        self._glance = Glance(self._history, self._checkers) if has_glance else None
+        self._fast_path = FastPath(self._history, self._checkers) if has_fast_path else None
         self._find = self._table().get
 
     def fold(self, world: World, step: Step) -> list[Finding]:
@@ -131,8 +131,8 @@ class Checks:
             seen: Event | Message = event.message if type(event) is MessageSent else event
             watched = find(type(seen))
             if watched is not None:
-                is_ordinary, watches = watched
-                if is_ordinary is None or found or not is_ordinary(world, seen):
+                is_routine, watches = watched
+                if is_routine is None or found or not is_routine(world, seen):
                     for watch in watches:
                         watch(world, seen)
         liveness = self._liveness
@@ -200,5 +200,5 @@ class Checks:
         for watches in (self._history.watches(), *checkers, self._liveness.watches()):
             for kind, watch in watches.items():
                 table.setdefault(kind, []).append(watch)
-        looks = self._glance.looks() if self._glance is not None else {}
-        return {kind: (looks.get(kind), watches) for kind, watches in table.items()}
+        shortcuts = self._fast_path.shortcuts() if self._fast_path is not None else {}
+        return {kind: (shortcuts.get(kind), watches) for kind, watches in table.items()}

@@ -62,8 +62,8 @@ class ClientHistory(Checker):
     def verdict(self) -> str:
         """Whether the history so far is linearizable: "yes", "no" or "unknown"."""
         answer = "yes"
-        for frontier in self._searches.values():
-            verdict = frontier.verdict
+        for search in self._searches.values():
+            verdict = search.verdict
             if verdict == "no":
                 return verdict
             if verdict == "unknown":
@@ -81,8 +81,8 @@ class ClientHistory(Checker):
         call = Call(event.client, command, world.position, PENDING, None)
         number = self._invoked = self._invoked + 1
         self._pending[event.client] = (number, call)
-        frontier = self._searches.get(command.key, UNTOUCHED)
-        self._searches[command.key] = frontier.invoked(number, command)
+        search = self._searches.get(command.key, UNTOUCHED)
+        self._searches[command.key] = search.invoked(number, command)
 
     def _on_completed(self, world: World, event: ClientCompleted) -> None:
         pending = self._pending.pop(event.client, None)
@@ -90,18 +90,18 @@ class ClientHistory(Checker):
             return
         number, call = pending
         key = call.command.key
-        frontier = self._searches[key]
+        search = self._searches[key]
         if event.outcome == "refused":
-            self._searches[key] = frontier.refused(number)
+            self._searches[key] = search.refused(number)
         elif event.outcome == "ok":
-            self._searches[key] = frontier.completed(number, event.result)
+            self._searches[key] = search.completed(number, event.result)
             operation = world.clients[event.client].operation
             index = operation.index if operation is not None else 0
             self._calls.append(Call(call.client, call.command, call.invoked, world.position, event.result, index))
         else:
-            self._searches[key] = frontier.given_up(number)
+            self._searches[key] = search.given_up(number)
             self._calls.append(call)
-        if self._searches[key].verdict == "no" and frontier.verdict == "yes":
+        if self._searches[key].verdict == "no" and search.verdict == "yes":
             self._report(world, event, call)
 
     def _report(self, world: World, event: ClientCompleted, call: Call) -> None:

@@ -8,7 +8,7 @@ from collections.abc import Mapping
 
 from raft_core.check.checker import Checker, Watch, node_of
 from raft_core.check.finding import Findings
-from raft_core.check.shared_history import SharedHistory, reaching
+from raft_core.check.shared_history import SharedHistory, log_reaching
 from raft_core.check.texts import Found
 from raft_core.configuration import Configuration
 from raft_core.event import CommitAdvanced, ConfigurationAppended
@@ -34,8 +34,8 @@ class CommitBacking(Checker):
         if not self.shared_history.leading[event.server]:
             return
         node, index = node_of(world, event.server), event.new
-        term = reaching(node.log, index).term_at(index)
-        for voters in governing(
+        term = log_reaching(node.log, index).term_at(index)
+        for voters in latest_configuration(
             self.shared_history, node, _appended_later(self.shared_history, world, event)
         ).majorities:
             holders = [voter for voter in voters if _holds(world, voter, index, term)]
@@ -51,7 +51,9 @@ class CommitBacking(Checker):
                 self.findings.report(world, "commit_backing", (event.server,), says)
 
 
-def governing(shared_history: SharedHistory, node: Node, without: frozenset[int] = frozenset()) -> Configuration:
+def latest_configuration(
+    shared_history: SharedHistory, node: Node, without: frozenset[int] = frozenset()
+) -> Configuration:
     """Return the latest configuration in a server's log, ignoring the indices in `without` (dissertation 4.1).
 
     Only log entries are used: the server's own, and the committed history for the part that it has compacted.
@@ -61,7 +63,7 @@ def governing(shared_history: SharedHistory, node: Node, without: frozenset[int]
         if index > log.last_index or index in without:
             continue
         # The log may have been compacted in this step, before the shared history has recorded the commit.
-        holder = reaching(log, index)
+        holder = log_reaching(log, index)
         if index <= holder.base_index:
             holder = committed
             if index > committed.last_index:
@@ -90,4 +92,4 @@ def _holds(world: World, voter: ServerId, index: int, term: int) -> bool:
     if server is None:
         return False
     disk = server.node.disk
-    return disk.snapshot.index >= index or reaching(disk.log, index).term_at(index) == term
+    return disk.snapshot.index >= index or log_reaching(disk.log, index).term_at(index) == term

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 
 from raft_core.check.checker import Checker, Watch, node_of
 from raft_core.check.finding import Findings
-from raft_core.check.shared_history import SharedHistory, reaching
+from raft_core.check.shared_history import SharedHistory, log_reaching
 from raft_core.check.texts import Found
 from raft_core.event import EntriesTruncated, VoteCounted
 from raft_core.ids import SERVER_NAMES
@@ -65,7 +65,7 @@ class Durability(Checker):
                 return
             if log.last_index == memory.last_index and log.last_term == memory.last_term:
                 return
-            log, memory = reaching(log, index), reaching(memory, index)
+            log, memory = log_reaching(log, index), log_reaching(memory, index)
             # Nothing is truncated within a term, so the in-memory log shows what was acknowledged. In a later term,
             # only the length can be compared.
             if node.current_term != message.term:

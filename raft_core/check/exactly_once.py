@@ -4,7 +4,7 @@ from collections.abc import Mapping
 
 from raft_core.check.checker import Checker, Watch, node_of
 from raft_core.check.finding import Findings
-from raft_core.check.shared_history import SharedHistory, reaching
+from raft_core.check.shared_history import SharedHistory, log_reaching
 from raft_core.check.texts import Found
 from raft_core.event import EntriesApplied
 from raft_core.ids import SERVER_NAMES
@@ -71,7 +71,7 @@ class ExactlyOnce(Checker):
                 self.repeated.update(index for index in event.repeated if index > known)
         elif not self.repeated or all(index in event.repeated for index in self.repeated if first <= index <= last):
             return
-        log = reaching(node_of(world, event.server).log, first)
+        log = log_reaching(node_of(world, event.server).log, first)
         executed, repeated = self._executed, event.repeated
         for index, entry in enumerate(log.entries(first, last), first):
             command = entry.data

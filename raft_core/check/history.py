@@ -28,7 +28,7 @@ class Call:
         self.index = index
 
 
-def meaning(command: Command, value: str | None) -> tuple[str | None, Result]:
+def apply_command(command: Command, value: str | None) -> tuple[str | None, Result]:
     """Apply a command to a key's value atomically, and return the new value and the command's result."""
     if command.op == "get":
         return value, value

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 
 from raft_core.check.checker import Checker, Watch, node_of
-from raft_core.check.commit_backing import governing
+from raft_core.check.commit_backing import latest_configuration
 from raft_core.check.finding import Findings
 from raft_core.check.shared_history import SharedHistory
 from raft_core.check.texts import Found
@@ -69,8 +69,8 @@ class LeaseExclusion(Checker):
         return {
             ReadServed: self._on_served,
             BecameLeader: self._on_leader,
-            ElectionStarted: self._on_standing,
-            PreVoteStarted: self._on_standing,
+            ElectionStarted: self._on_candidacy,
+            PreVoteStarted: self._on_candidacy,
             TransferStarted: self._on_transfer,
             SettingChanged: self._on_setting,
             AppendEntries: self._on_round_sent,
@@ -115,7 +115,7 @@ class LeaseExclusion(Checker):
             return 0
         rounds = list(self._answered[leader])
         rounds[leader] = begun[-1][0]
-        groups = governing(self.shared_history, server.node).majorities
+        groups = latest_configuration(self.shared_history, server.node).majorities
         confirmed = min([agreed_index(rounds, voters, majority(len(voters))) for voters in groups])
         starts = [start for number, start in begun if number == confirmed]
         if not starts:
@@ -124,7 +124,7 @@ class LeaseExclusion(Checker):
         length_us = options.election_timeout_us[0] * 10_000 // (10_000 + options.clock_drift_bound)
         return starts[0] + length_us - server.local_us(world.time_us)
 
-    def _on_standing(self, world: World, event: ElectionStarted | PreVoteStarted) -> None:
+    def _on_candidacy(self, world: World, event: ElectionStarted | PreVoteStarted) -> None:
         """Record whether an intervention fired the election timer early, in which case the lease does not apply."""
         server = world.server(event.server)
         heard = server.node.leader_heard_at_us

@@ -7,7 +7,7 @@ operation takes effect between its invocation and its completion. Keys are indep
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Final
 
-from raft_core.check.history import PENDING, Call, meaning
+from raft_core.check.history import PENDING, Call, apply_command
 from raft_core.machine import Result
 
 BUDGET: Final = 2_000_000
@@ -109,7 +109,7 @@ class _Search:
             yield done | unread, self._longest + "."
         for number in candidates:
             call = self._calls[number]
-            after, result = meaning(call.command, value)
+            after, result = apply_command(call.command, value)
             if is_longest_due and not self._longest.startswith(after or ""):
                 continue
             if not unread >> number & 1 and (call.completed == PENDING or result == call.result):
@@ -127,7 +127,7 @@ class _Search:
         found = 0
         for number in candidates:
             command = self._calls[number].command
-            if command.op != "get" and not self._readers.get(meaning(command, None)[0], 0) & ~done:
+            if command.op != "get" and not self._readers.get(apply_command(command, None)[0], 0) & ~done:
                 found |= 1 << number
         return found
 

@@ -7,10 +7,10 @@ completing operation requires that. This keeps the state small.
 from collections import deque
 from typing import Final, TypeAlias
 
-from raft_core.check.history import meaning
+from raft_core.check.history import apply_command
 from raft_core.machine import Command, Result
 
-WIDTH: Final = 4_000
+MAX_POSSIBILITIES: Final = 4_000
 """The maximum number of possibilities tracked per key. Beyond it, the result is "unknown"."""
 
 Effects: TypeAlias = frozenset[tuple[int, Result]]
@@ -81,7 +81,7 @@ class LinearizabilitySearch:
             # Shortcut for the common case of no concurrent operations. The general case gives the same result.
             value, effects, used = possible[0]
             if not effects:
-                after, got = meaning(self._pending[number], value)
+                after, got = apply_command(self._pending[number], value)
                 return LinearizabilitySearch({}, self._abandoned, ((after, effects, used),) if got == result else ())
         after_all = self._after(number, result) if possible is not None else None
         return LinearizabilitySearch(_without(self._pending, number), self._abandoned, after_all)
@@ -93,7 +93,7 @@ class LinearizabilitySearch:
         for one in self._possible or ():
             reached.add(one)
         while reached.new:
-            if reached.count > WIDTH:
+            if reached.count > MAX_POSSIBILITIES:
                 return None
             value, effects, used = reached.new.popleft()
             if (number, result) in effects:
@@ -104,11 +104,11 @@ class LinearizabilitySearch:
                 continue
             for other, command in self._pending.items():
                 if other not in done:
-                    after, got = meaning(command, value)
+                    after, got = apply_command(command, value)
                     reached.add((after, effects | {(other, got)}, used))
             for other, command in self._abandoned.items():
                 if other not in used:
-                    reached.add((meaning(command, value)[0], effects, used | {other}))
+                    reached.add((apply_command(command, value)[0], effects, used | {other}))
         return tuple(left.new)
 
 

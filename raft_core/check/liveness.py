@@ -41,14 +41,14 @@ PREMISE_NEVER_HELD: Final = "premise never held"
 HELD: Final = "held"
 VIOLATED: Final = "violated"
 
-ROUNDS: Final = 30
+MAX_ELECTION_ROUNDS: Final = 30
 """The number of consecutive split votes that is tolerated.
 
 Of 400 first elections with 2 to 9 servers on the slowest network that qualifies, 99% took fewer than 2.5 rounds and
 none took four. Thirty rounds therefore cannot be bad luck.
 """
 
-BROADCASTS: Final = 3
+MIN_TIMEOUT_RATIO: Final = 3
 """The minimum ratio of the shortest election timeout to the time for one message and its write.
 
 The paper asks for an order of magnitude (5.6) so that elections are fast. Three is enough for them to succeed, and all
@@ -79,7 +79,7 @@ _DISTURBING: Final = frozenset(
 
 def election_bound_us(settings: Settings) -> int:
     """Return the maximum time that a calm group may be without a leader."""
-    return ROUNDS * (2 * settings.election_timeout[1] + 4 * settings.latency[1] + settings.fsync[1])
+    return MAX_ELECTION_ROUNDS * (2 * settings.election_timeout[1] + 4 * settings.latency[1] + settings.fsync[1])
 
 
 def commit_bound_us(settings: Settings, behind: int, *, is_played: bool = False) -> int:
@@ -150,7 +150,7 @@ class Liveness:
 
     def begin(self, world: World) -> None:
         """Initialize the checker from the world at position 0."""
-        self._look_around(world)
+        self._restart_deadlines(world)
 
     def watches(self) -> Mapping[type, Callable[[World, object], None]]:
         """Return handlers for the events that restart the deadlines."""
@@ -163,13 +163,13 @@ class Liveness:
         """Process a step after its events: restart the deadlines after a disturbance, or else check them."""
         if self.is_disturbed or step.cause.kind == BY_INTERVENTION:
             self.is_disturbed = False
-            self._look_around(world)
+            self._restart_deadlines(world)
         elif world.time_us >= self.look_at_us and self._calm_since_us != NEVER:
             # Checking once per heartbeat interval is precise enough, and cheap.
             self.look_at_us = world.time_us + world.settings.heartbeat
             self._wait(world)
 
-    def _look_around(self, world: World) -> None:
+    def _restart_deadlines(self, world: World) -> None:
         """Determine the calm group, if there is one, and restart the deadlines."""
         self._calm_since_us = NEVER
         self._oldest = (0, 0, 0)
@@ -184,7 +184,7 @@ class Liveness:
     def _calm_group(self, world: World) -> frozenset[ServerId]:
         """Return the servers that must now make progress, or an empty set if the premise does not hold."""
         settings = world.settings
-        if not _is_quick(settings) or not all(self.works(server, settings) for server in world.members()):
+        if not _meets_timing(settings) or not all(self.works(server, settings) for server in world.members()):
             return frozenset()
         members = _group(world)
         self._partial = not members
@@ -193,8 +193,8 @@ class Liveness:
         return members if members and _is_left_alone(world, members) else frozenset()
 
     def _wait(self, world: World) -> None:
-        chief = self._leader(world)
-        if chief is None:
+        leader_id = self._leader(world)
+        if leader_id is None:
             if self._leaderless_since_us == NEVER:
                 self._leaderless_since_us = world.time_us
             waited, bound = world.time_us - self._leaderless_since_us, election_bound_us(world.settings)
@@ -205,7 +205,7 @@ class Liveness:
         self._leaderless_since_us = NEVER
         self._hold("L-3" if self._partial else "L-1")
         if not self._partial:
-            self._watch_log(world, chief)
+            self._watch_log(world, leader_id)
 
     def _leader(self, world: World) -> ServerId | None:
         best, term = None, -1
@@ -215,9 +215,9 @@ class Liveness:
                 best, term = member, server.node.current_term
         return best
 
-    def _watch_log(self, world: World, chief: ServerId) -> None:
+    def _watch_log(self, world: World, leader_id: ServerId) -> None:
         """Check how long the oldest entry that some member has not applied has been waiting (L-2)."""
-        node = world.server(chief).node
+        node = world.server(leader_id).node
         least = min(self._applied(world, member, node.commit_index) for member in self._members)
         waits_for = min(node.commit_index, least) + 1
         if waits_for > node.log.last_index or node.log.last_term != node.current_term:
@@ -226,8 +226,8 @@ class Liveness:
             self._oldest = (0, 0, 0)
             return
         leader, index, since_us = self._oldest
-        if (leader, index) != (chief, waits_for):
-            self._oldest = (chief, waits_for, world.time_us)
+        if (leader, index) != (leader_id, waits_for):
+            self._oldest = (leader_id, waits_for, world.time_us)
             return
         bound = commit_bound_us(world.settings, node.log.last_index - least, is_played=world.external is not None)
         if world.time_us - since_us > bound:
@@ -267,7 +267,7 @@ def _surroundings(world: World) -> tuple[object, ...]:
     return world.settings, world.network, servers
 
 
-def _is_quick(settings: Settings) -> bool:
+def _meets_timing(settings: Settings) -> bool:
     """Return whether the timing requirement of 5.6 is met, and the timers and network are automatic."""
     low, high = settings.election_timeout
     latency = settings.latency[1]
@@ -275,7 +275,7 @@ def _is_quick(settings: Settings) -> bool:
         settings.timers == "auto"
         and settings.network == "auto"
         and not settings.loss
-        and (latency + settings.fsync[1]) * BROADCASTS <= low
+        and (latency + settings.fsync[1]) * MIN_TIMEOUT_RATIO <= low
         and high - low >= 4 * latency
         and settings.heartbeat + latency + settings.fsync[1] <= low
     )
@@ -321,8 +321,8 @@ def _reachable(world: World) -> frozenset[ServerId]:
 
 def _both_ways(world: World, one: ServerId, other: ServerId) -> bool:
     network = world.network
-    habits = network.link(one, other) or network.link(other, one)
-    return not network.is_cut(one, other) and not network.is_cut(other, one) and habits is None
+    overrides = network.link(one, other) or network.link(other, one)
+    return not network.is_cut(one, other) and not network.is_cut(other, one) and overrides is None
 
 
 def _is_clique(world: World, part: list[ServerId]) -> bool:

@@ -8,7 +8,7 @@ from collections.abc import Mapping
 
 from raft_core.check.checker import Checker, Watch, entry_words, node_of
 from raft_core.check.finding import Findings
-from raft_core.check.shared_history import SharedHistory, reaching
+from raft_core.check.shared_history import SharedHistory, log_reaching
 from raft_core.check.texts import Found
 from raft_core.event import EntriesAppended
 from raft_core.ids import SERVER_NAMES, ServerId
@@ -55,7 +55,7 @@ class LogMatching(Checker):
     def _on_appended(self, world: World, event: EntriesAppended) -> None:
         first, last = event.first_index, event.last_index
         node = node_of(world, event.server)
-        log = reaching(node.log, first)
+        log = log_reaching(node.log, first)
         if event.term > node.current_term:
             says = Found.appended_newer_term(
                 server=SERVER_NAMES[event.server], term=node.current_term, entry_term=event.term

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 
 from raft_core.check.checker import Checker, Watch, node_of
-from raft_core.check.commit_backing import governing
+from raft_core.check.commit_backing import latest_configuration
 from raft_core.check.finding import Findings
 from raft_core.check.shared_history import SharedHistory
 from raft_core.check.texts import Found
@@ -65,7 +65,7 @@ class Match(Checker):
         node = node_of(world, event.server)
         last_index = node.log.last_index
         if match > node.commit_index:
-            self._find_forgotten(world, node)
+            self._check_missed_commit(world, node)
         if match < before:
             whose = _whose(event.server, event.follower)
             self._report(
@@ -83,7 +83,7 @@ class Match(Checker):
         if self.shared_history.leading[event.server]:
             node = node_of(world, event.server)
             if self.is_ahead(node):
-                self._find_forgotten(world, node)
+                self._check_missed_commit(world, node)
 
     def is_ahead(self, leader: Node) -> bool:
         """Return whether any follower's matchIndex exceeds commitIndex, so that a commit may depend on the leader's
@@ -92,7 +92,7 @@ class Match(Checker):
         commit, first = leader.commit_index, leader.id * 10
         return leader.log.last_index > commit and max(self._match[first : first + 10]) > commit
 
-    def _find_forgotten(self, world: World, node: Node) -> None:
+    def _check_missed_commit(self, world: World, node: Node) -> None:
         """Report an entry of the leader's term that it could have committed in this step but did not."""
         if not isinstance(node.role, Leader):
             return
@@ -100,7 +100,7 @@ class Match(Checker):
         durable = node.disk.log
         match[node.id] = durable.last_index if durable.last_term == log.term_at(durable.last_index) else 0
         commit = node.commit_index
-        groups = governing(self.shared_history, node).majorities
+        groups = latest_configuration(self.shared_history, node).majorities
         for voters in groups:
             if not has_reached(match, voters, majority(len(voters)), commit + 1):
                 return

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 
 from raft_core.check.checker import Checker, Watch, node_of
 from raft_core.check.finding import Findings
-from raft_core.check.shared_history import SharedHistory, reaching
+from raft_core.check.shared_history import SharedHistory, log_reaching
 from raft_core.check.texts import Found
 from raft_core.event import (
     BecameLeader,
@@ -69,7 +69,7 @@ class CommitAndApply(Checker):
             self.findings.report(world, "monotonic_commit", (server,), says)
         self.commit_index[server] = event.new
         node = node_of(world, server)
-        log = reaching(node.log, event.new)
+        log = log_reaching(node.log, event.new)
         if event.new > log.last_index:
             says = Found.commit_index_beyond_log(server=name, commit=event.new, last=log.last_index)
             self.findings.report(world, "monotonic_commit", (server,), says)

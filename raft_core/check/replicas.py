@@ -5,7 +5,7 @@ from typing import TypeAlias
 
 from raft_core.check.checker import Checker, Watch, node_of
 from raft_core.check.finding import Findings
-from raft_core.check.shared_history import SharedHistory, reaching
+from raft_core.check.shared_history import SharedHistory, log_reaching
 from raft_core.check.texts import Found
 from raft_core.event import EntriesApplied
 from raft_core.ids import SERVER_NAMES, ServerId
@@ -44,10 +44,10 @@ class Replicas(Checker):
         log = node.log
         if node.last_applied != last or last > log.last_index:
             return
-        found = sample(node.machine, reaching(log, last).entry(last))
+        found = sample(node.machine, log_reaching(log, last).entry(last))
         first, known = self.samples.setdefault(last, (event.server, found))
         if known != found:
-            differs, name = _difference(known, found, reaching(log, last).entry(last)), SERVER_NAMES[event.server]
+            differs, name = _difference(known, found, log_reaching(log, last).entry(last)), SERVER_NAMES[event.server]
             if first == event.server:
                 says = Found.state_was_different(server=name, index=last, difference=differs)
             else:

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 
 from raft_core.check.checker import Checker, Watch, entry_words, node_of
 from raft_core.check.finding import Findings
-from raft_core.check.shared_history import SharedHistory, reaching
+from raft_core.check.shared_history import SharedHistory, log_reaching
 from raft_core.check.texts import Found
 from raft_core.event import BecameLeader, EntriesApplied, EntriesTruncated
 from raft_core.ids import SERVER_NAMES, ServerId
@@ -129,7 +129,7 @@ class StateMachineSafety(Checker):
     def _on_applied(self, world: World, event: EntriesApplied) -> None:
         applied = self.applied
         known, last = applied.last_index, event.last_index
-        log = reaching(node_of(world, event.server).log, min(event.first_index, known + 1))
+        log = log_reaching(node_of(world, event.server).log, min(event.first_index, known + 1))
         if last > known:
             self._extend(log, last, event.server)
         else:

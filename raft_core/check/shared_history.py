@@ -151,7 +151,7 @@ class SharedHistory:
     def _on_commit(self, world: World, event: CommitAdvanced) -> None:
         if event.new > self.committed.last_index:
             node = world.server(event.server).node
-            self.extend(reaching(node.log, self.committed.last_index + 1), event.new, node.current_term)
+            self.extend(log_reaching(node.log, self.committed.last_index + 1), event.new, node.current_term)
 
     def extend(self, log: Log, index: int, term: int) -> None:
         """Record the entries of `log` up to `index` as committed in `term`."""
@@ -166,6 +166,6 @@ class SharedHistory:
             self.commit_terms.append((last, term))
 
 
-def reaching(log: Log, index: int) -> Log:
+def log_reaching(log: Log, index: int) -> Log:
     """Return a view of `log` that reaches back to the entry before `index`, using compacted entries if needed."""
     return log if log.base_index < index else log.whole

@@ -25,7 +25,7 @@ from raft_core.snapshot import Snapshot
 State: TypeAlias = "tuple[dict[str, str], dict[str, tuple[int, object]], Configuration | None]"
 """Values, sessions as (serial number, result), and the latest configuration entry, if any."""
 
-LOOKS_BACK: Final = 2_000
+MAX_REPLAYED_ENTRIES: Final = 2_000
 """The maximum number of entries replayed to check a snapshot that is older than the newest one seen."""
 
 
@@ -84,7 +84,7 @@ class Snapshots(Checker):
         self._examine(world, event.server, event.index, Found.installed())
         before, log = self.before[event.server], node_of(world, event.server).log
         self.before[event.server] = log
-        if not event.kept and before is not None and _goes_on(before, event):
+        if not event.kept and before is not None and _extends_snapshot(before, event):
             says = Found.discarded_matching_log(
                 server=SERVER_NAMES[event.server], last=before.last_index, index=event.index
             )
@@ -121,7 +121,7 @@ class Snapshots(Checker):
         values, sessions, configuration = state
         if snapshot.values != values:
             return Found.keys_and_values_are()
-        if _told(snapshot) != sessions:
+        if _sessions_of(snapshot) != sessions:
             return Found.sessions_are()
         if configuration is not None and snapshot.configuration != configuration:
             return Found.configuration_is(snapshot.configuration.words)
@@ -135,7 +135,7 @@ class Snapshots(Checker):
         if index >= self._index:
             self._configuration = self._execute(self._machine, self._index + 1, index, self._configuration)
             self._index, machine, configuration = index, self._machine.copy(), self._configuration
-        elif index <= LOOKS_BACK:
+        elif index <= MAX_REPLAYED_ENTRIES:
             machine = Machine()
             configuration = self._execute(machine, 1, index, None)
         else:
@@ -159,10 +159,10 @@ class Snapshots(Checker):
         return configuration
 
 
-def _goes_on(log: Log, event: SnapshotInstalled) -> bool:
+def _extends_snapshot(log: Log, event: SnapshotInstalled) -> bool:
     """Return whether a log has the snapshot's last entry and further entries after it (Figure 13, step 6)."""
     return log.last_index > event.index and log.whole.term_at(event.index) == event.term
 
 
-def _told(snapshot: Snapshot) -> dict[str, tuple[int, object]]:
+def _sessions_of(snapshot: Snapshot) -> dict[str, tuple[int, object]]:
     return {client: (session.serial_number, session.result) for client, session in snapshot.sessions.items()}

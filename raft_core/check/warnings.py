@@ -5,7 +5,7 @@ disk breaks the first, and CCF demoted its version of the second, because it onl
 election.
 """
 
-from raft_core.check.commit_backing import governing
+from raft_core.check.commit_backing import latest_configuration
 from raft_core.check.finding import Finding
 from raft_core.check.shared_history import SharedHistory
 from raft_core.check.texts import Found
@@ -17,10 +17,10 @@ from raft_core.sim.world import World
 
 def warnings(world: World, shared_history: SharedHistory) -> list[Finding]:
     """Return the warnings for a world, in O(servers^2) time."""
-    return [*_thin_backing(world, shared_history), *_dangerous_logs(world, shared_history)]
+    return [*_quorums_without_committed(world, shared_history), *_dangerous_logs(world, shared_history)]
 
 
-def _thin_backing(world: World, shared_history: SharedHistory) -> list[Finding]:
+def _quorums_without_committed(world: World, shared_history: SharedHistory) -> list[Finding]:
     """Warn if a quorum has no server with all committed entries, so that it could elect a leader without them
     (I-17).
     """
@@ -30,7 +30,7 @@ def _thin_backing(world: World, shared_history: SharedHistory) -> list[Finding]:
     holders = [server.id for server in world.members() if _holds(server.node.log, shared_history, last)]
     newest = max(world.members(), key=lambda server: (server.node.commit_index, server.node.current_term))
     found: list[Finding] = []
-    for voters in governing(shared_history, newest.node).majorities:
+    for voters in latest_configuration(shared_history, newest.node).majorities:
         without = [voter for voter in voters if voter not in holders]
         if len(without) >= majority(len(voters)):
             says = Found.quorum_without_committed(index=last, servers=server_names(without))

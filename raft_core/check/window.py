@@ -31,9 +31,9 @@ def _without(window: list[Call], part: list[Call], values: Mapping[str, str] | N
     """Return the window without the removable operations of `part`, or unchanged if the rest is linearizable."""
     chosen = set(part)
     others = [call for call in window if call not in chosen]
-    going = {call for call in part if _may_go(call, others)}
+    going = {call for call in part if _is_removable(call, others)}
     rest = [call for call in window if call not in going]
-    if going and all(_may_go(call, rest) for call in going) and linearizable(rest, values, budget) == "no":
+    if going and all(_is_removable(call, rest) for call in going) and linearizable(rest, values, budget) == "no":
         return rest
     return window
 
@@ -69,7 +69,7 @@ def _before(calls: list[Call], time: int) -> list[Call]:
     return cut
 
 
-def _may_go(call: Call, rest: list[Call]) -> bool:
+def _is_removable(call: Call, rest: list[Call]) -> bool:
     """Return whether `call` can be removed without introducing a violation in `rest`."""
     if call.command.op == "get":
         return True

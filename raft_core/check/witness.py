@@ -6,7 +6,7 @@ execution, and that the order respects real time. It takes O(n log n) time.
 
 from collections.abc import Mapping, Sequence
 
-from raft_core.check.history import PENDING, Call, meaning
+from raft_core.check.history import PENDING, Call, apply_command
 from raft_core.log import Log
 from raft_core.machine import Command
 
@@ -62,7 +62,7 @@ def _explains(ordered: list[tuple[int, int, int, Call]], values: Mapping[str, st
     state: dict[str, str | None] = dict(values)
     for _, _, _, call in ordered:
         key = call.command.key
-        after, result = meaning(call.command, state.get(key))
+        after, result = apply_command(call.command, state.get(key))
         if call.completed != PENDING and result != call.result:
             return False
         state[key] = after

@@ -19,10 +19,10 @@ from raft_core.sim.world import World
 from raft_core.telling.table import label
 from raft_core.telling.values import is_heartbeat
 
-CROWD: Final = 20
+MAX_STEPS_PER_LATENCY: Final = 20
 """The maximum number of steps per message latency that a time axis can show separately."""
 
-LOUD: Final = (
+NOTABLE_EVENTS: Final = (
     happened.TermChanged,
     happened.RoleChanged,
     happened.SteppedDown,
@@ -141,7 +141,7 @@ class History:
     @property
     def is_timeless(self) -> bool:
         """Whether almost no time passed during the run, as happens when messages are delivered manually."""
-        return self.last.time_us * CROWD < self.last.position * self.latency_us
+        return self.last.time_us * MAX_STEPS_PER_LATENCY < self.last.position * self.latency_us
 
     def when(self, mark: Mark) -> int:
         """Return the time at which to draw a mark. In a timeless run, each step counts as one latency."""
@@ -191,7 +191,7 @@ class History:
                 place(event.message.source).sent.append(flight)
             else:
                 self._take_event(event, mark, place)
-        _hush(step, arrived, sent)
+        _mark_quiet(step, arrived, sent)
 
     def _take_event(self, event: Event, mark: Mark, place: Callable[[ServerId], Happening]) -> None:
         if isinstance(event, happened.MessageDuplicated):
@@ -230,7 +230,7 @@ def look_of(message: Message) -> str:
     return names.get(message.type_name, "tn")
 
 
-def _hush(step: Step, arrived: list[Flight], sent: list[Flight]) -> None:
+def _mark_quiet(step: Step, arrived: list[Flight], sent: list[Flight]) -> None:
     """Clear `quiet` on heartbeats that changed something, and set it on the replies to the others."""
     if step.cause.kind != BY_TIMER:
         for flight in sent:
@@ -238,7 +238,7 @@ def _hush(step: Step, arrived: list[Flight], sent: list[Flight]) -> None:
                 flight.quiet = False
     if not arrived or not all(flight.quiet for flight in arrived):
         return
-    if any(isinstance(event, LOUD) for event in step.events):
+    if any(isinstance(event, NOTABLE_EVENTS) for event in step.events):
         for flight in arrived:
             flight.quiet = False
         return

@@ -10,7 +10,7 @@ from raft_core.export.history import Flight, History
 from raft_core.export.words import message_words
 from raft_core.ids import SERVER_NAMES
 
-MOST_LETTERS: Final = 45_000
+MAX_CHARACTERS: Final = 45_000
 
 
 def mermaid_diagram(history: History) -> str:
@@ -21,11 +21,11 @@ def mermaid_diagram(history: History) -> str:
     hidden = sum(flight.quiet for flight in history.flights)
     if hidden:
         lines.append(f"  Note over {everyone}: {hidden} heartbeats and their answers are left out")
-    letters = sum(len(line) + 1 for line in lines)
+    characters = sum(len(line) + 1 for line in lines)
     drawn = _marks(history)
     for position in sorted(drawn):
-        letters += sum(len(line) + 1 for line in drawn[position])
-        if letters > MOST_LETTERS:
+        characters += sum(len(line) + 1 for line in drawn[position])
+        if characters > MAX_CHARACTERS:
             says = f"events {position} to {max(drawn)} are left out, a diagram holds no more"
             lines.append(f"  Note over {everyone}: {says}")
             break

@@ -10,7 +10,7 @@ from itertools import pairwise
 from math import ceil, log10
 from typing import Final
 
-LEAST_APART: Final = 40
+MIN_GAP_PX: Final = 40
 FOLD_PX: Final = (24, 36)
 FLIGHT_PX: Final = 46
 """The width of an average message latency, in pixels."""
@@ -46,7 +46,7 @@ class TimeScale:
             stops.append(to_us)
         for number, (from_us, end_us) in enumerate(pairwise(stops)):
             inner = 0 < number < len(stops) - 2
-            self._stretch(from_us, end_us, LEAST_APART if inner else 0)
+            self._stretch(from_us, end_us, MIN_GAP_PX if inner else 0)
         self._times = [piece.from_us for piece in self.pieces]
 
     def at(self, time_us: int) -> float:

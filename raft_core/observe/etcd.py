@@ -9,7 +9,7 @@ from collections import deque
 from typing import Any, Final
 
 from raft_core.observe.json_lines import natural
-from raft_core.observe.observation import MOST_NODES, Letter, LogChange, LogError, Observation, ObservedLog
+from raft_core.observe.observation import MAX_NODES, LogChange, LogError, LoggedMessage, Observation, ObservedLog
 
 ROLES: Final = {
     "StateFollower": "follower",
@@ -28,9 +28,9 @@ TYPES: Final = {
     "MsgHeartbeatResp": "AppendEntriesReply",
     "MsgSnap": "InstallSnapshot",
 }
-MOST_ENTRIES: Final = 100_000
+MAX_ENTRIES: Final = 100_000
 """The maximum length of a node's log."""
-STANDS: Final = ("BecomeCandidate", "BecomeLeader")
+ELECTION_EVENTS: Final = ("BecomeCandidate", "BecomeLeader")
 
 Fields = dict[str, Any]
 Entry = tuple[int, str | None]
@@ -77,7 +77,7 @@ class _Reader:
             term, vote, commit = int(state["term"]), str(state["vote"]), int(state["commit"])
             role, size = ROLES[str(event["role"])], int(event["log"])
             message: Fields = event.get("msg") or {}
-            letter = _letter(message) if message else None
+            letter = _logged_message(message) if message else None
         except (KeyError, TypeError, ValueError) as error:
             says = f"this is no event of etcd's state trace ({type(error).__name__}: {error})"
             raise LogError(number, f"{says}; legal are name, nid, state, role, log, conf and msg") from None
@@ -98,19 +98,19 @@ class _Reader:
 
     def _know(self, number: int, node: str) -> None:
         self.nodes[node] = None
-        if len(self.nodes) > MOST_NODES:
-            raise LogError(number, f"{node} is node number {len(self.nodes)}; at most {MOST_NODES} can be read")
+        if len(self.nodes) > MAX_NODES:
+            raise LogError(number, f"{node} is node number {len(self.nodes)}; at most {MAX_NODES} can be read")
 
     def _configure(self, number: int, name: str, conf: object) -> None:
         """Collect the initial voters, which are those configured before the first election."""
         self.changes |= name == "ChangeConf"
-        self._stood |= name in STANDS
+        self._stood |= name in ELECTION_EVENTS
         if not self._stood and isinstance(conf, list) and conf and isinstance(conf[0], list):
             for voter in conf[0]:
                 self._know(number, str(voter))
                 self.voters[str(voter)] = None
 
-    def _deliver(self, number: int, name: str, letter: Letter, message: Fields, seen: Observation) -> None:
+    def _deliver(self, number: int, name: str, letter: LoggedMessage, message: Fields, seen: Observation) -> None:
         known = tuple(sorted((key, str(value)) for key, value in message.items()))
         if name.startswith("Send"):
             letter.id = str(number)
@@ -124,7 +124,7 @@ class _Reader:
                 self._received[seen.node] = (letter.prev_index or 0, carried)
             seen.received.append(letter)
 
-    def _carried(self, letter: Letter, message: Fields) -> list[Entry]:
+    def _carried(self, letter: LoggedMessage, message: Fields) -> list[Entry]:
         """Return the entries that a message carries, taken from the sender's log."""
         log = self._logs.get(letter.source, [])
         if message["type"] == "MsgSnap":
@@ -132,13 +132,15 @@ class _Reader:
         first = letter.prev_index or 0
         return log[first : first + letter.count] if letter.count else []
 
-    def _follow(self, node: str, name: str, size: int, seen: Observation, letter: Letter | None) -> LogChange | None:
+    def _follow(
+        self, node: str, name: str, size: int, seen: Observation, letter: LoggedMessage | None
+    ) -> LogChange | None:
         """Update a node's log to length `size`, and return the change, or None if there is none."""
         before = self._logs.setdefault(node, [])
         if size == len(before) and node not in self._received:
             return None
-        if not 0 <= size <= MOST_ENTRIES:
-            raise LogError(seen.line, f"'log' is {size}; legal is 0 to {MOST_ENTRIES:,} entries")
+        if not 0 <= size <= MAX_ENTRIES:
+            raise LogError(seen.line, f"'log' is {size}; legal is 0 to {MAX_ENTRIES:,} entries")
         log = before[:]
         accepts = name == "SendAppendEntriesResponse" and letter is not None and letter.accepted
         if node in self._received and (accepts or size != len(log)):
@@ -170,7 +172,7 @@ class _Reader:
         return term, f"entry {place + 1}"
 
 
-def _letter(message: Fields) -> Letter | None:
+def _logged_message(message: Fields) -> LoggedMessage | None:
     """Convert an etcd message, or return None for a type that the views do not show."""
     kind = TYPES.get(str(message["type"]))
     if kind is None:
@@ -178,7 +180,7 @@ def _letter(message: Fields) -> Letter | None:
     accepted = None if not kind.endswith("Reply") else not message["reject"]
     appends = message["type"] == "MsgApp"
     acknowledges = message["type"] == "MsgAppResp" and accepted
-    return Letter(
+    return LoggedMessage(
         kind,
         str(message["from"]),
         str(message["to"]),

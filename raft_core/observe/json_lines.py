@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
 from raft_core.messages import MESSAGE_TYPES
-from raft_core.observe.observation import MOST_NODES, ROLES, Letter, LogChange, LogError, Observation, ObservedLog
+from raft_core.observe.observation import MAX_NODES, ROLES, LogChange, LogError, LoggedMessage, Observation, ObservedLog
 from raft_core.observe.values import vote_of
 
 FIELDS: Final = (
@@ -25,8 +25,8 @@ FIELDS: Final = (
     "cut",
     "note",
 )
-_TELLING: Final = frozenset({"cluster", *FIELDS} - {"time", "note", "log"})
-LETTER_FIELDS: Final = (
+_IDENTIFYING_FIELDS: Final = frozenset({"cluster", *FIELDS} - {"time", "note", "log"})
+MESSAGE_FIELDS: Final = (
     "id",
     "type",
     "to",
@@ -41,8 +41,8 @@ LETTER_FIELDS: Final = (
     "match",
 )
 TYPES: Final = tuple(kind.type_name for kind in MESSAGE_TYPES if not kind.type_name.startswith("ReadIndex"))
-LATEST_S: Final = 10_000_000_000
-LARGEST: Final = 1_000_000_000
+MAX_TIME_S: Final = 10_000_000_000
+MAX_NUMBER: Final = 1_000_000_000
 
 _OF_COMMITS: Final = frozenset({"monotonic_commit", "own_term_commit", "apply_order", "commit_backing"})
 _OF_LOGS: Final = frozenset({"leader_append_only", "log_matching", "leader_completeness", "state_machine_safety"})
@@ -70,7 +70,7 @@ class _Line:
         value = self.fields.get(field)
         if value is None:
             return None
-        if not isinstance(value, int) or isinstance(value, bool) or not least <= value <= LARGEST:
+        if not isinstance(value, int) or isinstance(value, bool) or not least <= value <= MAX_NUMBER:
             raise self.wrong(field, f"a whole number from {least} on")
         return value
 
@@ -116,7 +116,7 @@ class _Line:
 
 def is_json_line(fields: Mapping[str, Any]) -> bool:
     """Return whether an object describes a node or the cluster, rather than coming from an unrelated logger."""
-    return not _TELLING.isdisjoint(fields)
+    return not _IDENTIFYING_FIELDS.isdisjoint(fields)
 
 
 def read_json_lines(lines: list[tuple[int, str, dict[str, Any]]]) -> ObservedLog:
@@ -133,7 +133,7 @@ def read_json_lines(lines: list[tuple[int, str, dict[str, Any]]]) -> ObservedLog
         read.append(_observation(_Line(number, fields), text))
     nodes = nodes_of(read, voters)
     joined = frozenset(nodes).difference(voters) if voters else frozenset[str]()
-    return ObservedLog("JSON lines", nodes, voters, read, untold(read), joined=joined, failed=failed)
+    return ObservedLog("JSON lines", nodes, voters, read, uncheckable(read), joined=joined, failed=failed)
 
 
 def read_by_pattern(lines: list[tuple[int, str, dict[str, Any]]]) -> ObservedLog:
@@ -145,7 +145,7 @@ def read_by_pattern(lines: list[tuple[int, str, dict[str, Any]]]) -> ObservedLog
     return log
 
 
-def untold(lines: list[Observation]) -> frozenset[str]:
+def uncheckable(lines: list[Observation]) -> frozenset[str]:
     """Return the properties that cannot be checked because nodes do not report their log contents."""
     tells = {line.node for line in lines if line.log is not None or line.snapshot is not None}
     commits = {line.node for line in lines if line.commit or line.applied}
@@ -167,7 +167,7 @@ def nodes_of(lines: list[Observation], voters: tuple[str, ...]) -> tuple[str, ..
 
     If `voters` is given, the result is those voters, followed by the nodes that joined later.
     """
-    known = dict.fromkeys((*voters, *_members_told(lines)) if voters else ())
+    known = dict.fromkeys((*voters, *_reported_members(lines)) if voters else ())
     for line in lines:
         ends = [end for letter in line.sent + line.received for end in (letter.source, letter.target)]
         for name in (line.node, *ends, *(line.cut or ())):
@@ -176,13 +176,13 @@ def nodes_of(lines: list[Observation], voters: tuple[str, ...]) -> tuple[str, ..
                     legal = ", ".join(known)
                     raise LogError(line.line, f"{name!r} is not in the cluster, which is {legal}")
                 known[name] = None
-            if len(known) > MOST_NODES:
+            if len(known) > MAX_NODES:
                 says = f"{name!r} is node number {len(known)}; is 'node' the name of a server?"
                 raise LogError(line.line, says)
     return tuple(known) if voters else tuple(sorted(known, key=natural))
 
 
-def _members_told(lines: list[Observation]) -> Iterator[str]:
+def _reported_members(lines: list[Observation]) -> Iterator[str]:
     """Yield the nodes that may have joined: those that start, and the members of any logged configuration."""
     for line in lines:
         if line.starts:
@@ -217,8 +217,8 @@ def _observation(line: _Line, text: str) -> Observation:
         commit=line.number_of("commit"),
         applied=line.number_of("applied"),
         snapshot=(snapshot.number_of("index") or 0, snapshot.number_of("term") or 0) if snapshot else None,
-        sent=[_letter(each, node, "to") for each in _letters(line, "send")],
-        received=[_letter(each, node, "from") for each in _letters(line, "receive")],
+        sent=[_logged_message(each, node, "to") for each in _logged_messages(line, "send")],
+        received=[_logged_message(each, node, "from") for each in _logged_messages(line, "receive")],
         stops=line.truth("stop") or False,
         starts=line.truth("start") or False,
         cut=line.names("cut"),
@@ -230,7 +230,7 @@ def _time(line: _Line) -> int | None:
     value = line.fields.get("time")
     if value is None:
         return None
-    if not isinstance(value, int | float) or isinstance(value, bool) or not 0 <= value <= LATEST_S:
+    if not isinstance(value, int | float) or isinstance(value, bool) or not 0 <= value <= MAX_TIME_S:
         raise line.wrong("time", "seconds, such as 12.345")
     return round(value * 1_000_000)
 
@@ -265,7 +265,7 @@ def _entry(number: int, place: int, entry: object) -> tuple[int, str | tuple[str
     return term, command
 
 
-def _letters(line: _Line, field: str) -> list[_Line]:
+def _logged_messages(line: _Line, field: str) -> list[_Line]:
     value = line.fields.get(field)
     if value is None:
         return []
@@ -275,8 +275,8 @@ def _letters(line: _Line, field: str) -> list[_Line]:
     return [_Line(line.number, each, f"{field}.") for each in several]
 
 
-def _letter(line: _Line, node: str, other: str) -> Letter:
-    line.only(LETTER_FIELDS)
+def _logged_message(line: _Line, node: str, other: str) -> LoggedMessage:
+    line.only(MESSAGE_FIELDS)
     kind = line.needed("type")
     if kind not in TYPES:
         raise line.wrong("type", ", ".join(TYPES))
@@ -285,7 +285,7 @@ def _letter(line: _Line, node: str, other: str) -> Letter:
     source, target = (node, end) if other == "to" else (end, node)
     if source == target:
         raise line.wrong(other, "another node")
-    return Letter(
+    return LoggedMessage(
         kind,
         source,
         target,

@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from typing import Any, Final, TypeAlias
 
-from raft_core.observe.observation import MOST_LINES, LogError
+from raft_core.observe.observation import MAX_LINES, LogError
 
 Fields: TypeAlias = dict[str, Any]
 RawLine: TypeAlias = tuple[int, str, Fields]
@@ -64,8 +64,8 @@ def parts_of(text: str, read: ReadLine) -> tuple[list[Part], int]:
             _mark(parts, line)
             continue
         count += 1
-        if count > MOST_LINES:
-            raise LogError(number, f"the log has more than {MOST_LINES:,} lines; run one test at a time, or cut it")
+        if count > MAX_LINES:
+            raise LogError(number, f"the log has more than {MAX_LINES:,} lines; run one test at a time, or cut it")
         last = parts[-1]
         if ("cluster" in fields and last.has_begun) or (last.is_over and last.lines and _is_fresh(fields)):
             last = Part()

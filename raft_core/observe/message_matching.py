@@ -19,26 +19,26 @@ from raft_core.messages import (
     TimeoutNow,
 )
 from raft_core.node import Node
-from raft_core.observe.observation import Letter, Observation
+from raft_core.observe.observation import LoggedMessage, Observation
 from raft_core.observe.order import name_of
 
 
 @dataclass(slots=True, frozen=True)
-class Way:
+class Delivery:
     """The outcome of a sent message. `arrives_at` is None if it was lost or is still in flight."""
 
     arrives_at: int | None
     is_lost: bool
 
 
-class Post:
+class MessageMatcher:
     """Matches each received message to a sent one: by ID, or else in order by type, source and target."""
 
     def __init__(self, lines: Sequence[Observation]) -> None:
-        self._ways: dict[int, Way] = {}
-        self._sent: dict[int, Letter] = {}
+        self._deliveries: dict[int, Delivery] = {}
+        self._sent: dict[int, LoggedMessage] = {}
         self.counts_arrivals = any(line.received for line in lines)
-        flying: dict[object, deque[Letter]] = defaultdict(deque)
+        flying: dict[object, deque[LoggedMessage]] = defaultdict(deque)
         sent_at: dict[int, int] = {}
         last_line: dict[str, int] = {}
         for position, line in enumerate(lines, 1):
@@ -47,7 +47,7 @@ class Post:
                 waiting = flying[_key(letter)]
                 if waiting:
                     origin = waiting.popleft()
-                    self._ways[id(origin)] = Way(position, is_lost=False)
+                    self._deliveries[id(origin)] = Delivery(position, is_lost=False)
                     self._sent[id(letter)] = origin
             for letter in line.sent:
                 flying[_key(letter)].append(letter)
@@ -56,22 +56,22 @@ class Post:
             for letter in waiting:
                 # A message counts as lost if its target logs later lines but never reports receiving it.
                 is_lost = self.counts_arrivals and last_line.get(letter.target, 0) > sent_at[id(letter)]
-                self._ways[id(letter)] = Way(None, is_lost)
+                self._deliveries[id(letter)] = Delivery(None, is_lost)
 
-    def way(self, letter: Letter) -> Way:
+    def delivery(self, letter: LoggedMessage) -> Delivery:
         """Return the outcome of a sent message."""
-        return self._ways[id(letter)]
+        return self._deliveries[id(letter)]
 
-    def origin(self, letter: Letter) -> Letter | None:
+    def origin(self, letter: LoggedMessage) -> LoggedMessage | None:
         """Return the sent message that matches a received one, or None if no line sent it."""
         return self._sent.get(id(letter))
 
 
-def _key(letter: Letter) -> object:
+def _key(letter: LoggedMessage) -> object:
     return name_of(letter) or (letter.type, letter.source, letter.target)
 
 
-def message_of(letter: Letter, source: ServerId, target: ServerId, sender: Node) -> Message:
+def message_of(letter: LoggedMessage, source: ServerId, target: ServerId, sender: Node) -> Message:
     """Convert a logged message to a simulator message, filling missing fields from the sender's state."""
     term = letter.term if letter.term is not None else sender.current_term
     log, accepted = sender.log, letter.accepted is not False
@@ -98,7 +98,7 @@ def message_of(letter: Letter, source: ServerId, target: ServerId, sender: Node)
     return TimeoutNow(source, target, term)
 
 
-def _append(letter: Letter, source: ServerId, target: ServerId, term: int, sender: Node) -> AppendEntries:
+def _append(letter: LoggedMessage, source: ServerId, target: ServerId, term: int, sender: Node) -> AppendEntries:
     log: Log = sender.log
     count = letter.count or 0
     before = letter.prev_index if letter.prev_index is not None else max(log.base_index, log.last_index - count)

@@ -8,9 +8,9 @@ from raft_core.ids import SERVER_NAMES
 
 ROLES: Final = ("follower", "pre_candidate", "candidate", "leader")
 
-MOST_LINES: Final = 100_000
+MAX_LINES: Final = 100_000
 MOST_BYTES: Final = 64 * 1024 * 1024
-MOST_NODES: Final = len(SERVER_NAMES) - 1
+MAX_NODES: Final = len(SERVER_NAMES) - 1
 
 
 class LogError(ValueError):
@@ -28,7 +28,7 @@ class LogError(ValueError):
 
 
 @dataclass(slots=True)
-class Letter:
+class LoggedMessage:
     """A message as its sender or receiver logged it. Missing fields are None. `count` is the number of entries."""
 
     type: str
@@ -74,8 +74,8 @@ class Observation:
     commit: int | None = None
     applied: int | None = None
     snapshot: tuple[int, int] | None = None
-    sent: list[Letter] = field(default_factory=list)
-    received: list[Letter] = field(default_factory=list)
+    sent: list[LoggedMessage] = field(default_factory=list)
+    received: list[LoggedMessage] = field(default_factory=list)
     stops: bool = False
     starts: bool = False
     cut: tuple[str, ...] | None = None

@@ -11,8 +11,8 @@ from raft_core.ids import MAX_SERVERS, NOBODY, SIMULATED, ServerId
 from raft_core.log import Log
 from raft_core.node import Durable, Node
 from raft_core.observe.entries import Entries
-from raft_core.observe.message_matching import Post, message_of
-from raft_core.observe.observation import Letter, Observation, ObservedLog
+from raft_core.observe.message_matching import MessageMatcher, message_of
+from raft_core.observe.observation import LoggedMessage, Observation, ObservedLog
 from raft_core.observe.reaction import ObservedReaction
 from raft_core.role import NEVER
 from raft_core.rules import RAFT
@@ -80,7 +80,7 @@ class Observed:
         self.findings: list[Finding] = []
         self.judged = tuple(name for name in JUDGED if name not in log.skips)
         self._times = _times(log.lines)
-        self._post = Post(log.lines)
+        self._matcher = MessageMatcher(log.lines)
         self._entries = Entries(self.servers)
         self._tells_applied = {line.node for line in log.lines if line.applied is not None}
         self._executes = not any(line.snapshot for line in log.lines)
@@ -159,13 +159,13 @@ class Observed:
             reaction.role()
         reaction.apply(tells=line.node in self._tells_applied, executes=self._executes)
         reaction.persist()
-        self._divide(world, line)
+        self._update_links(world, line)
         for letter in line.sent:
             self._send(world, letter, reaction.node)
         checks.fold(world, Step(world.position, world.time_us, cause, world.events[looked_at:]))
         return Step(world.position, world.time_us, cause, world.events)
 
-    def _divide(self, world: World, line: Observation) -> None:
+    def _update_links(self, world: World, line: Observation) -> None:
         """Cut or heal a node's links to match the line's `cut` field."""
         one = self.servers[line.node]
         if line.cut is None or one > MAX_SERVERS:
@@ -182,10 +182,10 @@ class Observed:
                     world.network = world.network.healing(source, target)
                     world.events.append(happened.LinkHealed(source, target))
 
-    def _note(self, reaction: ObservedReaction, letter: Letter) -> None:
+    def _note(self, reaction: ObservedReaction, letter: LoggedMessage) -> None:
         """Infer the current leader or a counted vote from a received message."""
         node, source = reaction.node, self.servers[letter.source]
-        origin = self._post.origin(letter)
+        origin = self._matcher.origin(letter)
         term = letter.term if letter.term is not None else (origin.term if origin is not None else None)
         is_current = term is None or term == node.current_term
         if letter.type in ("AppendEntries", "InstallSnapshot") and is_current:
@@ -194,9 +194,9 @@ class Observed:
             accepted = letter.accepted if letter.accepted is not None else origin.accepted
             reaction.count(source, granted=accepted is not False)
 
-    def _receive(self, world: World, letter: Letter) -> Flight:
+    def _receive(self, world: World, letter: LoggedMessage) -> Flight:
         """Deliver a message in flight, or synthesize one if no line sent it."""
-        origin = self._post.origin(letter)
+        origin = self._matcher.origin(letter)
         flight = self._flights.pop(id(origin), None)
         if flight is None:
             world.messages_sent += 1
@@ -207,20 +207,20 @@ class Observed:
         world.events.append(happened.MessageDelivered(flight.number, flight.message))
         return flight
 
-    def _send(self, world: World, letter: Letter, sender: Node) -> None:
+    def _send(self, world: World, letter: LoggedMessage, sender: Node) -> None:
         """Put a message in flight until the line that receives it."""
         world.messages_sent += 1
         target = self.servers[letter.target]
         message = message_of(letter, sender.id, target, sender)
-        way = self._post.way(letter)
-        arrives_us = self._times[way.arrives_at - 1] if way.arrives_at is not None else NEVER
+        delivery = self._matcher.delivery(letter)
+        arrives_us = self._times[delivery.arrives_at - 1] if delivery.arrives_at is not None else NEVER
         flight = Flight(world.messages_sent, message, world.time_us, arrives_us, world.position)
         world.events.append(happened.MessageSent(flight.number, message))
-        if way.arrives_at is not None:
+        if delivery.arrives_at is not None:
             self._flights[id(letter)] = flight
             world.queue = [*world.queue, (arrives_us, MESSAGE, flight.order, flight)]
-        elif self._post.counts_arrivals:
-            _never_arrives(world, flight, is_lost=way.is_lost)
+        elif self._matcher.counts_arrivals:
+            _never_arrives(world, flight, is_lost=delivery.is_lost)
 
 
 def _never_arrives(world: World, flight: Flight, *, is_lost: bool) -> None:

@@ -5,12 +5,12 @@ Clocks differ between machines and log files get concatenated, so causality take
 
 from collections import deque
 
-from raft_core.observe.observation import Letter, Observation
+from raft_core.observe.observation import LoggedMessage, Observation
 
 Name = tuple[str, str, str, str]
 
 
-def name_of(letter: Letter) -> Name | None:
+def name_of(letter: LoggedMessage) -> Name | None:
     """Return the key that identifies a message, or None if it has no ID."""
     return (letter.id, letter.type, letter.source, letter.target) if letter.id is not None else None
 

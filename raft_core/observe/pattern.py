@@ -24,7 +24,7 @@ _ALIASES: Final = {"host": "node", "date": "time", "event": "note", "clock": "no
 _GROUP: Final = re.compile(r"\(\?<(?=\w)")
 _BACK: Final = re.compile(r"\\k<(\w+)>")
 _MAPPING: Final = re.compile(r"([a-z_]+)(?: +(\S.*?))? *= *(\S+)")
-_MOST: Final = 100
+_MAX_LINES: Final = 100
 """The maximum number of lines in a pattern."""
 
 
@@ -68,8 +68,8 @@ def pattern_from(text: str) -> Pattern:
     pattern = Pattern()
     lines = [line.strip() for line in text.split("\n")]
     lines = [line for line in lines if line and not line.startswith("#")]
-    if len(lines) > _MOST:
-        raise PatternError(f"the pattern has {len(lines)} lines; at most {_MOST} are read")
+    if len(lines) > _MAX_LINES:
+        raise PatternError(f"the pattern has {len(lines)} lines; at most {_MAX_LINES} are read")
     for line in lines:
         _add(pattern, line)
     names = {_ALIASES.get(name, name) for expression in pattern.expressions for name in expression.groupindex}

@@ -4,14 +4,14 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import Final, TypeAlias
 
-from raft_core.observe.anew import runs_in
 from raft_core.observe.etcd import is_etcd, read_etcd
 from raft_core.observe.json_lines import is_json_line, nodes_of, read_by_pattern, read_json_lines
 from raft_core.observe.lines import Fields, Part, RawLine, json_object, lines_of, parts_of
 from raft_core.observe.observation import MOST_BYTES, LogError, LogFile, ObservedLog
 from raft_core.observe.order import in_order
 from raft_core.observe.pattern import Pattern
-from raft_core.observe.suggest import shortened, speaking_line, suggested
+from raft_core.observe.run_boundaries import runs_in
+from raft_core.observe.suggest import first_matching_line, shortened, suggested
 
 EXAMPLE: Final = '{"node":"n1","term":1,"role":"candidate"}'
 ADVICE: Final = "Print JSON lines, or say with a pattern where the server stands in a line"
@@ -47,7 +47,7 @@ def _nothing_in(text: str, pattern: Pattern | None, passed_over: int) -> LogErro
         return LogError(1, f"the log is empty; legal is one JSON object a line, such as {EXAMPLE}")
     if pattern is None:
         lines = suggested(text)
-        number, line = speaking_line(text, lines)
+        number, line = first_matching_line(text, lines)
         says = f"no line of this log has a form that is known; this one says {shortened(line)!r}"
         return LogError(number, says if lines else f"{says}. {ADVICE}", lines, wants_pattern=True)
     return LogError(number, f"the pattern finds no server in any line; this one says {shortened(line)!r}")

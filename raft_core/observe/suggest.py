@@ -6,9 +6,9 @@ from typing import Final
 
 from raft_core.observe.lines import json_object, lines_of
 
-_LOOKS_AT: Final = 2_000
+_SAMPLE_LINES: Final = 2_000
 """The number of log lines that are examined."""
-_LONGEST: Final = 100
+_MAX_SHOWN_LENGTH: Final = 100
 _TIMES: Final = (r"^(?<time>\d+[-/]\d+[-/]\d+[ T][\d:.]+)", r"^(?<time>\d+:[\d:.]+)")
 _NODES: Final = (
     r"\bS(?<node>\d+)\b",
@@ -44,22 +44,22 @@ _FIELDS: Final = {
 
 def suggested(text: str) -> list[str]:
     """Return the lines of a pattern for this log, or an empty list if no server names are found."""
-    lines = [line for _, line in islice(lines_of(text), _LOOKS_AT)]
+    lines = [line for _, line in islice(lines_of(text), _SAMPLE_LINES)]
     documents = [found for found in map(_object, lines) if found]
     return _mapping(documents[0]) if documents else _expressions(lines)
 
 
-def speaking_line(text: str, pattern: list[str]) -> tuple[int, str]:
+def first_matching_line(text: str, pattern: list[str]) -> tuple[int, str]:
     """Return the number and text of the first line in which the pattern finds a node, or else of the first line."""
     expressions = [_compiled(line) for line in pattern if "<node>" in line]
-    lines = list(islice(lines_of(text), _LOOKS_AT))
+    lines = list(islice(lines_of(text), _SAMPLE_LINES))
     found = (numbered for numbered in lines if any(expression.search(numbered[1]) for expression in expressions))
     return next(found, lines[0])
 
 
 def shortened(line: str) -> str:
     """Truncate a log line for use in an error message."""
-    return line if len(line) <= _LONGEST else f"{line[: _LONGEST - 3]}..."
+    return line if len(line) <= _MAX_SHOWN_LENGTH else f"{line[: _MAX_SHOWN_LENGTH - 3]}..."
 
 
 def _object(line: str) -> dict[str, object] | None:

@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from raft_core.messages import MESSAGE_TYPES
 
-NOBODY_SAID: Final = frozenset({"", "-1", "none", "null", "nil", "<nil>"})
+NO_VOTE: Final = frozenset({"", "-1", "none", "null", "nil", "<nil>"})
 """The values that programs print for "no vote"."""
 _ROLE: Final = re.compile(r"pre.?candidate|candidate|leader|follower", re.IGNORECASE)
 _DATE: Final = re.compile(r"(\d{4})[-/](\d\d)[-/](\d\d)[T ](.+?)(?:Z|[+-]\d\d:?\d\d)?")
@@ -60,12 +60,12 @@ def role_of(value: object) -> str:
 
 def vote_of(value: object) -> str:
     """Return the name of the candidate voted for, or "" for no vote."""
-    return "" if str(value).lower() in NOBODY_SAID else str(value)
+    return "" if str(value).lower() in NO_VOTE else str(value)
 
 
 def type_of(value: object) -> str:
     """Return the paper's name for a logged message type. Raises ValueError."""
-    name = "".join(letter for letter in str(value).lower() if letter.isalpha())
+    name = "".join(character for character in str(value).lower() if character.isalpha())
     found = _TYPES.get(name) or _TYPES.get(name.removesuffix("args").removesuffix("request"))
     if found is None:
         advice = f"say what it means with a line in the pattern, such as: send {value} = AppendEntries"
@@ -73,7 +73,7 @@ def type_of(value: object) -> str:
     return found
 
 
-def is_said(value: object) -> bool:
+def is_true(value: object) -> bool:
     """Return whether a matched group or JSON field counts as true."""
     return value not in (False, "false", "")
 
@@ -86,8 +86,8 @@ VALUES: Final[dict[str, Callable[[Any], Any]]] = {
     "vote": vote_of,
     "commit": number_of,
     "applied": number_of,
-    "start": is_said,
-    "stop": is_said,
+    "start": is_true,
+    "stop": is_true,
 }
 """The parser for each scalar field of a log line."""
 

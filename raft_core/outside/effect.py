@@ -12,7 +12,7 @@ from raft_core.outside import program_messages
 from raft_core.outside.answer import Answer, Entry
 from raft_core.outside.moment import Trouble
 from raft_core.outside.player import Player
-from raft_core.outside.report import Report, silent_entry
+from raft_core.outside.report import Report, append_applied_entry
 from raft_core.outside.texts import UnknownCommandError, unpacked
 from raft_core.reaction import Answer as Reply
 from raft_core.role import FOLLOWER
@@ -23,7 +23,7 @@ STATE: Final = ("term", "role", "vote")
 
 
 def take_effect(player: Player, world: World, machine: Server, answer: Answer, cause: object, starts: bool) -> None:
-    """Apply an answer to the message or command `cause`. Raises ProgramError."""
+    """Apply an answer to the message or command `cause`. Raises `Trouble`."""
     if answer.error is not None:
         raise Trouble(f"the program found something wrong with itself: {answer.error}")
     if answer.write:
@@ -117,7 +117,7 @@ def _apply(player: Player, world: World, machine: Server, answer: Answer) -> Non
         entry = node.log.entry(first - 1) if node.log.base_index < first - 1 <= node.log.last_index else None
         for told in answer.apply:
             entry = texts.entry(entry, Entry(told.index, 0, told.command, told.servers))
-            silent_entry(node, told.index, entry)
+            append_applied_entry(node, told.index, entry)
     if not player.tells_commit and last > node.commit_index:
         world.events.append(happened.CommitAdvanced(node.id, node.commit_index, last))
         node.commit_index = last
@@ -132,7 +132,7 @@ def _apply(player: Player, world: World, machine: Server, answer: Answer) -> Non
 
 
 def _compare(player: Player, node: Node, told: Entry) -> None:
-    """Raise ProgramError unless an applied entry matches the log."""
+    """Raise `Trouble` unless an applied entry matches the log."""
     if told.index > node.log.last_index:
         raise Trouble(f"it applies index {told.index}, and its log ends at {node.log.last_index}")
     if told.index > node.log.base_index:

@@ -10,7 +10,7 @@ from raft_core.ids import ServerId
 from raft_core.outside.answer import Answer
 
 
-class Trouble(Exception):  # noqa: N818 - found in a program, and reported to its author
+class Trouble(Exception):  # noqa: N818
     """Raised when a program violates the protocol. `says` describes the violation to its author."""
 
     def __init__(self, says: str) -> None:
@@ -49,4 +49,4 @@ class Conversation(ABC):
 
     @abstractmethod
     def ask(self, server: ServerId, at: Moment | None, line: bytes) -> Moment:
-        """Send a line to a server's program in state `at`, or to a new one if `at` is None. Raises ProgramError."""
+        """Send a line to a server's program in state `at`, or to a new one if `at` is None. Raises `Trouble`."""

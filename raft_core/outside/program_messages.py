@@ -6,7 +6,7 @@ from raft_core.ids import SERVER_NAMES, ServerId
 from raft_core.messages import Message, ProgramMessage
 from raft_core.node import Node
 from raft_core.observe.message_matching import message_of
-from raft_core.observe.observation import Letter
+from raft_core.observe.observation import LoggedMessage
 
 UNDERSTOOD: Final = frozenset(
     {
@@ -43,7 +43,7 @@ COMMIT: Final = ("commit", "leaderCommit", "leader_commit")
 MATCH: Final = ("match", "matchIndex", "match_index")
 
 
-def letter_of(payload: object, source: ServerId, target: ServerId) -> Letter | None:
+def logged_message_of(payload: object, source: ServerId, target: ServerId) -> LoggedMessage | None:
     """Interpret a payload as a Raft message, or return None if it is not one."""
     if not isinstance(payload, dict) or payload.get("type") not in UNDERSTOOD:
         return None
@@ -51,7 +51,7 @@ def letter_of(payload: object, source: ServerId, target: ServerId) -> Letter | N
     granted = next((payload[name] for name in ACCEPTED if name in payload), None)
     if payload["type"] in ANSWERS and not isinstance(granted, bool):
         return None
-    return Letter(
+    return LoggedMessage(
         payload["type"],
         SERVER_NAMES[source],
         SERVER_NAMES[target],
@@ -67,7 +67,7 @@ def letter_of(payload: object, source: ServerId, target: ServerId) -> Letter | N
 
 def message(payload: object, source: ServerId, target: ServerId, sender: Node) -> Message:
     """Wrap a payload in a Raft message if it is understood, or else in an opaque `ProgramMessage`."""
-    letter = letter_of(payload, source, target)
+    letter = logged_message_of(payload, source, target)
     made = (
         message_of(letter, source, target, sender)
         if letter is not None

@@ -32,14 +32,14 @@ from raft_core.role import NEVER
 from raft_core.sim import chance
 from raft_core.sim.intervention.servers import stop
 from raft_core.sim.server import Server
-from raft_core.sim.starting import come_back, start_timers, wait_for_a_leader
+from raft_core.sim.starting import on_restart, on_start, start_timers
 from raft_core.sim.world import WRITE, ExternalCluster, World
 
 BY_HAND: Final[dict[object, str]] = {on_heartbeat_timer: "heartbeat", on_election_by_hand: "election"}
 PER_SERVER: Final = 1_000_000_000
 """The multiplier of the server ID in a write's queue key, as in `World`."""
 A_SECOND: Final = 1_000_000
-MOST_MESSAGES: Final = 5_000
+MAX_MESSAGES: Final = 5_000
 """The maximum number of messages per server and simulated second. Complete solutions sent up to 400."""
 FLOODS: Final = (
     "it sent more than {:,} messages within a second. The last one is {}. "
@@ -97,12 +97,12 @@ class ProgramServer(Player):
             self._take_effect(world, machine, moment, cause)
 
     def _count(self, world: World, moment: Moment) -> None:
-        """Raise ProgramError if the program floods the network, which would make the run endless."""
+        """Raise `Trouble` if the program floods the network, which would make the run endless."""
         if world.time_us - self.sent_since_us > A_SECOND:
             self.sent, self.sent_since_us = 0, world.time_us
         self.sent += len(moment.answer.send)
-        if self.sent > MOST_MESSAGES:
-            raise Trouble(FLOODS.format(MOST_MESSAGES, _encoded(moment.answer.send[-1][1])))
+        if self.sent > MAX_MESSAGES:
+            raise Trouble(FLOODS.format(MAX_MESSAGES, _encoded(moment.answer.send[-1][1])))
 
     def _told(
         self, world: World, machine: Server, handle: Callable[..., None], input_: object
@@ -128,7 +128,7 @@ class ProgramServer(Player):
         if handle is on_change and isinstance(input_, Change):
             voters = input_.applied_to(machine.node.configuration).voters
             return {"change": [SERVER_NAMES[server] for server in voters]}
-        return self._start(world, machine) if handle in (wait_for_a_leader, come_back) else None
+        return self._start(world, machine) if handle in (on_start, on_restart) else None
 
     def _snapshot(self, machine: Server) -> dict[str, object]:
         """Return a `snapshot` input with the serialized state machine, so that the program can compact its log."""

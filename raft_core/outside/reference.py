@@ -13,7 +13,7 @@ from raft_core.messages import AppendEntries, AppendEntriesReply, Carrier, Messa
 from raft_core.node import Node
 from raft_core.outside.moment import Moment
 from raft_core.outside.player import Player
-from raft_core.outside.program_messages import letter_of
+from raft_core.outside.program_messages import logged_message_of
 from raft_core.protocol import receive
 from raft_core.protocol.pre_votes import on_election_by_hand
 from raft_core.reaction import Reaction
@@ -124,7 +124,7 @@ def compare(
     player = world.server(after.id).external
     if not isinstance(player, Player) or "term" not in player.tells:
         return None
-    untold = _untold(player, before, cause)
+    uncheckable = _uncomparable(player, before, cause)
     listener = Listener()
     reaction = Reaction(before, RAFT, world.options, world.time_us, world.position, [], [], listener)
     if isinstance(cause, RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply):
@@ -134,7 +134,7 @@ def compare(
             before.role = _as_leader(before, match)
         about = f"received {cause.type_name} of term {cause.term} from {SERVER_NAMES[cause.source]}"
         receive(reaction, cause)
-    elif _stands(before, after, moment, cause):
+    elif _is_election_timeout(before, after, moment, cause):
         about = "had its election timer run out"
         on_election_by_hand(reaction, None)
     else:
@@ -142,20 +142,20 @@ def compare(
     mine = _state(after, cause, _sent(world.events))
     theirs = _state(before, cause, [*reaction.sends, *reaction.durable_sends])
     rows = [
-        Compared(name, _words(value), "" if name in untold else _words(theirs[name]))
+        Compared(name, _words(value), "" if name in uncheckable else _words(theirs[name]))
         for name, value in mine.items()
         if name in theirs
     ]
     return Comparison(about, rows, _once(listener.verdicts))
 
 
-def _untold(player: Player, node: Node, cause: object) -> set[str]:
+def _uncomparable(player: Player, node: Node, cause: object) -> set[str]:
     """Return the values that the reference cannot compute, because the program's reports or messages lack data.
 
     Log data is not required while all logs are empty.
     """
     names = {name for field, name in (("role", "role"), ("vote", "votedFor")) if field not in player.tells}
-    letter = letter_of(cause.payload, cause.source, cause.target) if isinstance(cause, Carrier) else None
+    letter = logged_message_of(cause.payload, cause.source, cause.target) if isinstance(cause, Carrier) else None
     if letter is None:
         return names
     if "vote" not in player.tells:
@@ -180,7 +180,7 @@ def _once(verdicts: Sequence[Verdict]) -> list[Verdict]:
     return list(told.values())
 
 
-def _stands(before: Node, after: Node, moment: Moment, cause: object) -> bool:
+def _is_election_timeout(before: Node, after: Node, moment: Moment, cause: object) -> bool:
     """Return whether the input is an election timeout at which Figure 2 starts an election."""
     if cause is not None or before.role.kind == LEADER or after.role.kind == PRE_CANDIDATE:
         return False

@@ -113,7 +113,7 @@ class Report(ObservedReaction):
         )
 
 
-def silent_entry(node: Node, index: int, entry: Entry) -> None:
+def append_applied_entry(node: Node, index: int, entry: Entry) -> None:
     """Append an applied entry for a program that does not report its log, since nothing else is known of it."""
     log = node.change_log()
     if index == log.last_index + 1:

@@ -10,7 +10,7 @@ from raft_core.machine import Command, Machine, Session
 from raft_core.outside import answer
 from raft_core.units import quoted
 
-LONGEST: Final = 60
+MAX_SHOWN_LENGTH: Final = 60
 
 
 class UnknownCommandError(LookupError):
@@ -44,7 +44,7 @@ class Texts:
         """Return the command for a text. Raises UnknownCommandError."""
         known = self._commands.get(text)
         if known is None:
-            shown = text if len(text) <= LONGEST else f"{text[: LONGEST - 3]}..."
+            shown = text if len(text) <= MAX_SHOWN_LENGTH else f"{text[: MAX_SHOWN_LENGTH - 3]}..."
             raise UnknownCommandError(f"a command that no client sent: {shown!r}")
         return known
 

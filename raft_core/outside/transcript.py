@@ -11,7 +11,7 @@ from raft_core.node import Node
 from raft_core.outside.account import Account
 from raft_core.outside.moment import Moment
 from raft_core.outside.player import Player
-from raft_core.outside.program_messages import letter_of
+from raft_core.outside.program_messages import logged_message_of
 from raft_core.outside.reference import Reference
 from raft_core.sim.server import Server
 from raft_core.sim.timeline import Branch, Timeline
@@ -27,7 +27,7 @@ class Transcript:
     """
 
     def __init__(self, reference: Reference) -> None:
-        self._referee = reference
+        self._reference = reference
         self._lines: list[dict[str, Any]] = []
         self._servers: list[str] = []
         self._started: set[str] = set()
@@ -72,13 +72,13 @@ class Transcript:
         for event in world.events:
             if isinstance(event, MessageSent) and event.message.source == machine.id:
                 self._sent[id(event.message)] = event.number, event.message
-                sent.append(self._letter(event.message, "to"))
+                sent.append(self._logged_message(event.message, "to"))
         if any(sent):
             line["send"] = [letter for letter in sent if letter]
-        if isinstance(cause, Carrier) and (received := self._letter(cause, "from")):
+        if isinstance(cause, Carrier) and (received := self._logged_message(cause, "from")):
             line["receive"] = received
-        self._referee.saw(world, before, machine, moment, cause)
-        line["note"] = Account(moment, self._referee.latest).document
+        self._reference.saw(world, before, machine, moment, cause)
+        line["note"] = Account(moment, self._reference.latest).document
         self._lines.append(line)
 
     def look(self, world: World) -> None:
@@ -98,9 +98,9 @@ class Transcript:
             for other in changed[name]:
                 self._cut[other] = self._cut.get(other, set()) ^ {name}
 
-    def _letter(self, message: Carrier, end: str) -> dict[str, Any]:
+    def _logged_message(self, message: Carrier, end: str) -> dict[str, Any]:
         """Return a message's log fields, or an empty dict if the message is opaque."""
-        letter = letter_of(message.payload, message.source, message.target)
+        letter = logged_message_of(message.payload, message.source, message.target)
         if letter is None:
             return {}
         told = {

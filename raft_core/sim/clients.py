@@ -47,7 +47,7 @@ def on_client_timer(world: World, name: str) -> None:
     _ask(world, client, operation, target)
 
 
-def give_answers(world: World) -> None:
+def deliver_answers(world: World) -> None:
     """Deliver the servers' responses to the clients, including responses to any follow-up requests."""
     while world.answers:
         answers = world.answers[:]

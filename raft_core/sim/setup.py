@@ -10,7 +10,7 @@ from raft_core.sim.intervention.clients import add_client
 from raft_core.sim.players import Players
 from raft_core.sim.server import Server
 from raft_core.sim.settings import Scenario, ServerStart
-from raft_core.sim.starting import wait_for_a_leader
+from raft_core.sim.starting import on_start
 from raft_core.sim.world import RulesFor, World
 from raft_core.snapshot import Snapshot
 
@@ -34,7 +34,7 @@ def initial_world(scenario: Scenario, rules_for: RulesFor, players: Players | No
         add_client(world, client.name, client.retry, client.timeout_us)
     for server in configuration.members:
         if world.server(server).up:
-            world.react(server, wait_for_a_leader, None)
+            world.react(server, on_start, None)
     return world
 
 

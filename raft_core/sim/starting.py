@@ -5,12 +5,12 @@ from raft_core.reaction import Reaction
 from raft_core.role import LEADER, Leader
 
 
-def wait_for_a_leader(reaction: Reaction, _: None) -> None:
+def on_start(reaction: Reaction, _: None) -> None:
     """Start the election timer of a new server (5.2)."""
     reaction.arm_election_timer()
 
 
-def come_back(reaction: Reaction, _: None) -> None:
+def on_restart(reaction: Reaction, _: None) -> None:
     """Start the election timer after a crash (5.2).
 
     With leader stickiness, the server assumes that it has just heard from a leader, because that leader's lease may

@@ -12,7 +12,7 @@ from raft_core.protocol.durability import on_write_completed
 from raft_core.protocol.leadership import on_heartbeat_timer, on_leader_timer
 from raft_core.protocol.pre_votes import on_election_by_hand, on_election_timer
 from raft_core.role import LEADER, NEVER, Leader
-from raft_core.sim.clients import give_answers, on_client_timer
+from raft_core.sim.clients import deliver_answers, on_client_timer
 from raft_core.sim.server import Flight, Server
 from raft_core.sim.world import CLIENT, MESSAGE, TIMER, WRITE, Happening, World
 
@@ -74,8 +74,8 @@ class Cause:
         return self.intervention.directive if self.intervention is not None else ""
 
 
-UNTOLD: Final = Cause(START, NOBODY, 0)
-UNTOLD_INTERVENTION: Final = Cause(BY_INTERVENTION, NOBODY, 0)
+UNRECORDED: Final = Cause(START, NOBODY, 0)
+UNRECORDED_INTERVENTION: Final = Cause(BY_INTERVENTION, NOBODY, 0)
 """Placeholder causes for worlds that do not record causes."""
 
 
@@ -161,7 +161,7 @@ def begin(world: World, time_us: int) -> None:
 def finish(world: World, cause: Cause) -> Step:
     """Deliver pending responses to the clients and return the completed step."""
     if world.answers:
-        give_answers(world)
+        deliver_answers(world)
     return Step(world.position, world.time_us, cause, world.events)
 
 
@@ -180,7 +180,7 @@ def arrive(world: World, flight: Flight) -> Cause:
         if world.is_recorded:
             world.events.append(MessageDelivered(number, message))
         world.react(server, receive, message)
-    return Cause(BY_MESSAGE, server, flight.sent_at_position, number, flight) if world.is_recorded else UNTOLD
+    return Cause(BY_MESSAGE, server, flight.sent_at_position, number, flight) if world.is_recorded else UNRECORDED
 
 
 def expire(world: World, server: ServerId) -> Cause:

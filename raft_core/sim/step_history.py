@@ -10,12 +10,12 @@ BLOCK: Final = 64
 
 
 class StepHistory(Sequence[Step]):
-    """A sequence of steps, indexed from 0. `take_again(start, stop)` recomputes discarded steps."""
+    """A sequence of steps, indexed from 0. `replay(start, stop)` recomputes discarded steps."""
 
-    __slots__ = ("_block", "_block_from", "_forgotten", "_kept", "_take_again")
+    __slots__ = ("_block", "_block_from", "_forgotten", "_kept", "_replay")
 
-    def __init__(self, take_again: Callable[[int, int], list[Step]], forgotten: int = 0) -> None:
-        self._take_again = take_again
+    def __init__(self, replay: Callable[[int, int], list[Step]], forgotten: int = 0) -> None:
+        self._replay = replay
         self._forgotten = forgotten
         self._kept: list[Step] = []
         self._block: list[Step] = []
@@ -53,7 +53,7 @@ class StepHistory(Sequence[Step]):
             raise IndexError(f"there are {len(self)} steps, and none has number {number}")
         if not 0 <= at - self._block_from < len(self._block):
             self._block_from = at - at % BLOCK
-            self._block = self._take_again(self._block_from, min(self._block_from + BLOCK, self._forgotten))
+            self._block = self._replay(self._block_from, min(self._block_from + BLOCK, self._forgotten))
         return self._block[at - self._block_from]
 
     def _between(self, numbers: slice) -> list[Step]:
@@ -62,5 +62,5 @@ class StepHistory(Sequence[Step]):
         if first <= start <= stop and stride == 1:
             return self._kept[start - first : stop - first]
         kept = self._kept[max(start - first, 0) : max(stop - first, 0)]
-        found = [*self._take_again(start, min(stop, first)), *kept] if start < min(stop, first) else kept
+        found = [*self._replay(start, min(stop, first)), *kept] if start < min(stop, first) else kept
         return found[::stride]

@@ -24,7 +24,9 @@ MAIN: Final = "main"
 KEEP: Final = 4_096
 KEEP_EVERY: Final = 64
 SAVE_EVERY: Final = 1_024
-LONGEST_SETTLE: Final = 10_000
+MAX_SETTLE_STEPS: Final = 10_000
+LONGEST_SETTLE: Final = MAX_SETTLE_STEPS
+"""A backwards-compatible alias of `MAX_SETTLE_STEPS`."""
 
 
 @dataclass(slots=True, frozen=True)
@@ -150,7 +152,7 @@ class Timeline:
         if self.edge(branch).is_settled():
             return
         record = Recorded(branch.last_position + 1, branch.now_us, None)
-        for taken in range(1, (LONGEST_SETTLE if count is None else count) + 1):
+        for taken in range(1, (MAX_SETTLE_STEPS if count is None else count) + 1):
             step = self._extend(branch, self.edge(branch), partial(settle_one, now_us=branch.now_us))
             branch.settled_from[step.position] = step.cause.settled_from_us
             is_settled = self.edge(branch).is_settled()
@@ -160,7 +162,7 @@ class Timeline:
             if is_settled:
                 return
         if count is None:
-            raise RuntimeError(f"settle did not come to rest within {LONGEST_SETTLE} steps")
+            raise RuntimeError(f"settle did not come to rest within {MAX_SETTLE_STEPS} steps")
 
     def fork(self, branch: Branch, position: int) -> Branch:
         """Create a branch that shares history up to `position`. Raises IndexError if that is out of range."""
@@ -170,7 +172,7 @@ class Timeline:
         while position < origin.fork_position and origin.parent is not None:
             origin = origin.parent
         world = self.world(origin, position)
-        identity = _letter(len(self.branches) - 1)
+        identity = _branch_id(len(self.branches) - 1)
         return self._begin(identity, origin, world)
 
     # Reading the history.
@@ -215,7 +217,7 @@ class Timeline:
         while position < branch.fork_position and branch.parent is not None:
             branch = branch.parent
         kept = branch.worlds.get(position)
-        return kept if kept is not None else self._run_again(branch, position)
+        return kept if kept is not None else self._recompute_world(branch, position)
 
     def stretch(self, branch: Branch, first: int, last: int) -> tuple[list[World], list[Step]]:
         """Return the worlds at positions `first` to `last`, and the steps between them.
@@ -228,7 +230,7 @@ class Timeline:
         worlds, steps = [self.world(branch, first)], []
         for _ in range(first, last):
             world = worlds[-1].copy()
-            steps.append(self._take_again(branch, world))
+            steps.append(self._replay(branch, world))
             worlds.append(world)
         return worlds, steps
 
@@ -239,7 +241,7 @@ class Timeline:
         world = self.world(branch, position - 1).copy()
         world.listener = self._listener
         self._listener.begin()
-        self._take_again(branch, world)
+        self._replay(branch, world)
         return self._listener.verdicts
 
     def again(self, branch: Branch) -> Iterator[tuple[World, World]]:
@@ -247,7 +249,7 @@ class Timeline:
         world = self.start
         for _ in range(branch.last_position):
             before, world = world, world.copy()
-            self._take_again(branch, world)
+            self._replay(branch, world)
             yield before, world
 
     def edge(self, branch: Branch) -> World:
@@ -258,24 +260,24 @@ class Timeline:
         """Create a branch that starts at `world`. `parent` is None for the main branch."""
         position = world.position
 
-        def take_again(first: int, until: int) -> list[Step]:
+        def replay(first: int, until: int) -> list[Step]:
             copy = self.world(branch, position + first).copy()
-            return [self._take_again(branch, copy) for _ in range(first, until)]
+            return [self._replay(branch, copy) for _ in range(first, until)]
 
         branch = Branch(
-            identity, identity, parent, position, world.time_us, position, StepHistory(take_again), {position: world}
+            identity, identity, parent, position, world.time_us, position, StepHistory(replay), {position: world}
         )
         self.branches[identity] = branch
         return branch
 
-    def _run_again(self, branch: Branch, position: int) -> World:
+    def _recompute_world(self, branch: Branch, position: int) -> World:
         """Recompute a discarded world by replaying from the nearest earlier cached one."""
         nearest = position - position % KEEP_EVERY
         if nearest not in branch.worlds:
             nearest = max(kept for kept in branch.worlds if kept <= position)
         world = branch.worlds[nearest].copy()
         while world.position < position:
-            self._take_again(branch, world)
+            self._replay(branch, world)
             if world.position % KEEP_EVERY == 0:
                 # Checkpoints contain few worlds. Cache this one, since nearby positions are usually requested next.
                 branch.worlds[world.position] = world
@@ -283,7 +285,7 @@ class Timeline:
         return world
 
     @staticmethod
-    def _take_again(branch: Branch, world: World) -> Step:
+    def _replay(branch: Branch, world: World) -> Step:
         """Replay in place the branch's step that follows `world`."""
         position = world.position + 1
         while position <= branch.fork_position and branch.parent is not None:
@@ -343,7 +345,7 @@ class Lineage(Sequence[Step]):
         return step
 
 
-def _letter(number: int) -> str:
+def _branch_id(number: int) -> str:
     """Return the branch ID for a zero-based number: A, B, ... Z, AA, AB and so on."""
     letters = ""
     number += 1

@@ -1,4 +1,4 @@
-"""`orbital-raft check-history`: exit codes, bad input with its line, and the smallest part that shows the harm."""
+"""Tests for `orbital-raft check-history`: exit codes, input errors and minimal counterexamples."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 from app.cli import main
 from app.cli.client_history import EXAMPLES, BadLineError, read_history
 from raft_core.check import PENDING, Call, linearizable
-from raft_core.check.history import meaning
+from raft_core.check.history import apply_command
 from raft_core.check.window import smallest_window
 from raft_core.check.witness import follows_log
 from raft_core.log import COMMAND, Entry, Log
@@ -35,11 +35,11 @@ def check(tmp_path: Path, lines: list[dict[str, Any]], *options: str) -> int:
     return main(["check-history", str(path), *options])
 
 
-def test_an_empty_file_is_linearizable(tmp_path: Path) -> None:
+def test_empty_file_is_linearizable(tmp_path: Path) -> None:
     assert check(tmp_path, []) == 0
 
 
-def test_a_read_of_what_was_written_is_linearizable(tmp_path: Path) -> None:
+def test_read_of_written_value_is_linearizable(tmp_path: Path) -> None:
     assert check(tmp_path, [put("1", 0, 5), get("1", 6, 7)]) == 0
 
 
@@ -53,13 +53,11 @@ def test_values_keep_their_type(tmp_path: Path) -> None:
     assert check(tmp_path, [put(1, 0, 5), get("1", 6, 7)]) == 1
 
 
-def test_after_an_unknown_outcome_a_client_may_go_on(tmp_path: Path) -> None:
+def test_client_may_continue_after_unknown_outcome(tmp_path: Path) -> None:
     assert check(tmp_path, [put("1", 0, None), put("2", 3, 4), get("2", 5, 6), get("1", 7, 8)]) == 0
 
 
-def test_what_is_not_linearizable_is_shown_in_its_smallest_part(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_violation_is_shown_as_minimal_counterexample(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     lines = [put("1", 0, 1), get("1", 2, 3), put("2", 4, 5), get("2", 6, 7), get("1", 8, 9, "c3"), put("3", 10, 11)]
     assert check(tmp_path, lines) == 1
     shown = capsys.readouterr().out
@@ -68,8 +66,8 @@ def test_what_is_not_linearizable_is_shown_in_its_smallest_part(
     assert "c3" in shown
 
 
-def test_too_little_time_gives_no_answer(tmp_path: Path) -> None:
-    # Writes that may all have happened, in any order, and a read that none of them explains.
+def test_time_limit_exits_with_status_3(tmp_path: Path) -> None:
+    # Many pending writes that could have run in any order, and a read that no order explains.
     lost = [{**put(str(number), 0, None, f"c{number}"), "op": "append"} for number in range(1, 24)]
     first = put("0", 0, 1, "c98")
     assert check(tmp_path, [first, *lost, get("nothing", 5, 6, "c99")], "--seconds", "0.2") == 3
@@ -103,7 +101,7 @@ def test_too_little_time_gives_no_answer(tmp_path: Path) -> None:
         ('{"client":"c1","op":"append","key":"x","value":3,"invoke_us":1}', "expected a string"),
     ],
 )
-def test_bad_input_names_its_line_and_what_is_legal(
+def test_invalid_line_is_reported_with_number_and_expected_format(
     tmp_path: Path, capsys: pytest.CaptureFixture[str], line: str, legal: str
 ) -> None:
     path = tmp_path / "history.jsonl"
@@ -117,44 +115,44 @@ def test_bad_input_names_its_line_and_what_is_legal(
         assert correct.command.op == "get"
 
 
-def test_a_client_does_one_thing_at_a_time() -> None:
+def test_overlapping_operations_of_one_client_are_rejected() -> None:
     says = r'^3: c1 begins this at 3 us, and what it does in line 1 ends at 5 us; .* such as "client":"c1-2"$'
     with pytest.raises(BadLineError, match=says):
         read_history("\n\n".join(json.dumps(line) for line in [put("1", 0, 5), put("2", 3, 8)]))
 
 
-def test_the_examples_are_one_linearizable_history_and_those_of_the_manual() -> None:
+def test_examples_are_linearizable_and_match_the_docs() -> None:
     assert linearizable(read_history("\n".join(EXAMPLES.values()))) == "yes"
     manual = (Path(__file__).parents[2] / "docs" / "exploring.md").read_text(encoding="utf-8")
     assert "\n".join(EXAMPLES.values()) in manual
 
 
-def test_names_may_be_written_as_go_writes_them_and_times_as_python_does() -> None:
+def test_capitalized_keys_and_float_times_are_accepted() -> None:
     go = json.dumps({"Client": "c1", "Op": "Put", "Key": "x", "Value": "1", "Invoke_us": 0.0, "Complete_us": 1e0})
     (call,) = read_history(go)
     assert (call.command.op, call.command.value, call.invoked, call.completed) == ("put", "1", 0, 1)
 
 
-def test_only_the_end_of_a_line_ends_a_line() -> None:
+def test_unicode_line_separators_do_not_split_lines() -> None:
     (call,) = read_history(json.dumps(put("a\u2028b\x85", 0, 1), ensure_ascii=False))
     assert call.command.value == "a\u2028b\x85"
 
 
-def test_a_history_does_not_command_the_terminal(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_terminal_control_characters_are_escaped(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert check(tmp_path, [put("1", 0, 1), get("\x1b[2J", 2, 3)]) == 1
     shown = capsys.readouterr().out
     assert "\\u001b[2J" in shown
     assert "\x1b" not in shown
 
 
-def test_a_file_that_is_not_there(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_missing_file_exits_with_status_2(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["check-history", str(tmp_path / "none.jsonl")]) == 2
     assert "cannot read" in capsys.readouterr().err
 
 
 @st.composite
 def histories(draw: st.DrawFn) -> tuple[list[Call], Log]:
-    """A log that was executed in order, and what its clients saw; at times a result is made up."""
+    """Generate a committed log and its client history, with some read results corrupted."""
     log, calls, value = Log(), [], None
     serials = count(1)
     for index in range(1, draw(st.integers(1, 7)) + 1):
@@ -164,7 +162,7 @@ def histories(draw: st.DrawFn) -> tuple[list[Call], Log]:
             op, "x", None if op in ("delete", "get") else word, "a" if op == "cas" else None, "c1", next(serials)
         )
         log.append(Entry(1, COMMAND, command))
-        value, result = meaning(command, value)
+        value, result = apply_command(command, value)
         begin = draw(st.integers(max(0, 10 * index - 25), 10 * index))
         end = draw(st.integers(10 * index, 10 * index + 25) | st.just(PENDING))
         if op == "get" and draw(st.booleans()) and end != PENDING:
@@ -176,7 +174,7 @@ def histories(draw: st.DrawFn) -> tuple[list[Call], Log]:
 @pytest.mark.slow
 @given(histories())
 @settings(deadline=None, max_examples=400)
-def test_what_the_log_explains_is_linearizable(found: tuple[list[Call], Log]) -> None:
+def test_history_that_follows_the_log_is_linearizable(found: tuple[list[Call], Log]) -> None:
     calls, log = found
     if follows_log(calls, log):
         assert linearizable(calls) == "yes"
@@ -185,7 +183,7 @@ def test_what_the_log_explains_is_linearizable(found: tuple[list[Call], Log]) ->
 @pytest.mark.slow
 @given(histories())
 @settings(deadline=None, max_examples=200)
-def test_the_smallest_part_is_not_linearizable_and_every_read_of_it_counts(found: tuple[list[Call], Log]) -> None:
+def test_counterexample_is_not_linearizable_and_needs_every_read(found: tuple[list[Call], Log]) -> None:
     calls, _ = found
     if linearizable(calls) == "no":
         window = smallest_window(calls)
@@ -195,7 +193,7 @@ def test_the_smallest_part_is_not_linearizable_and_every_read_of_it_counts(found
                 assert linearizable([other for other in window if other is not call]) == "yes"
 
 
-def test_an_honest_log_explains_its_history() -> None:
+def test_follows_log_accepts_only_matching_histories() -> None:
     log = Log()
     first, second = Command("put", "x", "1", None, "c1", 1), Command("put", "x", "2", None, "c2", 1)
     for command in (first, second):
@@ -203,6 +201,6 @@ def test_an_honest_log_explains_its_history() -> None:
     read = Command("get", "x", None, None, "c3", 1)
     calls = [Call("c1", first, 0, 2, None, 1), Call("c2", second, 1, 4, None, 2), Call("c3", read, 5, 6, "2", 2)]
     assert follows_log(calls, log)
-    # A read that was over before the write began cannot have seen it.
+    # A read that completed before the write began cannot have seen it.
     assert not follows_log([*calls[:2], Call("c3", read, 0, 0, "2", 2)], log)
     assert not follows_log([*calls[:2], Call("c3", read, 5, 6, "1", 1)], log)

@@ -1,4 +1,4 @@
-"""What the checkers say, that they say it once, and that they see the same in every kind of run."""
+"""Tests for the text of findings, their deduplication, and their consistency across ways of running."""
 
 from __future__ import annotations
 
@@ -68,7 +68,7 @@ WORDS: Final = {
     ),
     "linearizability": ("calls_unknown_refused", "No order of the operations on x explains c2's get x = 1."),
 }
-"""For each property a variant whose script breaks it, and the sentence that says so."""
+"""For each property, a variant whose script violates it, and the expected message."""
 
 
 def findings_of(name: str) -> list[Finding]:
@@ -77,7 +77,7 @@ def findings_of(name: str) -> list[Finding]:
 
 
 @pytest.mark.parametrize("name", WORDS)
-def test_a_finding_is_a_sentence_with_the_numbers(name: str) -> None:
+def test_finding_has_message_position_and_sorted_servers(name: str) -> None:
     variant, sentence = WORDS[name]
     finding = next(finding for finding in findings_of(variant) if finding.property == name)
     assert finding.says == sentence
@@ -85,25 +85,25 @@ def test_a_finding_is_a_sentence_with_the_numbers(name: str) -> None:
     assert finding.servers == tuple(sorted(finding.servers))
 
 
-def test_every_property_that_a_checker_watches_can_break() -> None:
-    # How programs that play the servers can go wrong is shown in tests/own_raft.
+def test_every_safety_property_has_a_violating_variant() -> None:
+    # tests/own_raft covers the `program` property.
     watched = set(PROPERTIES) - {"liveness", "program"}
     assert set(WORDS) == watched
 
 
 @pytest.mark.parametrize("variant", VARIANTS)
-def test_a_property_is_found_once_for_the_same_servers(variant: str) -> None:
+def test_property_is_reported_once_per_set_of_servers(variant: str) -> None:
     about = [(finding.property, finding.servers) for finding in findings_of(variant)]
     assert len(about) == len(set(about))
 
 
 def in_place(seed: int, variant: str) -> list[Finding]:
-    """The findings of a schedule, by the explorer."""
+    """Return the findings of a schedule as the explorer runs it, changing one world in place."""
     return list(run_schedule(seed, (variant,)).findings)
 
 
 def recorded(seed: int, variant: str) -> tuple[Session, list[Finding]]:
-    """The same schedule as a recording with kept worlds, from its deeds alone."""
+    """Replay the schedule's interventions in a session, which keeps its worlds, and return the findings."""
     outcome = run_schedule(seed, (variant,))
     session = Session(outcome.scenario)
     branch = session.main
@@ -119,12 +119,12 @@ def recorded(seed: int, variant: str) -> tuple[Session, list[Finding]]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("variant", ["votes_twice", "ack_before_fsync", "match_when_sent", "forgets_sessions"])
-def test_kept_worlds_and_worlds_changed_in_place_show_the_same(variant: str) -> None:
+def test_session_and_explorer_report_the_same_findings(variant: str) -> None:
     for seed in range(12):
         assert recorded(seed, variant)[1] == in_place(seed, variant)
 
 
-def test_checks_that_were_copied_go_on_as_if_nothing_had_happened() -> None:
+def test_copied_checks_continue_like_the_original() -> None:
     outcome = run_schedule(7, ("loses_log_tail",), steps=150)
     world = initial_world(outcome.scenario, rules_for)
     checks = Checks(world)
@@ -148,18 +148,18 @@ def test_checks_that_were_copied_go_on_as_if_nothing_had_happened() -> None:
         assert each.linearizable == checks.linearizable
 
 
-def test_a_copy_keeps_its_findings_to_itself() -> None:
+def test_fork_before_a_violation_has_no_findings() -> None:
     script = parse((SCRIPTS / "votes_twice.raft").read_text(encoding="utf-8"), "votes_twice")
     outcome = run(script)
     session, last = outcome.session, outcome.branch.last_position
     broken = session.checks(outcome.branch).findings[0].position
-    twig = session.fork(outcome.branch, broken - 1)
-    assert session.checks(twig).findings == []
+    new_branch = session.fork(outcome.branch, broken - 1)
+    assert session.checks(new_branch).findings == []
     assert session.findings(outcome.branch, broken - 1) == []
     assert session.findings(outcome.branch, last) == session.checks(outcome.branch).findings
 
 
-def test_a_wiped_server_may_vote_again_and_the_cluster_as_a_whole_is_still_watched() -> None:
+def test_wiped_server_may_vote_again_but_election_safety_is_still_checked() -> None:
     text = """
         cluster S1 S2 S3 network=manual timers=manual fsync=0us
         timeout S1
@@ -177,7 +177,7 @@ def test_a_wiped_server_may_vote_again_and_the_cluster_as_a_whole_is_still_watch
     assert run(parse(text)).passed
 
 
-def test_what_is_committed_at_the_start_is_known() -> None:
+def test_initially_committed_entries_are_known() -> None:
     text = """
         cluster S1 S2 S3
         server S1 term=2 log=1,2 commit=2
@@ -190,7 +190,7 @@ def test_what_is_committed_at_the_start_is_known() -> None:
     assert outcome.session.checks(outcome.branch).linearizable == "yes"
 
 
-def test_checks_of_one_seed_are_the_same_twice() -> None:
+def test_same_seed_gives_the_same_findings() -> None:
     first, second = (run_schedule(3, ("votes_twice",)) for _ in range(2))
     assert (first.findings, first.steps, first.deeds) == (second.findings, second.steps, second.deeds)
     assert replace(first.scenario) == second.scenario

@@ -1,4 +1,4 @@
-"""Linearizability: known histories, and random ones against a search by hand and against the growing frontier."""
+"""Linearizability tests: known histories, and random ones compared with a brute-force search."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from raft_core.check import PENDING, Call, linearizable
-from raft_core.check.history import meaning
+from raft_core.check.history import apply_command
 from raft_core.check.linearizability_search import UNTOUCHED
 from raft_core.check.window import smallest_window
 from raft_core.machine import Command, Result
@@ -28,16 +28,16 @@ def call(
     return Call("c1", Command(op, key, value, expected), invoked, completed, result)
 
 
-def test_nothing_happened() -> None:
+def test_empty_history_is_linearizable() -> None:
     assert linearizable([]) == "yes"
 
 
-def test_a_read_after_a_write_sees_it() -> None:
+def test_read_after_write_sees_the_new_value() -> None:
     assert linearizable([call("put", "1", 0, 1), call("get", None, 2, 3, "1")]) == "yes"
     assert linearizable([call("put", "1", 0, 1), call("get", None, 2, 3, None)]) == "no"
 
 
-def test_a_read_during_a_write_may_see_either() -> None:
+def test_read_during_write_may_see_either_value() -> None:
     for seen in (None, "1"):
         assert linearizable([call("put", "1", 0, 5), call("get", None, 2, 3, seen)]) == "yes"
 
@@ -46,43 +46,43 @@ def test_equal_times_are_concurrent() -> None:
     assert linearizable([call("put", "1", 0, 2), call("get", None, 2, 3, None)]) == "yes"
 
 
-def test_what_was_read_once_stays_read() -> None:
+def test_later_read_cannot_see_an_older_value() -> None:
     history = [call("put", "1", 0, 9), call("get", None, 1, 2, "1"), call("get", None, 3, 4, None)]
     assert linearizable(history) == "no"
 
 
-def test_an_unknown_outcome_may_take_effect_late_or_never() -> None:
+def test_unknown_outcome_may_take_effect_late_or_never() -> None:
     lost = call("put", "1", 0, PENDING)
     assert linearizable([lost]) == "yes"
     assert linearizable([lost, call("get", None, 5, 6, None), call("get", None, 7, 8, "1")]) == "yes"
     assert linearizable([lost, call("get", None, 5, 6, "1"), call("get", None, 7, 8, None)]) == "no"
 
 
-def test_a_command_executed_twice_shows() -> None:
+def test_duplicate_execution_is_detected() -> None:
     assert linearizable([call("append", "a", 0, 1), call("get", None, 2, 3, "aa")]) == "no"
 
 
-def test_compare_and_set_tells_what_it_saw() -> None:
+def test_compare_and_set_result_must_match_the_value() -> None:
     first = call("put", "1", 0, 1)
     assert linearizable([first, call("cas", "2", 2, 3, True, expected="1"), call("get", None, 4, 5, "2")]) == "yes"
     assert linearizable([first, call("cas", "2", 2, 3, True, expected="0")]) == "no"
     assert linearizable([first, call("cas", "2", 2, 3, False, expected="0"), call("get", None, 4, 5, "1")]) == "yes"
 
 
-def test_keys_are_independent_and_may_hold_something_at_first() -> None:
+def test_keys_are_independent_and_may_have_initial_values() -> None:
     reads = [call("get", None, 0, 1, "old"), call("get", None, 2, 3, None, key="y")]
     assert linearizable(reads, {"x": "old"}) == "yes"
     assert linearizable(reads) == "no"
 
 
-def test_a_search_that_takes_too_long_says_so() -> None:
+def test_exhausted_or_stopped_search_returns_unknown() -> None:
     crowd = [call("append", str(number), 0, 100) for number in range(12)]
     history = [call("put", "0", 0, 100), *crowd, call("get", None, 200, 201, "impossible")]
     assert linearizable(history, budget=500) == "unknown"
     assert linearizable(history, stop=lambda: True) == "unknown"
 
 
-def test_ten_thousand_operations_take_no_time() -> None:
+def test_ten_thousand_sequential_operations_are_checked() -> None:
     history = []
     for number in range(5_000):
         history += [call("put", str(number), 4 * number, 4 * number + 1)]
@@ -91,22 +91,22 @@ def test_ten_thousand_operations_take_no_time() -> None:
 
 
 def crowded(writes: str) -> list[Call]:
-    """A thousand operations of twenty clients on one key. Each takes effect at its place in the list."""
+    """Return a linearizable history of 1,000 overlapping operations by twenty clients on one key."""
     value, history = None, []
     for place in range(1_000):
-        # The twenty overlap, and each client is done before it asks again.
+        # About twenty operations overlap at any time.
         begin, end = 10 * place - 7 * (place % 13), 10 * place + 9 * (place % 11)
         if place % 2:
             history.append(call("get", None, begin, end, value))
         else:
             command = Command(writes, "x", f"{place % 17},")
-            value = meaning(command, value)[0]
+            value = apply_command(command, value)[0]
             history.append(call(writes, command.value, begin, end))
     return history
 
 
 @pytest.mark.parametrize("writes", ["put", "append"])
-def test_twenty_clients_at_one_key_are_no_trouble(writes: str) -> None:
+def test_twenty_clients_on_one_key_stay_within_budget(writes: str) -> None:
     history = crowded(writes)
     assert linearizable(history, budget=20_000) == "yes"
     impossible = call("get", None, 2_000, 2_001, "no")
@@ -117,7 +117,7 @@ def test_twenty_clients_at_one_key_are_no_trouble(writes: str) -> None:
 
 @st.composite
 def histories(draw: st.DrawFn) -> list[Call]:
-    """Up to six operations on one key, with small values, so that about half of the histories are linearizable."""
+    """Generate up to six operations on one key, with so few values that about half the histories are linearizable."""
     calls = []
     for _ in range(draw(st.integers(1, 6))):
         op = draw(st.sampled_from(["put", "append", "delete", "cas", "get", "get"]))
@@ -134,8 +134,8 @@ def histories(draw: st.DrawFn) -> list[Call]:
     return calls
 
 
-def by_hand(calls: Sequence[Call]) -> bool:
-    """Every order of every choice of the pending operations, tried one after the other."""
+def brute_force(calls: Sequence[Call]) -> bool:
+    """Test linearizability by trying every order of every subset of the pending operations."""
     pending = [one for one in calls if one.completed == PENDING]
     done = [one for one in calls if one.completed != PENDING]
     for chosen in range(2 ** len(pending)):
@@ -150,60 +150,60 @@ def explains(order: Sequence[Call]) -> bool:
     for place, one in enumerate(order):
         if any(later.completed != PENDING and later.completed < one.invoked for later in order[place + 1 :]):
             return False
-        value, result = meaning(one.command, value)
+        value, result = apply_command(one.command, value)
         if one.completed != PENDING and result != one.result:
             return False
     return True
 
 
-def as_it_grows(calls: Sequence[Call]) -> str:
-    """The verdict of the frontier, which hears of invocations before completions of the same time."""
+def incremental_verdict(calls: Sequence[Call]) -> str:
+    """Return the verdict of the incremental search, feeding it invocations before completions of the same time."""
     events = [(one.invoked, 0, number) for number, one in enumerate(calls)]
     for number, one in enumerate(calls):
-        # Of those that never complete, every other one is given up at some time.
+        # Every second operation that never completes times out.
         if one.completed != PENDING or number % 2:
             events.append((one.invoked + 3 if one.completed == PENDING else one.completed, 1, number))
-    frontier = UNTOUCHED
+    search = UNTOUCHED
     for _, is_end, number in sorted(events):
         one = calls[number]
         if not is_end:
-            frontier = frontier.invoked(number, one.command)
+            search = search.invoked(number, one.command)
         elif one.completed == PENDING:
-            frontier = frontier.given_up(number)
+            search = search.given_up(number)
         else:
-            frontier = frontier.completed(number, one.result)
-    return frontier.verdict
+            search = search.completed(number, one.result)
+    return search.verdict
 
 
 @pytest.mark.slow
 @settings(max_examples=300)
 @given(histories())
 @example([call("put", "a", 0, PENDING), call("get", None, 1, 1, "a"), call("get", None, 1, 2, None)])
-def test_both_ways_agree_with_a_search_by_hand(calls: list[Call]) -> None:
-    expected = "yes" if by_hand(calls) else "no"
+def test_both_searches_agree_with_brute_force(calls: list[Call]) -> None:
+    expected = "yes" if brute_force(calls) else "no"
     assert linearizable(calls) == expected
-    assert as_it_grows(calls) == expected
+    assert incremental_verdict(calls) == expected
 
 
-def test_a_refused_operation_did_not_happen() -> None:
+def test_refused_operation_has_no_effect() -> None:
     refused = UNTOUCHED.invoked(1, Command("put", "x", "1")).invoked(2, Command("get", "x"))
     assert refused.refused(1).completed(2, None).verdict == "yes"
     assert refused.refused(1).completed(2, "1").verdict == "no"
     assert refused.completed(2, "1").refused(1).verdict == "no"
 
 
-def test_writes_that_nobody_heard_of_again_cost_little() -> None:
-    frontier = UNTOUCHED
+def test_many_abandoned_writes_stay_within_the_limit() -> None:
+    search = UNTOUCHED
     for number in range(200):
-        frontier = frontier.invoked(number, Command("put", "x", str(number))).given_up(number)
-    frontier = frontier.invoked(200, Command("get", "x")).completed(200, "17")
-    frontier = frontier.invoked(201, Command("get", "x")).completed(201, "17")
-    assert frontier.verdict == "yes"
-    assert frontier.invoked(202, Command("get", "x")).completed(202, "none of them").verdict == "no"
+        search = search.invoked(number, Command("put", "x", str(number))).given_up(number)
+    search = search.invoked(200, Command("get", "x")).completed(200, "17")
+    search = search.invoked(201, Command("get", "x")).completed(201, "17")
+    assert search.verdict == "yes"
+    assert search.invoked(202, Command("get", "x")).completed(202, "none of them").verdict == "no"
 
 
-def test_a_frontier_that_grows_too_wide_says_so() -> None:
-    frontier = UNTOUCHED.invoked(0, Command("get", "x"))
+def test_too_many_possibilities_return_unknown() -> None:
+    search = UNTOUCHED.invoked(0, Command("get", "x"))
     for number in range(1, 14):
-        frontier = frontier.invoked(number, Command("append", "x", str(number)))
-    assert frontier.completed(0, "impossible").verdict == "unknown"
+        search = search.invoked(number, Command("append", "x", str(number)))
+    assert search.completed(0, "impossible").verdict == "unknown"

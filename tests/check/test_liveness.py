@@ -1,4 +1,4 @@
-"""Bounded liveness: a calm cluster gets on in time, one that is disturbed is owed nothing, and verdicts say which."""
+"""Tests for bounded liveness: an undisturbed cluster must make progress in time, and a disturbed one need not."""
 
 from __future__ import annotations
 
@@ -32,14 +32,14 @@ def verdicts(text: str) -> dict[str, str]:
 
 
 def run_under(rules: Rules, text: str, until_s: int) -> tuple[World, Checks]:
-    """A cluster under rules of its own, left alone."""
+    """Run a cluster with custom rules and no interventions."""
     world = initial_world(parse(text).scenario, lambda _: rules)
     checks = Checks(world)
-    go_on(world, checks, until_s)
+    run_until(world, checks, until_s)
     return world, checks
 
 
-def go_on(world: World, checks: Checks, until_s: int) -> None:
+def run_until(world: World, checks: Checks, until_s: int) -> None:
     while world.next_us() <= until_s * 1_000_000:
         checks.fold(world, happen(world))
 
@@ -49,7 +49,7 @@ def liveness(checks: Checks) -> list[Finding]:
 
 
 def silenced(rule: Judgement[A, B]) -> Judgement[A, B]:
-    """A judgement whose last clause always says no."""
+    """Return the rule with its last clause replaced by one that always fails."""
     never: Clause[A, B] = Clause(rule.clauses[-1].name, "5.2", "", lambda one, other: False, "", "")
     return with_clause(rule, never)
 
@@ -59,7 +59,7 @@ NOBODY_COMMITS: Final = replace(RAFT, may_commit=silenced(RAFT.may_commit))
 
 
 @pytest.mark.parametrize("preset", TIMINGS)
-def test_with_every_preset_a_cluster_left_alone_elects_and_commits(preset: str) -> None:
+def test_undisturbed_cluster_elects_and_commits_with_every_preset(preset: str) -> None:
     text = f"cluster S1 S2 S3 S4 S5 timing={preset}\nrun until leader != none\nclient c1 put x 1\nrun 30s"
     assert verdicts(text) == {"L-1": "held", "L-2": "held", "L-3": NEVER_HELD}
 
@@ -79,16 +79,16 @@ def test_with_every_preset_a_cluster_left_alone_elects_and_commits(preset: str) 
         "pause S1\npause S2\npause S3",
     ],
 )
-def test_nothing_is_owed_to_a_cluster_that_is_not_left_alone(disturbance: str) -> None:
+def test_premise_never_holds_for_a_disturbed_cluster(disturbance: str) -> None:
     assert set(verdicts(f"cluster S1 S2 S3 S4 S5\n{disturbance}\nrun 60s").values()) == {NEVER_HELD}
 
 
-def test_a_majority_that_hears_itself_is_enough() -> None:
+def test_connected_majority_satisfies_the_premise() -> None:
     assert verdicts("cluster S1 S2 S3 S4 S5\ncrash S4\npartition S1 S2 S3 | S5\nrun 5s")["L-1"] == "held"
 
 
-def test_a_server_outside_that_may_disturb_voids_the_premise_and_pre_votes_restore_it() -> None:
-    # S5 hears only S1, and stands for election again and again (dissertation 4.2.3).
+def test_disruptive_server_voids_the_premise_unless_pre_vote_is_on() -> None:
+    # S5 can only reach S1, and keeps starting elections (dissertation 4.2.3).
     partial = "cut S5-S2\ncut S5-S3\ncut S5-S4\nrun 20s"
     assert verdicts(f"cluster S1 S2 S3 S4 S5\n{partial}")["L-1"] == NEVER_HELD
     settled = "pre_vote=on check_quorum=on leader_stickiness=on"
@@ -96,14 +96,14 @@ def test_a_server_outside_that_may_disturb_voids_the_premise_and_pre_votes_resto
 
 
 @pytest.mark.slow
-def test_where_only_one_server_reaches_a_majority_pre_votes_and_check_quorum_find_it() -> None:
+def test_star_topology_elects_a_leader_with_pre_vote_and_check_quorum() -> None:
     star = "\n".join(f"cut S{one}-S{other}" for one in range(2, 6) for other in range(one + 1, 6))
     held = verdicts(f"cluster S1 S2 S3 S4 S5 pre_vote=on check_quorum=on\n{star}\nrun 60s")
     assert held == {"L-1": NEVER_HELD, "L-2": NEVER_HELD, "L-3": "held"}
     assert set(verdicts(f"cluster S1 S2 S3 S4 S5\n{star}\nrun 60s").values()) == {NEVER_HELD}
 
 
-def test_a_group_that_cannot_elect_is_a_finding_with_its_numbers() -> None:
+def test_failure_to_elect_is_reported_with_its_times() -> None:
     _, checks = run_under(NOBODY_WINS, "cluster S1 S2 S3", until_s=40)
     assert checks.liveness["L-1"] == "violated"
     assert [finding.says for finding in liveness(checks)] == [
@@ -112,25 +112,25 @@ def test_a_group_that_cannot_elect_is_a_finding_with_its_numbers() -> None:
     assert liveness(checks)[0].servers == (1, 2, 3)
 
 
-def test_a_fault_begins_the_wait_anew() -> None:
-    # Nobody can win; but every fifteen seconds somebody crashes or returns, so nobody was left alone for long enough.
+def test_fault_restarts_the_deadline() -> None:
+    # No candidate can win, but a crash or restart every 15 seconds keeps resetting the deadline.
     world, checks = run_under(NOBODY_WINS, "cluster S1 S2 S3 S4 S5", until_s=15)
     for beat, act in enumerate((Crash(5), Restart(5)) * 4, 2):
         checks.fold(world, carry_out(world, act, world.time_us))
-        go_on(world, checks, until_s=15 * beat)
+        run_until(world, checks, until_s=15 * beat)
     assert not liveness(checks)
-    go_on(world, checks, until_s=15 * 11)
+    run_until(world, checks, until_s=15 * 11)
     assert len(liveness(checks)) == 1
 
 
-def test_an_entry_that_is_never_committed_is_a_finding() -> None:
+def test_entry_that_never_commits_is_reported() -> None:
     _, checks = run_under(NOBODY_COMMITS, "cluster S1 S2 S3", until_s=10)
     assert checks.liveness["L-1"] == "held"
     assert checks.liveness["L-2"] == "violated"
     assert "did not all apply index 1 within" in liveness(checks)[0].says
 
 
-def test_a_fork_keeps_what_was_seen_and_goes_its_own_way() -> None:
+def test_copy_has_equal_but_independent_verdicts() -> None:
     world, checks = run_under(RAFT, "cluster S1 S2 S3", until_s=2)
     twin = checks.copy()
     assert twin.liveness == checks.liveness == {"L-1": "held", "L-2": "held", "L-3": NEVER_HELD}

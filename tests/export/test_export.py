@@ -1,4 +1,4 @@
-"""Exports are read back: a script runs to the same events, JSON lines tell all, TLC accepts what Raft allows."""
+"""Tests for the script, JSON Lines and TLA+ exports, which are replayed, parsed and checked with TLC."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ REJECTED = {
     "trusts_leader_commit": "Commit",
     "learners_count": "Commit",
 }
-"""Runs of variants, and the record at which the specification stops."""
+"""Variants, and the record of their run that the specification must reject."""
 
 
 def trace_of(path: Path) -> str:
@@ -62,7 +62,7 @@ def writer_of(trace: str) -> TlaWriter:
 
 
 def check(writer: TlaWriter, folder: Path, name: str) -> tuple[bool, int]:
-    """Whether TLC accepts the module, and how many records it could follow."""
+    """Run TLC, and return whether it accepts the module and how many records it reached."""
     java = shutil.which("java")
     if java is None:
         pytest.skip("NO JAVA: whether TLC accepts the exported traces is not checked here")
@@ -76,7 +76,7 @@ def check(writer: TlaWriter, folder: Path, name: str) -> tuple[bool, int]:
             java,
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
-            # The first start keeps what Java made of TLC's classes, and spares the others half of the work.
+            # The first run saves a class data archive, which halves the startup work of later runs.
             f"-XX:{'SharedArchiveFile' if classes.exists() else 'ArchiveClassesAtExit'}={classes}",
             "-Xmx512m",
             f"-Djava.io.tmpdir={folder}",
@@ -93,7 +93,7 @@ def check(writer: TlaWriter, folder: Path, name: str) -> tuple[bool, int]:
 
 @pytest.mark.parametrize("name", ACCEPTED)
 @pytest.mark.slow
-def test_what_raft_allows_is_accepted(name: str, tmp_path: Path) -> None:
+def test_tlc_accepts_correct_runs(name: str, tmp_path: Path) -> None:
     writer = writer_of(trace_of(SCENARIOS / f"{name}.raft"))
     assert len(writer.records) > 10
     accepted, followed = check(writer, tmp_path, name)
@@ -102,7 +102,7 @@ def test_what_raft_allows_is_accepted(name: str, tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("name", REJECTED)
 @pytest.mark.slow
-def test_what_a_variant_does_is_rejected(name: str, tmp_path: Path) -> None:
+def test_tlc_rejects_variant_runs(name: str, tmp_path: Path) -> None:
     writer = writer_of(trace_of(SCENARIOS / "variants" / f"{name}.raft"))
     accepted, followed = check(writer, tmp_path, name)
     assert not accepted
@@ -119,7 +119,7 @@ def test_what_a_variant_does_is_rejected(name: str, tmp_path: Path) -> None:
     ],
 )
 @pytest.mark.slow
-def test_a_tampered_trace_is_rejected(event: str, field: str, value: object, tmp_path: Path) -> None:
+def test_tlc_rejects_a_tampered_record(event: str, field: str, value: object, tmp_path: Path) -> None:
     writer = writer_of(trace_of(SCENARIOS / "majority_side_goes_on.raft"))
     place = next(place for place, record in enumerate(writer.records) if record["event"] == event)
     writer.records[place] = {**writer.records[place], field: value}
@@ -129,14 +129,14 @@ def test_a_tampered_trace_is_rejected(event: str, field: str, value: object, tmp
 
 
 @pytest.mark.slow
-def test_a_record_that_is_missing_is_noticed(tmp_path: Path) -> None:
+def test_tlc_rejects_missing_records(tmp_path: Path) -> None:
     writer = writer_of(trace_of(SCENARIOS / "majority_side_goes_on.raft"))
     writer.records = [record for record in writer.records if record["event"] != "GrantVote"]
     assert not check(writer, tmp_path, "missing")[0]
 
 
 @pytest.mark.parametrize("name", ["majority_side_goes_on", "figure_13", "dissertation_4_8", "slow_and_lossy"])
-def test_a_script_does_the_same_again(name: str, tmp_path: Path) -> None:
+def test_exported_script_reproduces_the_run(name: str, tmp_path: Path) -> None:
     trace = tmp_path / "run.trace.jsonl"
     trace.write_text(trace_of(SCENARIOS / f"{name}.raft"), encoding="utf-8")
     script = tmp_path / "again.raft"
@@ -145,7 +145,7 @@ def test_a_script_does_the_same_again(name: str, tmp_path: Path) -> None:
     assert again.end == read_trace(trace.read_text(encoding="utf-8")).end
 
 
-def test_json_lines_tell_every_event(tmp_path: Path) -> None:
+def test_json_lines_contain_every_step(tmp_path: Path) -> None:
     text = trace_of(SCENARIOS / "figure_13.raft")
     trace, out = tmp_path / "run.trace.jsonl", tmp_path / "events.jsonl"
     trace.write_text(text, encoding="utf-8")
@@ -156,7 +156,7 @@ def test_json_lines_tell_every_event(tmp_path: Path) -> None:
     assert {"SnapshotStarted", "SnapshotInstalled", "BecameLeader"} <= kinds
 
 
-def test_the_module_goes_with_its_configuration(tmp_path: Path) -> None:
+def test_tla_export_writes_module_and_configuration(tmp_path: Path) -> None:
     trace = tmp_path / "run.trace.jsonl"
     trace.write_text(trace_of(SCENARIOS / "figure_6.raft"), encoding="utf-8")
     assert main(["export", str(trace), "--format", "tla", "--out", str(tmp_path / "Figure6.tla")]) == 0
@@ -165,7 +165,7 @@ def test_the_module_goes_with_its_configuration(tmp_path: Path) -> None:
     assert main(["export", str(trace), "--format", "tla", "--out", str(tmp_path / "figure-6.tla")]) == 2
 
 
-def test_bad_input(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_bad_input_exits_with_an_error_status(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["export", str(tmp_path / "none"), "--format", "jsonl"]) == 2
     broken = tmp_path / "broken"
     broken.write_text("{}\n", encoding="utf-8")

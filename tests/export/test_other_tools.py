@@ -1,8 +1,7 @@
-"""What other tools read is read back the way they do: ShiViz's expression, Mermaid's grammar, Perfetto's fields, XML.
+"""Tests for the ShiViz, Mermaid, Perfetto and SVG exports.
 
-None of these tools can be installed from the packages of this project, so each reader here is written after its
-documentation: ShiViz's log format (its first line is the expression, every event counts its own host up by one),
-Mermaid's `sequenceDiagram.jison`, and the Trace Event Format of Chrome.
+These tools are not among the project's dependencies, so each test parses the output according to the tool's
+documentation: ShiViz's log format, Mermaid's `sequenceDiagram.jison` and Chrome's Trace Event Format.
 """
 
 from __future__ import annotations
@@ -22,7 +21,7 @@ from app.cli import main
 from app.data import data_folder
 from raft_core.export.forms import FORMS, converted
 from raft_core.export.look import COLOURS, TERMS
-from raft_core.export.mermaid import MOST_LETTERS
+from raft_core.export.mermaid import MAX_CHARACTERS
 from raft_core.script import parse
 from raft_core.script.run import run
 from raft_core.trace.read import Trace, read_trace
@@ -33,7 +32,7 @@ RUNS = ["majority_side_goes_on", "crash_before_the_disk", "slow_and_lossy", "sta
 
 
 def long_run(writes: int) -> Trace:
-    """A run of some minutes, with a crash."""
+    """Return the trace of a run of several minutes that includes a crash."""
     script = "cluster S1 S2 S3 S4 S5 timing=classroom seed=7\nrun 60s\ncrash S1\nrun 60s\nrestart S1\n"
     return trace_of(script + "".join(f"client c1 put x {number}\nrun 20s\n" for number in range(writes)))
 
@@ -51,7 +50,7 @@ def scenario(name: str) -> Trace:
 
 
 def shiviz(text: str) -> list[tuple[str, Clock, str]]:
-    """The events as ShiViz finds them: its groups are JavaScript's, and the expression is found again and again."""
+    """Parse events as ShiViz does, by repeatedly matching the JavaScript regular expression on the first line."""
     expression, delimiter, log = text.split("\n", 2)
     assert delimiter == ""
     found = re.compile(expression.replace("(?<", "(?P<")).finditer(log)
@@ -61,12 +60,12 @@ def shiviz(text: str) -> list[tuple[str, Clock, str]]:
 
 
 def before(one: Clock, other: Clock) -> bool:
-    """Whether a clock happened before another."""
+    """Return whether the vector clock `one` happened before `other`."""
     return one != other and all(count <= other.get(host, 0) for host, count in one.items())
 
 
 @pytest.mark.parametrize("name", RUNS)
-def test_shiviz_reads_its_log_with_the_expression_on_its_first_line(name: str) -> None:
+def test_shiviz_log_parses_with_its_own_expression(name: str) -> None:
     counts: Counter[str] = Counter()
     events = shiviz(converted(scenario(name), "shiviz"))
     assert events
@@ -78,7 +77,7 @@ def test_shiviz_reads_its_log_with_the_expression_on_its_first_line(name: str) -
 
 
 def messages_of(trace: Trace) -> Iterator[tuple[int, str, int, str]]:
-    """Where each message was sent and where it arrived: two positions with their servers, from the JSON lines."""
+    """Yield the position and server of each message's send and delivery, from the JSON Lines export."""
     sent: dict[int, tuple[int, str]] = {}
     for line in converted(trace, "jsonl").splitlines():
         step = json.loads(line)
@@ -93,7 +92,7 @@ def messages_of(trace: Trace) -> Iterator[tuple[int, str, int, str]]:
 
 
 @pytest.mark.parametrize("name", RUNS)
-def test_vector_clocks_say_what_happened_before_what(name: str) -> None:
+def test_vector_clocks_match_the_causal_order(name: str) -> None:
     trace = scenario(name)
     at: dict[tuple[int, str], Clock] = {}
     for host, clock, event in shiviz(converted(trace, "shiviz")):
@@ -120,27 +119,27 @@ MERMAID = re.compile(
       |  \ \ {SERVER}(?:->>|-->>|-x|--x){SERVER}:\ {TEXT}""".replace("  participant", r"\ \ participant"),
     re.VERBOSE,
 )
-"""The lines of `sequenceDiagram.jison` that are used: participant, note over, signals; a text ends at # and ;."""
+"""The subset of `sequenceDiagram.jison` in use: participants, notes and signals. # and ; end a label."""
 
 
 @pytest.mark.parametrize("name", RUNS)
-def test_mermaid_gets_nothing_but_its_grammar(name: str) -> None:
+def test_mermaid_output_matches_the_grammar(name: str) -> None:
     first, *lines = converted(scenario(name), "mermaid").splitlines()
     assert first == "sequenceDiagram"
     assert len(lines) > 5
     participants = [line.split()[1] for line in lines if line.startswith("  participant")]
     for line in lines:
         assert MERMAID.fullmatch(line), line
-        # a word of its own ends a block for Mermaid wherever it stands as a name
+        # Every server that a line refers to must be a declared participant.
         for server in re.findall(rf"\b{SERVER}\b(?=.*:)", line.partition(":")[0]):
             assert server in participants
 
 
 @pytest.mark.slow
-def test_a_mermaid_diagram_of_a_long_run_ends_early_and_says_so() -> None:
+def test_long_mermaid_diagram_is_truncated_with_a_note() -> None:
     text = converted(long_run(64), "mermaid")
     assert len(text) < 50_000
-    assert len(text) > MOST_LETTERS - 1_000, "it ends for want of room"
+    assert len(text) > MAX_CHARACTERS - 1_000, "it ends for want of room"
     assert re.search(r"Note over S1,S5: events \d+ to \d+ are left out", text)
 
 
@@ -151,11 +150,11 @@ REQUIRED: dict[str, set[str]] = {
     "s": {"name", "cat", "id", "ts"},
     "f": {"name", "cat", "id", "ts", "bp"},
 }
-"""The fields of the Trace Event Format by phase, besides ph, pid and tid."""
+"""The required fields of each Trace Event Format phase, in addition to ph, pid and tid."""
 
 
 @pytest.mark.parametrize("name", RUNS)
-def test_perfetto_finds_the_fields_of_each_phase_and_both_ends_of_each_arrow(name: str) -> None:
+def test_perfetto_events_have_required_fields_and_paired_arrows(name: str) -> None:
     trace = json.loads(converted(scenario(name), "perfetto"))
     assert set(trace) == {"displayTimeUnit", "traceEvents"}
     slices: set[tuple[int, int, int]] = set()
@@ -182,7 +181,7 @@ def test_perfetto_finds_the_fields_of_each_phase_and_both_ends_of_each_arrow(nam
 
 
 @pytest.mark.parametrize("name", RUNS)
-def test_the_rows_of_perfetto_do_not_overlap(name: str) -> None:
+def test_perfetto_role_slices_do_not_overlap(name: str) -> None:
     rows: dict[tuple[int, int], list[tuple[int, int]]] = {}
     for event in json.loads(converted(scenario(name), "perfetto"))["traceEvents"]:
         if event["ph"] == "X" and event["cat"] == "role":
@@ -192,20 +191,20 @@ def test_the_rows_of_perfetto_do_not_overlap(name: str) -> None:
 
 
 def svg_of(trace: Trace) -> ET.Element:
-    return ET.fromstring(converted(trace, "svg"))  # noqa: S314 - made here
+    return ET.fromstring(converted(trace, "svg"))  # noqa: S314 - trusted input
 
 
 @pytest.mark.parametrize("name", RUNS)
-def test_the_picture_is_a_file_that_needs_nothing_else(name: str) -> None:
+def test_svg_is_self_contained(name: str) -> None:
     text = converted(scenario(name), "svg")
-    root = ET.fromstring(text)  # noqa: S314 - made here
+    root = ET.fromstring(text)  # noqa: S314 - trusted input
     assert root.tag == "{http://www.w3.org/2000/svg}svg"
     assert root.findtext("{*}title", "").startswith("Space-time diagram of S1 ")
     assert not re.search(r"(?<!xmlns=\")https?://|url\((?!#)|<script|@import|href", text)
     assert "prefers-color-scheme: dark" in text
 
 
-def test_the_picture_tells_who_led_what_was_lost_and_what_was_committed() -> None:
+def test_svg_shows_leaders_lost_messages_and_commits() -> None:
     titles = [title.text or "" for title in svg_of(scenario("majority_side_goes_on")).findall(".//{*}title")]
     assert "S2, leader, term 1" in titles
     assert "S2 to S5, RequestVote, term 1" in titles
@@ -214,13 +213,13 @@ def test_the_picture_tells_who_led_what_was_lost_and_what_was_committed() -> Non
     assert {"S1", "S2 leads term 1", "index 2 commits"} <= set(texts)
 
 
-def test_where_no_time_passes_the_events_are_the_axis() -> None:
+def test_timeless_run_uses_event_numbers_as_the_axis() -> None:
     texts = [text.text for text in svg_of(scenario("figure_7")).findall(".//{*}text")]
     assert {"event 0", "event 20"} <= set(texts)
     assert not any("folded" in str(text) for text in texts)
 
 
-def test_the_picture_has_the_colours_of_the_lab() -> None:
+def test_svg_colours_match_the_lab() -> None:
     tokens = (data_folder("static") / "css" / "tokens.css").read_text(encoding="utf-8")
     lab = dict(re.findall(r"--([\w-]+): light-dark\((#\w+, #\w+)\);", tokens))
     assert {name: ", ".join(both) for name, both in COLOURS.items()} == {name: lab[name] for name in COLOURS}
@@ -231,7 +230,7 @@ def test_the_picture_has_the_colours_of_the_lab() -> None:
 
 
 @pytest.mark.slow
-def test_a_run_of_thousands_of_events_stays_a_file_that_one_can_open() -> None:
+def test_exports_of_a_long_run_stay_within_size_limits() -> None:
     trace = long_run(24)
     assert trace.end["position"] > 5_000
     largest = {"mermaid": 50_000, "svg": 2_000_000, "shiviz": 4_000_000, "perfetto": 8_000_000}
@@ -242,7 +241,7 @@ def test_a_run_of_thousands_of_events_stays_a_file_that_one_can_open() -> None:
 
 
 @pytest.mark.parametrize("form", FORMS)
-def test_every_form_can_be_had_from_the_command_line(
+def test_every_format_is_available_on_the_command_line(
     form: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     script = tmp_path / "a.raft"

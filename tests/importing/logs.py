@@ -1,4 +1,4 @@
-"""Hand-made logs: lines as a course's own Raft would print them, with the messages between the nodes."""
+"""Helpers that build JSON Lines logs like those of a student's Raft implementation."""
 
 from __future__ import annotations
 
@@ -72,11 +72,11 @@ GOOD: tuple[Line, ...] = (
     {"node": "n1", "time": 0.24, "commit": 2},
     {"node": "n2", "time": 0.26, "commit": 2},
 )
-"""An election, the leader's no-op and one write, each on two of three nodes before it is committed."""
+"""A correct run: an election, a no-op and one write, each replicated to two of three nodes before it commits."""
 
 
 def observed(*lines: Line) -> Observed:
-    """The run that a log tells, gone through to its end."""
+    """Build a log from `lines` and replay it to its end."""
     run = Observed(read_log(text_of(*lines)))
     for _ in run.play():
         pass

@@ -1,4 +1,4 @@
-"""Logs that cannot be read get an answer with the line, what is wrong in it, and what would be legal."""
+"""Tests that an invalid log is reported with the line number, the problem and the valid values."""
 
 from __future__ import annotations
 
@@ -13,8 +13,8 @@ from app.offline.imported_log import tell_log
 from raft_core.observe.observation import LogError
 from raft_core.observe.observed import Observed
 from raft_core.observe.read import read_log
+from tests.importing.etcd_traces import good
 from tests.importing.logs import CLUSTER, GOOD, Line, ask, entry, log, text_of
-from tests.importing.test_etcd import good
 
 NODE = '{"node":"n1","term":1}\n'
 
@@ -74,27 +74,27 @@ NODE = '{"node":"n1","term":1}\n'
         ('{"level":"debug","caller":"x"}', "line 1: no line of this log has a form that is known"),
     ],
 )
-def test_every_bad_line_is_named_with_what_would_be_legal(text: str, says: str) -> None:
+def test_invalid_line_is_reported_with_valid_values(text: str, says: str) -> None:
     with pytest.raises(LogError) as error:
         list(Observed(read_log(text)).play())
     assert str(error.value).startswith(says)
     assert len(str(error.value)) < 400
 
 
-def test_a_vote_for_somebody_unknown_is_a_vote_for_nobody_we_know() -> None:
+def test_vote_for_unknown_node_is_ignored() -> None:
     run = Observed(read_log(text_of(CLUSTER, {"node": "n1", "term": 1, "vote": "n9"})))
     assert [seen.found for seen in run.play()] == [[]]
 
 
-def test_whatever_is_mangled_there_is_an_answer_and_no_crash() -> None:
-    """A thousand logs, each with a few bytes changed."""
-    dice = random.Random(7)  # noqa: S311 - no secret
+def test_corrupted_bytes_raise_only_log_errors() -> None:
+    """Import 1,000 logs, each with a few random bytes changed."""
+    rng = random.Random(7)  # noqa: S311 - not for security
     text = text_of(*GOOD, {"node": "n3", "send": ask("x", "n1", "TimeoutNow"), "snapshot": {"index": 3, "term": 1}})
     answers = 0
     for _ in range(1_000):
         mangled = list(text)
-        for _ in range(dice.randint(1, 4)):
-            mangled[dice.randrange(len(mangled))] = dice.choice('0123456789"{}[],:ntx \n')
+        for _ in range(rng.randint(1, 4)):
+            mangled[rng.randrange(len(mangled))] = rng.choice('0123456789"{}[],:ntx \n')
         try:
             list(Observed(read_log("".join(mangled))).play())
         except LogError as error:
@@ -105,32 +105,32 @@ def test_whatever_is_mangled_there_is_an_answer_and_no_crash() -> None:
 VALUES: tuple[Any, ...] = (None, -1, 0, 1, 10**12, 1.5, "", "x", [], {}, True, "9999999", "2")
 
 
-def change_something(dice: random.Random, line: Line) -> None:
-    """Another value, or none, somewhere in a line."""
+def change_something(rng: random.Random, line: Line) -> None:
+    """Replace or delete a random value in a line."""
     inside: Any = line
     while inside:
-        key = dice.choice(list(inside)) if isinstance(inside, dict) else dice.randrange(len(inside))
+        key = rng.choice(list(inside)) if isinstance(inside, dict) else rng.randrange(len(inside))
         deeper = inside[key]
-        if not isinstance(deeper, dict | list) or not deeper or dice.random() < 0.2:
-            if isinstance(inside, dict) and dice.random() < 0.2:
+        if not isinstance(deeper, dict | list) or not deeper or rng.random() < 0.2:
+            if isinstance(inside, dict) and rng.random() < 0.2:
                 del inside[key]
             else:
-                inside[key] = dice.choice(VALUES)
+                inside[key] = rng.choice(VALUES)
             return
         inside = deeper
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("text", [text_of(*GOOD), good().text], ids=["JSON lines", "etcd"])
-def test_whatever_values_stand_in_it_a_log_is_read_or_answered(text: str) -> None:
-    dice = random.Random(11)  # noqa: S311 - no secret
+def test_corrupted_values_raise_only_log_errors(text: str) -> None:
+    rng = random.Random(11)  # noqa: S311 - not for security
     read = 0
     for _ in range(250):
         lines = [json.loads(line) for line in text.splitlines()]
-        for _ in range(dice.randint(1, 3)):
-            change_something(dice, dice.choice(lines))
-        if dice.random() < 0.2:
-            dice.shuffle(lines)
+        for _ in range(rng.randint(1, 3)):
+            change_something(rng, rng.choice(lines))
+        if rng.random() < 0.2:
+            rng.shuffle(lines)
         with contextlib.suppress(LogError):
             tell_log(Observed(read_log("\n".join(map(json.dumps, lines)))), "mangled")
             read += 1
@@ -138,7 +138,7 @@ def test_whatever_values_stand_in_it_a_log_is_read_or_answered(text: str) -> Non
 
 
 @pytest.mark.slow
-def test_a_log_of_many_lines_is_gone_through_in_seconds() -> None:
+def test_log_of_15000_lines_is_replayed() -> None:
     lines: list[Line] = [*GOOD]
     for number in range(3, 5_003):
         command = entry(1, f"put k{number % 7} {number}")

@@ -1,4 +1,4 @@
-"""`orbital-raft import`: findings on stdout, a page where it is wanted, exit codes that a build can go by."""
+"""Tests for `orbital-raft import`: its output, the HTML page and the exit codes."""
 
 from __future__ import annotations
 
@@ -26,14 +26,12 @@ def written(folder: Path, *lines: Line) -> str:
     return str(path)
 
 
-def test_a_good_log_ends_with_zero(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_correct_log_exits_with_status_0(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["import", written(tmp_path, *GOOD), "--check"]) == 0
     assert capsys.readouterr().out == "JSON lines, 9 lines of n1, n2, n3: 12 properties hold\n"
 
 
-def test_findings_are_told_with_their_lines_and_the_logs_own_names(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_findings_use_line_numbers_and_original_node_names(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["import", written(tmp_path, *BROKEN)]) == 1
     assert capsys.readouterr().out.splitlines() == [
         "line 12: election_safety: n1 and n3 both lead term 1.",
@@ -41,7 +39,7 @@ def test_findings_are_told_with_their_lines_and_the_logs_own_names(
     ]
 
 
-def test_a_page_is_written_whatever_was_found(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_page_is_written_despite_findings(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     out = tmp_path / "page.html"
     assert main(["import", written(tmp_path, *BROKEN), "--out", str(out)]) == 1
     assert capsys.readouterr().out == ""
@@ -58,7 +56,7 @@ def test_a_page_is_written_whatever_was_found(tmp_path: Path, capsys: pytest.Cap
     assert reasons["rows"][11]["text"].startswith('Line 12 of the log: {"node": "n3"')
 
 
-def test_bad_input_ends_with_two(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_bad_input_exits_with_status_2(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     bad = tmp_path / "bad.jsonl"
     bad.write_text('{"node":"n1"}\n{"node":"n1","term":"three"}\n', encoding="utf-8")
     assert main(["import", str(bad)]) == 2
@@ -70,7 +68,7 @@ def test_bad_input_ends_with_two(tmp_path: Path, capsys: pytest.CaptureFixture[s
     assert main(["import", written(tmp_path, *GOOD), "--out", str(tmp_path / "no" / "page.html")]) == 2
 
 
-def test_names_from_the_log_do_not_command_the_terminal(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_control_characters_in_names_are_escaped(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     red, split = "\x1b[31mred\x1b[2J", "b\nfake line"
     log = written(tmp_path, {"node": red, "term": 1, "role": "leader"}, {"node": split, "term": 1, "role": "leader"})
     assert main(["import", log]) == 1
@@ -81,7 +79,7 @@ def test_names_from_the_log_do_not_command_the_terminal(tmp_path: Path, capsys: 
     assert r"line 1: 'te\u001b[31mrm' is no field" in capsys.readouterr().err
 
 
-def test_of_several_runs_one_can_be_picked(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_run_option_selects_one_of_several_runs(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     log, out = written(tmp_path, *GOOD, *BROKEN), tmp_path / "page.html"
     assert main(["import", log]) == 1
     assert [line for line in capsys.readouterr().out.splitlines() if line.startswith("run")] == [
@@ -95,7 +93,7 @@ def test_of_several_runs_one_can_be_picked(tmp_path: Path, capsys: pytest.Captur
     assert "there is no run 3; the log has 2 runs" in capsys.readouterr().err
 
 
-def test_a_log_from_powershell_is_read(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_powershell_encodings_are_accepted(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     log = tmp_path / "raft.jsonl"
     for encoding in ("utf-16", "utf-8-sig"):
         log.write_bytes(text_of(*GOOD).replace("\n", "\r\n").encode(encoding))

@@ -1,110 +1,14 @@
-"""etcd's state trace: events as its `state_trace.go` writes them inside zap's lines, and what is read out of them."""
+"""Tests for importing etcd's state trace, as `state_trace.go` writes it inside zap log lines."""
 
 from __future__ import annotations
 
 import json
-from typing import Any
 
 import pytest
 
 from raft_core.observe.observed import Observed
 from raft_core.observe.read import read_log
-
-
-class Trace:
-    """Writes events as three nodes of etcd's library would, after they were started together."""
-
-    def __init__(self) -> None:
-        self.lines: list[str] = []
-        self.nodes: dict[str, dict[str, Any]] = {}
-        self.ts = 1_718_271_672.0
-        for node in "123":
-            self.nodes[node] = {
-                "term": 0,
-                "vote": "0",
-                "commit": 0,
-                "role": "StateFollower",
-                "log": 0,
-                "conf": [[], []],
-            }
-            self.event("InitState", node)
-            self.event("BecomeFollower", node, term=1)
-            self.event("ApplyConfChange", node, commit=3, log=3)
-            self.event("Bootstrap", node, conf=[["1", "2", "3"], []])
-
-    def event(self, name: str, node: str, msg: dict[str, Any] | None = None, **changes: object) -> None:
-        now = self.nodes[node]
-        now.update(changes)
-        event: dict[str, Any] = {
-            "name": name,
-            "nid": node,
-            "state": {"term": now["term"], "vote": now["vote"], "commit": now["commit"]},
-            "role": now["role"],
-            "log": now["log"],
-            "conf": now["conf"],
-        }
-        if msg is not None:
-            event["msg"] = msg
-        self.ts += 0.001
-        zap = {"level": "debug", "ts": round(self.ts, 6), "caller": "x/y.go:42", "msg": "trace", "tag": "trace"}
-        self.lines.append(json.dumps({**zap, "event": event}))
-
-    def elect(self, node: str, voter: str, term: int) -> None:
-        """A node wins the vote of another one."""
-        self.event("BecomeCandidate", node, term=term, vote=node, role="StateCandidate")
-        now = self.nodes[node]
-        ask = message("MsgVote", term, node, voter, index=now["log"], logTerm=1)
-        self.event("SendRequestVoteRequest", node, ask)
-        self.event("SendRequestVoteResponse", node, message("MsgVoteResp", term, node, node))
-        self.event("ReceiveRequestVoteRequest", voter, ask)
-        self.event("BecomeFollower", voter, term=term, vote="0", role="StateFollower")
-        yes = message("MsgVoteResp", term, voter, node)
-        self.event("SendRequestVoteResponse", voter, yes)
-        self.event("Ready", voter, vote=node)
-        self.event("ReceiveRequestVoteResponse", node, yes)
-        self.event("BecomeLeader", node, role="StateLeader")
-        self.event("Replicate", node)
-        own = message("MsgAppResp", term, node, node, index=now["log"] + 1)
-        self.event("SendAppendEntriesResponse", node, own, log=now["log"] + 1)
-
-    def replicate(self, node: str, to: str, first: int, before_term: int, entries: int = 1) -> None:
-        """A leader's entries reach another node and are acknowledged."""
-        now = self.nodes[node]
-        fields = {"index": first - 1, "logTerm": before_term, "entries": entries, "commit": now["commit"]}
-        append = message("MsgApp", now["term"], node, to, **fields)
-        self.event("SendAppendEntriesRequest", node, append)
-        self.event("ReceiveAppendEntriesRequest", to, append)
-        if self.nodes[to]["term"] < now["term"]:
-            self.event("BecomeFollower", to, term=now["term"], vote="0", role="StateFollower")
-        last = first + entries - 1
-        self.event("SendAppendEntriesResponse", to, message("MsgAppResp", now["term"], to, node, index=last), log=last)
-        self.event("ReceiveAppendEntriesResponse", node, message("MsgAppResp", now["term"], to, node, index=last))
-
-    @property
-    def text(self) -> str:
-        return "\n".join(self.lines) + "\n"
-
-
-def message(kind: str, term: int, source: str, target: str, **fields: object) -> dict[str, Any]:
-    empty = {"entries": 0, "logTerm": 0, "index": 0, "commit": 0, "vote": "0", "reject": False, "rejectHint": 0}
-    return {"type": kind, "term": term, "from": source, "to": target, **empty, **fields}
-
-
-def good() -> Trace:
-    trace = Trace()
-    trace.elect("2", "3", 2)
-    trace.replicate("2", "3", 4, 1)
-    trace.event("Commit", "2", commit=4)
-    trace.event("Replicate", "2")
-    trace.event("SendAppendEntriesResponse", "2", message("MsgAppResp", 2, "2", "2", index=5), log=5)
-    trace.replicate("2", "1", 4, 1, entries=2)
-    trace.event("Commit", "2", commit=5)
-    beat = message("MsgHeartbeat", 2, "2", "1", commit=5)
-    trace.event("SendAppendEntriesRequest", "2", beat)
-    trace.event("ReceiveAppendEntriesRequest", "1", beat)
-    trace.event("Commit", "1", commit=5)
-    trace.event("SendAppendEntriesResponse", "1", message("MsgHeartbeatResp", 2, "1", "2"))
-    return trace
+from tests.importing.etcd_traces import Trace, good, message
 
 
 def play(trace: Trace) -> Observed:
@@ -114,7 +18,7 @@ def play(trace: Trace) -> Observed:
     return run
 
 
-def test_a_good_trace_is_read_whole_and_nothing_is_found() -> None:
+def test_correct_trace_is_fully_read_without_findings() -> None:
     trace = good()
     run = Observed(read_log(trace.text))
     seen = list(run.play())
@@ -130,7 +34,7 @@ def test_a_good_trace_is_read_whole_and_nothing_is_found() -> None:
     assert seen[-1].step.time_us == pytest.approx(1_000 * (len(trace.lines) - 1), abs=10)
 
 
-def test_messages_fly_and_those_to_oneself_do_not() -> None:
+def test_messages_are_tracked_except_those_to_self() -> None:
     seen = list(Observed(read_log(good().text)).play())
     kinds = [type(event).__name__ for each in seen for event in each.step.events]
     assert kinds.count("MessageSent") == 8
@@ -138,7 +42,7 @@ def test_messages_fly_and_those_to_oneself_do_not() -> None:
     assert "MessageDropped" not in kinds
 
 
-def test_what_follows_a_conflict_gives_way() -> None:
+def test_conflicting_entries_are_replaced() -> None:
     trace = good()
     trace.event("Replicate", "2")
     trace.event("SendAppendEntriesResponse", "2", message("MsgAppResp", 2, "2", "2", index=6), log=6)
@@ -151,14 +55,14 @@ def test_what_follows_a_conflict_gives_way() -> None:
     assert run.findings == []
 
 
-def test_two_leaders_of_a_term_are_found_in_a_trace_too() -> None:
+def test_two_leaders_in_a_term_are_reported() -> None:
     trace = good()
     trace.event("BecomeCandidate", "1", term=2, vote="1", role="StateCandidate")
     trace.event("BecomeLeader", "1", role="StateLeader")
     assert [finding.property for finding in play(trace).findings] == ["election_safety"]
 
 
-def test_a_commit_without_a_majority_is_found_unless_the_configuration_changed() -> None:
+def test_commit_without_majority_is_reported_unless_configuration_changes() -> None:
     trace = Trace()
     trace.elect("2", "3", 2)
     trace.event("Commit", "2", commit=4)
@@ -168,7 +72,7 @@ def test_a_commit_without_a_majority_is_found_unless_the_configuration_changed()
     assert play(trace).findings == []
 
 
-def test_a_node_that_begins_again_has_crashed() -> None:
+def test_second_init_state_implies_a_crash() -> None:
     trace = good()
     trace.event("InitState", "1", role="StateFollower", commit=3)
     kinds = [type(event).__name__ for event in list(Observed(read_log(trace.text)).play())[-1].step.events]
@@ -176,7 +80,7 @@ def test_a_node_that_begins_again_has_crashed() -> None:
     assert play(trace).findings == []
 
 
-def test_other_lines_of_the_same_logger_are_passed_over() -> None:
+def test_unrelated_logger_lines_are_skipped() -> None:
     trace = good()
     trace.lines.insert(3, '{"level":"info","ts":1718271672.1,"caller":"raft/raft.go:800","msg":"1 is starting"}')
     assert play(trace).findings == []

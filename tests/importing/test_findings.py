@@ -1,4 +1,4 @@
-"""What the checkers say of other implementations' logs: nothing of a good run, and the fault of each bad one."""
+"""Tests for the replay of imported logs, and the findings reported for each kind of fault."""
 
 from __future__ import annotations
 
@@ -21,13 +21,13 @@ def worlds(run: Observed) -> list[World]:
     return [seen.world for seen in run.play()]
 
 
-def test_of_a_good_run_nothing_is_found() -> None:
+def test_correct_run_has_no_findings() -> None:
     run = observed(*GOOD)
     assert run.findings == []
     assert run.judged == JUDGED
 
 
-def test_the_last_world_is_what_the_log_said() -> None:
+def test_final_world_matches_the_log() -> None:
     last = worlds(Observed(read_log(text_of(*GOOD))))[-1]
     n1, n2, n3 = (server.node for server in last.members())
     assert (n1.role_name, n1.current_term, n1.commit_index, n1.last_applied) == ("leader", 1, 2, 2)
@@ -37,7 +37,7 @@ def test_the_last_world_is_what_the_log_said() -> None:
     assert n1.log.entry(2) is n2.log.entry(2)
 
 
-def test_messages_are_in_the_air_from_the_line_that_sends_to_the_line_that_receives() -> None:
+def test_messages_are_in_flight_between_send_and_receive_lines() -> None:
     steps = worlds(Observed(read_log(text_of(*GOOD))))
     flying = [[(flight.message.type_name, flight.deliver_at_us) for flight in world.flights()] for world in steps]
     assert flying[0] == [("RequestVote", 20_000), ("RequestVote", -1)]
@@ -45,13 +45,13 @@ def test_messages_are_in_the_air_from_the_line_that_sends_to_the_line_that_recei
     assert ("RequestVote", 20_000) not in flying[1]
 
 
-def test_a_candidate_counts_the_votes_that_it_received() -> None:
+def test_candidate_counts_received_votes() -> None:
     events = [event for seen in Observed(read_log(text_of(*GOOD))).play() for event in seen.step.events]
     (led,) = [event for event in events if type(event).__name__ == "BecameLeader"]
     assert getattr(led, "votes", None) == [1, 2]
 
 
-def test_two_leaders_in_a_term() -> None:
+def test_two_leaders_in_a_term_are_reported() -> None:
     run = observed(
         *ELECTED,
         {"node": "n3", "term": 1, "role": "candidate", "vote": "n3"},
@@ -60,7 +60,7 @@ def test_two_leaders_in_a_term() -> None:
     assert told(run) == ["7: n1 and n3 both lead term 1."]
 
 
-def test_a_vote_that_a_restart_forgot() -> None:
+def test_vote_lost_in_a_restart_is_reported() -> None:
     run = observed(
         *ELECTED,
         {"node": "n2", "start": True, "term": 1, "vote": None},
@@ -70,7 +70,7 @@ def test_a_vote_that_a_restart_forgot() -> None:
     assert told(run) == ["6: n2 voted for n1 in term 1, but its disk no longer has that vote."]
 
 
-def test_a_committed_entry_that_the_next_leader_lacks() -> None:
+def test_leader_missing_a_committed_entry_is_reported() -> None:
     run = observed(
         *COMMITTED,
         {"node": "n3", "term": 2, "role": "candidate", "vote": "n3"},
@@ -79,17 +79,17 @@ def test_a_committed_entry_that_the_next_leader_lacks() -> None:
     assert told(run)[0] == "8: n3 leads term 2 and lacks put x 1 (term 1, index 1), which was committed in term 1."
 
 
-def test_two_nodes_that_apply_different_commands_at_an_index() -> None:
+def test_different_commands_at_one_index_are_reported() -> None:
     lines = (*COMMITTED, {"node": "n2", "log": log(1, entry(1, "put x 9")), "commit": 1})
     assert {"log_matching", "state_machine_safety"} <= set(broken(*lines))
 
 
-def test_a_committed_entry_that_only_the_leader_has() -> None:
+def test_commit_without_replication_is_reported() -> None:
     lonely = [{**line, "log": log(1)} if line.get("node") == "n2" and "log" in line else line for line in COMMITTED]
     assert broken(*lonely) == ["commit_backing"]
 
 
-def test_an_entry_of_an_older_term_that_is_committed_by_counting() -> None:
+def test_commit_of_old_term_entry_by_counting_is_reported() -> None:
     lines = (
         *ELECTED,
         {"node": "n1", "role": "follower"},
@@ -100,39 +100,39 @@ def test_an_entry_of_an_older_term_that_is_committed_by_counting() -> None:
     assert broken(*lines) == ["own_term_commit"]
 
 
-def test_a_leader_that_removes_its_own_entries() -> None:
+def test_leader_truncating_its_log_is_reported() -> None:
     assert broken(*ELECTED, {"node": "n1", "log": log(1)}) == ["leader_append_only"]
 
 
-def test_a_leader_that_stands_for_election_without_having_stepped_down() -> None:
+def test_leader_becoming_candidate_is_reported() -> None:
     run = observed(*ELECTED, {"node": "n1", "term": 2, "role": "candidate", "vote": "n1"})
     assert told(run) == ["6: n1 went from leader to candidate in term 2."]
 
 
-def test_a_term_that_goes_back() -> None:
+def test_decreasing_term_is_reported() -> None:
     assert broken(*ELECTED, {"node": "n2", "term": 0}) == ["monotonic_term"]
 
 
-def test_a_commit_that_goes_back_or_beyond_the_log() -> None:
+def test_commit_index_that_decreases_or_exceeds_the_log_is_reported() -> None:
     assert broken(*COMMITTED, {"node": "n2", "commit": 1}, {"node": "n2", "commit": 0}) == ["monotonic_commit"]
     assert broken(*COMMITTED, {"node": "n2", "commit": 7}) == ["monotonic_commit"]
 
 
-def test_a_restart_is_no_fault() -> None:
+def test_restart_is_not_a_violation() -> None:
     crash: Line = {"node": "n1", "stop": True}
     back: Line = {"node": "n1", "start": True, "role": "follower"}
     assert broken(*COMMITTED, crash, back, {"node": "n1", "commit": 1}) == []
-    # killed, so that it could print nothing
+    # A killed process logs no stop line.
     assert broken(*COMMITTED, back, {"node": "n1", "commit": 1}) == []
 
 
-def test_what_was_applied_is_believed_where_the_log_tells_of_it() -> None:
+def test_reported_applied_index_is_checked() -> None:
     applied = [{**line, "applied": line["commit"]} if "commit" in line else line for line in COMMITTED]
     assert broken(*applied) == []
     assert broken(*applied, {"node": "n1", "applied": 1}, {"node": "n2", "commit": 1, "applied": 2}) == ["apply_order"]
 
 
-def test_a_snapshot_stands_for_what_it_replaced() -> None:
+def test_snapshot_counts_as_the_entries_it_replaces() -> None:
     lines = (
         *COMMITTED,
         {"node": "n1", "snapshot": {"index": 1, "term": 1}},
@@ -144,12 +144,12 @@ def test_a_snapshot_stands_for_what_it_replaced() -> None:
     assert broken(*lines) == []
 
 
-def test_whoever_sees_a_newer_term_and_says_no_more_is_a_follower() -> None:
+def test_newer_term_without_a_role_implies_follower() -> None:
     last = worlds(Observed(read_log(text_of(*ELECTED, {"node": "n1", "term": 2}))))[-1]
     assert last.server(1).node.role_name == "follower"
 
 
-def test_a_message_that_nobody_received_was_lost_if_its_target_goes_on() -> None:
+def test_unreceived_message_is_lost_if_its_target_keeps_logging() -> None:
     beat = ask("9", "n2", "AppendEntries", entries=0)
     lines: tuple[Line, ...] = (*GOOD, {"node": "n1", "time": 0.3, "send": beat})
     later: Line = {"node": "n2", "time": 0.4}
@@ -160,7 +160,7 @@ def test_a_message_that_nobody_received_was_lost_if_its_target_goes_on() -> None
     assert [type(event).__name__ for event in steps[-2].events] == ["MessageSent", "MessageDropped"]
 
 
-def test_a_message_to_a_server_that_stays_down_does_not_hang_on_its_link() -> None:
+def test_message_to_stopped_server_is_dropped() -> None:
     crash: Line = {"node": "n2", "time": 0.3, "stop": True}
     beat: Line = {"node": "n1", "time": 0.4, "send": ask("9", "n2", "AppendEntries", entries=0)}
     *_, last = Observed(read_log(text_of(*GOOD, crash, beat))).play()
@@ -169,16 +169,16 @@ def test_a_message_to_a_server_that_stays_down_does_not_hang_on_its_link() -> No
     assert sent.number not in [flight.number for flight in last.world.held]
 
 
-def test_lines_are_believed_in_the_order_of_their_times_and_never_receive_before_they_send() -> None:
+def test_lines_are_ordered_by_time_and_causality() -> None:
     shuffled = (CLUSTER, *sorted(GOOD[1:], key=lambda line: str(line["node"])))
     assert observed(*shuffled).findings == []
     assert [line.line for line in observed(*shuffled).lines] != sorted(range(2, 2 + len(GOOD[1:])))
-    # a clock that is late by a tenth of a second
+    # The clock of n2 is 100 ms behind.
     late = [{**line, "time": line["time"] - 0.1} if line.get("node") == "n2" else line for line in GOOD]
     assert observed(*late).findings == []
 
 
-def test_messages_without_ids_are_paired_by_type_and_ends() -> None:
+def test_messages_without_ids_are_matched_by_type_source_and_target() -> None:
     def bare(line: Line) -> Line:
         def letters(field: object) -> object:
             if isinstance(field, list):
@@ -193,20 +193,20 @@ def test_messages_without_ids_are_paired_by_type_and_ends() -> None:
     assert [step.cause.position for step in steps if step.cause.flight is not None] == [1, 2, 3, 4]
 
 
-def test_a_message_that_arrives_twice_and_one_that_nobody_sent() -> None:
+def test_duplicate_and_unsent_messages_are_accepted() -> None:
     twice: Line = {"node": "n1", "time": 0.5, "receive": got("3", "n2", "RequestVoteReply", granted=True)}
     stray: Line = {"node": "n1", "time": 0.6, "receive": got("77", "n3", "AppendEntriesReply", success=False)}
     assert broken(*GOOD, twice, stray) == []
 
 
-def test_commands_that_are_no_words_of_the_store_are_kept_as_text() -> None:
+def test_unknown_commands_are_kept_as_text() -> None:
     last = worlds(Observed(read_log(text_of(*ELECTED[:-2], {"node": "n1", "log": log(1, {"term": 1, "command": 7})}))))[
         -1
     ]
     assert last.server(1).node.log.entry(1).words == "7"
 
 
-def test_a_log_tells_which_links_are_cut() -> None:
+def test_cut_field_cuts_and_heals_links() -> None:
     away: Line = {"node": "n3", "cut": ["n1", "n2"]}
     apart, whole = worlds(Observed(read_log(text_of(*ELECTED, away, {"node": "n3", "cut": []}))))[-2:]
     assert apart.network.is_cut(1, 3)
@@ -215,7 +215,7 @@ def test_a_log_tells_which_links_are_cut() -> None:
     assert whole.network.is_plain
 
 
-def test_a_configuration_counts_as_soon_as_it_is_in_the_log() -> None:
+def test_configuration_takes_effect_when_appended() -> None:
     members: Line = {"term": 1, "servers": ["n1", "n2", "n3", "n4"]}
     joins = (
         {"node": "n4", "start": True},

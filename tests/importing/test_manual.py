@@ -1,4 +1,4 @@
-"""The manual's examples work as they stand there."""
+"""Tests that the examples in docs/importing.md work as written."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from raft_core.observe.json_lines import FIELDS, LETTER_FIELDS, TYPES
+from raft_core.observe.json_lines import FIELDS, MESSAGE_FIELDS, TYPES
 from raft_core.observe.observed import JUDGED, Observed
 from raft_core.observe.pattern import FIELDS as PATTERN_FIELDS
 from raft_core.observe.pattern import pattern_from
@@ -21,7 +21,7 @@ def examples(language: str) -> list[str]:
     return re.findall(rf"```{language}\n(.*?)```", MANUAL, re.DOTALL)
 
 
-def test_the_example_in_python_prints_a_log_without_a_finding(tmp_path: Path) -> None:
+def test_python_example_prints_a_correct_log(tmp_path: Path) -> None:
     (code,) = examples("python")
     program = tmp_path / "example.py"
     program.write_text(code, encoding="utf-8")
@@ -33,14 +33,14 @@ def test_the_example_in_python_prints_a_log_without_a_finding(tmp_path: Path) ->
     assert not seen[-1].world.flights()
 
 
-def test_the_lines_of_the_example_are_read() -> None:
+def test_json_example_is_readable() -> None:
     (lines,) = examples("json")
     run = Observed(read_log(lines))
     assert sum(1 for _ in run.play()) == 5
     assert run.findings == []
 
 
-def test_the_pattern_of_the_manual_reads_its_log() -> None:
+def test_example_patterns_read_their_logs() -> None:
     (log,), (pattern, mapping) = examples("text"), examples("pattern")
     run = judged(read_runs(log, pattern_from(pattern)).runs[0])
     assert (len(run.lines), run.findings) == (5, [])
@@ -51,17 +51,17 @@ def test_the_pattern_of_the_manual_reads_its_log() -> None:
     assert (seen.node, seen.term, seen.role) == ("1", 3, "leader")
 
 
-def test_the_manual_tells_of_every_group_of_a_pattern() -> None:
+def test_every_pattern_group_is_documented() -> None:
     for word in PATTERN_FIELDS:
         assert f"`{word}`" in MANUAL, word
 
 
-def test_the_manual_tells_of_every_field_type_and_property() -> None:
-    for word in (*FIELDS, *LETTER_FIELDS, *TYPES, *JUDGED):
+def test_every_field_message_type_and_property_is_documented() -> None:
+    for word in (*FIELDS, *MESSAGE_FIELDS, *TYPES, *JUDGED):
         assert f"`{word}`" in MANUAL, word
 
 
-def test_the_fields_of_the_example_in_go_are_those_that_are_read() -> None:
+def test_go_example_uses_only_known_fields() -> None:
     (code,) = examples("go")
     tags = set(re.findall(r'`json:"(\w+)', code))
-    assert tags <= {*FIELDS, *LETTER_FIELDS, "command"}
+    assert tags <= {*FIELDS, *MESSAGE_FIELDS, "command"}

@@ -1,4 +1,4 @@
-"""A log of more nodes than the page has places for: all are judged, nine are drawn, and the page says so."""
+"""Tests for logs with more than nine nodes: all are checked, but the page draws only nine."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def recording(page: str) -> list[dict[str, Any]]:
     return [json.loads(line) for line in gzip.decompress(b64decode(found[1])).splitlines()]
 
 
-def test_nothing_on_the_page_speaks_of_a_server_that_is_not_drawn() -> None:
+def test_frames_refer_only_to_drawn_servers() -> None:
     lines: list[Line] = [
         {"cluster": NODES},
         {"node": "n12", "term": 1, "role": "candidate", "vote": "n12"},
@@ -40,5 +40,5 @@ def test_nothing_on_the_page_speaks_of_a_server_that_is_not_drawn() -> None:
 
 
 def _silent(step: dict[str, Any]) -> dict[str, Any]:
-    """A step without its sentences: findings may name whom they concern."""
+    """Return a step without its text, which may name servers that are not drawn."""
     return {key: value for key, value in step.items() if key != "says"}

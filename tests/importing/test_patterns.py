@@ -1,4 +1,4 @@
-"""Logs in their authors' own words: a pattern finds what stands in them, and where there is none one is proposed."""
+"""Tests for reading free-form logs with patterns, and for the suggested patterns."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ def last_states(run: Observed) -> dict[str, tuple[int, str]]:
     }
 
 
-def test_debug_output_of_a_lab_is_read_with_one_expression_for_each_thing_it_says() -> None:
+def test_debug_output_is_read_with_several_expressions() -> None:
     pattern = (r"\[S(?<node>\d+) T(?<term>\d+)\]", "became (?<role>leader)", "(?P<candidate>starting election)")
     run = run_of(LAB, *pattern, r"voted for S(?<vote>\d)", "^(?<time>[0-9/]+ [0-9:]+)")
     assert last_states(run) == {"0": (1, "follower"), "1": (1, "leader"), "2": (2, "candidate")}
@@ -58,13 +58,13 @@ def test_debug_output_of_a_lab_is_read_with_one_expression_for_each_thing_it_say
     assert run.findings == []
 
 
-def test_two_leaders_are_found_in_words_too() -> None:
+def test_two_leaders_are_reported_in_a_plain_text_log() -> None:
     text = LAB + "2024/02/03 12:00:04 [S2 T1] became leader\n"
     run = run_of(text.replace("[S2 T2]", "[S2 T1]"), r"\[S(?<node>\d+) T(?<term>\d+)\]", "became (?<role>leader)")
     assert [verdict_on(run).findings[0]] == ["line 9: election_safety: 1 and 2 both lead term 1."]
 
 
-def test_what_the_log_does_not_tell_is_not_judged() -> None:
+def test_properties_without_data_are_skipped() -> None:
     run = run_of(
         "S1 leads T1, commit 5\nS1 leads T1, commit 4\n", r"S(?<node>\d)", r"T(?<term>\d)", r"commit (?<commit>\d)"
     )
@@ -72,7 +72,7 @@ def test_what_the_log_does_not_tell_is_not_judged() -> None:
     assert set(run.judged) == {"election_safety", "leader_term", "one_vote_per_term", "monotonic_term"}
 
 
-def test_fields_of_json_have_any_name_and_place() -> None:
+def test_json_fields_can_be_mapped_by_path() -> None:
     entries = [{"Term": 0, "Command": None}, {"Term": 1, "Command": "x 1"}]
     line = {"me": 3, "state": {"currentTerm": 2, "role": 2, "log": entries, "votedFor": -1}, "msg": "hello"}
     pattern = ("node = me", "term = state.currentTerm", "role = state.role", "role 2 = candidate", "log = state.log")
@@ -83,7 +83,7 @@ def test_fields_of_json_have_any_name_and_place() -> None:
     assert [(entry.term, entry.words) for entry in node.log.entries(1, 9)] == [(1, "x 1")]
 
 
-def test_a_log_as_go_prints_it_and_single_entries() -> None:
+def test_go_formatted_logs_and_single_entries_are_parsed() -> None:
     whole = run_of(
         "S1 [{Term:0 Command:<nil>} {Term:1 Command:7} {Term:2 Command:x 1}]", r"S(?<node>\d) (?<log>\[.*\])"
     )
@@ -95,14 +95,14 @@ def test_a_log_as_go_prints_it_and_single_entries() -> None:
         assert [(entry.term, entry.words) for entry in log.entries(1, 9)] == [(1, "7"), (2, "x 1")]
 
 
-def test_messages_are_paired_and_shown() -> None:
+def test_sent_and_received_messages_are_matched() -> None:
     text = "S1 sends RequestVoteArgs to S2\nS2 gets RequestVote from S1\n"
     pattern = (r"^S(?<node>\d)", r"sends (?<send>\w+) to S(?<to>\d)", r"gets (?<receive>\w+) from S(?<from>\d)")
     events = [type(event).__name__ for seen in run_of(text, *pattern).play() for event in seen.step.events]
     assert events == ["MessageSent", "MessageDelivered"]
 
 
-def test_the_groups_of_shiviz_are_known() -> None:
+def test_shiviz_group_names_are_accepted() -> None:
     run = run_of('n1 {"n1":1} became leader', r"(?<host>\S*) (?<clock>{.*}) (?<event>.*)", "(?<leader>became leader)")
     assert last_states(run) == {"n1": (0, "leader")}
 
@@ -115,7 +115,7 @@ HASHICORP = r"""
 
 
 @pytest.mark.parametrize("text", [LAB, ETCD, HASHICORP], ids=["lab", "etcd", "hashicorp"])
-def test_for_plain_text_a_pattern_is_proposed_that_reads_it(text: str) -> None:
+def test_suggested_pattern_reads_plain_text_log(text: str) -> None:
     with pytest.raises(LogError) as error:
         read_runs(text)
     assert error.value.says.startswith("no line of this log has a form that is known; this one says '202")
@@ -124,8 +124,8 @@ def test_for_plain_text_a_pattern_is_proposed_that_reads_it(text: str) -> None:
     assert run.findings == []
 
 
-def test_a_log_of_etcd_tells_who_refused_the_candidate() -> None:
-    """A user of etcd (issue 13346) posts such a log and asks why nobody is elected."""
+def test_etcd_text_log_shows_who_denied_the_vote() -> None:
+    """Diagnose a log like the one in etcd issue 13346, whose author asks why no leader is elected."""
     with pytest.raises(LogError) as error:
         read_runs(ETCD)
     (sentence,) = why_stuck(run_of(ETCD, *error.value.pattern))
@@ -135,13 +135,13 @@ def test_a_log_of_etcd_tells_who_refused_the_candidate() -> None:
     )
 
 
-def test_for_json_without_known_fields_their_names_are_proposed() -> None:
+def test_field_mapping_is_suggested_for_unknown_json() -> None:
     with pytest.raises(LogError) as error:
         read_runs('{"server":1,"raft":{"currentTerm":2,"state":"Leader"},"msg":"hello"}')
     assert list(error.value.pattern) == ["node = server", "term = raft.currentTerm", "role = raft.state"]
 
 
-def test_where_no_server_is_seen_the_way_out_is_told() -> None:
+def test_log_without_server_names_gets_advice() -> None:
     with pytest.raises(LogError, match="say with a pattern where the server stands in a line"):
         read_runs("hello\nworld")
 
@@ -156,13 +156,13 @@ def test_where_no_server_is_seen_the_way_out_is_told() -> None:
         ("nod = id", "'nod' in 'nod = id' is no field"),
     ],
 )
-def test_a_mistake_in_a_pattern_is_told(line: str, answer: str) -> None:
+def test_invalid_pattern_is_reported(line: str, answer: str) -> None:
     with pytest.raises(PatternError) as error:
         pattern_from(line)
     assert answer in str(error.value)
 
 
-def test_a_value_without_a_meaning_is_told_with_its_line_and_a_way_out() -> None:
+def test_invalid_value_is_reported_with_line_and_advice() -> None:
     text, node = "S1 is 2\nS1 is 1\n", r"S(?<node>\d)"
     assert says(text, node, r"is (?<role>\d)") == (
         "line 1: the role is '2'; say what it means with a line in the pattern, such as: role 2 = leader"
@@ -173,7 +173,7 @@ def test_a_value_without_a_meaning_is_told_with_its_line_and_a_way_out() -> None
     assert "the pattern finds no server in any line; this one says 'S1 is 2'" in says(text, r"X(?<node>\d)")
 
 
-def test_the_command_shows_the_pattern_and_takes_it_back(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_command_accepts_the_pattern_that_it_suggested(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     log, pattern = tmp_path / "out.txt", tmp_path / "raft.pattern"
     log.write_text(LAB, encoding="utf-8")
     assert main(["import", str(log)]) == 2

@@ -1,4 +1,4 @@
-"""Logs as test runners leave them: other lines between, several tests in a file, each a run with its own verdict."""
+"""Tests for logs mixed with test runner output, where each test is a separate run."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from tests.importing.logs import CLUSTER, GOOD, Line, text_of
 
 
 def election(leader: str, term: int = 1, nodes: str = "012") -> list[str]:
-    """A correct election, printed as the manual's code in Go does it."""
+    """Return the lines of a correct election, as the Go example in the docs prints them."""
     rest = [node for node in nodes if node != leader]
     return [
         json.dumps({"node": leader, "term": term, "role": "candidate", "vote": leader}),
@@ -37,14 +37,14 @@ def headings(*lines: str) -> list[str]:
     return [verdict.heading for verdict in verdicts(*lines)]
 
 
-def test_the_lines_of_a_test_runner_are_passed_over_and_counted() -> None:
+def test_runner_lines_are_skipped_and_counted() -> None:
     file = read_runs("\n".join([*FIRST, *END]))
     (run,) = file.runs
     assert (len(run.lines), file.passed_over) == (4, 4)
     assert notes_on(file) == ["4 other lines are not of the log, and passed over"]
 
 
-def test_each_test_is_a_run_of_its_own_and_a_correct_one_is_not_accused() -> None:
+def test_each_test_is_a_separate_run() -> None:
     found = verdicts(*FIRST, *SECOND, *END)
     assert [verdict.heading for verdict in found] == [
         "Test (3A): initial election (reliable network), lines 2 to 5",
@@ -53,14 +53,14 @@ def test_each_test_is_a_run_of_its_own_and_a_correct_one_is_not_accused() -> Non
     assert [verdict.lines for verdict in found] == [[HOLDS]] * 2
 
 
-def test_what_is_broken_in_one_test_is_not_held_against_the_other() -> None:
+def test_findings_do_not_carry_over_to_the_next_test() -> None:
     second_leader = json.dumps({"node": "2", "term": 1, "role": "leader", "vote": "2"})
     first, second = verdicts(*FIRST[:-1], second_leader, PASSED, *SECOND, *END)
     assert "line 6: election_safety: 0 and 2 both lead term 1." in first.findings
     assert second.findings == []
 
 
-def test_servers_that_start_before_the_title_is_printed_belong_to_the_test() -> None:
+def test_startup_lines_before_a_title_belong_to_that_test() -> None:
     made = [json.dumps({"node": node, "start": True, "term": 0}) for node in "012"]
     assert headings(*made, *FIRST, *made, *SECOND) == [
         "Test (3A): initial election (reliable network), lines 1 to 8",
@@ -76,41 +76,41 @@ def test_servers_that_start_before_the_title_is_printed_belong_to_the_test() -> 
         ("_________ test_elects_again _________", "test_elects_again"),
     ],
 )
-def test_other_runners_name_their_tests_too(title: str, named: str) -> None:
+def test_titles_of_other_runners_are_recognized(title: str, named: str) -> None:
     assert headings(*FIRST, title, *election("1")) == [
         "Test (3A): initial election (reliable network), lines 2 to 5",
         f"{named}, lines 8 to 11",
     ]
 
 
-def test_a_subtest_goes_on_with_the_cluster_of_its_test() -> None:
+def test_subtest_continues_the_run_of_its_parent() -> None:
     lines = ["=== RUN   TestRaft", *election("0"), "=== RUN   TestRaft/again", *election("1", term=2)]
     assert headings(*lines) == ["TestRaft, lines 2 to 10"]
 
 
-def test_the_output_of_go_test_with_json_is_the_same() -> None:
+def test_go_test_json_output_gives_the_same_result() -> None:
     wrapped = [json.dumps({"Action": "output", "Output": f"{line}\n"}, separators=(",", ":")) for line in FIRST]
     assert [verdict.lines for verdict in verdicts(*wrapped)] == [verdict.lines for verdict in verdicts(*FIRST)]
 
 
-def test_a_prefix_of_the_logger_is_no_trouble() -> None:
+def test_logger_prefix_is_ignored() -> None:
     lines = [f"2024/02/03 12:00:01 {line}" for line in election("0")]
     assert verdicts(*lines)[0].sums_up == HOLDS
 
 
-def test_a_cluster_that_begins_anew_is_another_run_without_a_word_between() -> None:
+def test_unmarked_cluster_reset_starts_a_new_run() -> None:
     file = read_runs("\n".join([*election("0"), *election("1")]))
     assert [judged(run).findings for run in file.runs] == [[], []]
     (note,) = notes_on(file)
     assert note.startswith("line 5: every server is back in its first term, so another run begins here")
 
 
-def test_who_says_that_it_is_one_run_is_believed() -> None:
+def test_one_run_option_disables_splitting() -> None:
     (verdict,) = verdicts(*election("0"), *election("1"), is_one_run=True)
     assert any("one_vote_per_term" in finding for finding in verdict.findings)
 
 
-def test_a_second_vote_in_the_first_term_is_no_new_beginning() -> None:
+def test_double_vote_in_first_term_does_not_start_a_new_run() -> None:
     said: list[Line] = [
         {"node": "0", "term": 1, "role": "candidate", "vote": "0"},
         {"node": "1", "term": 1, "role": "follower", "vote": "0"},
@@ -123,33 +123,33 @@ def test_a_second_vote_in_the_first_term_is_no_new_beginning() -> None:
     assert "line 4: one_vote_per_term: 1 voted for 0 and for 2 in term 1." in verdict.findings
 
 
-def test_a_server_that_forgets_its_term_is_no_new_beginning() -> None:
+def test_one_server_losing_its_term_does_not_start_a_new_run() -> None:
     (verdict,) = verdicts(*election("0"), *election("0", term=2), *election("1", nodes="1"), *election("2", term=3))
     assert any("monotonic_term" in finding for finding in verdict.findings)
 
 
-def test_a_line_with_the_cluster_begins_another_run() -> None:
+def test_cluster_line_starts_a_new_run() -> None:
     assert len(verdicts(*text_of(*GOOD, *GOOD, CLUSTER).splitlines())) == 2
 
 
-def test_files_of_several_nodes_one_behind_the_other_are_one_run() -> None:
+def test_concatenated_per_node_files_are_one_run() -> None:
     files = [[CLUSTER, *[line for line in GOOD if line.get("node") == node]] for node in ("n1", "n2")]
     (verdict,) = verdicts(*[line for file in files for line in text_of(*file).splitlines()])
     assert verdict.sums_up == "JSON lines, 9 lines of n1, n2, n3: 12 properties hold"
 
 
-def test_a_last_line_that_was_cut_off_is_left_out() -> None:
+def test_truncated_last_line_is_skipped() -> None:
     file: LogFile = read_runs("\n".join([*election("0"), '{"node":"1","te']))
     assert len(file.runs[0].lines) == 4
 
 
-def test_lines_of_other_loggers_are_passed_over_whichever_comes_first() -> None:
+def test_other_loggers_are_skipped_before_and_after_the_log() -> None:
     zap = '{"level":"info","ts":1,"msg":"starting"}'
     file = read_runs("\n".join([zap, *election("0"), zap]))
     assert (file.runs[0].form, file.passed_over) == ("JSON lines", 2)
 
 
-def test_any_number_of_nodes_is_judged() -> None:
+def test_more_than_nine_nodes_are_checked() -> None:
     nodes = "abcdefghijklmnopq"
     second = json.dumps({"node": "q", "term": 1, "role": "leader", "vote": "q"})
     (good,) = verdicts(*election("a", nodes=nodes))

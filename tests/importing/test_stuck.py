@@ -1,4 +1,4 @@
-"""Why nothing is happening: who waits for whom at the end of a log, and no word where nothing waits."""
+"""Tests for the explanation of why a run is making no progress at the end of its log."""
 
 from __future__ import annotations
 
@@ -26,13 +26,13 @@ def one(term: int = 1) -> Line:
 LED = (line("n1", 1, "candidate", vote="n1"), line("n2", 1, vote="n1"), line("n1", role="leader"))
 
 
-def test_where_nothing_waits_or_no_role_is_told_nothing_is_said() -> None:
+def test_no_explanation_when_nothing_is_pending_or_roles_are_unknown() -> None:
     assert said(line("n1", 4), line("n2", 4)) == []
     assert why_stuck(observed(*GOOD)) == []
     assert said(*LED) == []
 
 
-def test_an_entry_of_an_older_term_is_not_committed_by_counting() -> None:
+def test_old_term_entry_on_a_majority_is_explained() -> None:
     lines = [
         *[line(node, 1, log=one()) for node in ("n1", "n2", "n3")],
         line("n1", 3, "candidate", vote="n1"),
@@ -44,12 +44,12 @@ def test_an_entry_of_an_older_term_is_not_committed_by_counting() -> None:
         "Index 1 (x 1, term 1) is on n1, n2 and n3, but a leader commits by counting only entries of its own term, "
         "which is 3 (5.4.2). An entry of term 3 on a majority would commit it too."
     )
-    # With an entry of its own that is on its way, it is this one that the others wait for.
+    # Once the leader has an entry of its own term, the explanation is about that entry.
     lines += [line("n1", log=log(2, entry(3, "x 2")), commit=0), line("n2", log=one())]
     assert said(*lines)[0].startswith("Index 2 (x 2, term 3) waits for 1 of n2 and n3")
 
 
-def test_an_entry_names_the_servers_that_it_waits_for_and_what_they_told() -> None:
+def test_unreplicated_entry_lists_the_missing_servers() -> None:
     lines = [*LED, line("n1", log=one(), commit=0), line("n2", log=log(1)), line("n3", stop=True)]
     (sentence,) = said(*lines)
     assert sentence == (
@@ -61,12 +61,12 @@ def test_an_entry_names_the_servers_that_it_waits_for_and_what_they_told() -> No
     )
 
 
-def test_what_may_be_committed_and_not_told_is_no_reason_for_a_word() -> None:
+def test_no_explanation_when_commits_are_not_logged() -> None:
     assert said(*LED, line("n1", log=one())) == []
     assert said(*LED, line("n1", log=one()), line("n2", log=one())) == []
 
 
-def test_a_commit_that_the_leader_misses_is_told_once_it_went_on() -> None:
+def test_missed_commit_is_reported_once_the_leader_logs_again() -> None:
     lines = [*LED, line("n1", log=one(), commit=0), line("n2", log=one())]
     assert said(*lines) == []
     (sentence,) = said(*lines, line("n1", note="heartbeat"))
@@ -75,7 +75,7 @@ def test_a_commit_that_the_leader_misses_is_told_once_it_went_on() -> None:
     )
 
 
-def test_a_candidate_whose_log_is_behind_is_refused() -> None:
+def test_candidate_with_outdated_log_is_explained() -> None:
     lines = [line("n2", 1, log=one()), line("n1", 5, "candidate", vote="n1"), line("n2", 5), line("n1", log=log(1))]
     (sentence,) = said(*lines)
     assert sentence == (
@@ -84,7 +84,7 @@ def test_a_candidate_whose_log_is_behind_is_refused() -> None:
     )
 
 
-def test_a_split_vote_names_the_shares() -> None:
+def test_split_vote_lists_the_vote_counts() -> None:
     lines = [line(node, 2, "candidate", vote=node) for node in ("n1", "n2", "n3")]
     (sentence,) = said(*lines)
     assert sentence == (
@@ -93,7 +93,7 @@ def test_a_split_vote_names_the_shares() -> None:
     )
 
 
-def test_a_candidate_that_does_not_see_that_it_won() -> None:
+def test_candidate_with_a_majority_that_does_not_lead_is_explained() -> None:
     (sentence,) = said(*LED[:2])
     assert sentence == (
         "n1 and n2 voted for n1 in term 1. That is a majority, but the log does not tell that n1 leads (5.2)."
@@ -107,12 +107,12 @@ def test_a_candidate_that_does_not_see_that_it_won() -> None:
         ([line("n1", 4, "follower"), line("n2", 4)], "Nobody leads term 4 and nobody stands for election."),
     ],
 )
-def test_nobody_stands(lines: list[Line], begins: str) -> None:
+def test_absence_of_candidates_is_explained(lines: list[Line], begins: str) -> None:
     rule = "A server does when its election timeout ends without a word from a leader (5.2)."
     assert said(*lines) == [f"{begins} {rule}"]
 
 
-def test_where_the_log_does_not_name_the_cluster_a_majority_may_be_larger() -> None:
+def test_majority_is_a_lower_bound_when_membership_is_unknown() -> None:
     (sentence,) = said(line("a", 2, "candidate"), line("b", 1), cluster=None)
     assert sentence == (
         "a stands for election in term 2. It has 1 vote and needs at least 2 (5.2): b printed nothing in term 2."

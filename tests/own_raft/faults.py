@@ -1,4 +1,4 @@
-"""Copies of a whole Raft with one wrong rule each, and the stage that teaches the rule."""
+"""Mutations of the complete Raft program, each with one wrong rule and the stage that should detect it."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ WHOLE: Final = Path(__file__).parent / "programs" / "raft.py"
 
 
 class Fault(NamedTuple):
-    """What is wrong, in the words of the catalogue of variants, and how the program gets that way."""
+    """A fault: its name (a variant's, if there is one), its stage, and the source replacements that cause it."""
 
     name: str
     stage: str
@@ -24,8 +24,10 @@ PROBES: Final = (
     "entries = self.entries_after(before)\n",
     "entries = self.entries_after(before) if self.match.get(peer, 0) == before else []\n",
 )
-"""A leader that sends no entries until it knows where the logs agree. This is right, and common. The leader of the
-whole program always sends all it has, and whoever gets that cannot confuse its own entries with them."""
+"""A valid and common change: the leader sends no entries until it knows where the logs match.
+
+Some faults need it, because the unchanged leader always sends all its entries, which hides a follower's stale ones.
+"""
 
 FAULTS: Final = (
     fault("votes_twice", "election", "self.vote in (None, candidate)", "True"),
@@ -67,7 +69,7 @@ FAULTS: Final = (
         '(asked["last_term"], asked["last_index"]) >= mine',
         'asked["last_term"] >= mine[0]',
     ),
-    # With an entry of its own at the beginning of each term, a leader rarely shows what it would do without this rule.
+    # The no-op at the start of each term would usually hide this fault, so remove it too.
     fault(
         "counts_old_terms",
         "replication",
@@ -137,7 +139,7 @@ FAULTS: Final = (
 
 
 def source(fault: Fault) -> str:
-    """The program with its fault."""
+    """Return the program's source with the fault applied."""
     text = WHOLE.read_text(encoding="utf-8")
     for right, wrong in fault.changes:
         if right not in text:

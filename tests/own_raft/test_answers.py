@@ -1,4 +1,4 @@
-"""What a program answers is checked field by field, and what is wrong is told with what would be legal."""
+"""Tests for the validation of a program's answers."""
 
 from __future__ import annotations
 
@@ -25,18 +25,18 @@ WRONG = {
 
 
 @pytest.mark.parametrize("text", WRONG)
-def test_a_wrong_answer_is_told_what_would_be_legal(text: str) -> None:
+def test_invalid_answer_is_reported_with_valid_values(text: str) -> None:
     with pytest.raises(FormError) as wrong:
         read_answer(text)
     assert str(wrong.value) == WRONG[text]
 
 
-def test_an_empty_answer_says_nothing() -> None:
+def test_empty_answer_has_default_values() -> None:
     answer = read_answer("{}")
     assert (answer.term, answer.log, answer.send, answer.timers) == (None, None, [], {})
 
 
-def test_what_belongs_to_an_entry_may_stand_in_both_places() -> None:
+def test_applied_entry_may_include_its_term() -> None:
     answer = read_answer('{"apply":[{"index":1,"term":2,"command":"c1/1 get x"}],"vote":null}')
     assert [(entry.index, entry.term, entry.command) for entry in answer.apply] == [(1, 2, "c1/1 get x")]
     assert answer.vote == 0

@@ -1,4 +1,4 @@
-"""`orbital-raft new` and `orbital-raft test`, as somebody uses them who begins."""
+"""Tests for `orbital-raft new` and `orbital-raft test`, from a beginner's point of view."""
 
 from __future__ import annotations
 
@@ -21,9 +21,7 @@ WHOLE = Path(__file__).parent / "programs" / "raft.py"
 
 
 @pytest.mark.slow
-def test_an_empty_project_answers_and_is_told_what_to_do_first(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_empty_project_fails_with_advice_on_the_first_step(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["new", "python", str(tmp_path / "mine")]) == 0
     command = [sys.executable, str(tmp_path / "mine" / "my_raft.py")]
     report, out = tmp_path / "report.json", tmp_path / "found"
@@ -54,7 +52,7 @@ def test_an_empty_project_answers_and_is_told_what_to_do_first(
     assert main(["test", "--replay", str(script), "--out", str(tmp_path / "again"), *command]) == 1
     assert (tmp_path / "again" / "election-somebody-leads.jsonl").read_text(encoding="utf-8").startswith('{"cluster":')
     assert 'S1 was told {"now":0,"start":' in capsys.readouterr().out
-    # In the lab, Why shows what the program did at each step, beside Figure 2.
+    # In the lab, the Why panel compares the program's answer at each step with Figure 2.
     log = read_log(script.with_suffix(".jsonl").read_text(encoding="utf-8"))
     assert log.failed.startswith(nobody["says"])
     rows = tell_log(Observed(log), "").reasons.rows
@@ -62,9 +60,7 @@ def test_an_empty_project_answers_and_is_told_what_to_do_first(
     assert all(played["said"].startswith("{") for played in timers)
 
 
-def test_to_play_the_script_of_a_repaired_mistake_is_no_failure(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_replay_of_a_fixed_bug_succeeds(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     script = tmp_path / "two-votes.raft"
     script.write_text("cluster S1 S2 S3 seed=1\nrun 500ms\nexpect violated.one_vote_per_term\n", encoding="utf-8")
     assert main(["test", "--replay", str(script), sys.executable, str(WHOLE)]) == 0
@@ -72,7 +68,7 @@ def test_to_play_the_script_of_a_repaired_mistake_is_no_failure(
 
 
 @pytest.mark.slow
-def test_a_whole_raft_passes_every_stage() -> None:
+def test_complete_raft_passes_every_stage() -> None:
     program = Program((sys.executable, str(WHOLE)), Patience())
     reports = list(Running(Plan(program, schedules=4, seeds=1)).stages())
     assert [check for report in reports for check in report.checks if check.state != "passed"] == []
@@ -92,6 +88,6 @@ def test_a_whole_raft_passes_every_stage() -> None:
         (["new", "python", "."], "orbital-raft: . is there already, and not empty; name a new folder"),
     ],
 )
-def test_bad_input_ends_with_2(arguments: list[str], says: str, capsys: pytest.CaptureFixture[str]) -> None:
+def test_bad_input_exits_with_status_2(arguments: list[str], says: str, capsys: pytest.CaptureFixture[str]) -> None:
     assert main(arguments) == 2
     assert says in capsys.readouterr().err

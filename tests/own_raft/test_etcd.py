@@ -1,4 +1,4 @@
-"""etcd's library plays the servers, and differs from Figure 2 just where docs/etcd.md explains it."""
+"""Tests that etcd's raft library differs from Figure 2 only where docs/etcd.md says it does."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ MISSING: Final = "ETCD'S LIBRARY IS NOT TESTED: it needs golang-go and golang-et
 
 @pytest.fixture(scope="module")
 def etcd(tmp_path_factory: pytest.TempPathFactory) -> str:
-    """The program that runs the library."""
+    """Build the adapter for etcd's library and return its path."""
     if shutil.which("go") is None or not LIBRARY.is_dir():
         pytest.skip(MISSING)
     folder = tmp_path_factory.mktemp("own_raft")
@@ -34,7 +34,7 @@ def etcd(tmp_path_factory: pytest.TempPathFactory) -> str:
 
 
 def failing(*command: str) -> list[str]:
-    """The scripts that fail under one seed, and the stages whose schedules do."""
+    """Return the names of the scripts and stages that fail with one seed."""
     failed = []
     with ProgramProcesses(command, Patience()) as processes:
         for stage in STAGES[1:]:
@@ -46,12 +46,12 @@ def failing(*command: str) -> list[str]:
     return failed
 
 
-def test_only_the_election_timer_differs_while_the_members_stay(etcd: str) -> None:
+def test_only_the_election_timer_differs_with_fixed_membership(etcd: str) -> None:
     assert failing(etcd, "-keep-members") == ["an old log holds nobody up"]
     assert failing(etcd, "-keep-members", "-pre-vote", "-check-quorum") == []
 
 
-def test_a_configuration_counts_when_it_is_applied(etcd: str) -> None:
+def test_configuration_takes_effect_when_applied(etcd: str) -> None:
     with ProgramProcesses((etcd,), Patience()) as processes:
         broken = schedules_break(processes, STAGES[5], 1, range(10))
     assert broken is not None

@@ -1,4 +1,4 @@
-"""One wrong rule, and the stage that teaches it says so."""
+"""Tests that each faulty rule is detected by the stage that teaches it."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ import pytest
 from app.own_raft.stage import STAGES, scenes
 from app.own_raft.trial import scene_breaks, schedules_break, seed_of
 from tests.own_raft.faults import FAULTS, WHOLE, Fault, source
-from tests.own_raft.inside import Inside
+from tests.own_raft.in_process import InProcessCluster
 
 SCHEDULES: Final = 300
 OTHER_SEEDS: Final = (2, 3, 4, 5)
@@ -32,7 +32,7 @@ SURE: Final = frozenset(
         "votes_twice",
     }
 )
-"""What schedules alone find on every seed that was tried. `tests.own_raft.wide` tells how soon."""
+"""The faults that random schedules alone found with every seed tried (see `tests.own_raft.survey_faults`)."""
 
 
 def stage_of(fault: Fault) -> object:
@@ -41,13 +41,13 @@ def stage_of(fault: Fault) -> object:
 
 @pytest.mark.parametrize(
     "fault",
-    # That one floods the network, which takes long: it has a test of its own.
+    # never_goes_back floods the network, which is slow, so it has its own test.
     [fault for fault in FAULTS if fault.name != "never_goes_back"],
     ids=lambda fault: fault.name,
 )
-def test_a_wrong_rule_is_caught_by_the_stage_that_teaches_it(fault: Fault) -> None:
+def test_fault_is_caught_by_its_stage(fault: Fault) -> None:
     stage = stage_of(fault)
-    program = Inside(source(fault))
+    program = InProcessCluster(source(fault))
     seeds = (seed_of(1, 1),), (seed_of(1, 2),)
     assert any(
         scene_breaks(program, stage, scene, one) for one in seeds for scene in scenes(stage.name)
@@ -55,10 +55,10 @@ def test_a_wrong_rule_is_caught_by_the_stage_that_teaches_it(fault: Fault) -> No
 
 
 @pytest.mark.slow
-def test_a_program_that_floods_the_network_is_told_so() -> None:
+def test_message_flood_is_reported() -> None:
     fault = next(fault for fault in FAULTS if fault.name == "never_goes_back")
     divided = next(scene for scene in scenes(fault.stage) if scene.name == "a minority waits")
-    broken = scene_breaks(Inside(source(fault)), stage_of(fault), divided, (seed_of(1, 1),))
+    broken = scene_breaks(InProcessCluster(source(fault)), stage_of(fault), divided, (seed_of(1, 1),))
     assert broken is not None
     assert broken.finding is not None
     assert "it sent more than 5,000 messages within a second. The last one is {" in broken.finding.says
@@ -66,13 +66,13 @@ def test_a_program_that_floods_the_network_is_told_so() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("fault", [fault for fault in FAULTS if fault.name in SURE], ids=lambda fault: fault.name)
-def test_schedules_alone_find_it_on_other_seeds_too(fault: Fault) -> None:
-    program = Inside(source(fault))
+def test_schedules_alone_find_the_fault_with_other_seeds(fault: Fault) -> None:
+    program = InProcessCluster(source(fault))
     assert all(schedules_break(program, stage_of(fault), seed, range(SCHEDULES)) for seed in OTHER_SEEDS)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("stage", [stage for stage in STAGES if stage.faults], ids=lambda stage: stage.name)
-def test_the_same_schedules_find_nothing_wrong_with_a_whole_raft(stage: object) -> None:
-    program = Inside(WHOLE.read_text(encoding="utf-8"))
+def test_schedules_find_no_fault_in_the_complete_raft(stage: object) -> None:
+    program = InProcessCluster(WHOLE.read_text(encoding="utf-8"))
     assert schedules_break(program, stage, 2, range(20)) is None

@@ -1,4 +1,4 @@
-"""Stages become points: in the formats of grades, and on Gradescope, where the program is locked in."""
+"""Tests for grading programs: points per check, output formats, and the sandbox on Gradescope."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ for line in sys.stdin:
 
 
 def report(**failed: set[str]) -> dict[str, Any]:
-    """A report in which those checks failed, and all others passed."""
+    """Build a report in which the given checks failed and all others passed."""
 
     def check(stage: str, name: str) -> dict[str, Any]:
         is_bad = name in failed.get(stage, set())
@@ -61,12 +61,12 @@ def report(**failed: set[str]) -> dict[str, Any]:
 
 
 def points(document: dict[str, Any], stage: str) -> list[str]:
-    """The checks of a stage that count."""
+    """Return the checks of a stage that earn a point."""
     results = grade_report(assignment_of_stages(), "ada.json", json.dumps(document).encode())
     return [goal.title for result in results if result.scenario == stage for goal in result.goals if goal.met]
 
 
-def test_each_check_is_a_point_and_who_does_nothing_has_none() -> None:
+def test_each_check_earns_a_point_unless_no_leader_is_elected() -> None:
     election = checks_of(STAGES[1])
     assert points(report(), "election") == election
     assert points(report(election={"nobody leads a minority"}), "election") == [
@@ -95,7 +95,7 @@ def test_reports_are_graded_in_every_format(tmp_path: Path, capsys: pytest.Captu
 
 
 def unpacked(folder: Path, *options: str) -> Path:
-    """The autograder, as Gradescope lays it out."""
+    """Build the autograder and unpack it as Gradescope does."""
     out, source = folder / "autograder.zip", folder / "source"
     assert main(["grade-package", "--program", *options, "--out", str(out)]) == 0
     with zipfile.ZipFile(io.BytesIO(out.read_bytes())) as archive:
@@ -114,7 +114,7 @@ def graded(source: Path, submission: Path) -> dict[str, Any]:
 
 @pytest.mark.slow
 @pytest.mark.skipif(os.geteuid() != 0 or sys.platform != "linux", reason="ONLY ROOT CAN RUN PROGRAMS AS SOMEBODY ELSE")
-def test_on_gradescope_a_program_is_built_and_locked_in(tmp_path: Path) -> None:
+def test_gradescope_builds_and_sandboxes_the_program(tmp_path: Path) -> None:
     rubric = tmp_path / "rubric.yaml"
     rubric.write_text("scenarios: [talk]\n", encoding="utf-8")
     build = "test -w . && cp nosy.py built.py"
@@ -128,7 +128,9 @@ def test_on_gradescope_a_program_is_built_and_locked_in(tmp_path: Path) -> None:
     assert (document["score"], len(document["tests"])) == (4, 4), document["tests"][0]["output"]
 
 
-def test_the_package_says_what_it_needs(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_package_installs_the_language_and_validates_options(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
     assert "cargo" in (unpacked(tmp_path, "--language", "rust") / "setup.sh").read_text(encoding="utf-8")
     assert main(["grade-package", "--program"]) == 2
     assert main(["grade-package", "--program", "--language", "go", "--key", "signing.key"]) == 2

@@ -1,4 +1,4 @@
-"""A student's program in the lab: it is driven by hand, and the past can be looked at, explained and changed."""
+"""Tests for running a student's program in the lab, with interventions, forks and explanations."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ async def opened(program: Path, script: str | None = SCRIPT) -> tuple[Room, View
 
 
 async def do(room: Room, viewer: Viewer, line: str, branch: str = "main", position: int | None = None) -> Any:
-    """Carry out a line of script; the answer."""
+    """Run a line of script and return the response."""
     return await ask(room, viewer, type="intervene", request=1, directive=line, branch=branch, position=position)
 
 
@@ -49,7 +49,7 @@ def leader(room: Room) -> str:
     return next(server.node.name for server in members if server.up and server.node.role.kind == LEADER)
 
 
-def test_a_program_is_crashed_cut_off_and_taken_back_in_time() -> None:
+def test_program_run_can_be_crashed_and_forked() -> None:
     async def story() -> None:
         room, viewer = await opened(WHOLE)
         try:
@@ -58,7 +58,7 @@ def test_a_program_is_crashed_cut_off_and_taken_back_in_time() -> None:
             await do(room, viewer, "run 3s")
             second = leader(room)
             assert second != first
-            # The past is as it was, and goes on otherwise from there. The processes that lived on are told it anew.
+            # Fork from an earlier position. The running processes are rewound by replaying their input.
             assert room.processes is not None
             room.processes.rest()
             assert (await do(room, viewer, f"isolate {first}", "main", position))["branch"] == "A"
@@ -72,7 +72,7 @@ def test_a_program_is_crashed_cut_off_and_taken_back_in_time() -> None:
     timed(story())
 
 
-def test_why_sets_the_program_beside_figure_2(tmp_path: Path) -> None:
+def test_explanations_compare_the_program_with_figure_2(tmp_path: Path) -> None:
     faulty = tmp_path / "raft.py"
     text = source(next(fault for fault in FAULTS if fault.name == "votes_twice"))
     faulty.write_text(text.replace("def react(", "import sys\n\n\ndef react(", 1), encoding="utf-8")
@@ -86,7 +86,7 @@ def test_why_sets_the_program_beside_figure_2(tmp_path: Path) -> None:
                 await ask(room, viewer, type="explain", request=1, branch="main", position=position, server=None)
                 for position in range(1, room.branch.last_position + 1)
             ]
-            # The log of the run tells the same where nobody plays any more.
+            # The exported log contains the same comparisons, without the running program.
             log = tell_log(Observed(read_log(log_of(room.session.timeline, room.branch))), "raft.py")
             kept = [row["played"] for row in log.reasons.rows if "played" in row]
             live = [each["played"] for each in told if each["played"] is not None]
@@ -103,7 +103,7 @@ def test_why_sets_the_program_beside_figure_2(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_a_program_cannot_be_named_by_a_visitor_and_plays_for_this_machine_only(
+def test_program_is_local_only_and_cannot_be_chosen_by_visitors(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     with pytest.raises(ValueError, match="program"):
@@ -111,13 +111,13 @@ def test_a_program_cannot_be_named_by_a_visitor_and_plays_for_this_machine_only(
     app = create_app(Settings(data_dir=tmp_path), GuestProgram((sys.executable, str(WHOLE))))
     assert Browser(app).get("/healthz").status_code == 400
     assert Browser(app).get("/healthz", headers={"host": "127.0.0.1:8000"}).status_code == 200
-    assert main(["serve", "--host", "0.0.0.0", "--program", "true"]) == 2  # noqa: S104 - it is refused
+    assert main(["serve", "--host", "0.0.0.0", "--program", "true"]) == 2  # noqa: S104 - tests that it is refused
     assert "for visitors from this machine only; legal is --host 127.0.0.1 or localhost" in capsys.readouterr().err
     assert main(["serve", "--program", "no-such-program"]) == 2
     assert "cannot start no-such-program: No such file or directory" in capsys.readouterr().err
 
 
-def test_a_run_of_a_program_is_no_trace_and_no_place_for_variants() -> None:
+def test_variants_are_refused_in_a_program_run() -> None:
     async def story() -> None:
         room, viewer = await opened(WHOLE, None)
         try:
@@ -131,7 +131,7 @@ def test_a_run_of_a_program_is_no_trace_and_no_place_for_variants() -> None:
 
 
 @pytest.mark.slow
-def test_a_run_of_a_program_is_saved_as_its_log(tmp_path: Path) -> None:
+def test_program_run_is_exported_as_a_log(tmp_path: Path) -> None:
     app = create_app(Settings(data_dir=tmp_path), GuestProgram((sys.executable, str(WHOLE))))
     browser, here = Browser(app), {"host": "localhost"}
     try:

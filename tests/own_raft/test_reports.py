@@ -1,4 +1,4 @@
-"""What is said of a student's first programs is true, and names the cause."""
+"""Tests that the feedback on typical student programs is accurate and identifies the cause."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from raft_core.observe.verdict import judged
 from raft_core.outside.reference import Reference
 from raft_core.outside.transcript import Transcript
 from raft_core.script import parse
-from tests.own_raft.inside import Inside
+from tests.own_raft.in_process import InProcessCluster
 
 FIGURE_2: Final = (Path(__file__).parent / "programs" / "figure_2.py").read_text(encoding="utf-8")
 STEPS_DOWN: Final = "self.set_timer(heartbeat=None, election=self.election_timeout)"
@@ -35,7 +35,7 @@ TWICE: Final = "cluster S1 S2 S3\ntimeout S1\nrun 100ms\ntimeout S2\nrun 100ms\n
 
 
 def program(*changes: str) -> str:
-    """The program, with some of its text replaced."""
+    """Return the Figure 2 program with the given (old, new) replacements applied."""
     text = FIGURE_2
     for right, wrong in zip(changes[::2], changes[1::2], strict=True):
         assert right in text
@@ -53,8 +53,8 @@ def scene_of(text: str) -> Scene:
 
 
 def reference_on(source: str, text: str = DIVIDED, seed: int = 1) -> Reference:
-    """What the reference thinks of a program that plays a script."""
-    reference, players = Reference(), Inside(source)
+    """Run a script with a program, and return its comparison with the reference."""
+    reference, players = Reference(), InProcessCluster(source)
     players.witnesses = (reference,)
     try:
         play(players, scene_of(text), seed, STAGES[2])
@@ -63,15 +63,15 @@ def reference_on(source: str, text: str = DIVIDED, seed: int = 1) -> Reference:
     return reference
 
 
-# These seeds elect a new leader while it does not know yet that the last entry is committed.
+# With these seeds, a new leader is elected before it knows that the last entry is committed.
 @pytest.mark.parametrize(("scene", "seed"), [("a follower catches up", 1020), ("a minority waits", 1016)])
 def test_figure_2_is_enough_for_replication(scene: str, seed: int) -> None:
-    assert scene_breaks(Inside(FIGURE_2), *stage_and_scene("replication", scene), (seed,)) is None
+    assert scene_breaks(InProcessCluster(FIGURE_2), *stage_and_scene("replication", scene), (seed,)) is None
 
 
-def test_a_script_that_waits_in_vain_tells_who_waits_for_what() -> None:
-    """A leader that steps down keeps its heartbeats, and nobody stands for election any more."""
-    players = Inside(program(STEPS_DOWN, "pass"))
+def test_timed_out_script_explains_what_is_stuck() -> None:
+    """A leader that steps down never restarts its election timer, so no election starts."""
+    players = InProcessCluster(program(STEPS_DOWN, "pass"))
     stage, scene = stage_and_scene("replication", "a follower catches up")
     broken = scene_breaks(players, stage, scene, (1001,))
     assert broken is not None
@@ -83,8 +83,8 @@ def test_a_script_that_waits_in_vain_tells_who_waits_for_what() -> None:
 
 
 @pytest.mark.parametrize("does", ["self.set_timer(heartbeat=None)", "self.set_timer(election=self.election_timeout)"])
-def test_the_first_stage_notices_a_leader_that_steps_down_by_half(does: str) -> None:
-    players = Inside(program(STEPS_DOWN, does))
+def test_election_stage_detects_incomplete_step_down(does: str) -> None:
+    players = InProcessCluster(program(STEPS_DOWN, does))
     stage = STAGES[1]
     assert any(
         scene_breaks(players, stage, scene, (1001,)) for scene in scenes(stage.name) if "steps down" in scene.name
@@ -92,23 +92,23 @@ def test_the_first_stage_notices_a_leader_that_steps_down_by_half(does: str) -> 
 
 
 @pytest.mark.parametrize("name", ["matchIndex", "match", "match_index", "upTo"])
-def test_nobody_is_accused_for_the_name_of_a_field(name: str) -> None:
+def test_field_names_do_not_cause_false_deviations(name: str) -> None:
     assert reference_on(program("matchIndex", name)).opinions == []
 
 
-def test_the_log_of_a_program_tells_what_it_applied_as_committed() -> None:
-    transcript, players = Transcript(Reference()), Inside(FIGURE_2)
+def test_transcript_treats_applied_entries_as_committed() -> None:
+    transcript, players = Transcript(Reference()), InProcessCluster(FIGURE_2)
     players.witnesses = (transcript,)
     play(players, scene_of(DIVIDED), 1, STAGES[2])
     assert max(server.node.commit_index for server in judged(read_log(transcript.text)).end.members()) == 2
 
 
-def test_a_vote_that_is_not_cleared_is_named() -> None:
+def test_uncleared_vote_is_explained() -> None:
     reference = reference_on(program("self.vote = None\n", "pass\n"), TWICE)
     assert any("A new term clears votedFor, which was S" in opinion.says for opinion in reference.opinions)
 
 
-def test_the_script_of_a_program_that_ended_can_be_read() -> None:
+def test_script_for_a_crashed_program_is_parseable() -> None:
     scenario = parse("cluster S1 S2 S3", "mine.raft").scenario
     finding = Finding("program", 1, 0, (1,), "S1: it ended. Its last output on stderr:\nTraceback\n  File x")
     assert finding.property in PROPERTIES

@@ -1,4 +1,4 @@
-"""The empty projects, and what the manual makes of them: each builds without a network, and answers every line."""
+"""Tests that the starter projects and the manual's examples build offline and answer every input."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ WHOLE: Final = Path(__file__).parent / "programs"
 
 
 class Project(NamedTuple):
-    """How a project is built, and what starts it; both run in its folder."""
+    """The commands that build and run a project, both relative to its folder."""
 
     tool: str
     build: str
@@ -42,7 +42,7 @@ PROJECTS: Final = {
 
 
 def build(language: str, folder: Path) -> tuple[str, ...]:
-    """Build a project in its folder; returns the command that runs it from anywhere."""
+    """Build a project and return a command that runs it from any directory."""
     project = PROJECTS[language]
     if shutil.which(project.tool) is None:
         pytest.skip(f"THE PROJECT IN {language.upper()} IS NOT TESTED: there is no {project.tool} here")
@@ -55,13 +55,13 @@ def new(language: str, folder: Path) -> Path:
     return folder
 
 
-def test_every_project_is_tried_here() -> None:
+def test_every_language_is_covered() -> None:
     assert languages() == sorted(PROJECTS)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("language", PROJECTS)
-def test_an_empty_project_answers_everything_and_hears_what_is_missing(language: str, tmp_path: Path) -> None:
+def test_empty_project_fails_only_the_election_timer_check(language: str, tmp_path: Path) -> None:
     command = build(language, new(language, tmp_path / "mine"))
     with ProgramProcesses(command, Patience()) as processes:
         checks = talk(processes, STAGES[0], scenes("talk")[0], 1)
@@ -69,14 +69,14 @@ def test_an_empty_project_answers_everything_and_hears_what_is_missing(language:
 
 
 def elects(command: tuple[str, ...]) -> None:
-    """The first two stages, under one seed."""
+    """Assert that a program passes the first two stages with one seed."""
     with ProgramProcesses(command, Patience()) as processes:
         assert {check.state for check in talk(processes, STAGES[0], scenes("talk")[0], 1)} == {"passed"}
         assert [scene.name for scene in scenes("election") if scene_breaks(processes, STAGES[1], scene, (1,))] == []
 
 
 @pytest.mark.slow
-def test_the_manual_leads_to_a_leader_in_python(tmp_path: Path) -> None:
+def test_python_example_elects_a_leader(tmp_path: Path) -> None:
     project = new("python", tmp_path / "mine") / "my_raft.py"
     [written] = re.findall(r"```python\n(.*?)```", MANUAL, re.DOTALL)
     project.write_text(written, encoding="utf-8")
@@ -84,7 +84,7 @@ def test_the_manual_leads_to_a_leader_in_python(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_the_manual_leads_to_a_leader_in_rust(tmp_path: Path) -> None:
+def test_rust_example_elects_a_leader(tmp_path: Path) -> None:
     project = new("rust", tmp_path / "mine")
     [written] = re.findall(r"```rust\n(.*?)```", MANUAL, re.DOTALL)
     (project / "src" / "raft.rs").write_text(written, encoding="utf-8")
@@ -92,7 +92,7 @@ def test_the_manual_leads_to_a_leader_in_rust(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_a_whole_raft_in_rust_passes_every_script(tmp_path: Path) -> None:
+def test_complete_rust_raft_passes_every_script(tmp_path: Path) -> None:
     project = new("rust", tmp_path / "mine")
     shutil.copy(WHOLE / "raft.rs", project / "src" / "raft.rs")
     with ProgramProcesses(build("rust", project), Patience()) as processes:

@@ -1,4 +1,4 @@
-"""A session in which a great deal happens, for tests that must hold whatever happens."""
+"""A session with many random faults, for tests of properties that must hold in any run."""
 
 from random import Random
 
@@ -20,20 +20,20 @@ SERVERS = (1, 2, 3, 4, 5)
 
 
 def restless_session(seed: int, rounds: int = 40) -> Session:
-    """Five servers under faults and writes, on a lossy network that doubles messages."""
+    """Run five servers with random faults and writes, on a network that loses and duplicates messages."""
     settings = Settings(seed=seed, loss=500, duplicate=500)
     session = Session(Scenario(SERVERS, settings=settings))
-    dice = Random(seed)  # noqa: S311 - a schedule, not a secret
+    rng = Random(seed)  # noqa: S311 - not for security
     for number in range(rounds):
-        session.intervene(session.main, _anything(dice, number), "test")
-        until_us = session.main.now_us + dice.randrange(5_000, 200_000)
+        session.intervene(session.main, _anything(rng, number), "test")
+        until_us = session.main.now_us + rng.randrange(5_000, 200_000)
         while session.advance(session.main, until_us):
             pass
     return session
 
 
-def _anything(dice: Random, number: int) -> Intervention:
-    server = dice.choice(SERVERS)
+def _anything(rng: Random, number: int) -> Intervention:
+    server = rng.choice(SERVERS)
     some = [
         Crash(server),
         Restart(server),
@@ -47,4 +47,4 @@ def _anything(dice: Random, number: int) -> Intervention:
         HealEverything(),
         *[InvokeClient(f"c{client}", "put", f"k{client}", str(number)) for client in range(1, 7)],
     ]
-    return dice.choice(some)
+    return rng.choice(some)

@@ -1,4 +1,4 @@
-"""History stays what it was, whatever happens afterwards."""
+"""Tests for the timeline: immutable history, forks and replay."""
 
 from typing import Any
 
@@ -32,7 +32,7 @@ def digest(session: Session, branch: Branch) -> str:
 
 
 @pytest.mark.parametrize("seed", [1, 2, 3])
-def test_a_later_step_never_changes_an_earlier_world(seed: int) -> None:
+def test_later_step_never_changes_an_earlier_world(seed: int) -> None:
     early = restless_session(seed, rounds=12)
     positions = range(0, early.main.last_position + 1, 7)
     before = [document(early, early.main, position) for position in positions]
@@ -40,21 +40,23 @@ def test_a_later_step_never_changes_an_earlier_world(seed: int) -> None:
     assert [document(late, late.main, position) for position in positions] == before
 
 
-def test_a_fork_shares_the_past_and_leaves_the_other_branch_alone() -> None:
+def test_fork_shares_history_and_does_not_affect_its_parent() -> None:
     session = Session(LAB)
     run(session, session.main, 1_000_000)
     known = digest(session, session.main)
-    twig = session.fork(session.main, 10)
-    session.intervene(twig, Isolate(1))
-    run(session, twig, 2_000_000)
+    new_branch = session.fork(session.main, 10)
+    session.intervene(new_branch, Isolate(1))
+    run(session, new_branch, 2_000_000)
     assert digest(session, session.main) == known
-    assert [step.position for step in session.timeline.steps(twig)] == list(range(1, twig.last_position + 1))
-    assert document(session, twig, 10) == document(session, session.main, 10)
-    assert document(session, twig, 5) == document(session, session.main, 5)
-    assert [record.directive for record in session.timeline.recorded(twig)] == ["isolate S1"]
+    assert [step.position for step in session.timeline.steps(new_branch)] == list(
+        range(1, new_branch.last_position + 1)
+    )
+    assert document(session, new_branch, 10) == document(session, session.main, 10)
+    assert document(session, new_branch, 5) == document(session, session.main, 5)
+    assert [record.directive for record in session.timeline.recorded(new_branch)] == ["isolate S1"]
 
 
-def test_a_fork_of_a_fork_knows_all_of_its_past() -> None:
+def test_nested_fork_inherits_its_whole_history() -> None:
     session = Session(LAB)
     run(session, session.main, 500_000)
     first = session.fork(session.main, 12)
@@ -68,15 +70,15 @@ def test_a_fork_of_a_fork_knows_all_of_its_past() -> None:
     assert (second.id, third.id) == ("B", "C")
 
 
-def test_the_same_choices_on_a_fork_lead_to_the_same_history() -> None:
+def test_fork_without_interventions_repeats_the_history() -> None:
     session = Session(LAB)
     run(session, session.main, 1_000_000)
-    twig = session.fork(session.main, 15)
-    run(session, twig, 1_000_000)
-    assert digest(session, twig) == digest(session, session.main)
+    new_branch = session.fork(session.main, 15)
+    run(session, new_branch, 1_000_000)
+    assert digest(session, new_branch) == digest(session, session.main)
 
 
-def test_worlds_that_were_thinned_out_are_found_again() -> None:
+def test_discarded_worlds_are_recomputed() -> None:
     dense = restless_session(5)
     sparse = restless_session(5)
     sparse.timeline._keep = 10
@@ -86,19 +88,19 @@ def test_worlds_that_were_thinned_out_are_found_again() -> None:
         assert document(sparse, sparse.main, position) == document(dense, dense.main, position)
 
 
-def test_a_step_taken_again_to_be_explained_is_the_same_step() -> None:
+def test_replayed_step_equals_the_original() -> None:
     session = restless_session(4, rounds=25)
     timeline, branch = session.timeline, session.main
     for step in branch.steps:
         world = timeline.world(branch, step.position - 1).copy()
-        again = timeline._take_again(branch, world)
+        again = timeline._replay(branch, world)
         known, repeated = Digest(), Digest()
         known.update(step)
         repeated.update(again)
         assert repeated.hexdigest() == known.hexdigest()
 
 
-def test_every_decision_can_be_explained_in_whole_sentences() -> None:
+def test_every_explanation_is_fully_formatted() -> None:
     session = restless_session(6, rounds=25)
     for step in session.main.steps:
         for verdict in session.timeline.explain(session.main, step.position):
@@ -106,7 +108,7 @@ def test_every_decision_can_be_explained_in_whole_sentences() -> None:
             assert all(clause.says and "{" not in clause.says for clause in verdict.clauses)
 
 
-def test_a_refused_intervention_leaves_no_trace() -> None:
+def test_refused_intervention_is_not_recorded() -> None:
     session = Session(LAB)
     refused = session.intervene(session.main, Restart(1))
     assert isinstance(refused, Refusal)
@@ -115,7 +117,7 @@ def test_a_refused_intervention_leaves_no_trace() -> None:
     assert session.timeline.recorded(session.main) == []
 
 
-def test_a_position_that_is_not_there_is_refused_with_those_that_are() -> None:
+def test_out_of_range_position_reports_the_valid_range() -> None:
     session = Session(LAB)
     with pytest.raises(IndexError, match="positions 0 to 0, not 1"):
         session.fork(session.main, 1)
@@ -125,7 +127,7 @@ def test_dropping_one_message_shifts_no_other_draw() -> None:
     calm, faulty = Session(LAB), Session(LAB)
     run(calm, calm.main, 100_000)
     run(faulty, faulty.main, 100_000)
-    # S3 is the first to stand; S2 never hears it in the second history, and S1 hears it at the same time in both.
+    # S3 is the first candidate. Its request to S2 is lost in the second run, but reaches S1 at the same time in both.
     faulty.intervene(faulty.main, Crash(2))
     run(calm, calm.main, 200_000)
     run(faulty, faulty.main, 200_000)

@@ -1,8 +1,8 @@
-"""Every variant ends in harm, and the correct protocol does not: a directed script for each.
+"""Tests that each variant fails in its own script, and that correct Raft does not.
 
-The scripts stand in tests/scenarios/variants. Each closes with the harm: `expect violated.NAME` for every property that
-must find the variant, or, where only progress suffers, one `expect` of what is stuck. The very same script without the
-variant gets as far as these lines and stops there, with nothing found.
+The scripts are in tests/scenarios/variants. Each ends with `expect violated.NAME` for every property that must detect
+the variant, or with one `expect` of the stalled state if only liveness is affected. Without the variant, the same
+script must reach those lines and fail there, with no findings.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ def without_variant(script: Script) -> Script:
 
 
 def harm(variant: Variant, script: Script) -> list[Directive]:
-    """The closing lines that tell what went wrong."""
+    """Return the closing directives, which expect the variant's failure."""
     count = 1 if variant.violates in ((), ("liveness",)) else len(variant.violates)
     return list(script.directives[-count:])
 
@@ -43,7 +43,7 @@ def test_every_variant_has_a_script_and_every_script_a_variant() -> None:
 
 
 @each_variant
-def test_a_script_says_why_and_uses_the_smallest_cluster(variant: Variant) -> None:
+def test_script_has_a_comment_and_uses_the_smallest_cluster(variant: Variant) -> None:
     assert (SCRIPTS / f"{variant.name}.raft").read_text(encoding="utf-8").startswith("# ")
     script = read(variant)
     assert script.scenario.settings.variant == (variant.name,)
@@ -51,7 +51,7 @@ def test_a_script_says_why_and_uses_the_smallest_cluster(variant: Variant) -> No
 
 
 @each_variant
-def test_a_script_closes_with_the_harm(variant: Variant) -> None:
+def test_script_ends_by_expecting_the_violations(variant: Variant) -> None:
     closing = harm(variant, read(variant))
     assert all(isinstance(directive.action, Expect) for directive in closing)
     if not variant.violates:
@@ -63,18 +63,18 @@ def test_a_script_closes_with_the_harm(variant: Variant) -> None:
 
 
 @each_variant
-def test_a_variant_does_harm(variant: Variant) -> None:
+def test_variant_causes_the_expected_failure(variant: Variant) -> None:
     outcome = run(read(variant))
     assert outcome.passed, outcome.transcript[-3:]
 
 
 @each_variant
-def test_the_correct_protocol_does_not(variant: Variant) -> None:
+def test_correct_protocol_avoids_the_failure(variant: Variant) -> None:
     script = read(variant)
     outcome = run(without_variant(script))
     assert outcome.session.checks(outcome.branch).findings == []
     if not variant.violates:
-        # Another way, and no harm in it.
+        # This variant is a harmless alternative.
         assert outcome.passed
         return
     assert outcome.failure is not None

@@ -1,17 +1,17 @@
-"""The conversation with the tests: what your program receives goes to your functions, and their answer goes back."""
+"""The protocol of the test runner: it passes each input line to your handlers and prints their answer."""
 
 import json
 import sys
 
 
 class Server:
-    """What every server needs. Whatever follows from an input goes into `self.answer`."""
+    """The base class of your server. Its methods collect the effects of the current input in `self.answer`."""
 
     def __init__(self):
         self.answer = {}
 
     def save(self, **changed):
-        """Write to your disk: self.save(term=3, vote="S1"). Nothing of this answer happens before it is there."""
+        """Write to disk: self.save(term=3, vote="S1"). The rest of the answer takes effect once it is durable."""
         self.answer.setdefault("write", {}).update(changed)
 
     def send(self, to, **message):
@@ -23,22 +23,22 @@ class Server:
         self.answer.setdefault("timers", {}).update(after)
 
     def apply(self, index, **entry):
-        """Hand a committed entry to the state machine: in order, each index once. Without a command it is a no-op."""
+        """Apply a committed entry. Apply each index once, in order. An entry without a command is a no-op."""
         self.answer.setdefault("apply", []).append({"index": index, **entry})
 
     def tell(self, **state):
-        """Report what changed: self.tell(term=3, role="candidate", vote="S1"). The tests see your server by this."""
+        """Report changed state to the tests: self.tell(term=3, role="candidate", vote="S1")."""
         self.answer.update(state)
 
     def tell_log(self, first, entries):
-        """Report your log: from index `first` on it now holds these entries, and nothing behind them.
+        """Report that your log, from index `first` to its end, now consists of `entries`.
 
-        Indices begin at 1. An entry is {"term": 3, "command": "c1/1 put x 1"}; without a command it is a no-op.
+        Indices start at 1. An entry is {"term": 3, "command": "c1/1 put x 1"}. Without a command it is a no-op.
         """
         self.answer["log"] = {"from": first, "entries": entries}
 
     def not_leader(self, leader):
-        """Tell a client that you do not lead, and who does; None if you do not know."""
+        """Redirect the client to `leader`. Pass None if the leader is unknown."""
         self.answer["not_leader"] = leader
 
     def on_request(self, command):
@@ -52,7 +52,7 @@ class Server:
 
 
 def play(raft):
-    """One line in, one line out, for as long as there are any."""
+    """Read inputs from stdin and print one answer for each, until stdin is closed."""
     server = None
     for line in sys.stdin:
         told = json.loads(line)

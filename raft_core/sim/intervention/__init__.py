@@ -29,7 +29,7 @@ from raft_core.sim.intervention.servers import (
     Resume,
     Wipe,
 )
-from raft_core.sim.step import BY_INTERVENTION, UNTOLD_INTERVENTION, Cause, Step, begin, finish
+from raft_core.sim.step import BY_INTERVENTION, UNRECORDED_INTERVENTION, Cause, Step, begin, finish
 from raft_core.sim.world import World
 
 __all__ = [
@@ -82,7 +82,7 @@ def carry_out(world: World, intervention: Intervention, time_us: int, who: str =
     begin(world, time_us)
     found = intervention.carry_out(world)
     if not world.is_recorded:
-        return finish(world, UNTOLD_INTERVENTION)
+        return finish(world, UNRECORDED_INTERVENTION)
     cause = Cause(BY_INTERVENTION, 0, world.position - 1) if found is None else found
     cause.kind = BY_INTERVENTION
     cause.intervention = intervention

@@ -86,7 +86,7 @@ def not_running(world: World, server: ServerId) -> Refusal | None:
     return Refusal("not_running", says(SERVER_NAMES[server]))
 
 
-def not_taken(world: World, server: ServerId, what: str) -> Refusal | None:
+def unsupported_input(world: World, server: ServerId, what: str) -> Refusal | None:
     """Return a refusal if the server's external program did not opt in to the input type `what`."""
     external = world.server(server).external
     if external is None or external.takes(what):

@@ -14,10 +14,10 @@ from raft_core.protocol.membership import on_change
 from raft_core.protocol.snapshots import knows_members, take_snapshot
 from raft_core.role import LEADER, NEVER
 from raft_core.rules.handover import Target
-from raft_core.sim.intervention.base import Intervention, Refusal, missing_server, not_running, not_taken
+from raft_core.sim.intervention.base import Intervention, Refusal, missing_server, not_running, unsupported_input
 from raft_core.sim.intervention.texts import Refused
 from raft_core.sim.server import Server
-from raft_core.sim.starting import wait_for_a_leader
+from raft_core.sim.starting import on_start
 from raft_core.sim.world import World
 from raft_core.snapshot import Snapshot
 
@@ -56,7 +56,7 @@ class TakeSnapshot(Intervention):
         if not knows_members(node, node.last_applied):
             says = Refused.members_unknown(node.name)
             return Refusal("no_configuration", says, "7")
-        return not_taken(world, self.server, "snapshot")
+        return unsupported_input(world, self.server, "snapshot")
 
     def carry_out(self, world: World) -> None:
         world.react(self.server, take_snapshot, None)
@@ -80,8 +80,8 @@ class _AskedOfLeader(Intervention):
         """Return the addressed server, or else the running leader with the highest term, or else NOBODY."""
         if self.asked != NOBODY:
             return self.asked
-        chiefs = [server for server in world.members() if server.runs and server.node.role.kind == LEADER]
-        return max(chiefs, key=lambda server: server.node.current_term).id if chiefs else NOBODY
+        leaders = [server for server in world.members() if server.runs and server.node.role.kind == LEADER]
+        return max(leaders, key=lambda server: server.node.current_term).id if leaders else NOBODY
 
     def missing(self, world: World) -> Refusal | None:
         """Return a refusal if no server can receive the request."""
@@ -118,8 +118,12 @@ class ChangeMembership(_AskedOfLeader):
         node = world.server(asked).node
         if world.server(asked).external is not None:
             # The external program decides whether the change is allowed, and the checkers verify the result.
-            return _unfit(node, self.change) or _no_step(node, self.change) or not_taken(world, asked, "change")
-        return _unfit(node, self.change) or judged(world.rules.may_change_membership, node, self.change)
+            return (
+                _invalid_change(node, self.change)
+                or _not_a_single_change(node, self.change)
+                or unsupported_input(world, asked, "change")
+            )
+        return _invalid_change(node, self.change) or judged(world.rules.may_change_membership, node, self.change)
 
     def carry_out(self, world: World) -> None:
         asked = self.find(world)
@@ -147,7 +151,7 @@ class TransferLeadership(_AskedOfLeader):
     def refusal(self, world: World) -> Refusal | None:
         refusal = missing_server(world, self.target) or self.missing(world)
         if refusal is None:
-            refusal = not_taken(world, self.find(world), "transfer")
+            refusal = unsupported_input(world, self.find(world), "transfer")
         if refusal is None:
             refusal = judged(world.rules.may_transfer, world.server(self.find(world)).node, Target(self.target))
         if refusal is None and not world.server(self.target).up:
@@ -168,7 +172,7 @@ def create(world: World, server: ServerId) -> None:
     world.servers[server] = machine
     world.alarms[server] = NEVER
     world.events.append(ServerAdded(server))
-    world.react(server, wait_for_a_leader, None)
+    world.react(server, on_start, None)
 
 
 def judged(
@@ -182,7 +186,7 @@ def judged(
     return Refusal(CLAUSE_REFUSALS[deciding.name], deciding.says, deciding.citation)
 
 
-def _unfit(node: Node, change: Change) -> Refusal | None:
+def _invalid_change(node: Node, change: Change) -> Refusal | None:
     """Return a refusal if the change promotes a non-learner or removes a non-member."""
     configuration, names = node.configuration, SERVER_NAMES
     if change.verb == PROMOTE and change.server not in configuration.learners:
@@ -198,7 +202,7 @@ def _unfit(node: Node, change: Change) -> Refusal | None:
     return None
 
 
-def _no_step(node: Node, change: Change) -> Refusal | None:
+def _not_a_single_change(node: Node, change: Change) -> Refusal | None:
     """Return a refusal unless the change adds or removes exactly one voter (dissertation 4.1).
 
     External programs support no other changes.

@@ -59,7 +59,7 @@ class DeliverMessage(_OnMessage):
     def carry_out(self, world: World) -> Cause | None:
         cause = None
         for flight in self.matching(world):
-            take_out(world, flight)
+            remove_flight(world, flight)
             cause = arrive(world, flight)
         return cause
 
@@ -73,7 +73,7 @@ class DropMessage(_OnMessage):
 
     def carry_out(self, world: World) -> None:
         for flight in self.matching(world):
-            take_out(world, flight)
+            remove_flight(world, flight)
             world.events.append(MessageDropped(flight.number, flight.message, "dropped"))
 
 
@@ -106,12 +106,12 @@ class DelayMessage(_OnMessage):
 
     def carry_out(self, world: World) -> None:
         for flight in self.matching(world):
-            take_out(world, flight)
+            remove_flight(world, flight)
             world.launch(flight.arriving(flight.deliver_at_us + self.by_us))
             world.events.append(MessageDelayed(flight.number, flight.message, self.by_us))
 
 
-def take_out(world: World, flight: Flight) -> None:
+def remove_flight(world: World, flight: Flight) -> None:
     """Remove a message from the event queue or from the held messages."""
     if flight.deliver_at_us == NEVER:
         world.held.remove(flight)

@@ -19,7 +19,7 @@ from raft_core.role import LEADER, NEVER
 from raft_core.sim.clients import deliver_request
 from raft_core.sim.intervention.base import Intervention, Refusal, missing_server, not_running
 from raft_core.sim.intervention.texts import Refused
-from raft_core.sim.starting import come_back
+from raft_core.sim.starting import on_restart
 from raft_core.sim.step import Cause, expire
 from raft_core.sim.world import World, is_write_of
 from raft_core.snapshot import Snapshot
@@ -68,7 +68,7 @@ class Restart(_OnServer):
         server.up = True
         server.wiped = False
         world.events.append(ServerRestarted(self.server))
-        world.react(self.server, come_back, None)
+        world.react(self.server, on_restart, None)
 
 
 class Wipe(_OnServer):

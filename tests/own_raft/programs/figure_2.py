@@ -1,11 +1,11 @@
-"""All of Figure 2 and nothing more, as a student writes it: no no-op, its names of fields, no word to a lost client."""
+"""Exactly Figure 2, as a student might write it: the paper's field names, no no-op and no client redirects."""
 
 import json
 import sys
 
 
 class Server:
-    """One server."""
+    """One Raft server."""
 
     def __init__(self, start):
         self.me, self.servers = start["you"], start["servers"]
@@ -143,7 +143,7 @@ class Server:
 
 
 def react(server, told):
-    """What a server answers to a line."""
+    """Handle one input and return the answer as JSON."""
     if "timer" in told:
         server.on_election_timer() if told["timer"] == "election" else server.on_heartbeat_timer()
     elif "receive" in told:

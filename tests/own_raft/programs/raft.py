@@ -1,11 +1,11 @@
-"""A whole Raft: elections, replication, snapshots, and one server more or less at a time (paper 5 to 7, diss. 4.1)."""
+"""A complete Raft: elections, replication, snapshots and single-server changes (paper 5 to 7, diss. 4.1)."""
 
 import json
 import sys
 
 
 class Server:
-    """One server: a function from what happens to what follows from it."""
+    """One Raft server."""
 
     def __init__(self, start):
         disk = start["disk"]
@@ -13,7 +13,7 @@ class Server:
         self.election_timeout, self.heartbeat = start["election_timeout"], start["heartbeat"]
         self.term, self.vote = disk.get("term", 0), disk.get("vote")
         self.snapshot = disk.get("snapshot", {"index": 0, "term": 0, "servers": self.first_servers})
-        self.log = disk.get("log", [])  # the entries behind the snapshot
+        self.log = disk.get("log", [])  # the entries after the snapshot
         self.role, self.leader = "follower", None
         self.commit = self.applied = self.snapshot["index"]
         self.votes, self.next, self.match = set(), {}, {}
@@ -25,7 +25,7 @@ class Server:
         self.answer["log"] = {"from": self.snapshot["index"] + 1, "entries": self.log}
         self.wait()
 
-    # The log. Indices begin at 1; those up to the snapshot's are gone.
+    # The log. Indices start at 1, and entries up to the snapshot's index are compacted.
 
     def last_index(self):
         return self.snapshot["index"] + len(self.log)
@@ -38,13 +38,13 @@ class Server:
         return self.log[index - self.snapshot["index"] :]
 
     def replace_after(self, index, entries):
-        """The log holds these entries behind an index, and nothing else."""
+        """Replace everything after `index` with `entries`."""
         self.log = self.log[: index - self.snapshot["index"]] + entries
         self.save(log=self.log)
         self.answer["log"] = {"from": index + 1, "entries": entries}
 
     def configuration(self, until=None):
-        """The servers that vote: those of the latest entry that names any (diss. 4.1), and where it stands."""
+        """Return the index and the voters of the latest configuration (diss. 4.1)."""
         first = self.snapshot["index"] + 1
         for index in range(self.last_index() if until is None else until, first - 1, -1):
             if "servers" in self.log[index - first]:
@@ -57,7 +57,7 @@ class Server:
     def peers(self):
         return [server for server in self.servers() if server != self.me]
 
-    # What follows.
+    # Effects.
 
     def save(self, **changed):
         self.answer.setdefault("write", {}).update(changed)
@@ -69,7 +69,7 @@ class Server:
         self.answer.setdefault("timers", {}).update(after)
 
     def wait(self):
-        """Wait for a leader, for as long as the election timeout."""
+        """Restart the election timer and stop the heartbeat timer."""
         self.set_timer(election=self.election_timeout, heartbeat=None)
 
     def tell_snapshot(self):
@@ -85,7 +85,7 @@ class Server:
         self.save(term=self.term, vote=server)
 
     def enter(self, term):
-        """A newer term: no vote in it yet, and no leader (5.1)."""
+        """Adopt a newer term, which clears the vote and the known leader (5.1)."""
         self.term = self.answer["term"] = term
         self.vote_for(None)
         self.leader = None
@@ -115,7 +115,7 @@ class Server:
         self.count_votes()
 
     def may_stand(self):
-        """Who was removed is still needed until that is committed (diss. 4.2.2)."""
+        """Return whether this server may be a candidate. A removed one may until the change commits (diss. 4.2.2)."""
         index, servers = self.configuration()
         return self.me in servers or (index > self.commit and self.me in self.configuration(index - 1)[1])
 
@@ -171,7 +171,7 @@ class Server:
             return
         before, entries = asked["prev_index"], asked["entries"]
         if before < self.snapshot["index"]:
-            # All up to the snapshot is committed, and so the same as the leader's.
+            # Entries up to the snapshot are committed, so they match the leader's.
             entries = entries[self.snapshot["index"] - before :]
             before = self.snapshot["index"]
         if before > self.last_index() or (before == asked["prev_index"] and self.term_at(before) != asked["prev_term"]):
@@ -186,7 +186,7 @@ class Server:
         self.send(leader, type="AppendEntriesReply", success=True, match=match)
 
     def follow(self, leader, asked):
-        """Whether it comes from the leader of this term, who is waited for again then."""
+        """Accept the sender as leader and restart the election timer. Return False if its term is stale."""
         if asked["term"] < self.term:
             return False
         self.become("follower")
@@ -206,7 +206,7 @@ class Server:
             self.replicate(peer)
 
     def advance_commit(self):
-        """Commit what a majority holds, if it is of this term (5.4.2)."""
+        """Commit the highest index that a majority has, if its entry is from the current term (5.4.2)."""
         servers = self.servers()
         held = sorted([self.last_index() if server == self.me else self.match.get(server, 0) for server in servers])
         index = held[(len(held) - 1) // 2]
@@ -255,7 +255,7 @@ class Server:
         if self.role == "leader" and is_settled and len(set(now) ^ set(servers)) == 1:
             self.append({"term": self.term, "servers": servers})
 
-    # What happens.
+    # Dispatch.
 
     def on_message(self, sender, message):
         if message["term"] > self.term:
@@ -272,7 +272,7 @@ class Server:
 
 
 def react(server, told):
-    """What a server answers to a line."""
+    """Handle one input and return the answer as JSON."""
     if "timer" in told:
         server.on_election_timer() if told["timer"] == "election" else server.on_heartbeat_timer()
     elif "receive" in told:

@@ -24,11 +24,11 @@ from raft_core.sim.world import World
 
 C = TypeVar("C", bound=Checker)
 
-Look: TypeAlias = Callable[[World, Any], bool]
+Shortcut: TypeAlias = Callable[[World, Any], bool]
 """A function that receives the world after a step and an event, and returns whether the event is routine."""
 
 
-class Glance:
+class FastPath:
     """Recognizes routine events and updates the checkers' state on their behalf.
 
     Each method must test at least the conditions of the checkers that subscribe to its event type. It may assume that
@@ -60,16 +60,16 @@ class Glance:
         self._terms = _one(Term, checkers)
         self._votes = _one(OneVotePerTerm, checkers)
 
-    def looks(self) -> Mapping[type, Look]:
+    def shortcuts(self) -> Mapping[type, Shortcut]:
         """Return the fast-path test for each supported event type."""
         return {
-            EntriesAppended: self._appends_what_is_known,
-            CommitAdvanced: self._commits_what_a_majority_holds,
-            EntriesApplied: self._applies_the_next,
-            WriteCompleted: self._writes_no_term_or_vote,
+            EntriesAppended: self._is_routine_append,
+            CommitAdvanced: self._is_routine_commit,
+            EntriesApplied: self._is_routine_apply,
+            WriteCompleted: self._is_routine_write,
         }
 
-    def _appends_what_is_known(self, world: World, event: EntriesAppended) -> bool:
+    def _is_routine_append(self, world: World, event: EntriesAppended) -> bool:
         """Accept a single entry that is already known for its term, or that extends that term's entries."""
         server, index, term = event.server, event.first_index, event.term
         machine, row = world.servers[server], self._entries.rows.get(term)
@@ -85,7 +85,7 @@ class Glance:
         self._logs.before[server] = log
         return True
 
-    def _commits_what_a_majority_holds(self, world: World, event: CommitAdvanced) -> bool:
+    def _is_routine_commit(self, world: World, event: CommitAdvanced) -> bool:
         """Accept a leader's commit in its own term or a follower's commit, if the membership has never changed."""
         server, new, history = event.server, event.new, self._history
         machine, commit_index = world.servers[server], self._progress.commit_index
@@ -115,7 +115,7 @@ class Glance:
                     return True
         return False
 
-    def _applies_the_next(self, world: World, event: EntriesApplied) -> bool:
+    def _is_routine_apply(self, world: World, event: EntriesApplied) -> bool:
         """Accept applying the next entry, if the resulting state matches that of the other servers."""
         server, last, progress, retries = event.server, event.last_index, self._progress, self._retries
         machine, applied = world.servers[server], self._state_machines.applied
@@ -143,7 +143,7 @@ class Glance:
         progress.last_applied[server] = last
         return True
 
-    def _writes_no_term_or_vote(self, world: World, event: WriteCompleted) -> bool:
+    def _is_routine_write(self, world: World, event: WriteCompleted) -> bool:
         """Accept a write that changes only the log. On a leader, no follower may be ahead of commitIndex."""
         server = event.server
         machine = world.servers[server]

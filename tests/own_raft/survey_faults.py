@@ -1,6 +1,6 @@
-"""How soon each fault is found, on more seeds than the tests have time for.
+"""Measures how quickly each fault is found, with more seeds than the test suite has time for.
 
-`python -m tests.own_raft.wide 5 300` tries 300 schedules on each of 5 seeds; names of faults may follow.
+`python -m tests.own_raft.survey_faults 5 300` tries 300 schedules for each of 5 seeds. Fault names may follow.
 """
 
 from __future__ import annotations
@@ -10,13 +10,13 @@ import sys
 from app.own_raft.stage import SEEDS, STAGES, scenes
 from app.own_raft.trial import scene_breaks, schedules_break, seed_of
 from tests.own_raft.faults import FAULTS, Fault, source
-from tests.own_raft.inside import Inside
+from tests.own_raft.in_process import InProcessCluster
 
 
 def found(fault: Fault, seed: int, schedules: int) -> str:
-    """What shows a fault: a script of its stage, else the number of a schedule, or nothing."""
+    """Return "script" if a script finds the fault, or else the number of the first schedule that does, or "-"."""
     stage = next(stage for stage in STAGES if stage.name == fault.stage)
-    program = Inside(source(fault))
+    program = InProcessCluster(source(fault))
     seeds = [(seed_of(seed, number),) for number in range(1, SEEDS + 1)]
     if any(scene_breaks(program, stage, scene, one) for one in seeds for scene in scenes(stage.name)):
         return "script"

@@ -1,4 +1,4 @@
-"""Findings about membership, snapshots, leases, votes and replicas: what each one says, and when it stays silent."""
+"""Tests for findings about membership, snapshots, leases, votes and replicas."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ STEPS: Final = 120
 
 
 def play(rules: Rules, *acts: Intervention, servers: str = "S1 S2 S3") -> tuple[World, Checks]:
-    """A cluster with rules of its own: it elects a leader, is asked for things one after the other, and goes on."""
+    """Run a cluster with custom rules: elect a leader, then apply each intervention and run further."""
     world = initial_world(parse(f"cluster {servers} seed=1").scenario, lambda _: rules)
     checks = Checks(world)
     for act in (None, *acts):
@@ -38,7 +38,7 @@ def play(rules: Rules, *acts: Intervention, servers: str = "S1 S2 S3") -> tuple[
 
 
 def says(text: str, name: str) -> list[str]:
-    """What a script's run says about a property."""
+    """Run a script and return the messages of its findings for one property."""
     outcome = run(parse(text))
     assert outcome.passed, outcome.transcript[-3:]
     return [finding.says for finding in outcome.session.checks(outcome.branch).findings if finding.property == name]
@@ -48,7 +48,7 @@ def words(findings: list[Finding], name: str) -> list[str]:
     return [finding.says for finding in findings if finding.property == name]
 
 
-def test_a_leader_that_forgets_to_commit() -> None:
+def test_leader_that_fails_to_commit_is_reported() -> None:
     never = Clause[Node, Tally]("majority", "5.3", "", lambda node, tally: False, "", "")
     may_commit = with_clause(RAFT.may_commit, never)
     _, checks = play(replace(RAFT, may_commit=may_commit), InvokeClient("c1", "put", "x", "1"))
@@ -56,7 +56,7 @@ def test_a_leader_that_forgets_to_commit() -> None:
     assert not play(RAFT, InvokeClient("c1", "put", "x", "1"))[1].findings
 
 
-def test_a_replica_that_forgets_a_session() -> None:
+def test_replica_that_loses_a_session_is_reported() -> None:
     forgets = choosing(RAFT.forgets_sessions, lambda node, _: ("c1",) if node.id == 3 else (), "{value}")
     _, checks = play(
         replace(RAFT, forgets_sessions=forgets), *[InvokeClient("c1", "put", "x", str(n)) for n in range(3)]
@@ -67,7 +67,7 @@ def test_a_replica_that_forgets_a_session() -> None:
     ]
 
 
-def test_a_server_that_differs_from_itself_is_named_once() -> None:
+def test_server_that_differs_from_its_earlier_state_is_named_once() -> None:
     text = """
         cluster S1 S2 S3 seed=7 variant=votes_for_any_log
         timeout S1
@@ -83,7 +83,7 @@ def test_a_server_that_differs_from_itself_is_named_once() -> None:
     assert found in says(text, "state_machine_safety")
 
 
-def test_configurations_that_were_committed_one_after_the_other_share_their_majorities() -> None:
+def test_consecutive_configurations_must_have_overlapping_majorities() -> None:
     text = """
         cluster S1 S2 S3 network=manual timers=manual fsync=0us variant=changes_many_at_once
         timeout S3
@@ -122,7 +122,7 @@ def test_roles_change_as_in_figure_4(old: str, new: str, is_legal: bool) -> None
     assert (checks.findings == []) == is_legal
 
 
-def test_votes_that_were_never_given() -> None:
+def test_election_with_votes_never_cast_is_reported() -> None:
     text = """
         cluster S1 S2 S3 network=manual timers=manual fsync=0us variant=counts_old_votes
         timeout S1
@@ -135,7 +135,7 @@ def test_votes_that_were_never_given() -> None:
     assert says(text, "election_safety") == [sentence]
 
 
-def test_a_disk_that_forgets_a_vote() -> None:
+def test_vote_lost_in_a_crash_is_reported() -> None:
     text = """
         cluster S1 S2 S3 network=manual timers=manual fsync=0us variant=forgets_vote
         timeout S1
@@ -164,7 +164,7 @@ LEASE: Final = """
 """
 
 
-def test_an_election_inside_a_lease_that_nobody_used() -> None:
+def test_election_during_an_unused_lease_is_reported() -> None:
     votes = "deliver S3>S2 RequestVoteReply; expect violated.lease_exclusion"
     text = LEASE.replace("VARIANT", "variant=votes_under_lease").replace("EXPECT", votes)
     assert says(text, "lease_exclusion") == [
@@ -174,7 +174,7 @@ def test_an_election_inside_a_lease_that_nobody_used() -> None:
     assert says(kept, "lease_exclusion") == []
 
 
-def test_an_operator_who_hurries_a_timer_breaks_no_lease() -> None:
+def test_manually_fired_timer_does_not_violate_a_lease() -> None:
     text = """
         cluster S1 S2 S3 network=manual timers=manual fsync=0us leader_stickiness=on
         timeout S1
@@ -191,7 +191,7 @@ def test_an_operator_who_hurries_a_timer_breaks_no_lease() -> None:
     assert says(text, "lease_exclusion") == []
 
 
-def test_a_leader_that_offered_its_office_away_has_no_lease() -> None:
+def test_leadership_transfer_ends_the_lease() -> None:
     text = """
         cluster S1 S2 S3 network=manual timers=manual fsync=0us leader_stickiness=on
         timeout S1
@@ -205,7 +205,7 @@ def test_a_leader_that_offered_its_office_away_has_no_lease() -> None:
     assert says(text, "lease_exclusion") == []
 
 
-def test_dangerous_states_are_warnings_and_no_findings() -> None:
+def test_risky_states_are_warnings_not_findings() -> None:
     text = """
         cluster S1 S2 S3 network=manual timers=manual
         server S1 term=3 log=1,2 commit=2
@@ -224,7 +224,7 @@ def test_dangerous_states_are_warnings_and_no_findings() -> None:
     assert checks.findings == []
 
 
-def test_a_cluster_that_begins_with_a_snapshot_is_as_any_other() -> None:
+def test_cluster_that_starts_from_a_snapshot_has_no_findings() -> None:
     text = """
         cluster S1 S2 S3 S4 snapshot_every=3 seed=2
         server S1 term=3 snapshot=5@3 log=3 commit=6
@@ -244,8 +244,8 @@ def test_a_cluster_that_begins_with_a_snapshot_is_as_any_other() -> None:
     assert says(text, "snapshot") == []
 
 
-def test_who_decides_is_known_even_when_a_snapshot_took_the_entry_in_the_same_step() -> None:
-    # The commit of index 2, which adds S4, is followed by a snapshot at once; index 3 then needs three of four.
+def test_configuration_is_known_when_compacted_in_the_same_step() -> None:
+    # Index 2 adds S4 and is compacted as soon as it commits. Index 3 then needs three of four servers.
     text = """
         cluster S1 S2 S3 network=manual timers=manual fsync=0us snapshot_every=1 max_append_entries=1
         timeout S1
@@ -270,7 +270,7 @@ BLOCKS: Final = 4
 
 @pytest.mark.slow
 @pytest.mark.parametrize("block", range(BLOCKS))
-def test_the_correct_protocol_breaks_nothing_while_members_come_and_go(block: int) -> None:
+def test_correct_protocol_has_no_findings_under_membership_changes(block: int) -> None:
     seeds = range(700_000 + block * SCHEDULES // BLOCKS, 700_000 + (block + 1) * SCHEDULES // BLOCKS)
     outcomes = [run_schedule(seed, steps=300, strategy="faults") for seed in seeds]
     assert [(outcome.seed, outcome.findings) for outcome in outcomes if outcome.findings] == []

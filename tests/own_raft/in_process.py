@@ -1,4 +1,4 @@
-"""A program in Python that plays without a process of its own: the same conversation, without pipes."""
+"""Runs a Python Raft program in the test's own process, with the same protocol but no pipes."""
 
 from __future__ import annotations
 
@@ -11,13 +11,13 @@ from raft_core.outside.moment import Moment, Trouble
 from raft_core.outside.program_cluster import ProgramCluster
 
 
-class Inside(ProgramCluster):
-    """Plays the class `Server` of a program's source. It cannot go back: use it for schedules, and for scripts."""
+class InProcessCluster(ProgramCluster):
+    """Runs the `Server` class of a program's source. It cannot rewind, so use it only for schedules and scripts."""
 
     def __init__(self, source: str) -> None:
         super().__init__(remembers=False)
         self._names: dict[str, Any] = {}
-        exec(compile(source.removesuffix("main()\n"), "raft.py", "exec"), self._names)  # noqa: S102 - a test's own text
+        exec(compile(source.removesuffix("main()\n"), "raft.py", "exec"), self._names)  # noqa: S102 - trusted input
         self._servers: dict[ServerId, Any] = {}
 
     def answer(self, server: ServerId, at: Moment | None, line: bytes) -> Moment | Trouble:

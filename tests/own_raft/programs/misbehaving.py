@@ -1,4 +1,4 @@
-"""Programs that break the rules of the conversation, each in its own way: odd.py NAME."""
+"""A program that violates the protocol in the way that its argument selects. Usage: misbehaving.py NAME."""
 
 import itertools
 import json
@@ -19,7 +19,7 @@ for line in sys.stdin:
     if HOW == "mute" and "timer" in told:
         continue
     if HOW == "unflushed":
-        # Whatever the environment says: it stays in the buffer.
+        # Use a separate buffer, so that PYTHONUNBUFFERED has no effect.
         print(text, file=buffered)
         continue
     if HOW == "loop" and "timer" in told:

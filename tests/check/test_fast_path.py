@@ -1,17 +1,17 @@
-"""A glance at an event never hides what the checkers would have found, nor what they would have remembered."""
+"""Tests that the fast path changes neither the findings nor the checkers' state."""
 
 from __future__ import annotations
 
 import pytest
 
 from raft_core.check import Checks
-from raft_core.check.glance import Glance
+from raft_core.check.fast_path import FastPath
 from raft_core.edition import first_world
 from raft_core.explore import run_schedule
 from raft_core.script import parse
 
-GOES_ON = frozenset({"a property that nothing breaks"})
-"""With this wish, a schedule goes on after it found something."""
+NEVER_STOP = frozenset({"a property that nothing breaks"})
+"""Passed as `wanted`, this makes a schedule continue after its first finding."""
 
 
 @pytest.mark.parametrize(
@@ -26,15 +26,15 @@ GOES_ON = frozenset({"a property that nothing breaks"})
         "skips_in_batches",
     ],
 )
-def test_checkers_that_look_at_everything_find_the_same(variant: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_disabling_the_fast_path_gives_the_same_results(variant: str, monkeypatch: pytest.MonkeyPatch) -> None:
     variants = (variant,) if variant else ()
-    quick = [run_schedule(seed, variants, wanted=GOES_ON) for seed in (2, 3)]
-    monkeypatch.setattr(Glance, "looks", lambda glance: {})
-    assert [run_schedule(seed, variants, wanted=GOES_ON) for seed in (2, 3)] == quick
+    quick = [run_schedule(seed, variants, wanted=NEVER_STOP) for seed in (2, 3)]
+    monkeypatch.setattr(FastPath, "shortcuts", lambda fast_path: {})
+    assert [run_schedule(seed, variants, wanted=NEVER_STOP) for seed in (2, 3)] == quick
 
 
-def test_a_glance_stands_for_every_checker_that_watches_an_event() -> None:
-    """Who adds a checker for one of these events has to let `Glance` ask what it asks, and then adds it here."""
+def test_fast_path_covers_every_checker_of_its_events() -> None:
+    """After adding a checker for one of these events, add its conditions to `FastPath` and its name here."""
     checks = Checks(first_world(parse("cluster S1 S2 S3").scenario))
     watching = {
         kind.__name__: {type(watch.__self__).__name__ for watch in watches}

@@ -1,4 +1,4 @@
-"""What is planned comes in its time, on every branch that leaves after it was planned."""
+"""Tests for scheduled interventions, and how forks inherit them."""
 
 from raft_core.role import NEVER
 from raft_core.script import parse
@@ -26,7 +26,7 @@ def done(session: Session, branch: Branch) -> list[tuple[str, int]]:
     return [(record.directive, record.time_us) for record in session.timeline.recorded(branch)]
 
 
-def test_what_is_planned_happens_in_its_time_and_in_order() -> None:
+def test_scheduled_interventions_run_on_time_and_in_order() -> None:
     lab = session()
     lab.plan(lab.main, [(0, Crash(1)), (2 * SECOND, Isolate(2)), (2 * SECOND, Restart(1))], "lesson")
     run(lab, lab.main, 1)
@@ -37,14 +37,14 @@ def test_what_is_planned_happens_in_its_time_and_in_order() -> None:
     assert {record.who for record in lab.timeline.recorded(lab.main)} == {"lesson"}
 
 
-def test_what_is_refused_in_its_time_changes_nothing_and_holds_nothing_up() -> None:
+def test_refused_intervention_is_skipped() -> None:
     lab = session()
     lab.plan(lab.main, [(SECOND, Restart(1)), (SECOND, Crash(1))], "lesson")
     run(lab, lab.main, 2)
     assert done(lab, lab.main) == [("crash S1", SECOND)]
 
 
-def test_a_new_plan_replaces_the_old_one() -> None:
+def test_new_plan_replaces_the_old_one() -> None:
     lab = session()
     lab.plan(lab.main, [(2 * SECOND, Crash(1))], "lesson")
     run(lab, lab.main, 1)
@@ -53,14 +53,14 @@ def test_a_new_plan_replaces_the_old_one() -> None:
     assert done(lab, lab.main) == []
 
 
-def test_what_is_planned_is_due_even_where_nothing_happens_by_itself() -> None:
+def test_scheduled_intervention_is_due_in_an_idle_cluster() -> None:
     lab = session("cluster S1 S2 S3 timers=manual network=manual fsync=0us")
     assert lab.next_due_us(lab.main) == NEVER
     lab.plan(lab.main, [(SECOND, Crash(1))], "lesson")
     assert lab.next_due_us(lab.main) == SECOND
 
 
-def test_a_branch_takes_over_what_was_planned_before_it_left_and_not_yet_done() -> None:
+def test_fork_inherits_pending_interventions() -> None:
     lab = session()
     run(lab, lab.main, 1)
     planned_at = lab.main.last_position
@@ -73,7 +73,7 @@ def test_a_branch_takes_over_what_was_planned_before_it_left_and_not_yet_done() 
     assert [directive for directive, _ in done(lab, between)] == ["crash S1", "crash S2"]
 
 
-def test_a_trace_of_what_was_planned_is_executed_again_without_the_plan() -> None:
+def test_trace_replays_without_the_plan() -> None:
     lab = session()
     lab.plan(lab.main, [(SECOND, Isolate(1)), (2 * SECOND, Crash(2))], "lesson")
     run(lab, lab.main, 3)

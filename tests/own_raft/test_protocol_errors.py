@@ -1,4 +1,4 @@
-"""A program that breaks the rules of the conversation hears what it did, at which input, and how to mend it."""
+"""Tests that a protocol violation is reported with the offending input and advice on fixing it."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from app.own_raft.processes import ProgramProcesses
 from app.own_raft.stage import STAGES, scenes
 from app.own_raft.talk import talk
 
-ODD = Path(__file__).parent / "programs" / "odd.py"
+MISBEHAVING = Path(__file__).parent / "programs" / "misbehaving.py"
 HASTY = Patience(working_s=0.3, at_all_s=20, waiting_s=0.5)
 
 SAYS = {
@@ -48,9 +48,9 @@ SAYS = {
 
 @pytest.mark.slow
 @pytest.mark.parametrize("how", SAYS)
-def test_trouble_is_told(how: str) -> None:
+def test_protocol_violation_is_reported(how: str) -> None:
     stage = STAGES[0]
-    with ProgramProcesses((sys.executable, str(ODD), how), HASTY) as processes:
+    with ProgramProcesses((sys.executable, str(MISBEHAVING), how), HASTY) as processes:
         checks = talk(processes, stage, scenes(stage.name)[0], 1)
     said = next(check.says for check in checks if check.state == "failed")
     for part in SAYS[how]:

@@ -15,11 +15,13 @@ R = TypeVar("R")
 MOVED: Final[Mapping[str, str]] = {
     "check.chronicle": "check.shared_history",
     "check.frontier": "check.linearizability_search",
+    "check.glance": "check.fast_path",
     "event.practice": "event.extensions",
     "event.surroundings": "event.environment",
     "explore.dice": "explore.seeded_random",
     "explore.overtaken": "explore.stale_messages",
     "explore.practice": "explore.extensions",
+    "observe.anew": "observe.run_boundaries",
     "observe.post": "observe.message_matching",
     "protocol.office": "protocol.leadership",
     "script.practice_told": "script.telling",
@@ -31,7 +33,9 @@ MOVED: Final[Mapping[str, str]] = {
 RENAMED: Final[Mapping[str, Mapping[str, str]]] = {
     "check.chronicle": {"Chronicle": "SharedHistory"},
     "check.frontier": {"Frontier": "LinearizabilitySearch"},
+    "check.glance": {"Glance": "FastPath", "Look": "Shortcut"},
     "explore.dice": {"Dice": "SeededRandom"},
+    "observe.post": {"Post": "MessageMatcher", "Way": "Delivery"},
     "sim.agenda": {"Agenda": "ScheduledInterventions"},
     "transition": {"Turn": "Reaction"},
 }

@@ -77,7 +77,7 @@ class _Reader:
             term, vote, commit = int(state["term"]), str(state["vote"]), int(state["commit"])
             role, size = ROLES[str(event["role"])], int(event["log"])
             message: Fields = event.get("msg") or {}
-            letter = _logged_message(message) if message else None
+            logged = _logged_message(message) if message else None
         except (KeyError, TypeError, ValueError) as error:
             says = f"this is no event of etcd's state trace ({type(error).__name__}: {error})"
             raise LogError(number, f"{says}; legal are name, nid, state, role, log, conf and msg") from None
@@ -89,11 +89,11 @@ class _Reader:
         if isinstance(event.get("Applied"), int):
             seen.applied = min(event["Applied"], commit)
         seen.starts = name == "InitState" and node in self._logs
-        seen.log = self._follow(node, name, size, seen, letter)
-        if letter is not None and letter.source != letter.target:
-            self._know(number, letter.source)
-            self._know(number, letter.target)
-            self._deliver(number, name, letter, message, seen)
+        seen.log = self._follow(node, name, size, seen, logged)
+        if logged is not None and logged.source != logged.target:
+            self._know(number, logged.source)
+            self._know(number, logged.target)
+            self._deliver(number, name, logged, message, seen)
         self.read.append(seen)
 
     def _know(self, number: int, node: str) -> None:
@@ -110,30 +110,30 @@ class _Reader:
                 self._know(number, str(voter))
                 self.voters[str(voter)] = None
 
-    def _deliver(self, number: int, name: str, letter: LoggedMessage, message: Fields, seen: Observation) -> None:
+    def _deliver(self, number: int, name: str, logged: LoggedMessage, message: Fields, seen: Observation) -> None:
         known = tuple(sorted((key, str(value)) for key, value in message.items()))
         if name.startswith("Send"):
-            letter.id = str(number)
-            carried = self._carried(letter, message)
-            self._flying.setdefault(known, deque()).append((letter.id, carried))
-            seen.sent.append(letter)
+            logged.id = str(number)
+            carried = self._carried(logged, message)
+            self._flying.setdefault(known, deque()).append((logged.id, carried))
+            seen.sent.append(logged)
         elif name.startswith("Receive"):
             flying = self._flying.get(known)
-            letter.id, carried = flying.popleft() if flying else (None, self._carried(letter, message))
+            logged.id, carried = flying.popleft() if flying else (None, self._carried(logged, message))
             if carried:
-                self._received[seen.node] = (letter.prev_index or 0, carried)
-            seen.received.append(letter)
+                self._received[seen.node] = (logged.prev_index or 0, carried)
+            seen.received.append(logged)
 
-    def _carried(self, letter: LoggedMessage, message: Fields) -> list[Entry]:
+    def _carried(self, logged: LoggedMessage, message: Fields) -> list[Entry]:
         """Return the entries that a message carries, taken from the sender's log."""
-        log = self._logs.get(letter.source, [])
+        log = self._logs.get(logged.source, [])
         if message["type"] == "MsgSnap":
             return log[: int(message["entries"])]
-        first = letter.prev_index or 0
-        return log[first : first + letter.count] if letter.count else []
+        first = logged.prev_index or 0
+        return log[first : first + logged.count] if logged.count else []
 
     def _follow(
-        self, node: str, name: str, size: int, seen: Observation, letter: LoggedMessage | None
+        self, node: str, name: str, size: int, seen: Observation, logged: LoggedMessage | None
     ) -> LogChange | None:
         """Update a node's log to length `size`, and return the change, or None if there is none."""
         before = self._logs.setdefault(node, [])
@@ -142,7 +142,7 @@ class _Reader:
         if not 0 <= size <= MAX_ENTRIES:
             raise LogError(seen.line, f"'log' is {size}; legal is 0 to {MAX_ENTRIES:,} entries")
         log = before[:]
-        accepts = name == "SendAppendEntriesResponse" and letter is not None and letter.accepted
+        accepts = name == "SendAppendEntriesResponse" and logged is not None and logged.accepted
         if node in self._received and (accepts or size != len(log)):
             first, carried = self._received.pop(node)
             for place, entry in enumerate(carried, first):

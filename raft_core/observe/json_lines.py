@@ -169,7 +169,7 @@ def nodes_of(lines: list[Observation], voters: tuple[str, ...]) -> tuple[str, ..
     """
     known = dict.fromkeys((*voters, *_reported_members(lines)) if voters else ())
     for line in lines:
-        ends = [end for letter in line.sent + line.received for end in (letter.source, letter.target)]
+        ends = [end for logged in line.sent + line.received for end in (logged.source, logged.target)]
         for name in (line.node, *ends, *(line.cut or ())):
             if name not in known:
                 if voters:

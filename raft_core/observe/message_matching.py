@@ -43,65 +43,65 @@ class MessageMatcher:
         last_line: dict[str, int] = {}
         for position, line in enumerate(lines, 1):
             last_line[line.node] = position
-            for letter in line.received:
-                waiting = flying[_key(letter)]
+            for logged in line.received:
+                waiting = flying[_key(logged)]
                 if waiting:
                     origin = waiting.popleft()
                     self._deliveries[id(origin)] = Delivery(position, is_lost=False)
-                    self._sent[id(letter)] = origin
-            for letter in line.sent:
-                flying[_key(letter)].append(letter)
-                sent_at[id(letter)] = position
+                    self._sent[id(logged)] = origin
+            for logged in line.sent:
+                flying[_key(logged)].append(logged)
+                sent_at[id(logged)] = position
         for waiting in flying.values():
-            for letter in waiting:
+            for logged in waiting:
                 # A message counts as lost if its target logs later lines but never reports receiving it.
-                is_lost = self.counts_arrivals and last_line.get(letter.target, 0) > sent_at[id(letter)]
-                self._deliveries[id(letter)] = Delivery(None, is_lost)
+                is_lost = self.counts_arrivals and last_line.get(logged.target, 0) > sent_at[id(logged)]
+                self._deliveries[id(logged)] = Delivery(None, is_lost)
 
-    def delivery(self, letter: LoggedMessage) -> Delivery:
+    def delivery(self, logged: LoggedMessage) -> Delivery:
         """Return the outcome of a sent message."""
-        return self._deliveries[id(letter)]
+        return self._deliveries[id(logged)]
 
-    def origin(self, letter: LoggedMessage) -> LoggedMessage | None:
+    def origin(self, logged: LoggedMessage) -> LoggedMessage | None:
         """Return the sent message that matches a received one, or None if no line sent it."""
-        return self._sent.get(id(letter))
+        return self._sent.get(id(logged))
 
 
-def _key(letter: LoggedMessage) -> object:
-    return name_of(letter) or (letter.type, letter.source, letter.target)
+def _key(logged: LoggedMessage) -> object:
+    return name_of(logged) or (logged.type, logged.source, logged.target)
 
 
-def message_of(letter: LoggedMessage, source: ServerId, target: ServerId, sender: Node) -> Message:
+def message_of(logged: LoggedMessage, source: ServerId, target: ServerId, sender: Node) -> Message:
     """Convert a logged message to a simulator message, filling missing fields from the sender's state."""
-    term = letter.term if letter.term is not None else sender.current_term
-    log, accepted = sender.log, letter.accepted is not False
-    if letter.type in ("RequestVote", "PreVote"):
-        last_index = letter.prev_index if letter.prev_index is not None else log.last_index
-        last_term = letter.prev_term if letter.prev_term is not None else log.last_term
-        asks = RequestVote if letter.type == "RequestVote" else PreVote
+    term = logged.term if logged.term is not None else sender.current_term
+    log, accepted = sender.log, logged.accepted is not False
+    if logged.type in ("RequestVote", "PreVote"):
+        last_index = logged.prev_index if logged.prev_index is not None else log.last_index
+        last_term = logged.prev_term if logged.prev_term is not None else log.last_term
+        asks = RequestVote if logged.type == "RequestVote" else PreVote
         return asks(source, target, term, last_index, last_term)
-    if letter.type == "RequestVoteReply":
+    if logged.type == "RequestVoteReply":
         return RequestVoteReply(source, target, term, accepted)
-    if letter.type == "PreVoteReply":
+    if logged.type == "PreVoteReply":
         return PreVoteReply(source, target, term, accepted)
-    if letter.type == "AppendEntries":
-        return _append(letter, source, target, term, sender)
-    if letter.type == "AppendEntriesReply":
-        before, match = letter.prev_index or 0, letter.match if letter.match is not None and accepted else 0
+    if logged.type == "AppendEntries":
+        return _append(logged, source, target, term, sender)
+    if logged.type == "AppendEntriesReply":
+        before, match = logged.prev_index or 0, logged.match if logged.match is not None and accepted else 0
         return AppendEntriesReply(source, target, term, accepted, before, match, 0, 0)
-    if letter.type == "InstallSnapshot":
+    if logged.type == "InstallSnapshot":
         snapshot = sender.snapshot
-        index, of_term = letter.count or snapshot.index, snapshot.term
+        index, of_term = logged.count or snapshot.index, snapshot.term
         return InstallSnapshot(source, target, term, index, of_term, 0, (), {}, sender.configuration, done=True)
-    if letter.type == "InstallSnapshotReply":
-        return InstallSnapshotReply(source, target, term, letter.match or 0, 0, accepted)
+    if logged.type == "InstallSnapshotReply":
+        return InstallSnapshotReply(source, target, term, logged.match or 0, 0, accepted)
     return TimeoutNow(source, target, term)
 
 
-def _append(letter: LoggedMessage, source: ServerId, target: ServerId, term: int, sender: Node) -> AppendEntries:
+def _append(logged: LoggedMessage, source: ServerId, target: ServerId, term: int, sender: Node) -> AppendEntries:
     log: Log = sender.log
-    count = letter.count or 0
-    before = letter.prev_index if letter.prev_index is not None else max(log.base_index, log.last_index - count)
-    before_term = letter.prev_term if letter.prev_term is not None else max(0, log.term_at(before))
-    commit = letter.commit if letter.commit is not None else sender.commit_index
+    count = logged.count or 0
+    before = logged.prev_index if logged.prev_index is not None else max(log.base_index, log.last_index - count)
+    before_term = logged.prev_term if logged.prev_term is not None else max(0, log.term_at(before))
+    commit = logged.commit if logged.commit is not None else sender.commit_index
     return AppendEntries(source, target, term, before, before_term, log.entries(before + 1, before + count), commit)

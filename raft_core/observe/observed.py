@@ -136,7 +136,7 @@ class Observed:
         vote = None if line.vote is None else self.servers.get(line.vote, NOBODY)
         reaction = ObservedReaction(server, line, vote, world.time_us)
         reaction.events = world.events
-        arrived = [self._receive(world, letter) for letter in line.received]
+        arrived = [self._receive(world, logged) for logged in line.received]
         if arrived:
             cause = Cause(BY_MESSAGE, server.id, arrived[0].sent_at_position, arrived[0].number, arrived[0])
         if line.node in self._silent:
@@ -147,8 +147,8 @@ class Observed:
         checks.fold(world, Step(world.position, world.time_us, cause, world.events[:]))
         looked_at = len(world.events)
         reaction.term()
-        for letter in line.received:
-            self._note(reaction, letter)
+        for logged in line.received:
+            self._note(reaction, logged)
         resigns = reaction.resigns
         if not resigns:
             reaction.role()
@@ -160,8 +160,8 @@ class Observed:
         reaction.apply(tells=line.node in self._tells_applied, executes=self._executes)
         reaction.persist()
         self._update_links(world, line)
-        for letter in line.sent:
-            self._send(world, letter, reaction.node)
+        for logged in line.sent:
+            self._send(world, logged, reaction.node)
         checks.fold(world, Step(world.position, world.time_us, cause, world.events[looked_at:]))
         return Step(world.position, world.time_us, cause, world.events)
 
@@ -182,42 +182,42 @@ class Observed:
                     world.network = world.network.healing(source, target)
                     world.events.append(happened.LinkHealed(source, target))
 
-    def _note(self, reaction: ObservedReaction, letter: LoggedMessage) -> None:
+    def _note(self, reaction: ObservedReaction, logged: LoggedMessage) -> None:
         """Infer the current leader or a counted vote from a received message."""
-        node, source = reaction.node, self.servers[letter.source]
-        origin = self._matcher.origin(letter)
-        term = letter.term if letter.term is not None else (origin.term if origin is not None else None)
+        node, source = reaction.node, self.servers[logged.source]
+        origin = self._matcher.origin(logged)
+        term = logged.term if logged.term is not None else (origin.term if origin is not None else None)
         is_current = term is None or term == node.current_term
-        if letter.type in ("AppendEntries", "InstallSnapshot") and is_current:
+        if logged.type in ("AppendEntries", "InstallSnapshot") and is_current:
             node.leader_id = source
-        if letter.type == "RequestVoteReply" and is_current and origin is not None:
-            accepted = letter.accepted if letter.accepted is not None else origin.accepted
+        if logged.type == "RequestVoteReply" and is_current and origin is not None:
+            accepted = logged.accepted if logged.accepted is not None else origin.accepted
             reaction.count(source, granted=accepted is not False)
 
-    def _receive(self, world: World, letter: LoggedMessage) -> Flight:
+    def _receive(self, world: World, logged: LoggedMessage) -> Flight:
         """Deliver a message in flight, or synthesize one if no line sent it."""
-        origin = self._matcher.origin(letter)
+        origin = self._matcher.origin(logged)
         flight = self._flights.pop(id(origin), None)
         if flight is None:
             world.messages_sent += 1
-            source, target = self.servers[letter.source], self.servers[letter.target]
-            message = message_of(letter, source, target, world.server(source).node)
+            source, target = self.servers[logged.source], self.servers[logged.target]
+            message = message_of(logged, source, target, world.server(source).node)
             flight = Flight(world.messages_sent, message, world.time_us, world.time_us, world.position)
         world.queue = [waiting for waiting in world.queue if waiting[3] is not flight]
         world.events.append(happened.MessageDelivered(flight.number, flight.message))
         return flight
 
-    def _send(self, world: World, letter: LoggedMessage, sender: Node) -> None:
+    def _send(self, world: World, logged: LoggedMessage, sender: Node) -> None:
         """Put a message in flight until the line that receives it."""
         world.messages_sent += 1
-        target = self.servers[letter.target]
-        message = message_of(letter, sender.id, target, sender)
-        delivery = self._matcher.delivery(letter)
+        target = self.servers[logged.target]
+        message = message_of(logged, sender.id, target, sender)
+        delivery = self._matcher.delivery(logged)
         arrives_us = self._times[delivery.arrives_at - 1] if delivery.arrives_at is not None else NEVER
         flight = Flight(world.messages_sent, message, world.time_us, arrives_us, world.position)
         world.events.append(happened.MessageSent(flight.number, message))
         if delivery.arrives_at is not None:
-            self._flights[id(letter)] = flight
+            self._flights[id(logged)] = flight
             world.queue = [*world.queue, (arrives_us, MESSAGE, flight.order, flight)]
         elif self._matcher.counts_arrivals:
             _never_arrives(world, flight, is_lost=delivery.is_lost)

@@ -10,9 +10,9 @@ from raft_core.observe.observation import LoggedMessage, Observation
 Name = tuple[str, str, str, str]
 
 
-def name_of(letter: LoggedMessage) -> Name | None:
+def name_of(logged: LoggedMessage) -> Name | None:
     """Return the key that identifies a message, or None if it has no ID."""
-    return (letter.id, letter.type, letter.source, letter.target) if letter.id is not None else None
+    return (logged.id, logged.type, logged.source, logged.target) if logged.id is not None else None
 
 
 def in_order(lines: list[Observation]) -> list[Observation]:

@@ -118,13 +118,13 @@ def _no_vote(end: _End, node: Node, candidate: Node) -> str:
 def _refused(end: _End, node: Node, candidate: Node) -> bool:
     """Return whether a server logged that it denied the candidate its vote in the newest term."""
     return any(
-        letter.type == "RequestVoteReply"
-        and letter.accepted is False
-        and end.numbers.get(letter.target) == candidate.id
-        and end.term in (letter.term, line.term)
+        logged.type == "RequestVoteReply"
+        and logged.accepted is False
+        and end.numbers.get(logged.target) == candidate.id
+        and end.term in (logged.term, line.term)
         for line in end.lines
         if end.numbers[line.node] == node.id
-        for letter in line.sent
+        for logged in line.sent
     )
 
 

@@ -144,8 +144,8 @@ def _send(answer: Answer, value: object) -> None:
     if not isinstance(value, list):
         raise _wrong("send", value, 'a list of {"to":"S2","message":..}')
     for place, each in enumerate(value):
-        letter = _object(f"send[{place}]", each, ("to", "message"))
-        answer.send.append((_server(f"send[{place}].to", letter["to"]), letter["message"]))
+        logged = _object(f"send[{place}]", each, ("to", "message"))
+        answer.send.append((_server(f"send[{place}].to", logged["to"]), logged["message"]))
 
 
 def _timers(answer: Answer, value: object) -> None:

@@ -67,10 +67,10 @@ def logged_message_of(payload: object, source: ServerId, target: ServerId) -> Lo
 
 def message(payload: object, source: ServerId, target: ServerId, sender: Node) -> Message:
     """Wrap a payload in a Raft message if it is understood, or else in an opaque `ProgramMessage`."""
-    letter = logged_message_of(payload, source, target)
+    logged = logged_message_of(payload, source, target)
     made = (
-        message_of(letter, source, target, sender)
-        if letter is not None
+        message_of(logged, source, target, sender)
+        if logged is not None
         else cast(Message, ProgramMessage(source, target))
     )
     made.payload = payload

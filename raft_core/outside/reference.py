@@ -155,21 +155,21 @@ def _uncomparable(player: Player, node: Node, cause: object) -> set[str]:
     Log data is not required while all logs are empty.
     """
     names = {name for field, name in (("role", "role"), ("vote", "votedFor")) if field not in player.tells}
-    letter = logged_message_of(cause.payload, cause.source, cause.target) if isinstance(cause, Carrier) else None
-    if letter is None:
+    logged = logged_message_of(cause.payload, cause.source, cause.target) if isinstance(cause, Carrier) else None
+    if logged is None:
         return names
     if "vote" not in player.tells:
         names.add("vote granted")
-    if not player.tells_log and (node.log.last_index or letter.prev_index or letter.count):
+    if not player.tells_log and (node.log.last_index or logged.prev_index or logged.count):
         names |= _BY_LOG
     if isinstance(cause, AppendEntries):
-        if cause.prev_log_index and None in (letter.prev_index, letter.prev_term):
+        if cause.prev_log_index and None in (logged.prev_index, logged.prev_term):
             names |= _BY_LOG
-        if letter.count is None:
+        if logged.count is None:
             names |= {"last entry", "commitIndex"}
-        if letter.commit is None:
+        if logged.commit is None:
             names.add("commitIndex")
-    elif isinstance(cause, AppendEntriesReply) and cause.success and letter.match is None:
+    elif isinstance(cause, AppendEntriesReply) and cause.success and logged.match is None:
         names.add("commitIndex")
     return names
 

@@ -74,7 +74,7 @@ class Transcript:
                 self._sent[id(event.message)] = event.number, event.message
                 sent.append(self._logged_message(event.message, "to"))
         if any(sent):
-            line["send"] = [letter for letter in sent if letter]
+            line["send"] = [logged for logged in sent if logged]
         if isinstance(cause, Carrier) and (received := self._logged_message(cause, "from")):
             line["receive"] = received
         self._reference.saw(world, before, machine, moment, cause)
@@ -100,20 +100,20 @@ class Transcript:
 
     def _logged_message(self, message: Carrier, end: str) -> dict[str, Any]:
         """Return a message's log fields, or an empty dict if the message is opaque."""
-        letter = logged_message_of(message.payload, message.source, message.target)
-        if letter is None:
+        logged = logged_message_of(message.payload, message.source, message.target)
+        if logged is None:
             return {}
         told = {
             "id": str(self._sent[id(message)][0]) if id(message) in self._sent else None,
             end: SERVER_NAMES[message.target if end == "to" else message.source],
-            "type": letter.type,
-            "term": letter.term,
-            "granted" if "Vote" in letter.type else "success": letter.accepted,
-            "prev_index": letter.prev_index,
-            "prev_term": letter.prev_term,
-            "entries": letter.count,
-            "commit": letter.commit,
-            "match": letter.match,
+            "type": logged.type,
+            "term": logged.term,
+            "granted" if "Vote" in logged.type else "success": logged.accepted,
+            "prev_index": logged.prev_index,
+            "prev_term": logged.prev_term,
+            "entries": logged.count,
+            "commit": logged.commit,
+            "match": logged.match,
         }
         return {name: value for name, value in told.items() if value is not None}
 

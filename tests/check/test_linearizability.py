@@ -117,7 +117,7 @@ def test_twenty_clients_on_one_key_stay_within_budget(writes: str) -> None:
 
 @st.composite
 def histories(draw: st.DrawFn) -> list[Call]:
-    """Generate up to six operations on one key, with so few values that about half the histories are linearizable."""
+    """Generate up to six operations on one key. With only two values, about half the histories are linearizable."""
     calls = []
     for _ in range(draw(st.integers(1, 6))):
         op = draw(st.sampled_from(["put", "append", "delete", "cas", "get", "get"]))

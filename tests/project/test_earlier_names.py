@@ -149,11 +149,11 @@ def test_answers_check_a_question_by_its_id(answers):
 def test_a_verdict_has_its_templates_and_operands(session):
     verdict = session.timeline.explain(session.main, 1)[0]
     clause = verdict.clauses[0]
+    assert verdict.operands
     for text, template, operands in (
         (verdict.title, verdict.heading, verdict.operands),
         (clause.says, clause.template, clause.operands),
     ):
-        assert "{" in template
         assert re.sub(r"\{(.*?)\}", "{}", template).format(*operands.values()) == text
 
 

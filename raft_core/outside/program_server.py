@@ -20,8 +20,8 @@ from raft_core.outside.effect import reply, take_effect
 from raft_core.outside.moment import Conversation, Moment, Trouble
 from raft_core.outside.player import Held, Player
 from raft_core.outside.texts import packed
-from raft_core.protocol import receive
 from raft_core.protocol.clients import on_command, on_local_read
+from raft_core.protocol.dispatch import receive
 from raft_core.protocol.durability import on_write_completed
 from raft_core.protocol.leadership import on_heartbeat_timer, on_leader_timer
 from raft_core.protocol.membership import on_change

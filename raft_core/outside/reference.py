@@ -14,7 +14,7 @@ from raft_core.node import Node
 from raft_core.outside.moment import Moment
 from raft_core.outside.player import Player
 from raft_core.outside.program_messages import logged_message_of
-from raft_core.protocol import receive
+from raft_core.protocol.dispatch import receive
 from raft_core.protocol.pre_votes import on_election_by_hand
 from raft_core.reaction import Reaction
 from raft_core.role import LEADER, PRE_CANDIDATE, ROLE_NAMES, Leader, Progress

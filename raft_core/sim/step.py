@@ -7,7 +7,7 @@ from typing import Final, Protocol
 from raft_core.event import Event, MessageDelivered, MessageDropped, MessageWaiting
 from raft_core.ids import NOBODY, SERVER_NAMES, ServerId
 from raft_core.node import Write
-from raft_core.protocol import receive
+from raft_core.protocol.dispatch import receive
 from raft_core.protocol.durability import on_write_completed
 from raft_core.protocol.leadership import on_heartbeat_timer, on_leader_timer
 from raft_core.protocol.pre_votes import on_election_by_hand, on_election_timer

@@ -9,6 +9,7 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any, Final, overload
 
+from raft_core.earlier_names import accept_earlier_arguments
 from raft_core.explain import Verdict
 from raft_core.listener import Listener
 from raft_core.role import NEVER
@@ -70,6 +71,20 @@ class Branch:
     worlds: dict[int, World]
     recorded: dict[int, Recorded] = field(default_factory=dict)
     settled_from: dict[int, int] = field(default_factory=dict)
+
+
+def _earlier_arguments(args: tuple[Any, ...], kwargs: dict[str, Any]) -> dict[str, Any] | None:
+    """Translate a `Branch` call of the first release, which had no `last_position` and took `steps` as a list."""
+    if "last_position" in kwargs or (len(args) > 5 and isinstance(args[5], int)):
+        return None
+    names = ("id", "name", "parent", "fork_position", "now_us", "steps", "worlds", "recorded")
+    given = dict(zip(names[: len(args)], args, strict=True), **kwargs)
+    steps: list[Step] = given.get("steps", [])
+    history = StepHistory(lambda first, until: steps[first:until], len(steps))
+    return {"worlds": {}, **given, "steps": history, "last_position": given["fork_position"] + len(steps)}
+
+
+accept_earlier_arguments(Branch, _earlier_arguments)
 
 
 class Timeline:

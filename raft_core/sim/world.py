@@ -11,11 +11,12 @@ from heapq import heapify, heappop, heappush
 from typing import Final, TypeAlias, TypeVar
 
 from raft_core.event import Event, MessageDropped, MessageDuplicated, MessageSent, WriteStarted
+from raft_core.explain import Verdict
 from raft_core.ids import ServerId
 from raft_core.listener import Listener
 from raft_core.messages import Message
 from raft_core.node import Node, Write
-from raft_core.protocol import after_commit
+from raft_core.protocol.dispatch import after_commit
 from raft_core.protocol.durability import on_write_completed
 from raft_core.reaction import Answer, Options, Reaction
 from raft_core.role import NEVER, Leader
@@ -159,6 +160,18 @@ class World:
         self.events, self.answers, self.listener, self._reaction = [], [], None, None
 
     # Reading.
+
+    @property
+    def verdicts(self) -> list[Verdict] | None:
+        """The verdicts that `listener` has collected. Assign a list to start collecting, or None to stop."""
+        return self.listener.verdicts if self.listener is not None else None
+
+    @verdicts.setter
+    def verdicts(self, verdicts: list[Verdict] | None) -> None:
+        self.listener = None
+        if verdicts is not None:
+            self.listener = Listener()
+            self.listener.verdicts = verdicts
 
     def server(self, server: ServerId) -> Server:
         """Return a server for reading only. Raises KeyError if it does not exist."""

@@ -20,7 +20,8 @@ from raft_core.protocol import after_commit, receive
 from raft_core.reaction import Options, Reaction
 from raft_core.rules import RAFT, Rules
 from raft_core.script import parse, run
-from raft_core.sim.timeline import MAIN
+from raft_core.sim.step import advance
+from raft_core.sim.timeline import MAIN, Branch
 from raft_core.trace.read import read_trace
 from raft_core.trace.record import Extras, Header, write_trace
 from raft_core.variant import rules_for
@@ -100,6 +101,17 @@ def test_rules_accept_old_positional_arguments_with_keywords():
     assert Rules(*first, RAFT.merged_log, may_execute=variant.may_execute) == variant
 
 
+def test_branch_accepts_the_arguments_of_the_first_release(session):
+    steps, worlds = list(session.main.steps), session.main.worlds
+    for branch in (
+        Branch("A", "A", None, 4, 0, steps, worlds),
+        Branch("A", "A", None, fork_position=4, now_us=0, steps=steps, worlds=worlds),
+    ):
+        assert (list(branch.steps), branch.worlds, branch.last_position) == (steps, worlds, 4 + len(steps))
+    empty = Branch("A", "A", None, 4, 0)
+    assert (list(empty.steps), empty.worlds, empty.recorded, empty.last_position) == ([], {}, {}, 4)
+
+
 @pytest.mark.parametrize("keyword", ["turn", "reaction"])
 def test_protocol_functions_accept_both_keywords(session, keyword):
     node = session.world(session.main).server(3).node.copy()
@@ -144,6 +156,15 @@ def test_answers_check_a_question_by_its_id(answers):
     answers.close("waits")
     with pytest.raises(AnswerRefused, match="already answered"):
         answers.check("what", "waits")
+
+
+def test_a_world_collects_verdicts_in_a_given_list(session):
+    world = session.timeline.start.copy()
+    assert world.verdicts is None
+    world.verdicts = collected = []
+    advance(world)
+    assert collected
+    assert world.verdicts is collected
 
 
 def test_a_verdict_has_its_templates_and_operands(session):

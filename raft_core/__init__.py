@@ -1,10 +1,43 @@
-"""Raft, a simulated cluster that runs it, and the means to explain, check and replay what it did.
+"""Raft, a deterministic simulator for it, and tools to explain, check and replay a run. Standard library only.
 
-Standard library only. `script` is the way in for people, `sim.timeline` the way in for programs.
+`docs/library.md` describes the names that this module exports.
 """
 
+from importlib import import_module
 from typing import Final
 
-import raft_core.earlier_names  # noqa: F401 - programs import the modules under their earlier names as well
+import raft_core.earlier_names  # noqa: F401 - keeps old module paths importable
 
 ENGINE_VERSION: Final = "0.1.0"
+
+# Imported on first use, so that importing one submodule does not load the whole simulator.
+# `__init__.pyi` declares the same names for type checkers.
+_EXPORTS: Final = {
+    "Branch": "sim.timeline",
+    "Finding": "check",
+    "Node": "node",
+    "Outcome": "script",
+    "Rules": "rules",
+    "ScriptError": "script",
+    "Session": "session",
+    "VARIANTS": "variant",
+    "Variant": "variant",
+    "World": "sim.world",
+    "choosing": "explain",
+    "parse": "script",
+    "parse_directive": "script",
+    "run": "script",
+    "without": "explain",
+}
+
+__all__ = ["ENGINE_VERSION", *_EXPORTS]  # noqa: PLE0604 - the keys are strings
+
+
+def __getattr__(name: str) -> object:
+    if name not in _EXPORTS:
+        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+    return getattr(import_module(f"{__name__}.{_EXPORTS[name]}"), name)
+
+
+def __dir__() -> list[str]:
+    return sorted({*globals(), *_EXPORTS})

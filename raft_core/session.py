@@ -13,6 +13,7 @@ from raft_core.sim.settings import Scenario
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import KEEP, MAIN, Branch, Timeline
 from raft_core.sim.world import World
+from raft_core.variant import Variant
 
 CHECKPOINT_EVERY: Final = 1_024
 """Positions between two kept states of the checkers; a fork folds the steps after the last one again."""
@@ -26,8 +27,10 @@ class Session:
     Raises ValueError when the scenario names an unknown variant.
     """
 
-    def __init__(self, scenario: Scenario, keep: int = KEEP, players: Players | None = None) -> None:
-        self.timeline = Timeline(scenario, rules_in(scenario.edition), keep, players)
+    def __init__(
+        self, scenario: Scenario, keep: int = KEEP, players: Players | None = None, *, variant: Variant | None = None
+    ) -> None:
+        self.timeline = Timeline(scenario, rules_in(scenario.edition, variant), keep, players)
         checks = checks_of(self.timeline.start, scenario.edition)
         self._checks = {MAIN: checks}
         self._checkpoints = {MAIN: {0: checks.copy()}}

@@ -41,19 +41,20 @@ def checks_of(world: World, edition: int) -> Checks:
     return Checks(world, replaced)
 
 
-def rules_in(edition: int) -> RulesFor:
+def rules_in(edition: int, variant: Variant | None = None) -> RulesFor:
     """How a world of an edition finds the rules for the names of variants."""
-    return partial(rules_of, edition=edition)
+    return partial(rules_of, edition=edition, variant=variant)
 
 
-def rules_of(names: tuple[str, ...], edition: int = EDITION) -> Rules:
+def rules_of(names: tuple[str, ...], edition: int = EDITION, variant: Variant | None = None) -> Rules:
     """The rules of an edition with the named variants applied, in order. Raises ValueError for an unknown name."""
     rules = RAFT
     variants: dict[str, Variant] = {}
     for earlier in _back_to(edition):
         rules = earlier.rules(rules)
         variants.update(earlier.variants)
-    return rules_for(names, rules, variants)
+    rules = rules_for(names, rules, variants)
+    return rules if variant is None else variant.rules(rules)
 
 
 def _back_to(edition: int) -> list[Edition]:

@@ -27,6 +27,7 @@ from raft_core.sim.players import Players
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch
 from raft_core.units import format_duration
+from raft_core.variant import Variant
 
 Teller: TypeAlias = Callable[[Moment], str]
 Observer: TypeAlias = Callable[[Session, str], None]
@@ -96,9 +97,11 @@ def run(
     tell: Callable[[str], None] | None = None,
     observe: Observer | None = None,
     players: Players | None = None,
+    *,
+    variant: Variant | None = None,
 ) -> Outcome:
     """Run a script to its end, or to the first expectation that fails. `tell` hears each transcript line at once."""
-    return _Run(script, tell, observe, players).to_the_end()
+    return _Run(script, Session(script.scenario, players=players, variant=variant), tell, observe).to_the_end()
 
 
 class _Run:
@@ -107,12 +110,12 @@ class _Run:
     def __init__(
         self,
         script: Script,
+        session: Session,
         tell: Callable[[str], None] | None,
         observe: Observer | None,
-        players: Players | None,
     ) -> None:
         self.script = script
-        self.session = Session(script.scenario, players=players)
+        self.session = session
         self.branch = self.session.main
         self.outcome = Outcome(self.session)
         self.monitors: list[tuple[Watch, Place]] = []

@@ -66,6 +66,12 @@ def test_the_wheel_brings_every_data_file(installed: Path) -> None:
 
 
 @pytest.mark.slow
+def test_the_wheel_declares_the_types_of_the_core(installed: Path) -> None:
+    [marker] = installed.rglob("raft_core/py.typed")
+    assert marker.with_name("__init__.pyi").is_file()
+
+
+@pytest.mark.slow
 def test_an_installed_wheel_serves(installed: Path, tmp_path: Path) -> None:
     with serving(installed, tmp_path) as address:
         for path in ("/", "/lab", "/static/js/main.js"):

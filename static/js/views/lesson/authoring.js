@@ -1,4 +1,4 @@
-// Above a lesson that is being written: whether its files changed, and what the check has against them.
+// The status box shown while a lesson is being authored. It reports changed files and the problems that the lesson check found.
 
 import { at } from "../../page/base.js";
 import { words } from "../../words/en_panels.js";
@@ -6,7 +6,7 @@ import { el } from "../elements.js";
 
 /** @import { Lesson } from "../../frames.js" */
 
-const EVERY_MS = 1500;
+const POLL_MS = 1500;
 
 /** @typedef {{revision: string, broken: string[], problems: string[]}} State */
 
@@ -15,8 +15,8 @@ export function createAuthoring(root) {
   const { authoring } = words.lesson;
   const says = el("p", {});
   const list = el("ul", { class: "mistakes mono" });
-  const anew = el("a", { class: "btn sm", href: location.pathname + location.search, hidden: true }, authoring.anew);
-  const node = el("aside", { class: "authoring", "aria-label": authoring.label, "aria-live": "polite", hidden: true }, says, anew, list);
+  const restartLink = el("a", { class: "btn sm", href: location.pathname + location.search, hidden: true }, authoring.anew);
+  const node = el("aside", { class: "authoring", "aria-label": authoring.label, "aria-live": "polite", hidden: true }, says, restartLink, list);
   root.append(node);
   let address = "";
   let opened = "";
@@ -29,7 +29,7 @@ export function createAuthoring(root) {
     shown = key;
     says.textContent = text;
     list.replaceChildren(...mistakes.map((mistake) => el("li", {}, mistake)));
-    anew.hidden = !changed;
+    restartLink.hidden = !changed;
     node.classList.toggle("wrong", mistakes.length > 0);
   }
 
@@ -42,32 +42,32 @@ export function createAuthoring(root) {
     show([changed ? authoring.changed : "", found].filter(Boolean).join(" "), state.problems, changed);
   }
 
-  async function look() {
+  async function poll() {
     try {
-      const answer = await fetch(address);
-      if (answer.ok) take(await answer.json());
+      const response = await fetch(address);
+      if (response.ok) take(await response.json());
     } catch {
       show(authoring.lost, [], false);
     }
-    setTimeout(look, EVERY_MS);
+    setTimeout(poll, POLL_MS);
   }
 
-  // the same address with another fragment is no new page to a browser
-  anew.addEventListener("click", (event) => {
+  // Browsers do not reload when only the fragment changes.
+  restartLink.addEventListener("click", (event) => {
     event.preventDefault();
-    history.replaceState(null, "", anew.href);
+    history.replaceState(null, "", restartLink.href);
     location.reload();
   });
   return {
-    /** Looks after a lesson from now on. @param {Lesson|null} lesson */
+    /** Start polling the status of a lesson. @param {Lesson|null} lesson */
     watch(lesson) {
       const scenario = /** @type {{id: string}|undefined} */ (lesson?.scenario);
       if (!lesson || !scenario || address) return;
       address = at(`/api/authoring/${encodeURIComponent(lesson.id)}/${encodeURIComponent(scenario.id)}`);
-      anew.href = at(`/lab?${new URLSearchParams({ lesson: lesson.id, scenario: scenario.id })}`);
+      restartLink.href = at(`/lab?${new URLSearchParams({ lesson: lesson.id, scenario: scenario.id })}`);
       node.hidden = false;
       show(authoring.checking, [], false);
-      look();
+      poll();
     },
   };
 }

@@ -1,4 +1,4 @@
-// Goals: open, partly met, met, or lost again.
+// The goal list. A goal is open, partly met, met, or lost after being met.
 
 import { words } from "../../words/en_panels.js";
 import { el, icon, setAttribute } from "../elements.js";
@@ -10,7 +10,8 @@ import { el, icon, setAttribute } from "../elements.js";
  */
 
 /**
- * The moment before the last intervention up to a position. Any later one may be too late: its messages are on their way.
+ * Return the point just before the last intervention up to `position`. Any later point may be too late, because the intervention's
+ * messages are already in flight.
  * @param {Step[]} steps
  * @param {number} position
  * @returns {{position: number, time_us: number}|null}
@@ -21,7 +22,7 @@ export function beforeDeed(steps, position) {
 }
 
 /**
- * How much of a goal is met, from words such as "2 of 3".
+ * Return the completed fraction of a goal, parsed from text such as "2 of 3".
  * @param {Goal} goal
  * @returns {number|null}
  */
@@ -32,7 +33,7 @@ export function partOf(goal) {
 
 /**
  * @param {Goal} goal
- * @param {boolean} begun what holds before anything was done is not half of the work
+ * @param {boolean} begun whether the learner has acted yet; initial conditions do not count as progress
  */
 function stateOf(goal, begun) {
   if (goal.met) return "met";
@@ -62,7 +63,7 @@ export function drawGoals(list, goals, { position, steps }, begun, send) {
 /**
  * @param {Goal} goal
  * @param {ReturnType<typeof stateOf>} state
- * @param {boolean} wasOpen it was on show, and open, a moment ago
+ * @param {boolean} wasOpen whether the goal was shown as unmet in the previous render
  * @param {{position: number, steps: Step[]}} run
  * @param {Send} send
  */
@@ -77,13 +78,13 @@ function drawGoal(goal, state, wasOpen, { position, steps }, send) {
   item.append(box, el("span", { class: "vh" }, words.lesson.goalState[state]), title(goal, send), note(goal, state));
   if ((goal.late || state === "lost") && goal.missed_at_position) {
     const place = beforeDeed(steps, goal.missed_at_position) ?? { position: goal.missed_at_position - 1, time_us: goal.missed_at_us ?? 0 };
-    item.append(wayBack(goal.late || null, place, send));
+    item.append(unreachableNote(goal.late || null, place, send));
   }
   return item;
 }
 
 /**
- * The title of a goal that was met leads to the event that met it.
+ * Create a goal's title. Once the goal is met, it links to the event that met it.
  * @param {Goal} goal
  * @param {Send} send
  */
@@ -98,12 +99,12 @@ function title(goal, send) {
 }
 
 /**
- * Why a goal is out of reach on this branch, and a moment at which it was not.
- * @param {string|null} late null: it was kept, and then broken
+ * Explain why a goal is unreachable on this branch, with a link back to a point where it was still reachable.
+ * @param {string|null} late the reason, or null if the goal held and was then broken
  * @param {{position: number, time_us: number}} place
  * @param {Send} send
  */
-function wayBack(late, { position, time_us }, send) {
+function unreachableNote(late, { position, time_us }, send) {
   const back = () => send({ type: "seek", position });
   return el("p", { class: "late" }, late === null ? words.lesson.brokenHere : words.lesson.late(late), " ", el("button", { type: "button", class: "evlink", on: { click: back } }, words.lesson.goBack(time_us)));
 }
@@ -120,7 +121,7 @@ function note(goal, state) {
 }
 
 /**
- * The same goals as small marks, for where the list has no room.
+ * Draw the goals as small markers, for layouts without room for the list.
  * @param {HTMLElement} node
  * @param {Goal[]} goals
  * @param {boolean} begun

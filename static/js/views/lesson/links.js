@@ -1,17 +1,18 @@
-// Links in the text of a lesson: to its recordings, and to other scenarios. Each is a side trip, so it opens in a tab of its own,
-// and nobody loses their place. Only Next leads on in the same tab.
+// Links in lesson text, to recordings and to other scenarios. They open in a new tab, so that learners keep their place. Only Next
+// navigates in the same tab.
 
 import { at } from "../../page/base.js";
 import { el, icon } from "../elements.js";
 
 const KEY = "orbital-raft.watched";
 
-/** The recordings that were opened from this tab, also before the page was loaded again. */
+/** Return the recordings opened from this tab, including before a reload. */
 const watched = () => new Set((sessionStorage.getItem(KEY) ?? "").split(" "));
 
 export class LessonLinks {
   /**
-   * The text names the file beside it, such as `[Watch etcd](cut-off.jsonl)`. An offline page has no server to ask for anything.
+   * Prepare the links under `root`. A relative link such as `[Watch etcd](cut-off.jsonl)` becomes a link to that recording. An offline
+   * page has no server, so its links become plain text.
    * @param {Element} root
    * @param {string|null} place the lesson and the scenario, such as "capstone/write-it"; null in an offline page
    */
@@ -27,7 +28,7 @@ export class LessonLinks {
     }
   }
 
-  /** One of the things to do, and ticked like them. @param {string} href @param {string} says */
+  /** Create a link to a recording, which is ticked off like an action once it is opened. @param {string} href @param {string} says */
   #recording(href, says) {
     const mark = el("span", { class: "actmark" });
     const link = el("a", { class: "watch", href, target: "_blank", rel: "noopener" }, mark, el("span", {}, says));

@@ -1,11 +1,11 @@
-// The names of servers in the text of a lesson: each lights its server, and selects it.
+// Server names in lesson text. Hovering over one highlights its server, and clicking selects it.
 
 import { el } from "../elements.js";
 
 /** @import { Send } from "../../view_types.js" */
 
 /**
- * The server marks the names of servers in a text; here each becomes a button that lights its server.
+ * Replace each marked server name with a button that highlights that server.
  * @param {Element} root
  */
 export function linkServers(root) {
@@ -16,7 +16,10 @@ export function linkServers(root) {
   }
 }
 
-/** A line may break beside a button, even before a comma: what belongs to the word stays there. @param {Element} button */
+/**
+ * Keep adjacent punctuation on the same line as a button. Browsers may break a line next to a button, even before a comma.
+ * @param {Element} button
+ */
 export function keepMark(button) {
   let word = button;
   while (!word.nextSibling && word.parentElement?.matches("strong, em")) word = word.parentElement;
@@ -31,14 +34,14 @@ export function keepMark(button) {
   whole.append(opens, word, ends);
 }
 
-/** So long a word of a command fits on a line. */
-const FITS = 24;
+/** The maximum length of a word in a command that is kept on one line. */
+const MAX_WORD_LENGTH = 24;
 
-/** A command breaks between its words, and not at a hyphen, where somebody would type a space. @param {Element} root */
+/** Wrap commands only at spaces. A break at a hyphen would lead readers to type a space there. @param {Element} root */
 export function keepCommands(root) {
   for (const command of root.querySelectorAll("code")) {
     const words = (command.textContent ?? "").split(" ");
-    command.replaceChildren(...words.flatMap((word) => [" ", word.length > FITS ? word : el("span", { class: "nobreak" }, word)]).slice(1));
+    command.replaceChildren(...words.flatMap((word) => [" ", word.length > MAX_WORD_LENGTH ? word : el("span", { class: "nobreak" }, word)]).slice(1));
   }
 }
 

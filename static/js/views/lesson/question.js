@@ -1,4 +1,4 @@
-// A question: open, chosen, locked, and then right or wrong. What is asked and answered differs from kind to kind.
+// The question box. It handles the states common to all kinds of question: open, chosen, locked in, then right or wrong.
 
 import { words } from "../../words/en_panels.js";
 import { el, icon } from "../elements.js";
@@ -22,7 +22,8 @@ const MARKS = /** @type {const} */ ({ open: "lock", locked: "lock", chosen: "loc
 const KINDS = { predict: drawChoices, design: drawChoices, pick: drawPick, order: drawOrder, number: drawNumber };
 
 /**
- * A question without an answer is judged too, so that the right answer is shown, but it was neither right nor wrong.
+ * Return the display state of a question. An unanswered question still reveals the correct answer, but counts as neither right nor
+ * wrong.
  * @param {Question} question
  */
 function stageOf(question) {
@@ -35,9 +36,9 @@ function stageOf(question) {
 
 export class QuestionBox {
   node = el("div", { class: "predict", role: "group", "aria-labelledby": "question", hidden: true });
-  /** @type {Map<string, string>} what is chosen but not locked in, by question */
+  /** @type {Map<string, string>} the unsubmitted answers, by question ID */
   #drafts = new Map();
-  /** @type {string|null} the design that is being chosen again */
+  /** @type {string|null} the ID of the design question being retried */
   #again = null;
   /** @type {Question|null} */
   #shown = null;
@@ -47,31 +48,31 @@ export class QuestionBox {
   #isRecorded = false;
   /** @type {string|null} */
   #picked = null;
-  /** How the class answered. @type {import("../../view_types.js").Answered|null} */
+  /** The distribution of the class's answers. @type {import("../../view_types.js").Answered|null} */
   #split = null;
-  /** The vote that the class takes. @type {import("../../view_types.js").InClass["vote"]} */
+  /** The class vote on this question. @type {import("../../view_types.js").InClass["vote"]} */
   #vote = null;
-  /** The step is done, and the answer is not decided yet. */
+  /** Whether the step is done, so that a later step decides the answer. */
   #later = false;
-  /** @type {Set<string>} the questions that were brought into view when they opened */
-  #brought = new Set();
+  /** @type {Set<string>} the questions that have already been scrolled into view */
+  #scrolledTo = new Set();
   /** @type {HTMLButtonElement|null} */
   #lock = null;
-  /** How many buttons had been pressed when the verdict came; null once another one is. @type {number|null} */
+  /** The number of actions pressed when the verdict arrived, or null once another is pressed. @type {number|null} */
   #judgedAfter = null;
 
   /** @param {Send} send */
   constructor(send) {
     this.send = send;
-    this.node.addEventListener("keydown", (event) => this.#keyed(event));
+    this.node.addEventListener("keydown", (event) => this.#onKey(event));
   }
 
   /**
    * @param {Question|null} question
    * @param {ViewModel} vm
-   * @param {boolean} [unread] somebody has just turned to its step
-   * @param {boolean} [later] its step is done, so that a later one decides it
-   * @param {number} [pressed] how many buttons of the text were pressed
+   * @param {boolean} [unread] whether the learner has just opened the step
+   * @param {boolean} [later] whether the step is done, so that a later step decides the answer
+   * @param {number} [pressed] the number of action buttons pressed
    */
   update(question, vm, unread = false, later = false, pressed = 0) {
     if (pressed !== this.#judgedAfter) this.#judgedAfter = null;
@@ -84,8 +85,8 @@ export class QuestionBox {
     if (isSameRun && question === this.#shown && mayAnswer === this.#mayAnswer && picked === this.#picked && split === this.#split && vote === this.#vote && later === this.#later) return;
     if (question !== this.#shown) this.#again = null;
     if (question?.id !== this.#shown?.id) this.#judgedAfter = null;
-    const told = question !== null && question.id === this.#shown?.id && question.state !== "open" && question.state !== this.#shown.state;
-    if (told) this.#judgedAfter = question.state === "locked" ? null : pressed;
+    const stateChanged = question !== null && question.id === this.#shown?.id && question.state !== "open" && question.state !== this.#shown.state;
+    if (stateChanged) this.#judgedAfter = question.state === "locked" ? null : pressed;
     this.#shown = question;
     this.#mayAnswer = mayAnswer;
     this.#isRecorded = Boolean(vm.recorded);
@@ -94,44 +95,44 @@ export class QuestionBox {
     this.#vote = vote;
     this.#later = later;
     this.#draw();
-    if (question?.state === "open") this.#bring(question.id, vm.calm, unread);
-    // what was waited for is seen, however long the question is, and with it what is to be done next
+    if (question?.state === "open") this.#scrollIntoViewOnce(question.id, vm.calm, unread);
+    // Scroll the verdict into view, however long the question is, together with the next action
     const text = this.node.parentElement;
-    // or what the step comes to, which may be there before the verdict
+    // or the step's conclusion, which may appear before the verdict.
     const next = text?.querySelector(".rest .act.next") ?? text?.querySelector(".reveal:not([hidden])");
-    if (told) bring(this.node.querySelector(".predict-h"), vm.calm, next ?? this.node.lastElementChild ?? undefined);
+    if (stateChanged) bring(this.node.querySelector(".predict-h"), vm.calm, next ?? this.node.lastElementChild ?? undefined);
   }
 
   /**
-   * A question holds playback, so it must be seen; after that the reader scrolls as they like. A reader who has just
-   * turned to the step begins with its first line, and comes to the question by reading.
+   * Scroll a newly opened question into view once, because it blocks playback. Skip this if the learner has just opened the step and
+   * will reach the question by reading.
    * @param {string} id
    * @param {boolean} calm
    * @param {boolean} unread
    */
-  #bring(id, calm, unread) {
-    if (this.#brought.has(id)) return;
-    this.#brought.add(id);
+  #scrollIntoViewOnce(id, calm, unread) {
+    if (this.#scrolledTo.has(id)) return;
+    this.#scrolledTo.add(id);
     if (!unread) bring(this.node, calm);
   }
 
-  /** The kind of the question that can be answered now; null while there is none. @returns {string|null} */
+  /** The kind of the currently answerable question, or null. @returns {string|null} */
   get asks() {
     return this.node.matches(".open") && !this.node.hidden ? this.#shown?.kind ?? null : null;
   }
 
-  /** The heading of a verdict that came after the last button: the reader may not have seen it yet. */
+  /** The heading of a verdict that arrived after the last action and may still be unread, or null. */
   get newVerdict() {
     return this.#judgedAfter === null ? null : this.node.querySelector(".predict-h");
   }
 
-  /** Whether it waits for an answer. */
+  /** Whether the question awaits an answer. */
   get isOpen() {
     return this.#shown?.state === "open" && !this.#isRecorded;
   }
 
-  /** What the kind is drawn from. @param {Question} question @returns {QuestionContext} */
-  #asking(question) {
+  /** Build the context for drawing a question. @param {Question} question @returns {QuestionContext} */
+  #context(question) {
     return {
       question,
       draft: this.#draft(question),
@@ -161,15 +162,15 @@ export class QuestionBox {
     const head = stage === "open" ? words.lesson.asks[again ? "again" : question.kind] : heads[stage];
     this.node.className = `predict ${stage} ${question.kind}`;
     const headline = el("div", { class: "predict-h" }, icon(MARKS[stage]), el("span", {}, head));
-    const asked = [el("p", { id: "question" }, question.prompt), ...KINDS[question.kind](this.#asking(question)).filter((node) => node !== null)];
-    // a verdict is read with what explains it
+    const asked = [el("p", { id: "question" }, question.prompt), ...KINDS[question.kind](this.#context(question)).filter((node) => node !== null)];
+    // Place the verdict next to its explanation.
     const decided = stage === "right" || stage === "wrong";
     this.node.replaceChildren(
       ...(decided ? [...asked, headline] : [headline, ...asked]),
-      ...(stage === "open" ? [this.#foot(question, again)] : this.#told(question)),
+      ...(stage === "open" ? [this.#foot(question, again)] : this.#feedback(question)),
     );
     keepEquations(this.node);
-    // a pick is made elsewhere, so the focus stays here
+    // Picking updates the selection and redraws the box, so restore focus.
     if (focused && question.picks === "servers") this.#focus("input:checked");
   }
 
@@ -190,7 +191,7 @@ export class QuestionBox {
     if (focus) this.#focus(focus);
   }
 
-  /** What is being typed is not drawn again. @param {Question} question @param {string|null} draft */
+  /** Update the draft without redrawing, so that typing is not interrupted. @param {Question} question @param {string|null} draft */
   #type(question, draft) {
     if (draft === null) this.#drafts.delete(question.id);
     else this.#drafts.set(question.id, draft);
@@ -208,16 +209,16 @@ export class QuestionBox {
     const disabled = draft === null || !this.#mayAnswer;
     const lock = el("button", { class: "btn primary", type: "button", disabled, on: { click: () => this.#answer(this.#draft(question)) } }, words.lesson[question.kind === "design" ? "chooseIt" : "lockIn"]);
     this.#lock = lock;
-    const leave = again ? () => this.#try(null) : () => this.#answer(null);
+    const leave = again ? () => this.#retry(null) : () => this.#answer(null);
     const skip = el("button", { class: "btn ghost", type: "button", disabled: !this.#mayAnswer, on: { click: leave } }, again ? words.lesson.leaveIt : words.lesson.skip);
     return el("div", { class: "predict-f" }, lock, skip, this.#vote?.node);
   }
 
   /**
-   * What is shown once an answer is locked in: nothing yet, or what happened and why.
+   * Create the content shown after an answer is locked in: a waiting note, or the result and its explanation.
    * @param {Question} question
    */
-  #told(question) {
+  #feedback(question) {
     const { position } = question;
     const says = question.state === "locked" ? words.lesson.locked(question.chosen !== null || question.polled === true, this.#later) : question.feedback ?? words.lesson.judged[question.state === "right" ? "right" : "wrong"];
     const show = () => {
@@ -227,19 +228,19 @@ export class QuestionBox {
     };
     const isHere = this.#vm === null || isPast(this.#vm, question.decided_on ?? null, position ?? 0);
     const decided = drawDecided(question, isHere ? this.send : null);
-    // a design that ran out of time fell by no event
+    // A design that timed out has no deciding event.
     const hasEvent = position !== null && !(question.kind === "design" && question.state === "wrong");
     const link = !hasEvent || decided || !isHere ? null : el("button", { type: "button", class: "evlink", on: { click: show } }, words.lesson.showEvent(position));
     const mayTry = question.again && this.#mayAnswer;
-    const again = mayTry ? el("button", { class: `btn sm again${question.state === "wrong" ? " primary" : ""}`, type: "button", on: { click: () => this.#try(question.id) } }, icon("fork"), words.lesson.tryAnother) : null;
+    const again = mayTry ? el("button", { class: `btn sm again${question.state === "wrong" ? " primary" : ""}`, type: "button", on: { click: () => this.#retry(question.id) } }, icon("fork"), words.lesson.tryAnother) : null;
     const split = this.#split && drawSplit(this.#split);
-    // the options may be out of sight by now, and the feedback answers the one that was chosen
+    // Repeat the chosen option, because the feedback refers to it and it may be scrolled out of view.
     const chosen = question.state === "wrong" && question.kind === "predict" ? question.options.find(({ id }) => id === question.chosen) : null;
     return [el("p", { class: "feedback" }, chosen ? words.lesson.youSaid(chosen.says) : "", says, " ", link), split, decided, again].filter((node) => node !== null);
   }
 
-  /** Another design is chosen, or it is left at the one there is. @param {string|null} id */
-  #try(id) {
+  /** Start retrying a design question, or cancel the retry if `id` is null. @param {string|null} id */
+  #retry(id) {
     this.#again = id;
     if (id) this.#drafts.delete(id);
     this.#draw();
@@ -253,11 +254,11 @@ export class QuestionBox {
     this.send({ type: "answer", question: this.#shown.id, choice });
   }
 
-  /** A to D choose, Enter locks. @param {KeyboardEvent} event */
-  #keyed(event) {
+  /** Handle the shortcuts: A to D select an option, and Enter submits it. @param {KeyboardEvent} event */
+  #onKey(event) {
     const question = this.#shown;
     if (!question || event.ctrlKey || event.altKey || event.metaKey) return;
-    const asking = this.#asking(question);
+    const asking = this.#context(question);
     if (!asking.open || !this.#mayAnswer) return;
     const option = question.kind === "predict" || question.kind === "design" ? optionOf(asking, event.key) : null;
     const radio = event.target instanceof HTMLInputElement && event.target.type === "radio";

@@ -1,10 +1,11 @@
-// The text of a step as it is read: a question stands where it is asked, and a text that moves by itself stops at a whole line.
+// Layout and scrolling of a step's text. A question appears at the point where it is asked, and automatic scrolling never cuts a line in
+// half.
 
-/** What is higher than two lines or a button may be cut: a paragraph, a question. */
+/** The maximum height of a line or button. Taller blocks, such as paragraphs and questions, may be cut by the panel's edge. */
 const LINE = 60;
 const MARGIN = 6;
 
-/** @param {Element} node @returns {Element[]} the node and all after it */
+/** @param {Element} node @returns {Element[]} the node and its following siblings */
 function from(node) {
   const rest = [];
   for (let at = /** @type {Element|null} */ (node); at; at = at.nextElementSibling) rest.push(at);
@@ -12,14 +13,14 @@ function from(node) {
 }
 
 /**
- * Moves what is left to do, and the text that follows it, behind the question that was asked before it.
+ * Move the remaining actions, and the text after them, below the question.
  * @param {Element} text the narrative of the step
- * @param {Element} rest an empty place behind the question
- * @param {Element} next the button of the first action that is left
+ * @param {Element} rest an empty container after the question
+ * @param {Element} next the button of the first remaining action
  */
 export function moveRest(text, rest, next) {
   let half = next.closest("li, p");
-  // a sentence stays whole, also when only half of what it asks for is done
+  // Never split a sentence, even if only some of its actions are done.
   if (half?.querySelector(".act") !== next) half = half?.nextElementSibling ?? null;
   if (!half || !text.contains(half)) return;
   while (half.parentElement && half.parentElement !== text) {
@@ -35,10 +36,10 @@ export function moveRest(text, rest, next) {
 }
 
 /**
- * Scrolls a text as little as it takes to show something whole, so that no line is cut at the top.
+ * Scroll the minimum distance that shows a node completely, without cutting a line at the top.
  * @param {Element|null|undefined} node
  * @param {boolean} calm
- * @param {Element} [last] what is to be seen with it, if there is room for both
+ * @param {Element} [last] a later node to show as well, if both fit
  */
 export function bring(node, calm, last) {
   const text = node?.closest(".lesson-body");
@@ -46,7 +47,10 @@ export function bring(node, calm, last) {
   glide(text, () => (node.isConnected ? distanceTo(text, node, last?.isConnected ? last : node) : 0), calm);
 }
 
-/** How far a text has to move to show all from one node to another, or else the first. @param {Element} text @param {Element} first @param {Element} last */
+/**
+ * Return the scroll distance that shows everything from `first` to `last`, or at least `first`.
+ * @param {Element} text @param {Element} first @param {Element} last
+ */
 function distanceTo(text, first, last) {
   const view = text.getBoundingClientRect();
   const top = first.getBoundingClientRect().top - view.top - MARGIN;
@@ -54,37 +58,43 @@ function distanceTo(text, first, last) {
   return top < 0 ? top : Math.min(top, wholeLine(text, Math.max(0, below)));
 }
 
-/** Texts that are moving by themselves, and how far they still have to go. @type {WeakMap<Element, () => number>} */
+/**
+ * For each panel that is scrolling automatically, a function that returns the remaining distance.
+ * @type {WeakMap<Element, () => number>}
+ */
 const gliding = new WeakMap();
 const GLIDES = "glides";
 
-/** The newest wish counts, even while the text is on its way to an earlier one. @param {Element} text @param {() => number} left @param {boolean} calm */
+/**
+ * Scroll a panel automatically, replacing any scroll in progress.
+ * @param {Element} text @param {() => number} left @param {boolean} calm
+ */
 function glide(text, left, calm) {
   gliding.set(text, left);
   text.scrollTo({ top: text.scrollTop + left(), behavior: calm ? "instant" : "smooth" });
   text.dispatchEvent(new Event(GLIDES));
 }
 
-/** Another text begins at its first line. @param {HTMLElement} text */
+/** Reset a panel to the top for new text. @param {HTMLElement} text */
 export function toTop(text) {
   gliding.delete(text);
   text.style.paddingBottom = "";
   text.scrollTo({ top: 0 });
 }
 
-/** How much of the end of a text lies below the edge of its panel. @param {Element} text @param {Element} end */
+/** Return how far `end` extends below the bottom of its panel. @param {Element} text @param {Element} end */
 export function hiddenBelow(text, end) {
   const below = end.getBoundingClientRect().bottom - text.getBoundingClientRect().bottom;
-  return end.getBoundingClientRect().height > 0 && below > TRIFLE ? below : 0;
+  return end.getBoundingClientRect().height > 0 && below > TOLERANCE ? below : 0;
 }
 
-/** Moves a text on towards its end, by a page at most. @param {Element} text @param {Element} end @param {boolean} calm */
+/** Scroll towards `end`, by at most one page. @param {Element} text @param {Element} end @param {boolean} calm */
 export function goOn(text, end, calm) {
   const to = text.scrollTop + Math.min(hiddenBelow(text, end) + MARGIN, text.clientHeight - LINE);
   glide(text, () => to - text.scrollTop, calm);
 }
 
-/** The lines of a text, and its buttons. @param {Element} text */
+/** Return the rectangles of a text's lines and buttons, from top to bottom. @param {Element} text */
 function linesOf(text) {
   const all = document.createRange();
   all.selectNodeContents(text);
@@ -92,58 +102,58 @@ function linesOf(text) {
   return [...all.getClientRects(), ...buttons].filter(({ height }) => height > 0 && height < LINE).sort((a, b) => a.top - b.top);
 }
 
-/** So long after its last change a text has come to rest. */
-const REST_MS = 150;
-/** So little of a line may be missing. */
-const TRIFLE = 2;
+/** The time without changes after which scrolling counts as finished. */
+const SETTLE_MS = 150;
+/** The number of pixels of a line that may be cut off. */
+const TOLERANCE = 2;
 
 /**
- * Moves a text by less than a line, so that its first one is whole or gone.
+ * Scroll by less than a line, so that the top line is either fully visible or hidden.
  * @param {HTMLElement} text
- * @param {Element} end if it is in sight, it stays there
+ * @param {Element} end stays visible if it is visible now
  */
 function settle(text, end) {
   const edge = text.getBoundingClientRect().top;
-  const cut = linesOf(text).find(({ top, bottom }) => top < edge - TRIFLE && bottom > edge + TRIFLE);
+  const cut = linesOf(text).find(({ top, bottom }) => top < edge - TOLERANCE && bottom > edge + TOLERANCE);
   if (!cut) return;
   const left = text.scrollHeight - text.clientHeight - text.scrollTop;
-  const [up, down] = [edge - cut.top + TRIFLE, cut.bottom - edge + 3];
+  const [up, down] = [edge - cut.top + TOLERANCE, cut.bottom - edge + 3];
   const room = text.getBoundingClientRect().bottom - end.getBoundingClientRect().bottom;
-  const hides = room >= -TRIFLE && room < up;
+  const hides = room >= -TOLERANCE && room < up;
   if (hides && down > left) text.style.paddingBottom = `${parseFloat(getComputedStyle(text).paddingBottom) + down - left}px`;
   text.scrollBy({ top: !hides && (up <= down || down > left) ? -up : down, behavior: "instant" });
 }
 
 /**
- * What is above a line may change its height after the text was moved there: an answer is judged, a panel comes in. So a text
- * that comes to rest is looked at again. Where readers have scrolled to themselves, it stays.
+ * Realign a panel to a whole line whenever scrolling or resizing ends. Content can change height after a scroll, for example when an
+ * answer is marked. A position that the user scrolled to is left alone.
  * @param {HTMLElement} text
  * @param {() => Element} end
- * @param {() => void} rests is called each time
+ * @param {() => void} onSettled called each time the panel settles
  */
-export function keepLinesWhole(text, end, rests) {
-  let byHand = false;
+export function keepLinesWhole(text, end, onSettled) {
+  let userScrolled = false;
   /** @type {ReturnType<typeof setTimeout>|undefined} */
   let waiting;
   const later = () => {
     clearTimeout(waiting);
     waiting = setTimeout(() => {
-      // a busy browser may stand still on the way, and the panel may have changed its size meanwhile
+      // Finish the scroll: a busy browser may have stalled, or the panel may have been resized.
       const left = gliding.get(text);
       gliding.delete(text);
-      if (left && !byHand) text.scrollBy({ top: left(), behavior: "instant" });
-      if (!byHand && text.scrollTop > 0) settle(text, end());
-      rests();
-    }, REST_MS);
+      if (left && !userScrolled) text.scrollBy({ top: left(), behavior: "instant" });
+      if (!userScrolled && text.scrollTop > 0) settle(text, end());
+      onSettled();
+    }, SETTLE_MS);
   };
-  for (const type of ["wheel", "touchmove"]) text.addEventListener(type, () => void (byHand = true), { passive: true });
-  text.addEventListener("click", () => void (byHand = false));
+  for (const type of ["wheel", "touchmove"]) text.addEventListener(type, () => void (userScrolled = true), { passive: true });
+  text.addEventListener("click", () => void (userScrolled = false));
   for (const type of ["scroll", GLIDES]) text.addEventListener(type, later, { passive: true });
   const height = new ResizeObserver(later);
   for (const part of [text, ...text.children]) height.observe(part);
 }
 
-/** The next place at or after the wanted one at which the text can begin without cutting a line. @param {Element} text @param {number} by */
+/** Round a scroll distance up, so that the panel's top edge does not cut a line. @param {Element} text @param {number} by */
 function wholeLine(text, by) {
   if (by === 0) return 0;
   const edge = text.getBoundingClientRect().top;
@@ -154,7 +164,7 @@ function wholeLine(text, by) {
 
 const EQUATION = /(\w) = (?=\S)/g;
 
-/** Keeps "x = 1" on one line. @param {Node} text */
+/** Keep equations such as "x = 1" on one line. @param {Node} text */
 export function keepEquations(text) {
   const walker = document.createTreeWalker(text, NodeFilter.SHOW_TEXT);
   while (walker.nextNode()) {

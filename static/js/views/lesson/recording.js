@@ -1,4 +1,4 @@
-// The lesson panel of a recording without a lesson: what was recorded.
+// The lesson panel for a recording without a lesson. It lists the recording's metadata.
 
 /** @import { Send, ViewModel } from "../../view_types.js" */
 
@@ -12,7 +12,7 @@ function factsOf({ recorded, edge }) {
   if (!recorded) return [];
   const { source, difference, recorded_s, exported_s, steps, engine, imported } = recorded;
   const { facts } = words;
-  // a lesson has said what it is
+  // The lesson that links to a program's recording already describes it.
   if (imported?.program) return [[facts.checked, words.judged(imported)], [facts.length, words.length(edge.time_us)]];
   /** @type {[string, string][]} */
   const of = imported
@@ -45,9 +45,9 @@ export class RecordingPanel {
     const body = el("div", { class: "lesson-body", tabindex: 0 }, this.#text, this.#facts);
     const keys = el("button", { class: "btn ghost", type: "button", on: { click: () => send({ type: "help" }) } }, icon("help"), words.keys);
     const back = el("button", { class: "btn", type: "button", on: { click: () => close() } }, icon("chevl"), words.back);
-    // the text of a lesson opens its recordings in a new tab, and only a tab without a history may close itself
-    const isSideTrip = globalThis.location?.pathname.startsWith(at("/recordings/")) && history.length === 1;
-    root.append(head, body, el("div", { class: "lesson-nav" }, isSideTrip ? back : keys));
+    // Lessons open recordings in a new tab, and a tab may only close itself if it has no history.
+    const openedFromLesson = globalThis.location?.pathname.startsWith(at("/recordings/")) && history.length === 1;
+    root.append(head, body, el("div", { class: "lesson-nav" }, openedFromLesson ? back : keys));
   }
 
   /** @param {ViewModel} vm */

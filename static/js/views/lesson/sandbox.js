@@ -1,4 +1,4 @@
-// The lesson panel of a sandbox: how to begin, and things to try, ticked off as they happen.
+// The lesson panel of the sandbox: an introduction, and a checklist of things to try.
 
 import { at } from "../../page/base.js";
 import { words } from "../../words/en_panels.js";
@@ -16,16 +16,16 @@ import { createFold } from "../fold.js";
 /**
  * @typedef {object} Tried
  * @property {Map<Deed, number>} done the position at which each was first done
- * @property {Map<string, number>} leaders who leads which term, as far as they know themselves
- * @property {Map<number, Set<string>>} stood by term
+ * @property {Map<string, number>} leaders the term of each server that considers itself leader
+ * @property {Map<number, Set<string>>} candidates the candidates of each term
  * @property {Set<number>} led terms that had a leader
  * @property {Set<string>} reading the clients whose last request is a read
- * @property {boolean} fallen a leader crashed
+ * @property {boolean} leaderCrashed whether a leader has crashed
  * @property {boolean} cut
  */
 
 /** @returns {Tried} */
-const begin = () => ({ done: new Map(), leaders: new Map(), stood: new Map(), led: new Set(), reading: new Set(), fallen: false, cut: false });
+const begin = () => ({ done: new Map(), leaders: new Map(), candidates: new Map(), led: new Set(), reading: new Set(), leaderCrashed: false, cut: false });
 
 /** @type {{[Kind in import("../../state_types.js").Event["kind"]]?: (tried: Tried, event: any) => Deed[]}} */
 const deeds = {
@@ -33,21 +33,21 @@ const deeds = {
     const stale = [...tried.leaders.values()].some((older) => older < term);
     tried.leaders.set(server, term);
     tried.led.add(term);
-    return ["elect", ...(tried.fallen ? /** @type {const} */ (["crash"]) : []), ...(stale ? /** @type {const} */ (["stale"]) : [])];
+    return ["elect", ...(tried.leaderCrashed ? /** @type {const} */ (["crash"]) : []), ...(stale ? /** @type {const} */ (["stale"]) : [])];
   },
   SteppedDown: (tried, { server }) => {
     tried.leaders.delete(server);
     return [];
   },
   ServerCrashed: (tried, { server }) => {
-    if (tried.leaders.delete(server)) tried.fallen = true;
+    if (tried.leaders.delete(server)) tried.leaderCrashed = true;
     return [];
   },
   ElectionStarted: (tried, { server, term }) => {
-    const standing = tried.stood.get(term) ?? new Set();
-    tried.stood.set(term, standing.add(server));
-    // a vote was split when a newer election is needed because nobody won among several
-    const split = [...tried.stood].some(([earlier, stood]) => earlier < term && stood.size > 1 && !tried.led.has(earlier));
+    const candidates = tried.candidates.get(term) ?? new Set();
+    tried.candidates.set(term, candidates.add(server));
+    // A split vote is an earlier term with several candidates and no winner.
+    const split = [...tried.candidates].some(([earlier, servers]) => earlier < term && servers.size > 1 && !tried.led.has(earlier));
     return split ? ["split"] : [];
   },
   ClientInvoked: ({ reading }, { client, words: request }) => {
@@ -77,9 +77,9 @@ function take(tried, step) {
 export class SandboxPanel {
   #fold = createFold(begin, take);
   #list = el("ul", { class: "goals tries" });
-  /** What was done on any branch stays done. @type {Set<string>} */
+  /** The items completed on any branch. @type {Set<string>} */
   #met = new Set();
-  /** What the list shows as done; null: it was not drawn yet. @type {string|null} */
+  /** The completed items as last drawn, or null before the first draw. @type {string|null} */
   #shown = null;
 
   /**

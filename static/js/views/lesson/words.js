@@ -1,4 +1,4 @@
-// Words that are explained where they first appear, and sources that say what they are: one line, on hover, tap or focus.
+// Tooltips for glossary terms and citations in lesson text, shown on hover, tap or focus.
 
 import { at } from "../../page/base.js";
 import { words } from "../../words/en_panels.js";
@@ -8,7 +8,7 @@ import { keepMark } from "./names.js";
 const GAP = 6;
 
 /**
- * The server marks words and citations in a text; here each becomes something that can be pointed at.
+ * Replace each marked term with a button, and each citation with a link.
  * @param {Element} root
  */
 export function linkWords(root) {
@@ -30,21 +30,21 @@ export function linkWords(root) {
   }
 }
 
-/** Tells what is pointed at or in focus. @param {Element} root */
+/** Show a tooltip for the hovered or focused term or citation under `root`. @param {Element} root */
 export function tellWords(root) {
   const tip = el("p", { class: "wordtip", "aria-hidden": "true", hidden: true });
   document.body.append(tip);
   /** @type {Element|null} */
-  let told = null;
+  let current = null;
   const hide = () => {
     tip.hidden = true;
-    told = null;
+    current = null;
   };
   const show = (/** @type {Event} */ { target }) => {
     const word = target instanceof Element ? target.closest("[data-says]") : null;
-    if (word === told) return;
+    if (word === current) return;
     if (!word) return hide();
-    told = word;
+    current = word;
     tip.textContent = word.getAttribute("data-says");
     tip.hidden = false;
     const [place, box] = [word.getBoundingClientRect(), tip.getBoundingClientRect()];
@@ -52,7 +52,7 @@ export function tellWords(root) {
     tip.style.left = `${Math.max(12, Math.min(place.left, innerWidth - box.width - 12))}px`;
     tip.style.top = `${below ? place.bottom + GAP : place.top - GAP - box.height}px`;
   };
-  // a text that moves under a pointer at rest is not pointed at
+  // Ignore events caused by text scrolling under a stationary pointer.
   root.addEventListener("pointermove", (event) => {
     const { movementX, movementY } = /** @type {PointerEvent} */ (event);
     if (movementX || movementY) show(event);

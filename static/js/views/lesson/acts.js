@@ -1,4 +1,4 @@
-// The actions in the text of a lesson, as buttons: which one is next, which one is running, which are done.
+// The action buttons in a lesson's text. Tracks which action is next, which is running, and which are done.
 
 import { words } from "../../words/en_panels.js";
 import { el, icon, setAttribute, setText } from "../elements.js";
@@ -11,13 +11,13 @@ export const NEXT_ACTION_EVENT = "nextaction";
 /** @typedef {{id: string, says: string, button: HTMLButtonElement, mark: Element, label: Element}} Act */
 
 export class LessonActs {
-  /** @type {Act[]} those of the text, in order, without those of hints */
+  /** @type {Act[]} the actions in the step's text, in order, excluding those in hints */
   #acts = [];
-  /** @type {Act[]} those of the hints that are open */
+  /** @type {Act[]} the actions in the open hints */
   #offered = [];
   #drawn = "";
   #position = 0;
-  /** What was pressed, whether or not the room has confirmed it. @type {Set<string>} */
+  /** The IDs of the pressed actions, whether or not the room has confirmed them. @type {Set<string>} */
   #pressed = new Set();
   /** Whether the effects of the last press or answer are still to arrive. The buttons' states are out of date until then. */
   #pending = false;
@@ -27,19 +27,22 @@ export class LessonActs {
   #queue = [];
   /** The button of the next action, even if it has to wait. @type {HTMLButtonElement|null} */
   #nextButton = null;
-  /** Another one is still playing. */
+  /** Whether an action is still playing. */
   #busy = false;
   /** Beginners press the buttons in order, because they cannot know which actions depend on each other. */
   #inOrder = false;
-  /** Until the step has shown its point, anyone who skips a button is told so, once. */
+  /** Whether the step is unfinished. If so, skipping an action shows a warning once. */
   #open = false;
-  /** What was pressed before its turn. */
-  #told = "";
+  /** The ID of the last action that was pressed out of order and warned about. */
+  #warned = "";
   /** @type {ReadonlySet<string>|undefined} */
   #acted;
-  /** The one that somebody paused. It is not done, and its button lets it go on. @type {string|null} */
+  /** The ID of the paused action. It does not count as done, and its button resumes it. @type {string|null} */
   #paused = null;
-  /** What was ticked before the page was loaded. A button that only lets time run leaves no trace in the run. @type {{branch: string, ids: string[]}|undefined} */
+  /**
+   * The actions completed before a reload. They are stored because an action that only advances time leaves no trace in the run.
+   * @type {{branch: string, ids: string[]}|undefined}
+   */
   #ticked = history.state?.ticked;
 
   /** @param {Send} send */
@@ -61,7 +64,7 @@ export class LessonActs {
   }
 
   /**
-   * Makes buttons of the actions in the text of a step.
+   * Replace the actions in a step's text with buttons.
    * @param {Element} text
    * @param {{id: string, begins_ms?: number|null}} step
    */
@@ -69,26 +72,26 @@ export class LessonActs {
     this.#offered = [];
     this.#pressed.clear();
     this.#queue = [];
-    this.#acts = [...text.querySelectorAll("span.act")].map((place, number) => this.#dress(place, step, `${step}/${number}`));
+    this.#acts = [...text.querySelectorAll("span.act")].map((place, number) => this.#createButton(place, step, `${step}/${number}`));
     this.#drawn = "";
-    if (begins_ms) setTimeout(() => this.#beginItself(), begins_ms);
+    if (begins_ms) setTimeout(() => this.#autoStart(), begins_ms);
   }
 
-  /** Presses the first button for learners who have not found it, so that they see what it does. */
-  #beginItself() {
+  /** Press the first button for learners who have not found it, so that they see what it does. */
+  #autoStart() {
     const first = this.#acts[0]?.button;
     if (first?.isConnected && first.classList.contains("next") && this.#position === 0) first.click();
   }
 
-  /** Makes buttons of the actions in a hint. @param {Element} text @param {string} step */
+  /** Replace the actions in a hint with buttons. @param {Element} text @param {string} step */
   offer(text, step) {
     this.#offered = this.#offered.filter(({ button }) => button.isConnected);
-    for (const place of text.querySelectorAll("span.act")) this.#offered.push(this.#dress(place, step, ""));
+    for (const place of text.querySelectorAll("span.act")) this.#offered.push(this.#createButton(place, step, ""));
     this.#drawn = "";
   }
 
   /** @param {Element} place @param {string} step @param {string} id @returns {Act} */
-  #dress(place, step, id) {
+  #createButton(place, step, id) {
     const says = place.textContent ?? "";
     const does = place.getAttribute("data-do") ?? "";
     const mark = el("span", { class: "actmark" }, icon("play"));
@@ -100,8 +103,8 @@ export class LessonActs {
       const skips = first && first.id !== id ? first.says : "";
       if (this.#busy) this.send({ type: "toast", says: words.lesson.acts.wait });
       else if (skips && this.#inOrder) this.send({ type: "toast", says: words.lesson.firstMissing(skips) });
-      else if (skips && this.#open && this.#told !== id) {
-        this.#told = id;
+      else if (skips && this.#open && this.#warned !== id) {
+        this.#warned = id;
         this.send({ type: "toast", says: words.lesson.acts.skips(skips) });
       } else {
         this.#pressed.add(id);
@@ -122,52 +125,52 @@ export class LessonActs {
     return id !== this.#paused && Boolean(this.#acted?.has(id));
   }
 
-  /** Looks in the run for those that were done before the page was loaded. @param {string} step @param {string} branch */
+  /** Search the run for the actions that were completed before a reload. @param {string} step @param {string} branch */
   recall(step, branch) {
     const ticked = this.#ticked?.branch === branch ? this.#ticked.ids : [];
     const acts = this.#acts.map(({ id, button }) => ({ id, text: button.dataset.do ?? "", ticked: ticked.includes(id) }));
     if (acts.length > 0) this.send({ type: "recall", step, acts });
   }
 
-  /** How many of them were pressed since the step came on show. */
+  /** The number of actions pressed since the step was shown. */
   get pressed() {
     return this.#pressed.size;
   }
 
-  /** Whether the text has any. */
+  /** Whether the text contains any actions. */
   get some() {
     return this.#acts.length > 0;
   }
 
-  /** Whether one of them was done. */
+  /** Whether any action is done. */
   get begun() {
     return this.#acts.some(({ id }) => this.#acted?.has(id));
   }
 
-  /** Whether a beginner has one left. What the step comes to follows from all of them. */
+  /** Whether a beginner has started the actions but not finished them. The step's conclusion depends on all of them. */
   get unfinished() {
     return this.#inOrder && this.begun && this.next !== null;
   }
 
-  /** The button of the first one that nobody has pressed; null when there is none. */
+  /** The button of the first action that has not been pressed, or null. */
   get left() {
     return this.#acts.find(({ id }) => !this.#acted?.has(id) && !this.#pressed.has(id))?.button ?? null;
   }
 
-  /** The button of the one that somebody paused; null when there is none. */
+  /** The button of the paused action, or null. */
   get paused() {
     return this.#acts.find(({ id }) => id === this.#paused)?.button ?? null;
   }
 
-  /** What the button of the next one says; null when all are done. @returns {string|null} */
+  /** The label of the next action, or null if all are done. @returns {string|null} */
   get next() {
     return this.#acts.find(({ id }) => !this.#acted?.has(id))?.says ?? null;
   }
 
   /**
    * @param {ViewModel} vm
-   * @param {boolean} open whether the step is still to come to what it is about
-   * @returns {Element|null} the button of the next one, when it has just become its turn
+   * @param {boolean} open whether the step is still unfinished
+   * @returns {Element|null} the next action's button, if it has just become available
    */
   update({ acted, branch, playing, rests, paused, role, held, position, showing, shown, pending }, open) {
     this.#pending = pending === true;
@@ -185,7 +188,7 @@ export class LessonActs {
     this.#busy = busy;
     const waits = busy || held;
     const last = [...acted ?? []].at(-1);
-    // what was left out on the way to the end is not offered any more
+    // Once the step is finished, skipped actions are no longer suggested.
     const from = open ? 0 : this.#acts.findLastIndex(({ id }) => this.#isDone(id)) + 1;
     const resumes = this.#acts.findIndex(({ id }) => id === paused);
     const next = resumes >= 0 ? resumes : this.#acts.findIndex(({ id }, at) => at >= from && !this.#isDone(id));
@@ -195,10 +198,10 @@ export class LessonActs {
     this.#drawn = key;
     this.#acts.forEach(({ id, says, button, mark, label }, at) => {
       const done = this.#isDone(id);
-      const goesOn = showing ? showing === id : busy && id === last;
-      const state = goesOn ? "goes" : button === this.#sent ? "sent" : done ? "done" : at === next && mayAct && !waits && !pending ? "next" : "";
+      const running = showing ? showing === id : busy && id === last;
+      const state = running ? "goes" : button === this.#sent ? "sent" : done ? "done" : at === next && mayAct && !waits && !pending ? "next" : "";
       button.className = `act ${state}`.trim();
-      mark.replaceChildren(icon(done && !goesOn ? "check" : "play"));
+      mark.replaceChildren(icon(done && !running ? "check" : "play"));
       setAttribute(button, "aria-disabled", (waits || (this.#inOrder && at !== next)) && !done ? "true" : null);
       setText(label, id === paused ? words.lesson.acts.goOn(says) : says);
       setAttribute(button, "aria-label", done ? words.lesson.acts.done(says) : null);

@@ -1,4 +1,4 @@
-// The lesson panel: one step of the narrative, its question, its goals, its hints. Without a lesson: things to try.
+// The lesson panel: the current step's text, question, goals and hints. Without a lesson, it shows the sandbox or recording panel.
 
 import { at } from "../../page/base.js";
 import { isProjecting } from "../../page/projector.js";
@@ -8,10 +8,10 @@ import { createFold } from "../fold.js";
 import { LessonActs } from "./acts.js";
 import { drawGoals, drawPips } from "./goals.js";
 import { keepCommands, lightServers, linkServers } from "./names.js";
-import { linkWords, tellWords } from "./words.js";
+import { linkWords, showTooltips } from "./words.js";
 import { LessonLinks } from "./links.js";
 import { QuestionBox } from "./question.js";
-import { bring, goOn, hiddenBelow, keepEquations, keepLinesWhole, moveRest, toTop } from "./reading.js";
+import { bringIntoView, scrollTowards, hiddenBelow, keepEquations, keepLinesWhole, moveRest, toTop } from "./reading.js";
 import { RecordingPanel } from "./recording.js";
 import { SandboxPanel } from "./sandbox.js";
 
@@ -25,13 +25,13 @@ import { SandboxPanel } from "./sandbox.js";
  * @typedef {object} LessonStep
  * @property {string} id
  * @property {string} title
- * @property {string} html rendered by the server from the lesson's Markdown, raw HTML off
+ * @property {string} html rendered by the server from the lesson's Markdown, with raw HTML disabled
  * @property {string[]} goals
  * @property {string|null} question
- * @property {number} [pace] how fast time runs in it
- * @property {string[]} [shows] the parts of the lab that come in with it
- * @property {number|null} [begins_ms] its first action is done by itself after that
- * @property {string[]} hints HTML like the narrative
+ * @property {number} [pace] the playback speed for this step
+ * @property {string[]} [shows] the parts of the lab that this step reveals
+ * @property {number|null} [begins_ms] the delay after which the first action starts automatically
+ * @property {string[]} hints HTML, rendered like `html`
  * @property {string} [reveal] HTML, shown once the goals are met
  *
  * @typedef {{id: string, title: string, steps: LessonStep[], number?: number, of?: number, next?: {id: string, title: string, lesson?: string}|null}} Scenario
@@ -39,52 +39,55 @@ import { SandboxPanel } from "./sandbox.js";
 
 class LessonPanel {
   #eyebrow = el("span", { class: "eyebrow" });
-  #anew = el("button", { class: "btn ghost icon sm anew", type: "button", "aria-label": words.lesson.anew, title: words.lesson.anew }, icon("restart"));
+  #restartButton = el("button", { class: "btn ghost icon sm anew", type: "button", "aria-label": words.lesson.anew, title: words.lesson.anew }, icon("restart"));
   #title = el("h1");
   #steps = el("div", { class: "steps", role: "img" });
   #stepTitle = el("h2", { class: "step-title" });
   #narrative = el("div", { class: "narr" });
-  /** What is left to do after the question. */
+  /** The actions and text that follow the question. */
   #rest = el("div", { class: "narr rest" });
   #goalsHead = el("h2", { class: "lh" }, words.lesson.goals, " ", el("span", { class: "num faint" }));
   #goals = el("ul", { class: "goals" });
   #hints = el("div", { class: "hints" });
   #reveal = el("div", { class: "narr reveal", hidden: true });
   #again = el("button", { class: "hintb", type: "button", hidden: true }, icon("restart"), words.lesson.stepAgain);
-  #elsewhere = el("p", { class: "elsewhere", hidden: true });
-  /** The picture is not of the step that is read. */
-  #then = el("p", { class: "elsewhere", hidden: true });
-  /** How a prediction of an earlier step fared. */
+  #branchNotice = el("p", { class: "elsewhere", hidden: true });
+  /** A notice that the stage shows a different point in time than the current step. */
+  #timeNotice = el("p", { class: "elsewhere", hidden: true });
+  /** The result of a prediction made in an earlier step. */
   #late = el("p", { class: "elsewhere", hidden: true });
   #pips = el("span", { class: "pips", role: "img" });
   #back = el("button", { class: "btn ghost", type: "button" }, icon("chevl"), words.lesson.back);
   #nextLabel = el("span", {}, words.lesson.next);
   #next = el("button", { class: "btn next", type: "button" }, this.#nextLabel, icon("chevr"));
-  /** Stands in for a locked Next while an action is paused, because the action's own button may be out of sight. */
-  #goOn = el("button", { class: "btn primary", type: "button", hidden: true }, icon("play"), words.lesson.goOn);
+  /** Replaces the disabled Next button while an action is paused, because the action's own button may be out of view. */
+  #resumeButton = el("button", { class: "btn primary", type: "button", hidden: true }, icon("play"), words.lesson.goOn);
   #why = el("p", { class: "nextwhy", role: "status" });
-  /** Over the lower edge of the text, when something that must not be missed lies below it. */
+  /** The button at the bottom of the text, shown when important content is scrolled out of view. */
   #more = el("button", { class: "more", type: "button", hidden: true }, words.lesson.more, icon("chevd"));
   #links = new LessonLinks();
-  /** Where the recordings of the scenario are; null in an offline page. @type {string|null} */
+  /** The path of the scenario's recordings, or null on an offline page. @type {string|null} */
   #place = null;
   #question;
   #acts;
   #body;
 
   #at = 0;
-  /** The step that the user last turned to. @type {string|null} */
+  /** The ID of the step that the user last navigated to. @type {string|null} */
   #turned = null;
-  /** The user asks why Next is locked. */
-  #asksWhy = false;
+  /** Whether to show why Next is disabled. */
+  #showsReason = false;
   #begun = false;
-  /** The steps in which something was done before the page was loaded, as long as nobody has looked what. @type {Set<string>|null} */
-  #before = null;
-  /** @type {Set<string>} the questions that were asked, each with the branch that a design belongs to */
+  /**
+   * The steps whose completed actions still have to be looked up in the run, after a reload or a branch switch.
+   * @type {Set<string>|null}
+   */
+  #toRecall = null;
+  /** @type {Set<string>} the questions already asked; a design question's key includes its branch */
   #asked = new Set();
-  /** @type {Set<string>} the questions whose answer was locked in, and not decided yet */
+  /** @type {Set<string>} the questions whose answer is locked in but not yet decided */
   #locked = new Set();
-  /** The branch on show, and all that were there when it was drawn. */
+  /** The current branch. `#runs` has all branches that existed at the last update. */
   #run = "";
   /** @type {Set<string>} */
   #runs = new Set();
@@ -93,15 +96,15 @@ class LessonPanel {
   /** @type {ViewModel|null} */
   #vm = null;
   #drawn = "";
-  /** The step whose end was on show, or not yet, when it was last looked at. */
+  /** The step for which the conclusion's visibility was last checked. */
   #read = "";
   #farthest = 0;
-  /** The branch on which each step was done, by its id. @type {Map<string, string>} */
+  /** The branch on which each step was completed, by step ID. @type {Map<string, string>} */
   #doneOn = new Map();
   #parts = "";
-  /** What the step on show has set the speed to. */
+  /** The playback speed set by the current step. */
   #pace = 1;
-  /** When somebody last acted on the cluster. */
+  /** The position of the latest intervention. */
   #touched = createFold(() => ({ last: 0 }), (touched, { cause, position }) => {
     if (cause.kind === "intervention") touched.last = position;
   });
@@ -114,28 +117,28 @@ class LessonPanel {
     this.send = send;
     this.#acts = new LessonActs(send);
     this.#question = new QuestionBox(send);
-    this.#anew.addEventListener("click", () => send({ type: "begin_anew" }));
-    const head = el("div", { class: "lesson-head taught" }, el("div", { class: "eyebrow-row" }, this.#eyebrow, this.#anew), this.#title, this.#steps, this.#stepTitle);
-    this.#body = el("div", { class: "lesson-body", tabindex: 0 }, this.#elsewhere, this.#then, this.#narrative, this.#question.node, this.#rest, this.#goalsHead, this.#goals, this.#late, this.#reveal, this.#hints, this.#again);
-    const nav = el("div", { class: "lesson-nav" }, this.#back, this.#pips, this.#next, this.#goOn, this.#why, this.#more);
+    this.#restartButton.addEventListener("click", () => send({ type: "begin_anew" }));
+    const head = el("div", { class: "lesson-head taught" }, el("div", { class: "eyebrow-row" }, this.#eyebrow, this.#restartButton), this.#title, this.#steps, this.#stepTitle);
+    this.#body = el("div", { class: "lesson-body", tabindex: 0 }, this.#branchNotice, this.#timeNotice, this.#narrative, this.#question.node, this.#rest, this.#goalsHead, this.#goals, this.#late, this.#reveal, this.#hints, this.#again);
+    const nav = el("div", { class: "lesson-nav" }, this.#back, this.#pips, this.#next, this.#resumeButton, this.#why, this.#more);
     root.append(head, this.#body, nav);
     this.#back.addEventListener("click", () => this.#go(this.#at - 1));
     this.#next.addEventListener("click", () => this.#forward());
-    this.#goOn.addEventListener("click", () => this.#acts.paused?.click());
+    this.#resumeButton.addEventListener("click", () => this.#acts.paused?.click());
     this.#again.addEventListener("click", () => {
       const step = scenarioOf(this.#vm?.lesson ?? null)?.steps[this.#at];
       if (step) send({ type: "act", text: "rewind", step: step.id, id: "" });
     });
-    // a page that changes under a pointer at rest is not asked anything
+    // Ignore events caused by the page changing under a stationary pointer.
     this.#next.addEventListener("pointermove", ({ movementX, movementY }) => {
-      if (!this.#asksWhy && (movementX || movementY)) this.#explainNext(true);
+      if (!this.#showsReason && (movementX || movementY)) this.#explainNext(true);
     });
     this.#next.addEventListener("pointerleave", () => this.#explainNext(false));
     this.#next.addEventListener("blur", () => this.#explainNext(false));
     lightServers(this.#body, send);
-    tellWords(this.#body);
-    keepLinesWhole(this.#body, () => this.#end(), () => this.#tellMore());
-    this.#more.addEventListener("click", () => goOn(this.#body, this.#toRead() ?? this.#end(), Boolean(this.#vm?.calm)));
+    showTooltips(this.#body);
+    keepLinesWhole(this.#body, () => this.#end(), () => this.#updateMoreButton());
+    this.#more.addEventListener("click", () => scrollTowards(this.#body, this.#toRead() ?? this.#end(), Boolean(this.#vm?.calm)));
     this.#body.addEventListener("scroll", () => this.#body.classList.toggle("scrolled", this.#body.scrollTop > 0), { passive: true });
   }
 
@@ -145,8 +148,8 @@ class LessonPanel {
     if (!vm.lesson || !scenario) return;
     this.#vm = vm;
     for (const question of vm.questions?.values() ?? []) {
-      this.#take(question, scenario, vm);
-      this.#tellLate(question, scenario);
+      this.#followQuestion(question, scenario, vm);
+      this.#reportLateResult(question, scenario);
     }
     if (!this.#begun && vm.goals.length > 0) this.#resume(scenario, vm.goals);
     this.#followPage(scenario, vm.reading ?? null);
@@ -156,13 +159,13 @@ class LessonPanel {
     if (isNew) this.#drawStep(vm.lesson, scenario, step);
     this.#showParts(scenario.steps);
     this.#drawn = key;
-    if (!this.#before && vm.goals.length > 0) {
+    if (!this.#toRecall && vm.goals.length > 0) {
       const open = scenario.steps.findIndex((one) => !isDone(goalsOf(one, vm.goals)));
       const taken = vm.edge.position > 0 && vm.role === "control" && !vm.recorded ? scenario.steps.slice(0, open < 0 ? undefined : open + 1) : [];
-      this.#before = new Set(taken.map(({ id }) => id));
+      this.#toRecall = new Set(taken.map(({ id }) => id));
     }
-    this.#lookAgain(scenario, vm);
-    if (this.#before?.delete(step.id)) this.#acts.recall(step.id, vm.branch);
+    this.#recallOnBranchSwitch(scenario, vm);
+    if (this.#toRecall?.delete(step.id)) this.#acts.recall(step.id, vm.branch);
     const question = questionOf(step, vm);
     const isDecided = question ? question.state === "right" || question.state === "wrong" : isDone(goalsOf(step, vm.goals));
     const turn = this.#acts.update(vm, !isDecided);
@@ -170,55 +173,62 @@ class LessonPanel {
     const left = this.#acts.left;
     if (question && left && !this.#rest.firstChild && !vm.recorded && (question.state === "open" || this.#acts.begun)) moveRest(this.#narrative, this.#rest, left);
     const goals = goalsOf(step, vm.goals);
-    // until the first action, the learner is still reading
+    // Until the first action, the learner is still reading.
     this.#question.update(question, vm, isNew || (this.#acts.some && !this.#acts.begun), isDone(goals), this.#acts.pressed);
     setAttribute(/** @type {Element} */ (this.#body.closest(".lab")), "data-asks", this.#question.asks);
-    // Next must not lead back to a design that failed from one that the learner tries after it
+    // Do not record a failed design, or Next would switch back to it from a later attempt.
     const hasFailed = question?.kind === "design" && question.state === "wrong";
     if (vm.judged === vm.branch && isDone(goals) && !hasFailed && goals.some(({ required }) => required)) this.#doneOn.set(step.id, vm.branch);
-    // what the cluster is to do would give the answer away
-    const secret = this.#keepsSecret(step);
+    // The goals would give away the answer.
+    const secret = this.#hidesGoals(step);
     this.#goalsHead.hidden = goals.length === 0 || secret;
     this.#goals.hidden = secret;
     setText(/** @type {Element} */ (this.#goalsHead.lastElementChild), words.lesson.met(goals.filter((goal) => goal.met).length, goals.length));
-    // without actions in the text, there is no sign that a step has begun
+    // A step without actions has no clear start, so treat it as begun.
     const begun = !this.#acts.some || this.#acts.begun;
     drawGoals(this.#goals, goals, vm, begun, this.send);
     drawPips(this.#pips, goals, begun);
     const isAsked = !vm.recorded && question?.state === "open";
-    // what it says beside Next takes room from the text
+    // Draw the navigation first, because its message reduces the height of the text.
     this.#drawNav(scenario, goals);
     this.#showReveal(Boolean(step.reveal) && (isDone(goals) || this.#doneElsewhere !== null) && !isAsked && !this.#acts.unfinished, vm.calm);
-    // a new step is read from the top
-    if (turn && !isNew && this.#reveal.hidden) bring(this.#question.newVerdict ?? turn, vm.calm, turn);
-    if (turn || (!this.#more.hidden && !this.#toRead())) this.#tellMore();
-    // what was done by hand, or before the page was loaded, may have put the end of the step out of reach, too
+    // Do not scroll in a new step, which is read from the top.
+    if (turn && !isNew && this.#reveal.hidden) bringIntoView(this.#question.newVerdict ?? turn, vm.calm, turn);
+    if (turn || (!this.#more.hidden && !this.#toRead())) this.#updateMoreButton();
+    // Manual interventions, including those before a reload, may also have made the goals unreachable.
     const touched = this.#acts.begun || this.#touched.sync(vm.branch, vm.steps).last > Math.max(vm.actedAt ?? 0, vm.began?.[this.#at] ?? Infinity);
-    // an open hint may ask for it even when the step is done
+    // An open hint may ask for a restart even if the step is done.
     const isOver = isDone(goals) && !this.#opened.has(step.id);
     const hasBegun = (vm.began?.length ?? 0) > this.#at;
     this.#again.hidden = vm.role !== "control" || !this.#acts.some || isOver || !touched || !hasBegun;
-    this.#tellBranch(scenario, vm);
-    this.#tellMoment(step, vm);
-    // a run that was opened from a file has no address at which to start over
-    this.#anew.hidden = vm.role === "watch" || !new URLSearchParams(location.search).has("scenario");
+    this.#updateBranchNotice(scenario, vm);
+    this.#updateTimeNotice(step, vm);
+    // A run opened from a file has no URL to restart from.
+    this.#restartButton.hidden = vm.role === "watch" || !new URLSearchParams(location.search).has("scenario");
   }
 
-  /** An earlier run has its own ticks: what the text did there is looked up. @param {Scenario} scenario @param {ViewModel} vm */
-  #lookAgain(scenario, { branch, branches }) {
-    if (branch !== this.#run && this.#runs.has(branch)) this.#before = new Set(scenario.steps.map(({ id }) => id));
+  /**
+   * Look up the completed actions again after a switch to an existing branch, because each branch has its own.
+   * @param {Scenario} scenario @param {ViewModel} vm
+   */
+  #recallOnBranchSwitch(scenario, { branch, branches }) {
+    if (branch !== this.#run && this.#runs.has(branch)) this.#toRecall = new Set(scenario.steps.map(({ id }) => id));
     this.#run = branch;
     this.#runs = new Set(branches.map(({ id }) => id));
   }
 
-  /** Whether the question of a step is still to be answered; with actions in the text nobody needs goals to go by. @param {LessonStep} step */
-  #keepsSecret(step) {
+  /**
+   * Return whether to hide a step's goals until its question is answered. If the step has actions, they guide the learner, so the goals
+   * are hidden even before the question opens.
+   * @param {LessonStep} step
+   */
+  #hidesGoals(step) {
     const question = this.#vm && !this.#vm.recorded ? questionOf(step, this.#vm) : null;
     return question ? question.state === "open" : Boolean(step.question && this.#acts.some && !this.#vm?.recorded);
   }
 
   /**
-   * The panel moves down to what a step comes to, but not past a verdict that the reader has yet to see.
+   * Show or hide the step's conclusion. Scroll to it when it appears, but not past an unread verdict.
    * @param {boolean} shown
    * @param {boolean} calm
    */
@@ -226,43 +236,43 @@ class LessonPanel {
     if (!shown) this.#read = this.#drawn;
     if (this.#reveal.hidden === !shown) return;
     this.#reveal.hidden = !shown;
-    if (shown && this.#drawn === this.#read) bring(this.#question.newVerdict ?? this.#reveal, calm, this.#reveal);
+    if (shown && this.#drawn === this.#read) bringIntoView(this.#question.newVerdict ?? this.#reveal, calm, this.#reveal);
     this.#read = this.#drawn;
   }
 
-  /** The branch on which the step on show was done, while another one is looked at: what somebody has done stays done. */
+  /** The branch on which the current step was completed, if it is not the current branch. The step remains completed. */
   get #doneElsewhere() {
     const step = scenarioOf(this.#vm?.lesson ?? null)?.steps[this.#at];
     const branch = this.#doneOn.get(step?.id ?? "") ?? null;
     return this.#vm?.recorded || branch === this.#vm?.branch ? null : branch;
   }
 
-  /** Where the text of the step ends. */
+  /** Return the last visible part of the step's text. */
   #end() {
     return [this.#reveal, this.#rest].find((part) => part.offsetHeight > 0) ?? this.#narrative;
   }
 
-  /** What must not be missed: a question that holds the run, the end of a step that is done, or else the next button. */
+  /** Return the element that the learner must see: an open question, the end of a completed step, or else the next action. */
   #toRead() {
     if (this.#question.isOpen) return this.#question.node;
     return this.#next.classList.contains("ready") ? this.#end() : this.#body.querySelector(".act.next");
   }
 
-  #tellMore() {
+  #updateMoreButton() {
     const due = this.#toRead();
     this.#more.hidden = !due || hiddenBelow(this.#body, due) === 0;
-    // Next does not call for attention while the conclusion is out of sight
+    // Next is not highlighted while the conclusion is out of view.
     this.#more.parentElement?.classList.toggle("has-more", !this.#more.hidden);
   }
 
   /**
-   * A question that opens brings its step to the front, so that nobody waits for a question they cannot see. But who
-   * takes the lesson reads first what the step on show tells in the end, and Next leads on to the question.
+   * Switch to the step of a newly opened question, because playback waits for the answer. The learner in control first finishes the
+   * current step, and reaches the question with Next.
    * @param {Question} question
    * @param {Scenario} scenario
    * @param {ViewModel} vm
    */
-  #take(question, scenario, vm) {
+  #followQuestion(question, scenario, vm) {
     const asked = `${question.id} ${question.branch ?? ""}`;
     const known = this.#asked.has(asked);
     this.#asked.add(asked);
@@ -273,8 +283,11 @@ class LessonPanel {
     this.#begun = true;
   }
 
-  /** If a prediction is decided after the reader has left its step, the reader learns it in the current step. @param {Question} question @param {Scenario} scenario */
-  #tellLate({ id, state, chosen, branch }, scenario) {
+  /**
+   * Report the result of a prediction that is decided after the learner has left its step.
+   * @param {Question} question @param {Scenario} scenario
+   */
+  #reportLateResult({ id, state, chosen, branch }, scenario) {
     const asked = `${id} ${branch ?? ""}`;
     const wasLocked = this.#locked.delete(asked);
     if (state === "locked" && chosen !== null) this.#locked.add(asked);
@@ -288,7 +301,7 @@ class LessonPanel {
   }
 
   /**
-   * After coming back, the learner continues at the first step that is not done, or at the last when all are.
+   * Resume at the first incomplete step, or at the last step if all are complete.
    * @param {Scenario} scenario
    * @param {Goal[]} goals
    */
@@ -301,7 +314,7 @@ class LessonPanel {
     rememberStep(scenario.id, this.#at);
   }
 
-  /** In a class a page is turned for everybody who follows. @param {Scenario} scenario @param {string|null} reading */
+  /** Follow the presenter's step changes in a class. @param {Scenario} scenario @param {string|null} reading */
   #followPage(scenario, reading) {
     if (reading === this.#turned) return;
     this.#turned = reading;
@@ -313,14 +326,14 @@ class LessonPanel {
   #turnTo(at) {
     this.#at = at;
     rememberStep(scenarioOf(this.#vm?.lesson ?? null)?.id, at);
-    // the pointer still rests on Next, and asks nothing
-    this.#asksWhy = false;
+    // The pointer is still over Next, but should not trigger its explanation.
+    this.#showsReason = false;
     this.#begun = true;
     this.#late.hidden = true;
     toTop(this.#body);
   }
 
-  /** @param {number} at @param {boolean} [turned] by hand, as opposed to by the lesson */
+  /** @param {number} at @param {boolean} [turned] whether the user navigated, rather than the lesson */
   #go(at, turned = true) {
     this.#turnTo(at);
     const step = scenarioOf(this.#vm?.lesson ?? null)?.steps[at];
@@ -331,13 +344,13 @@ class LessonPanel {
   #forward() {
     const scenario = scenarioOf(this.#vm?.lesson ?? null);
     if (!scenario) return;
-    if (!this.#vm?.recorded && this.#firstThing()) {
+    if (!this.#vm?.recorded && this.#blockingReason()) {
       this.#explainNext(true);
-      // below a long question, what is to be done next may be out of sight
-      bring(this.#body.querySelector(".act.next"), Boolean(this.#vm?.calm));
+      // A long question may have pushed the next action out of view.
+      bringIntoView(this.#body.querySelector(".act.next"), Boolean(this.#vm?.calm));
     }
     else if (this.#at < scenario.steps.length - 1) {
-      // the next step goes on from now, whatever was looked at meanwhile
+      // Start the next step at the live edge, on the branch where this step was completed.
       if (this.#doneElsewhere !== null) this.send({ type: "branch", branch: this.#doneElsewhere });
       else if (!this.#vm?.recorded && !this.#vm?.live) this.send({ type: "live" });
       this.#go(this.#at + 1);
@@ -346,19 +359,19 @@ class LessonPanel {
     else location.assign(scenario.next && this.#vm?.lesson ? at(`/lab?${new URLSearchParams({ lesson: scenario.next.lesson ?? this.#vm.lesson.id, scenario: scenario.next.id })}`) : at("/"));
   }
 
-  /** The first goal that keeps Next shut. */
+  /** Return the first required goal that is unmet, or null. */
   #missing() {
     const step = scenarioOf(this.#vm?.lesson ?? null)?.steps[this.#at];
     return step && this.#vm && this.#doneElsewhere === null ? goalsOf(step, this.#vm.goals).find((goal) => goal.required && !goal.met) ?? null : null;
   }
 
-  /** What is missing before Next: an answer, a goal, or the first action of all; "" when nothing is. */
-  #firstThing() {
+  /** Return the reason why Next is disabled: a missing answer, goal or first action. Return "" if there is none. */
+  #blockingReason() {
     const step = scenarioOf(this.#vm?.lesson ?? null)?.steps[this.#at];
     if (this.#waiting() === this.#at) return words.lesson.answerFirst;
     const missing = this.#missing();
-    if (missing) return step && this.#keepsSecret(step) ? words.lesson.goOnFirst : words.lesson.notYet(missing.title);
-    // without a goal a step is done when its last action has come to rest
+    if (missing) return step && this.#hidesGoals(step) ? words.lesson.goOnFirst : words.lesson.notYet(missing.title);
+    // A step without goals is done when its last action has finished playing.
     if (step?.goals.length === 0 && this.#acts.begun && (this.#vm?.pending || (this.#vm?.playing && this.#vm.rests))) return words.lesson.acts.wait;
     const act = this.#vm?.edge.position === 0 ? this.#acts.next : null;
     return act ? words.lesson.firstMissing(act) : "";
@@ -366,14 +379,14 @@ class LessonPanel {
 
   /** @param {boolean} shown */
   #explainNext(shown) {
-    this.#asksWhy = shown;
-    const first = shown && !this.#vm?.recorded ? this.#firstThing() : "";
+    this.#showsReason = shown;
+    const first = shown && !this.#vm?.recorded ? this.#blockingReason() : "";
     const waits = this.#waiting();
     const says = waits > this.#at ? words.lesson.waits(waits + 1, waits === this.#at + 1) : "";
     setText(this.#why, first || says);
   }
 
-  /** The step whose question is open and holds the run; -1 when none does. */
+  /** Return the index of the step whose open question blocks playback, or -1. */
   #waiting() {
     const open = this.#vm?.held ? this.#vm.question : null;
     return open ? scenarioOf(this.#vm?.lesson ?? null)?.steps.findIndex(({ question }) => question === open.id) ?? -1 : -1;
@@ -399,7 +412,7 @@ class LessonPanel {
     linkServers(this.#body);
     keepCommands(this.#body);
     keepEquations(this.#body);
-    // a recording has nothing to press, and no page beside it
+    // An offline page cannot run actions or link to the glossary.
     if (!this.#vm?.recorded) {
       linkWords(this.#body);
       this.#acts.begin(this.#narrative, step);
@@ -410,35 +423,41 @@ class LessonPanel {
     this.#pace = pace;
   }
 
-  /** After going back and acting there, the branch may not have come as far as the text. @param {Scenario} scenario @param {ViewModel} vm */
-  #tellBranch(scenario, vm) {
+  /**
+   * Show a notice if an earlier step is incomplete on this branch, which can happen after rewinding and forking.
+   * @param {Scenario} scenario @param {ViewModel} vm
+   */
+  #updateBranchNotice(scenario, vm) {
     const behind = vm.recorded ? -1 : scenario.steps.findIndex((step, at) => at < this.#at && !isDone(goalsOf(step, vm.goals)));
     const key = String(behind);
-    if (this.#elsewhere.dataset.key === key) return;
-    this.#elsewhere.dataset.key = key;
-    this.#elsewhere.hidden = behind < 0;
+    if (this.#branchNotice.dataset.key === key) return;
+    this.#branchNotice.dataset.key = key;
+    this.#branchNotice.hidden = behind < 0;
     const go = el("button", { type: "button", class: "evlink", on: { click: () => this.#go(behind) } }, words.lesson.goToStep(behind + 1));
-    this.#elsewhere.replaceChildren(words.lesson.notHere(behind + 1), " ", go);
+    this.#branchNotice.replaceChildren(words.lesson.notHere(behind + 1), " ", go);
     if (behind >= 0) toTop(this.#body);
   }
 
-  /** Who turns back reads an earlier step beside the picture of now, unless they want to see how it was. @param {LessonStep} step @param {ViewModel} vm */
-  #tellMoment(step, { recorded, live, shown, branch, steps, began }) {
-    // beginners who have done nothing since see the end of the step already
+  /**
+   * When the learner returns to an earlier step, the stage still shows the present. Offer to switch to the end of that step and back.
+   * @param {LessonStep} step @param {ViewModel} vm
+   */
+  #updateTimeNotice(step, { recorded, live, shown, branch, steps, began }) {
+    // A beginner who has not acted since is already seeing the end of that step.
     const same = live && shown && !shown.has("tools") && this.#touched.sync(branch, steps).last <= (began?.[this.#at + 1] ?? 0);
     const turnedBack = !recorded && this.#at < this.#farthest && !same;
     const key = turnedBack ? `${step.id} ${live}` : "";
-    if (this.#then.dataset.key === key) return;
-    this.#then.dataset.key = key;
-    this.#then.hidden = !turnedBack;
+    if (this.#timeNotice.dataset.key === key) return;
+    this.#timeNotice.dataset.key = key;
+    this.#timeNotice.hidden = !turnedBack;
     const see = () => this.send(live ? { type: "show_end", step: step.id } : { type: "live" });
     const { moment } = words.lesson;
-    this.#then.replaceChildren(live ? moment.isNow : moment.isPast, " ", el("button", { type: "button", class: "evlink", on: { click: see } }, live ? moment.seePast : moment.seeNow));
+    this.#timeNotice.replaceChildren(live ? moment.isNow : moment.isPast, " ", el("button", { type: "button", class: "evlink", on: { click: see } }, live ? moment.seePast : moment.seeNow));
   }
 
   /**
-   * What has come in stays, also on the way back. Who reads a recording gets everything. So do a class and a projector if the
-   * lesson comes to the inspector: what the presenter looks at there is shown to all.
+   * Reveal the parts of the lab that the steps so far have introduced. They stay visible when going back. Recordings show everything.
+   * So do classes and projector mode if the lesson uses the inspector, because the presenter's view of it is shared.
    * @param {LessonStep[]} steps
    */
   #showParts(steps) {
@@ -451,7 +470,7 @@ class LessonPanel {
     this.send({ type: "shows", parts });
   }
 
-  /** Hints open one at a time, and are counted. @param {LessonStep} step */
+  /** Draw the opened hints, and a button that opens the next one and shows their count. @param {LessonStep} step */
   #drawHints(step) {
     const opened = this.#opened.get(step.id) ?? 0;
     const shown = step.hints.slice(0, opened).map((hint) => {
@@ -469,7 +488,7 @@ class LessonPanel {
       this.#opened.set(step.id, opened + 1);
       this.#drawHints(step);
       if (this.#vm) this.update(this.#vm);
-      bring(this.#hints.children[opened], Boolean(this.#vm?.calm));
+      bringIntoView(this.#hints.children[opened], Boolean(this.#vm?.calm));
     });
     more.hidden = opened >= step.hints.length;
     this.#hints.replaceChildren(...shown, more);
@@ -481,30 +500,30 @@ class LessonPanel {
    */
   #drawNav(scenario, goals) {
     this.#back.disabled = this.#at === 0;
-    // a recording is read like a book
+    // In a recording, Next is always enabled.
     const reads = Boolean(this.#vm?.recorded);
-    const done = reads || ((isDone(goals) || this.#doneElsewhere !== null) && !this.#firstThing());
+    const done = reads || ((isDone(goals) || this.#doneElsewhere !== null) && !this.#blockingReason());
     const last = this.#at === scenario.steps.length - 1;
-    // in a class, the way to the next scenario must not lead out of the class: the presenter takes everybody along
+    // In a class, only the presenter moves to the next scenario, and takes all students along.
     const inClass = this.#vm?.inClass;
-    this.#goOn.hidden = done || !this.#acts.paused || Boolean(this.#vm?.held);
-    this.#next.hidden = !this.#goOn.hidden || ((reads || Boolean(inClass && !inClass.goOn)) && last);
+    this.#resumeButton.hidden = done || !this.#acts.paused || Boolean(this.#vm?.held);
+    this.#next.hidden = !this.#resumeButton.hidden || ((reads || Boolean(inClass && !inClass.goOn)) && last);
     setText(this.#nextLabel, !last ? words.lesson.next : inClass?.goOnSays ?? (scenario.next || inClass ? words.lesson.nextScenario : words.lesson.finish));
     setAttribute(this.#next, "title", last && scenario.next && !inClass?.goOnSays ? scenario.next.title : null);
     setAttribute(this.#next, "aria-disabled", done ? null : "true");
     this.#next.classList.toggle("ready", done);
     this.#next.classList.toggle("alone", !this.#body.querySelector(".act.next"));
     this.#pips.classList.toggle("away", last);
-    this.#explainNext(this.#asksWhy && !done);
+    this.#explainNext(this.#showsReason && !done);
   }
 }
 
-/** Notes the step on show, for a reload. @param {string|undefined} scenario @param {number} at */
+/** Store the current step in the history state, to restore it after a reload. @param {string|undefined} scenario @param {number} at */
 function rememberStep(scenario, at) {
   history.replaceState({ ...history.state, step: { scenario, at } }, "");
 }
 
-/** Which step of a scenario was on show before the page was loaded again; null when that is not known. @param {string} scenario @returns {number|null} */
+/** Return the index of the scenario's step that was shown before a reload, or null. @param {string} scenario @returns {number|null} */
 function stepBefore(scenario) {
   const { step } = history.state ?? {};
   return step?.scenario === scenario ? step.at : null;
@@ -557,7 +576,7 @@ export function createLesson(root, send) {
     el("button", { class: "railbtn", type: "button", "aria-label": words.lesson.unfold, on: { click: rail } }, icon("rail")),
     el("button", { class: "btn ghost icon foldbtn", type: "button", "aria-label": words.lesson.fold, on: { click: rail } }, icon("cross")),
   );
-  /** What the panel put there; others have put something there too. @type {Element[]} */
+  /** The elements that this panel added to `root`, which also has other children. @type {Element[]} */
   let own = [];
   /** @type {View|null} */
   let panel = null;
@@ -567,7 +586,7 @@ export function createLesson(root, send) {
       if (!vm.lesson && !vm.state) return;
       const wanted = vm.lesson ? "lesson" : vm.recorded ? "recording" : "sandbox";
       if (wanted !== kind) {
-        // on a tablet the lesson lies over the stage, so it begins folded
+        // On a tablet the lesson covers the stage, so it starts collapsed.
         if (kind === "" && matchMedia("(min-width: 641px) and (max-width: 1000px)").matches) rail();
         kind = wanted;
         for (const node of own) node.remove();

@@ -12,7 +12,7 @@ export function linkServers(root) {
   for (const name of root.querySelectorAll(".srv")) {
     const button = el("button", { type: "button", class: "sname", "data-server": name.getAttribute("data-server") }, name.textContent);
     name.replaceWith(button);
-    keepMark(button);
+    keepPunctuation(button);
   }
 }
 
@@ -20,7 +20,7 @@ export function linkServers(root) {
  * Keep adjacent punctuation on the same line as a button. Browsers may break a line next to a button, even before a comma.
  * @param {Element} button
  */
-export function keepMark(button) {
+export function keepPunctuation(button) {
   let word = button;
   while (!word.nextSibling && word.parentElement?.matches("strong, em")) word = word.parentElement;
   const [before, after] = [word.previousSibling, word.nextSibling];

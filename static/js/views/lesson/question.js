@@ -8,7 +8,7 @@ import { drawNumber } from "../question/number.js";
 import { drawOrder } from "../question/order.js";
 import { drawPick } from "../question/pick.js";
 import { drawSplit } from "../question/split.js";
-import { bring, keepEquations } from "./reading.js";
+import { bringIntoView, keepEquations } from "./reading.js";
 
 /**
  * @import { Question } from "../../frames.js"
@@ -100,7 +100,7 @@ export class QuestionBox {
     const text = this.node.parentElement;
     // or the step's conclusion, which may appear before the verdict.
     const next = text?.querySelector(".rest .act.next") ?? text?.querySelector(".reveal:not([hidden])");
-    if (stateChanged) bring(this.node.querySelector(".predict-h"), vm.calm, next ?? this.node.lastElementChild ?? undefined);
+    if (stateChanged) bringIntoView(this.node.querySelector(".predict-h"), vm.calm, next ?? this.node.lastElementChild ?? undefined);
   }
 
   /**
@@ -113,7 +113,7 @@ export class QuestionBox {
   #scrollIntoViewOnce(id, calm, unread) {
     if (this.#scrolledTo.has(id)) return;
     this.#scrolledTo.add(id);
-    if (!unread) bring(this.node, calm);
+    if (!unread) bringIntoView(this.node, calm);
   }
 
   /** The kind of the currently answerable question, or null. @returns {string|null} */

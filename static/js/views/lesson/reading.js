@@ -41,7 +41,7 @@ export function moveRest(text, rest, next) {
  * @param {boolean} calm
  * @param {Element} [last] a later node to show as well, if both fit
  */
-export function bring(node, calm, last) {
+export function bringIntoView(node, calm, last) {
   const text = node?.closest(".lesson-body");
   if (!node || !text) return;
   glide(text, () => (node.isConnected ? distanceTo(text, node, last?.isConnected ? last : node) : 0), calm);
@@ -89,7 +89,7 @@ export function hiddenBelow(text, end) {
 }
 
 /** Scroll towards `end`, by at most one page. @param {Element} text @param {Element} end @param {boolean} calm */
-export function goOn(text, end, calm) {
+export function scrollTowards(text, end, calm) {
   const to = text.scrollTop + Math.min(hiddenBelow(text, end) + MARGIN, text.clientHeight - LINE);
   glide(text, () => to - text.scrollTop, calm);
 }

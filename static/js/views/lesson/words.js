@@ -3,7 +3,7 @@
 import { at } from "../../page/base.js";
 import { words } from "../../words/en_panels.js";
 import { el } from "../elements.js";
-import { keepMark } from "./names.js";
+import { keepPunctuation } from "./names.js";
 
 const GAP = 6;
 
@@ -17,7 +17,7 @@ export function linkWords(root) {
     const name = place.textContent ?? "";
     const button = el("button", { type: "button", class: "word", "aria-label": words.lesson.explained(name, says), "data-says": says }, name);
     place.replaceWith(button);
-    keepMark(button);
+    keepPunctuation(button);
   }
   for (const place of root.querySelectorAll("span.cite")) {
     const name = place.textContent ?? "";
@@ -31,7 +31,7 @@ export function linkWords(root) {
 }
 
 /** Show a tooltip for the hovered or focused term or citation under `root`. @param {Element} root */
-export function tellWords(root) {
+export function showTooltips(root) {
   const tip = el("p", { class: "wordtip", "aria-hidden": "true", hidden: true });
   document.body.append(tip);
   /** @type {Element|null} */

@@ -1,10 +1,10 @@
-// What is asked of the server about classes, and what it answers when it cannot be had.
+// The client for the class and homework HTTP API.
 
 import { textOf } from "../input/text_of_file.js";
 import { at } from "../page/base.js";
 import { doors as words } from "../words/en_class.js";
 
-/** What the server does not do, in words for the person: what is so, and what can be done. */
+/** A request that the server rejected. `message` states the problem, and `then` what the user can do. */
 export class Refused extends Error {
   /**
    * @param {string} code
@@ -19,14 +19,14 @@ export class Refused extends Error {
     this.status = status;
   }
 
-  /** Both as one text. */
+  /** The problem and the advice as one text. */
   get whole() {
     return [this.message, this.then].filter(Boolean).join(". ");
   }
 }
 
 /**
- * Does something, and tells in the lab why the server refuses it.
+ * Run a function and show a notice in the lab if the server rejects its request.
  * @param {{notify(notice: {says: string}): void}|null|undefined} lab
  * @param {() => Promise<void>} does
  */
@@ -40,10 +40,11 @@ export async function tellingRefusals(lab, does) {
 }
 
 /**
+ * Send a JSON request and return the parsed response.
  * @param {"GET"|"POST"|"PUT"|"PATCH"|"DELETE"} method
- * @param {string} path below /api
+ * @param {string} path relative to /api
  * @param {Record<string, unknown>} [body]
- * @param {Record<string, [string, string]>} [trouble] what is said of an answer, by its code, in place of what a class says
+ * @param {Record<string, [string, string]>} [trouble] messages by error code, which override the default ones
  * @returns {Promise<any>}
  * @throws {Refused}
  */
@@ -58,7 +59,7 @@ export async function ask(method, path, body, trouble = {}) {
   throw new Refused(document.code ?? "", says, then, answer.status);
 }
 
-/** The text of a file that somebody chose. @param {Blob} file @returns {Promise<string>} @throws {Refused} */
+/** Read an uploaded file as text. @param {Blob} file @returns {Promise<string>} @throws {Refused} */
 export async function readText(file) {
   return await textOf(file, true).catch(() => {
     throw new Refused("not_utf8", ...words.trouble.not_utf8);
@@ -68,7 +69,7 @@ export async function readText(file) {
 /** @param {string} id @param {string} [path] */
 export const ofClass = (id, path = "") => `/classes/${encodeURIComponent(id)}${path}`;
 
-/** The lab of a class. @param {string} id @param {Record<string, string>} [more] */
+/** Return the URL of a class's lab. @param {string} id @param {Record<string, string>} [more] */
 export const labOf = (id, more = {}) => at(`/lab?${new URLSearchParams({ class: id, ...more })}`);
 
 /** @param {string} id */

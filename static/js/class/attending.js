@@ -1,4 +1,4 @@
-// Being in a class, in the lab: what the class changes there, whether one follows, presents, has the control or is alone.
+// The lab during a class: following, presenting, having control, or exploring alone.
 
 /** @import { Ballot, ClassDocument, ClassFrame, Looked } from "./frames.js" */
 /** @import { Lab, Listeners } from "../lab.js" */
@@ -26,11 +26,11 @@ import { createQuick } from "./quick.js";
 import { createVote } from "./vote.js";
 import { keepWord, takeWord } from "./word.js";
 
-/** The view is sent to the class at most this often. */
+/** Minimum interval between view updates sent to the class. */
 const LOOK_EVERY_MS = 200;
-/** What students who follow cannot do themselves. @type {Action["type"][]} */
+/** Actions that are disabled for students who follow the presenter. @type {Action["type"][]} */
 const PAUSED = ["seek", "seek_time", "play", "pause", "step", "interesting", "speed", "live", "branch", "fork", "undo", "play_branch", "show_break"];
-/** By these a person looks elsewhere; others come from the views by themselves. @type {Set<Action["type"]>} */
+/** Actions with which the user changes the view, as opposed to those that views send automatically. @type {Set<Action["type"]>} */
 const LOOKING = new Set([...PAUSED, "directive", "select", "tab", "view", "compare"]);
 
 export class Attending {
@@ -38,19 +38,19 @@ export class Attending {
   views = [{ update: (vm) => this.#look(vm) }];
   /** @type {Lab|null} */
   #lab = null;
-  /** What the lab does, without asking whether one may. @type {Lab["send"]} */
+  /** The lab's original `send`, without the class's permission check. @type {Lab["send"]} */
   #send = () => {};
   #over = "";
-  /** @type {Set<string>} questions that were brought into view */
+  /** @type {Set<string>} the questions that have been scrolled into view */
   #brought = new Set();
-  /** Whether this page's user has acted since the last view of somebody else arrived. */
+  /** Whether the user has acted since another member's view was last applied. */
   #mine = false;
   #told = "";
   /** @type {ReturnType<typeof setTimeout>|undefined} */
   #telling;
-  /** The cluster has come. */
+  /** Whether the first keyframe has arrived. */
   #isThere = false;
-  /** @type {Looked|null} a look that waits for what it looks at */
+  /** @type {Looked|null} a view to apply once its steps have arrived */
   #pending = null;
   /** @type {Ballots|null} */
   #ballots = null;
@@ -61,7 +61,10 @@ export class Attending {
   /** @type {ReturnType<typeof createQuick>|null} */
   #quick = null;
   #vote = createVote((seconds) => void this.#ask("/vote", { question: this.#shownVote?.question ?? "", seconds }));
-  /** The same object as long as the vote is the same one. @type {NonNullable<import("../view_types.js").InClass["vote"]>|null} */
+  /**
+   * The current vote. It keeps its identity until the question changes.
+   * @type {NonNullable<import("../view_types.js").InClass["vote"]>|null}
+   */
   #shownVote = null;
 
   /**
@@ -78,13 +81,13 @@ export class Attending {
     this.line = new ClassLine(id, { frame: (frame) => this.#heard(frame), line: (state, code) => this.#lineIs(state, code) });
   }
 
-  /** The person whom the class follows: the student in control, or else the presenter. */
+  /** Whether the class follows this user: the student with control, or else the presenter. */
   get #hasControl() {
     const { head, me } = this.known;
     return head.control === null ? presents(this.known) : head.control === me.id;
   }
 
-  /** Whether this user only watches while somebody else acts. */
+  /** Whether this user is watching another member. */
   get follows() {
     return !this.alone && !this.#hasControl;
   }
@@ -95,25 +98,25 @@ export class Attending {
     return this.known.me.own?.room === this.seat.room ? "alone" : "earlier";
   }
 
-  /** Whether what one looks at is shown to the class. */
+  /** Whether this user's view is broadcast to the class. */
   get #leads() {
     const { head } = this.known;
     return !this.alone && head.follow_me && !head.ended && this.#hasControl;
   }
 
-  /** Whether one takes the votes of the class. */
+  /** Whether this user runs the class's votes. */
   get #polls() {
     return !this.alone && presents(this.known);
   }
 
-  /** One's own answers; null for who answers for the room. @returns {Ballot[]|null} */
+  /** The user's own answers, or null if the user answers for the room. @returns {Ballot[]|null} */
   get #votes() {
     const { me } = this.known;
     return this.alone || me.control || presents(this.known) ? null : me.ballots;
   }
 
   /**
-   * Stands between the room and the lab.
+   * Wrap the lab's listeners to intercept frames from the room.
    * @param {Listeners} listeners
    * @returns {Listeners}
    */
@@ -123,7 +126,7 @@ export class Attending {
       connection: listeners.connection,
       frame: (frame) => {
         if (frame.type === "question") {
-          // the presenter does not answer: the class does
+          // The class answers instead of the presenter.
           const polled = this.#polls && frame.kind !== "design";
           this.#ballots?.take(polled ? { ...frame, polled } : frame, this.#votes);
           return this.#bring(frame);
@@ -137,16 +140,16 @@ export class Attending {
     };
   }
 
-  /** What the class is asked is seen on a phone as well, whichever tab is open there. @param {Question} question */
+  /** On a phone, switch to the lesson tab and scroll to a new question. @param {Question} question */
   #bring({ id, state }) {
     if (state !== "open" || !this.#votes || this.#brought.has(id) || !onPhone()) return;
     this.#brought.add(id);
     this.#send({ type: "panel", panel: "lesson" });
-    // once its step is drawn
+    // Wait until the lesson step has been drawn.
     requestAnimationFrame(() => requestAnimationFrame(() => document.querySelector(".predict")?.scrollIntoView({ block: "nearest" })));
   }
 
-  /** There is no such button: the presenter takes the class to the same scenario again. @type {(() => void)|undefined} */
+  /** Not available in a class, where the presenter restarts a scenario by moving the class to it. @type {(() => void)|undefined} */
   beginAnew = undefined;
 
   /** @param {Lab} lab */
@@ -166,14 +169,14 @@ export class Attending {
     if (says) lab.notify({ says });
   }
 
-  /** The class has moved to another room. */
+  /** Reload after the class has moved to another room. */
   #goAlong() {
     const title = doingOf(this.known.lesson);
     keepWord(presents(this.known) ? moving.moved(title) : words.cameAlong(this.known.head.presenter, title));
     location.reload();
   }
 
-  /** The presenter has called everybody, or gives this one the control. @param {boolean} control */
+  /** Return to the class after the presenter has called everyone back or given this user control. @param {boolean} control */
   #comeBack(control) {
     if (!this.alone) return;
     keepWord(control ? words.handed(this.known.head.presenter) : words.called(this.known.head.presenter));
@@ -236,11 +239,11 @@ export class Attending {
     if (this.#pending) return;
     this.#mine = false;
     showLooked(lab, this.#send, looked);
-    // A presenter who looks back has more steps than this page, which would run on to the next one: so it is shown again.
+    // The presenter may have steps that this page has not received. Apply the view again when they arrive, or the page would follow them.
     if (looked.position !== null && store.edge(looked.branch).position <= looked.position) this.#pending = looked;
   }
 
-  /** Sends the class what this user looks at: the newest view, not each. @param {ViewModel} vm */
+  /** Send this user's latest view to the class, throttled. @param {ViewModel} vm */
   #look(vm) {
     if (!this.#leads || !this.#mine || !vm.state) return;
     const looked = lookedAt(vm);
@@ -263,7 +266,7 @@ export class Attending {
     this.#told = "";
   }
 
-  /** Puts into the lab what follows from the class as it is now. */
+  /** Update the lab from the current state of the class. */
   #settle() {
     const lab = this.#lab;
     if (!lab) return;
@@ -288,7 +291,7 @@ export class Attending {
     lab.changed();
   }
 
-  /** The vote on a question of the lesson: the presenter closes it, and everybody sees when it closes by itself. */
+  /** Return the open vote on a lesson question. The presenter can close it, and all members see its countdown. */
   #openVote() {
     const { head, splits } = this.known;
     const open = this.#polls ? splits.find(({ closed, own }) => !closed && !own) : null;
@@ -302,7 +305,10 @@ export class Attending {
   /** @type {Map<string, {look: string, answered: Answered}>} */
   #drawn = new Map();
 
-  /** Those that were revealed; one that did not change stays the same object. @param {ClassDocument["splits"]} splits @returns {Map<string, Answered>} */
+  /**
+   * Return the revealed results by question. Unchanged results keep their identity.
+   * @param {ClassDocument["splits"]} splits @returns {Map<string, Answered>}
+   */
   #splits(splits) {
     const revealed = splits.filter(({ revealed }) => revealed);
     return new Map(revealed.map(({ question, answered, bars }) => {
@@ -325,13 +331,13 @@ export class Attending {
     goOn: () => tellingRefusals(this.#lab, () => openMove(this.id, this.known)),
   };
 
-  /** Where a student who explores alone begins: at what the screen shows. */
+  /** Return the position on screen, where exploring alone starts. */
   #spot() {
     const playhead = this.#lab?.playhead;
     return playhead && !playhead.live ? { branch: playhead.branch, position: playhead.target } : {};
   }
 
-  /** @param {string} path @param {Record<string, unknown>} body @param {Record<string, string>} [then] the lab to go to */
+  /** @param {string} path @param {Record<string, unknown>} body @param {Record<string, string>} [then] the query of the lab URL to open afterwards */
   #ask(path, body, then) {
     return tellingRefusals(this.#lab, async () => {
       await ask(path ? "POST" : "PATCH", ofClass(this.id, path), body);
@@ -342,9 +348,9 @@ export class Attending {
 
 /**
  * @param {string} id
- * @param {URLSearchParams} fields of the address
+ * @param {URLSearchParams} fields the URL's query parameters
  * @returns {Promise<Attending>}
- * @throws {NoRoom} when one is not in this class, or there is none
+ * @throws {NoRoom} if the class does not exist or the user is not a member
  */
 export async function attendClass(id, fields) {
   await fetchSheet("class_lab");

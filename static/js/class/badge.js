@@ -1,4 +1,4 @@
-// Who is here, at the top of the lab: the presenter's initials filled, two others, how many; for the presenter the code as well.
+// The presence badge in the lab's top bar: the initials of the presenter and two others, and a count. Presenters also see the join code.
 
 /** @import { ClassDocument } from "./frames.js" */
 
@@ -33,7 +33,7 @@ export function createBadge(top, id) {
       const teaches = presents(known);
       label.hidden = code.hidden = !teaches;
       code.textContent = known.head.code;
-      // the presenter waits until most have answered
+      // The presenter uses this count to decide when to close the vote.
       polled.hidden = !teaches || !open?.of;
       polled.textContent = open ? dash.answered(open.answered, open.of) : "";
       faces.replaceChildren(

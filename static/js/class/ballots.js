@@ -1,10 +1,10 @@
-// A question of the room as students who follow see it: with their own answer in place of the presenter's. Pure.
+// Questions as following students see them, with their own answer in place of the presenter's. Pure functions.
 
 /** @import { Ballot } from "./frames.js" */
 /** @import { Question } from "../frames.js" */
 
 /**
- * @param {Question} question as the room tells it
+ * @param {Question} question as sent by the room
  * @param {Ballot|undefined} ballot
  * @returns {Question}
  */
@@ -17,11 +17,11 @@ export function asVoted(question, ballot) {
   return { ...mine, state: right ? "right" : "wrong", feedback };
 }
 
-/** Keeps what the room said of its questions, and passes it on again when the user has answered meanwhile. */
+/** Stores the room's questions and emits them again when the user's ballot changes. */
 export class Ballots {
   /** @type {Map<string, Question>} */
   #asked = new Map();
-  /** @type {Map<string, string>} what was told of each */
+  /** @type {Map<string, string>} the last emitted version of each question, as JSON */
   #told = new Map();
 
   /** @param {(question: Question) => void} tell */
@@ -29,13 +29,13 @@ export class Ballots {
     this.tell = tell;
   }
 
-  /** @param {Question} question @param {Ballot[]|null} ballots null: one answers for the room itself */
+  /** @param {Question} question @param {Ballot[]|null} ballots null if the user answers for the room */
   take(question, ballots) {
     this.#asked.set(question.id, question);
     this.#say(question, ballots);
   }
 
-  /** After entering the room again, everything is passed on again. */
+  /** Reset after a reconnect, so that all questions are emitted again. */
   begin() {
     this.#asked.clear();
     this.#told.clear();

@@ -1,4 +1,4 @@
-// The user's status in the class, in its own line under the top bar, so that it hides nothing of the cluster.
+// The status bar for a class or homework. It has its own row below the top bar, so that it does not cover the cluster.
 
 /** @import { Standing } from "./standing.js" */
 
@@ -19,7 +19,7 @@ export function createBar(top, label = words.bar) {
   button.addEventListener("click", () => shown?.button?.does());
   more.addEventListener("click", () => shown?.more?.does());
   return {
-    /** @param {Standing|null} standing @param {{href: string, says: string}|null} [way] @returns {boolean} whether it says something new */
+    /** @param {Standing|null} standing @param {{href: string, says: string}|null} [way] @returns {boolean} whether the status changed */
     update(standing, way = null) {
       const isNew = standing !== null && standing.key !== shown?.key;
       shown = standing;

@@ -1,4 +1,4 @@
-// How long a vote is open still: the server's clock and that of this page may differ.
+// The countdown of a vote, corrected for the difference between the server's clock and the browser's.
 
 import { el, setText } from "../views/elements.js";
 import { dash as words } from "../words/en_class.js";
@@ -6,22 +6,22 @@ import { dash as words } from "../words/en_class.js";
 const TICK_MS = 250;
 let ahead_ms = 0;
 
-/** @param {number|undefined} now_ms the server's time, in a document that has just come */
+/** @param {number|undefined} now_ms the server's time, from a document that has just arrived */
 export function setClock(now_ms) {
   if (now_ms) ahead_ms = now_ms - Date.now();
 }
 
-/** Whole seconds until then. @param {number} until_ms by the server's clock */
+/** Return the number of whole seconds until a time. @param {number} until_ms by the server's clock */
 export const secondsTo = (until_ms) => Math.max(0, Math.ceil((until_ms - Date.now() - ahead_ms) / 1000));
 
-/** Counts down by itself as long as it stands on the page. */
+/** Create a countdown element that updates itself. */
 export function createCountdown() {
   const node = el("b", { class: "num countdown", role: "timer", hidden: true });
   /** @type {ReturnType<typeof setInterval>|undefined} */
   let ticking;
   return {
     node,
-    /** @param {number|null} until_ms null: nothing closes by itself */
+    /** @param {number|null} until_ms null if there is no deadline */
     update(until_ms) {
       clearInterval(ticking);
       node.hidden = until_ms === null;

@@ -1,15 +1,18 @@
-// A code or a link as large as the screen allows, for the last row of the room and for the camera of a phone.
+// A dialog that shows a join code or link in large type, with a QR code.
 
 import { el, svg } from "../views/elements.js";
 import { dash as words } from "../words/en_class.js";
 import { ask, ofClass } from "./ask.js";
 
-/** So many modules around a QR code stay light, in any theme: cameras need it. */
+/** The width of a QR code's quiet zone, in modules. It must be light in both themes for scanners to work. */
 const QUIET = 4;
 /** Addresses that work only on this machine. */
 const LOCAL = /^(127\.|localhost$|\[::1\]$)/;
 
-/** The link as the server draws it; without an answer the code and the link do as well. @param {string} draws where to ask @param {string} link */
+/**
+ * Create a QR code for a link. It is removed if the request fails.
+ * @param {string} draws the API path that renders it @param {string} link
+ */
 function qrOf(draws, link) {
   const path = svg("path", { "shape-rendering": "crispEdges" });
   const node = svg("svg", { class: "qr", role: "img", "aria-label": words.qr }, path);
@@ -24,7 +27,7 @@ function qrOf(draws, link) {
 }
 
 /**
- * @param {string} draws where the QR code is had
+ * @param {string} draws the API path that renders the QR code
  * @param {string} title
  * @param {(Node|string)[]} body
  * @param {string} link
@@ -50,14 +53,14 @@ export function showLink(draws, title, body, link, say) {
   close.focus();
 }
 
-/** The code of the class, and its link. @param {string} id @param {string} code @param {string} link @param {(says: string) => void} say */
+/** Show a class's join code and link. @param {string} id @param {string} code @param {string} link @param {(says: string) => void} say */
 export function showCode(id, code, link, say) {
   const plain = link.replace(/^https?:\/\//, "");
   showLink(ofClass(id, "/qr"), words.codeTitle, [el("span", { class: "code" }, code), el("p", { class: "link" }, plain)], link, say);
 }
 
 /**
- * The link by which one member comes back on another device.
+ * Show the link with which a member can rejoin on another device.
  * @param {string} id
  * @param {string} name
  * @param {string} link

@@ -1,4 +1,4 @@
-// A form that asks the server, and says beside its button what is wrong.
+// Forms that submit to the API and show errors next to their button.
 
 import { el } from "../views/elements.js";
 import { Refused } from "./ask.js";
@@ -13,7 +13,7 @@ export function byId(id) {
 /** @param {string} id */
 export const input = (id) => /** @type {HTMLInputElement} */ (byId(id));
 
-/** Shows what is wrong with a field, and moves the focus there. */
+/** A validation error in a form field. The form shows the message and focuses the field. */
 export class Amiss extends Error {
   /** @param {string} field @param {string} says */
   constructor(field, says) {
@@ -24,15 +24,15 @@ export class Amiss extends Error {
 
 /**
  * @param {HTMLFormElement} form
- * @param {string} busy what the button says while the server is asked
- * @param {Record<string, string>} fields which field an answer of the server is about, by its code
+ * @param {string} busy the button's label during the request
+ * @param {Record<string, string>} fields field IDs by error code
  * @param {() => Promise<void>} does
  */
 export function listenToForm(form, busy, fields, does) {
   const button = /** @type {HTMLButtonElement} */ (form.querySelector("button[type=submit]"));
   const trouble = /** @type {HTMLElement} */ (form.querySelector(".trouble"));
   const plain = button.textContent ?? "";
-  // before this script listened, a press would have sent the form as an address, with the name in it
+  // The button starts disabled, because a native submit would put the user's name in the URL.
   button.disabled = false;
 
   /** @param {string} says @param {string} then @param {string|undefined} field */
@@ -63,7 +63,7 @@ export function listenToForm(form, busy, fields, does) {
       button.textContent = plain;
     }
   });
-  // after the browser's Back button, the form must work again
+  // Enable the form again when the browser restores the page after Back.
   addEventListener("pageshow", () => {
     button.disabled = false;
     button.textContent = plain;

@@ -1,4 +1,4 @@
-// The grades of a class: what everybody has, who is who, and files for learning platforms.
+// The grades dialog: scores, matching members to the class list, and exports for learning platforms.
 
 import { fetchSheet } from "../page/load_stylesheet.js";
 import { el, setText } from "../views/elements.js";
@@ -13,7 +13,10 @@ import { ask, readText, Refused } from "./ask.js";
 const COUNTING = /** @type {const} */ (["goals", "questions", "participation", "total"]);
 const PLATFORMS = /** @type {const} */ (["canvas-csv", "moodle-csv", "totals-csv", "reports"]);
 
-/** The points that were typed; what was left empty is as the lesson has it. @param {Record<string, HTMLInputElement>} fields */
+/**
+ * Return the points entered. Empty fields are omitted, so that the lesson's values apply.
+ * @param {Record<string, HTMLInputElement>} fields
+ */
 export function pointsOf(fields) {
   const typed = Object.keys(fields).filter((name) => fields[name].value.trim() !== "");
   return Object.fromEntries(typed.map((name) => [name, Number(fields[name].value)]));
@@ -38,7 +41,7 @@ function table({ students }, lesson) {
 }
 
 /**
- * Members who are on the list by another name, or who joined twice: the presenter says who they are.
+ * Create the fields in which the presenter matches members who used another name or joined twice.
  * @param {ClassList} list
  * @param {(member: string, entry: string|null) => void} identify
  */
@@ -52,13 +55,13 @@ function identities({ students, entries, members }, identify) {
   });
 }
 
-/** A labelled field for a number. @param {string} name @param {string} label */
+/** Create a labelled number field. @param {string} name @param {string} label */
 function field(name, label) {
   const input = el("input", { class: "input", id: `grade-${name}`, type: "number", min: "0", step: "any", placeholder: words.asInLesson });
   return { input, node: el("div", {}, el("label", { for: `grade-${name}` }, label), input) };
 }
 
-/** @param {string} of the class or the homework, as a path */
+/** @param {string} of the API path of the class or homework */
 function createForm(of) {
   const lesson = el("select", { class: "input", id: "grade-lesson" });
   const lessons = el("div", { class: "grade-f", hidden: true }, el("label", { for: "grade-lesson" }, words.lesson), lesson);
@@ -80,7 +83,7 @@ function createForm(of) {
 
   const chosen = () => ({ points: pointsOf(fields), ...(known && known.lessons.length > 1 ? { lesson: lesson.value } : {}) });
 
-  /** Grading takes a while: nothing else is asked meanwhile. @param {string} says @param {() => Promise<void>} does */
+  /** Disable the buttons during a request, because grading can be slow. @param {string} says @param {() => Promise<void>} does */
   async function busy(says, does) {
     const buttons = [keep, update, ...files.map(({ button }) => button)];
     for (const button of buttons) button.disabled = true;
@@ -172,7 +175,7 @@ function createForm(of) {
   return { node, close, grade };
 }
 
-/** Opens the dialog with the grades. @param {string} of the class or the homework, as a path */
+/** Open the grades dialog. @param {string} of the API path of the class or homework */
 export async function openGrades(of) {
   await Promise.all([fetchSheet("class_move"), fetchSheet("class_grades")]);
   if (document.querySelector(".gradec")) return;

@@ -1,4 +1,4 @@
-// Students and goals: a row for each student, which changes in place while they work.
+// The table of students and goals. Rows are updated in place.
 
 /** @import { Ask, Dash, DashView, GoalMark, Student, Verdict } from "./view_types.js" */
 
@@ -6,13 +6,16 @@ import { el, icon, setProperty } from "../views/elements.js";
 import { dash as words } from "../words/en_class.js";
 import { openMemberMenu } from "./member_menu.js";
 
-/** With more columns than this their titles stand upright, and an answer is a mark. */
+/** With more columns than this, headings are vertical and answers are shown as marks. */
 const ROOMY = 8;
-/** How an answer is marked. "Not answered yet" looks different from "waiting for the run". @type {Record<Verdict, string>} */
+/**
+ * CSS classes by verdict. An unanswered question looks different from one that is waiting for its result.
+ * @type {Record<Verdict, string>}
+ */
 const MARKS = { right: "r", wrong: "w", locked: "n l", skipped: "n s", open: "n", away: "n m", late: "n m", silent: "n m" };
 const COUNTED = /** @type {Verdict[]} */ (["right", "wrong"]);
 
-/** @param {GoalMark|undefined} mark @param {boolean} fresh it was met just now, while the page is open */
+/** @param {GoalMark|undefined} mark @param {boolean} fresh the goal was met while the page was open */
 function goalCell(mark, fresh) {
   const state = mark?.state ?? "open";
   const says = el("span", { class: "vh" }, mark?.says || words.goal.open);
@@ -65,7 +68,7 @@ class Row {
     ]);
   }
 
-  /** Cells that say the same stay, and the focus in them. @param {HTMLElement[]} cells */
+  /** Replace only the cells that changed, to preserve focus. @param {HTMLElement[]} cells */
   #put(cells) {
     const there = [...this.node.children];
     if (there.length !== cells.length) return this.node.replaceChildren(...cells);
@@ -84,7 +87,7 @@ class Row {
   }
 }
 
-/** The two rows at the head: what each column is, and how the class does in it. @param {Dash} dash */
+/** Create the two header rows: column titles and class totals. @param {Dash} dash */
 function head({ goals, questions, students: shown, everybody: students = shown, steps }) {
   const title = (/** @type {string} */ says) => el("th", { scope: "col", class: "gh", title: says }, el("span", {}, says));
   const met = (/** @type {string} */ id) => students.filter((one) => one.goals[id]?.state === "met").length;

@@ -1,11 +1,11 @@
-// Asking the class something that is not in the lesson: the dialog.
+// The dialog for asking the class a custom question.
 
 import { fetchSheet } from "../page/load_stylesheet.js";
 import { el } from "../views/elements.js";
 import { inventing as words } from "../words/en_class.js";
 import { ask, ofClass, Refused } from "./ask.js";
 
-/** The answers that were typed, one a line. @param {string} text */
+/** Parse the answer options, one per line. @param {string} text */
 export const optionsIn = (text) => text.split("\n").map((line) => line.trim()).filter(Boolean);
 
 /** @param {string} id of the class */

@@ -1,4 +1,4 @@
-// Joining a class: by its code and a name, by a link with the code, or by a ticket on another device.
+// The join page: with a code and a name, a link that contains the code, or a ticket for another device.
 
 import { el } from "../views/elements.js";
 import { doors as words } from "../words/en_class.js";
@@ -8,7 +8,7 @@ import { createSure } from "./sure.js";
 import { createWho } from "./who.js";
 
 const LETTERS = 6;
-/** The list from which the name is chosen, if the class has one. @type {ReturnType<typeof createWho>|null} */
+/** The name picker, if the class has a class list. @type {ReturnType<typeof createWho>|null} */
 let who = null;
 
 /** @param {string[]} names */
@@ -20,7 +20,7 @@ function offerNames(names) {
   if (who) typed.before(who.node);
 }
 
-/** As it is shown: K7F-2QX. @param {string} typed */
+/** Normalize a typed code to the form K7F-2QX. @param {string} typed */
 function codeOf(typed) {
   const letters = typed.toUpperCase().replaceAll(/[^\p{L}\p{N}]/gu, "");
   return letters.length > 3 ? `${letters.slice(0, 3)}-${letters.slice(3)}` : letters;
@@ -29,7 +29,7 @@ function codeOf(typed) {
 /** @param {string} id */
 const enter = (id) => location.assign(labOf(id));
 
-/** What the class of a code is, while its code is being typed; who is in it already goes back. */
+/** Look up the typed code and show its class. Existing members get a link back to it. */
 async function look() {
   const code = codeOf(input("code").value);
   const says = byId("code-says");
@@ -55,7 +55,7 @@ async function join() {
   enter((await ask("POST", "/classes/join", { code, name, ...(who?.picked() ? { picked: true } : {}) })).class);
 }
 
-/** A member who comes back on another device. @param {string} ticket such as ID.TICKET */
+/** Rejoin a class on another device. @param {string} ticket such as ID.TICKET */
 async function comeBack(ticket) {
   const [id, secret] = [ticket.slice(0, ticket.indexOf(".")), ticket.slice(ticket.indexOf(".") + 1)];
   try {
@@ -70,7 +70,7 @@ async function comeBack(ticket) {
 function begin() {
   const given = decodeURIComponent(location.hash.slice(1));
   if (given.startsWith("ticket=")) {
-    // a ticket is good for once, and is not to be read over a shoulder
+    // Remove the single-use ticket from the address bar, where others could read it.
     history.replaceState(null, "", location.pathname);
     return void comeBack(given.slice("ticket=".length));
   }

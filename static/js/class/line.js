@@ -1,4 +1,4 @@
-// The line to a class: frames come in until it is over, and what the presenter looks at goes out.
+// The WebSocket of a class. It receives class frames and sends the presenter's view.
 
 /** @import { ClassFrame, Looked } from "./frames.js" */
 
@@ -7,7 +7,7 @@ import { setClock } from "./clock.js";
 
 const PROTOCOL = "orbital-raft.v1";
 const RETRY_S = [1, 2, 4, 8, 15];
-/** Close codes after which a new try is pointless: one is no member, or there is no such class any more. */
+/** Close codes that are not retried: the user is not a member, or the class no longer exists. */
 const FINAL = new Set([1008, 4401, 4404, 4410]);
 const KNOWN = new Set(["class", "changes", "view", "call", "over"]);
 
@@ -43,7 +43,7 @@ export class ClassLine {
   /** @param {string} text */
   #receive(text) {
     const frame = /** @type {ClassFrame} */ (JSON.parse(text));
-    // the close that follows says whether it is over; a view that came too late does not matter
+    // Fatal errors are followed by a close, and a rejected view update can be ignored.
     if (/** @type {{type: string}} */ (frame).type === "error") return;
     if (!KNOWN.has(frame.type)) throw new TypeError(`a frame of unknown type: ${text.slice(0, 80)}`);
     if (frame.type === "class") {
@@ -51,7 +51,7 @@ export class ClassLine {
       setClock(frame.now_ms);
       this.heard.line("open", 0);
     }
-    // a server that is restarted is there again in a moment
+    // Reconnect if the server is only restarting.
     if (frame.type === "over") this.#isOver = frame.code !== "stopping";
     this.heard.frame(frame);
   }

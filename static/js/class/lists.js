@@ -1,4 +1,4 @@
-// Class lists that there are already: one that was pasted once is there for the next class, and for homework.
+// Offers saved class lists for reuse in new classes and homework.
 
 import { el } from "../views/elements.js";
 import { doors as words } from "../words/en_class.js";
@@ -7,7 +7,7 @@ import { byId, input } from "./form.js";
 
 /** @typedef {{title: string, students: number, text: string}} Known */
 
-/** Offers them to who has shown the instructor key. */
+/** Fill the picker with the saved lists. Requires the instructor key. */
 export async function offerLists() {
   const known = /** @type {Known[]} */ (await ask("GET", "/lists").catch(() => []));
   const picker = byId("lists");

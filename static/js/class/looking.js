@@ -1,4 +1,4 @@
-// What the presenter looks at: sending it to the class, and showing it to students who follow.
+// Encodes the presenter's view for the class, and applies it for students who follow.
 
 /** @import { Looked } from "./frames.js" */
 /** @import { Lab } from "../lab.js" */
@@ -13,7 +13,7 @@ export function nameOf(selection) {
   return selection.kind === "event" ? `event:${selection.position}` : `${selection.kind}:${selection.id}`;
 }
 
-/** @param {string|null} name @returns {Selection|null} null for none, and for what this page does not know */
+/** @param {string|null} name @returns {Selection|null} null for no selection or an unknown kind */
 export function selectionOf(name) {
   const [, kind, id] = /^(server|link|message|entry|event):(.+)$/.exec(name ?? "") ?? [];
   if (kind === "server" || kind === "link" || kind === "message") return { kind, id };
@@ -28,7 +28,7 @@ export function lookedAt({ branch, position, live, selection, tab, view, reading
 }
 
 /**
- * Shows what somebody else looks at, and changes only what differs.
+ * Apply another member's view, changing only what differs.
  * @param {Lab} lab
  * @param {Lab["send"]} send
  * @param {Looked} looked
@@ -37,7 +37,7 @@ export function showLooked(lab, send, looked) {
   const { desk, playhead, store } = lab;
   if (!store.branches.some(({ id }) => id === looked.branch)) return;
   if (looked.branch !== playhead.branch) playhead.switchTo(looked.branch);
-  // at the live edge the picture may still be on its way there
+  // While live, the playhead may still be catching up with the edge.
   const at = playhead.live ? playhead.edge.position : playhead.target;
   if (looked.position === null ? !playhead.live : at !== looked.position) {
     send(looked.position === null ? { type: "live" } : { type: "seek", position: looked.position });

@@ -1,4 +1,4 @@
-// The dashboard of a class: what the presenter sees of everybody, as it is now.
+// Entry point of the class dashboard.
 
 /** @import { ClassDocument } from "./frames.js" */
 /** @import { Dash, DashView, Wish } from "./view_types.js" */
@@ -24,20 +24,20 @@ import { createTools } from "./tools.js";
 
 const MEMBERS_GONE = new Set([4401, 4404]);
 const SAY_MS = 1500;
-/** After a picture the page rests this many times as long as it took, but no longer than a second. */
+/** After a draw, wait this many times its duration before the next one, up to a limit. */
 const REST = 4;
 const LONGEST_WAIT_MS = 800;
 
 const page = /** @type {HTMLElement} */ (document.getElementById("class"));
 const id = decodeURIComponent(location.hash.slice(1));
 
-/** In the place of the dashboard: why there is none, and where to go. @param {string} title @param {string} says @param {...[string, string]} ways */
+/** Replace the dashboard with an error message and links. @param {string} title @param {string} says @param {...[string, string]} ways */
 function showNothing(title, says, ...ways) {
   const links = ways.map(([href, text], i) => el("a", { class: i === 0 ? "btn primary" : "btn", href }, text));
   page.replaceChildren(el("div", { class: "oops" }, el("h1", {}, title), el("p", { class: "oops-t" }, says), el("p", { class: "hero-a" }, ...links)));
 }
 
-/** Tells a screen reader what has happened, and some of it at once. */
+/** Announce a message to screen readers. Messages that arrive close together are batched. */
 const say = (() => {
   const node = /** @type {HTMLElement} */ (document.getElementById("polite"));
   /** @type {string[]} */
@@ -53,7 +53,7 @@ const say = (() => {
   };
 })();
 
-/** The code of the class, which opens large, and how many came with it. */
+/** Create the button that shows the join code and the number of members. */
 function createCode() {
   const place = document.getElementById("session");
   /** @type {Dash|null} */
@@ -121,7 +121,7 @@ async function carryOut(wish) {
 
 const trouble = el("div", { class: "trouble", role: "alert" });
 
-/** A scenario that the class did before, in the place of the one of now. @type {Pick<ClassDocument, "lesson"|"rows"|"splits">|null} */
+/** The earlier scenario that is shown instead of the current one, if any. @type {Pick<ClassDocument, "lesson"|"rows"|"splits">|null} */
 let earlier = null;
 
 /** @param {number|null} round */
@@ -182,13 +182,13 @@ function drawNow() {
   const dash = dashOf(known, lineState, location.origin + at(""));
   document.title = `${dash.group || dash.title} | Orbital Raft`;
   for (const view of views) view.update(dash);
-  // with the layout that it takes
+  // Force layout, so that the measured time includes it.
   void page.offsetHeight;
   drawn_ms = performance.now();
   took_ms = drawn_ms - began_ms;
 }
 
-/** Drawn once for all that came since; a class of hundreds leaves the page most of its time. */
+/** Schedule one draw for all pending changes. Throttling keeps the page responsive in a class of hundreds. */
 function draw() {
   if (asked) return;
   asked = true;
@@ -209,7 +209,7 @@ function tellMove(before, now) {
   if (before && before.me.room.room !== now.me.room.room) say(moving.moved(doingOf(now.lesson)));
 }
 
-/** A presenter who opened the class on another device has the instructor key, and so is its owner here as well. */
+/** Fetch the class. A non-member who has the instructor key becomes an owner, so presenters can switch devices. */
 async function enter() {
   try {
     return await ask("GET", ofClass(id));

@@ -1,4 +1,4 @@
-// What the presenter can do for one student.
+// The presenter's menu of actions for one student.
 
 /** @import { Ask, Dash, Student } from "./view_types.js" */
 
@@ -23,7 +23,10 @@ export function openMemberMenu(button, student, dash, ask) {
     };
     return el("li", { role: "menuitem", tabindex: -1, on: { click: press } }, icon(sign), el("span", {}, says));
   };
-  /** What cannot be taken back takes two presses. @param {string} sign @param {string} says @param {string} sure @param {() => void} does */
+  /**
+   * Create an item that needs a second click, for irreversible actions.
+   * @param {string} sign @param {string} says @param {string} sure @param {() => void} does
+   */
   const surely = (sign, says, sure, does) => {
     const node = item(sign, says, () => {
       const label = /** @type {Element} */ (node.lastElementChild);
@@ -49,6 +52,6 @@ export function openMemberMenu(button, student, dash, ask) {
     ),
   );
   popup.open();
-  // made again each time, because the student may have changed
+  // The menu is rebuilt each time, because the student's state may have changed.
   button.addEventListener("focus", () => popup.node.remove(), { once: true });
 }

@@ -1,4 +1,4 @@
-// Taking the class to another scenario: which one, and what becomes of everybody's work.
+// The dialog for moving a class to another scenario.
 
 /** @import { ClassDocument } from "./frames.js" */
 /** @import { Offered } from "./places.js" */
@@ -10,7 +10,7 @@ import { ask, ofClass, Refused } from "./ask.js";
 import { doingOf } from "./dash_model.js";
 import { nextOf, offerOf, placeOf, valueOf } from "./places.js";
 
-/** What happens to everybody and to what they did, as it is now. @param {ClassDocument} known */
+/** Describe how a move would affect the members and their work. @param {ClassDocument} known */
 function consequences({ head, splits }) {
   const isUndecided = splits.some(({ answered, bars }) => answered > 0 && bars.every(({ right }) => right === null));
   return [
@@ -64,10 +64,10 @@ function createForm(known, lessons) {
 }
 
 /**
- * Opens the dialog. Every page of the class hears from the server that the class has moved.
+ * Open the dialog. The server notifies all members of the move.
  * @param {string} id of the class
  * @param {ClassDocument} known
- * @throws {Refused} when there is no catalogue to pick from
+ * @throws {Refused} if the catalogue cannot be loaded
  */
 export async function openMove(id, known) {
   const [all] = await Promise.all([ask("GET", "/lessons"), fetchSheet("class_move")]);
@@ -77,7 +77,7 @@ export async function openMove(id, known) {
   const dialog = el("dialog", { class: "movec", "aria-labelledby": "move-h" }, node);
   stay.addEventListener("click", () => dialog.close());
   dialog.addEventListener("close", () => dialog.remove());
-  // the keys of the lab are not meant here
+  // Keep the lab's shortcuts from firing.
   dialog.addEventListener("keydown", (event) => event.stopPropagation());
   node.addEventListener("submit", async (event) => {
     event.preventDefault();

@@ -1,4 +1,4 @@
-// The presenter's notes for the step that is on show. They stand on the dashboard alone, never on the wall.
+// The presenter's notes for the current step. They appear only on the dashboard, never on the projector.
 
 /** @import { DashView } from "./view_types.js" */
 
@@ -17,7 +17,7 @@ export function createNotes(root) {
       if (html === drawn) return;
       drawn = html;
       head.textContent = words.notes(reading);
-      // rendered by the server from the lesson's Markdown, raw HTML off
+      // The server renders this from the lesson's Markdown with raw HTML disabled.
       text.innerHTML = html;
     },
   };

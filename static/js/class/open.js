@@ -1,4 +1,4 @@
-// Opening a class: what is taught, to whom, by whom; and the classes and the homework that there are already.
+// The page for creating a class. It also lists existing classes and homework.
 
 import { at } from "../page/base.js";
 import { el } from "../views/elements.js";
@@ -12,10 +12,10 @@ import { offerLists } from "./lists.js";
 
 /** @typedef {{homework: string, title: string, students: number, handed_in: number}} Homework */
 
-/** Whether this browser has shown the instructor key. */
+/** Whether this browser has authenticated with the instructor key. */
 let known = false;
 
-/** After the key was shown once, the page does not ask again, and lists the classes. */
+/** If the browser is authenticated, hide the key field and list the classes and homework. */
 async function recognise() {
   known = (await ask("GET", "/instructor").catch(() => ({}))).known === true;
   const field = input("key").closest(".field");
@@ -31,7 +31,7 @@ async function recognise() {
   const homework = /** @type {Homework[]} */ (await ask("GET", "/homework").catch(() => []));
   node.hidden = newest.length + homework.length === 0;
   node.replaceChildren(...(newest.length > 0 ? [el("h2", {}, words.mine), open] : []));
-  // their grades and traces can be saved still
+  // Ended classes are listed because their grades and traces can still be downloaded.
   if (over.children.length > 0) node.append(el("details", {}, el("summary", {}, words.over(over.children.length)), over));
   if (homework.length > 0) node.append(el("h2", {}, setting.mine), el("ul", {}, ...homework.map(set)));
 }
@@ -41,7 +41,7 @@ function set({ homework, title, students, handed_in }) {
   return el("li", {}, el("a", { href: at(`/homework/results#${homework}`) }, title), el("span", { class: "faint" }, setting.handedIn(handed_in, students)));
 }
 
-/** Shows what there is to who knows the key, in whatever browser. */
+/** Authenticate with the instructor key and list the classes. */
 async function show() {
   const key = input("show-key").value.trim();
   if (!key) throw new Amiss("show-key", words.noKey);

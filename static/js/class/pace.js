@@ -1,4 +1,4 @@
-// Where the class is: one pile of initials for each step, the presenter's own marked.
+// The class's progress: a pile of initials for each lesson step, with the presenter's step marked.
 
 /** @import { Dash, DashView, Student } from "./view_types.js" */
 
@@ -7,11 +7,11 @@ import { el } from "../views/elements.js";
 import { dash as words } from "../words/en_class.js";
 import { initials } from "./names.js";
 
-/** The size of a pile, and of one in it with the gap beside it. */
+/** The height of a pile, and the size of one item including its gap, in pixels. */
 const HEIGHT = 118;
 const [WIDE, NARROW] = [29, 23];
 
-/** How many fit above a step. @param {number} width of all of them @param {number} steps */
+/** Return how many initials fit in one pile. @param {number} width of all of them @param {number} steps */
 function fitting(width, steps) {
   const each = onPhone() ? NARROW : WIDE;
   const across = Math.max(1, Math.floor((width / steps - 8 + 3) / each));
@@ -26,7 +26,7 @@ function mark(student) {
 
 /** @param {number} at @param {Student[]} here @param {boolean} you @param {number} most */
 function column(at, here, you, most) {
-  // students who need help are always shown, however many there are
+  // Students who need help come first, so that they stay visible in a full pile.
   const first = [...here].sort((a, b) => Number(b.needs.length > 0) - Number(a.needs.length > 0));
   const shown = here.length > most ? first.slice(0, Math.max(1, most - 2)) : here;
   const rest = here.length - shown.length;

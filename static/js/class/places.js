@@ -1,4 +1,4 @@
-// What a class can continue with: the scenarios of the catalogue, in its order. Pure.
+// The scenarios that a class can move to, in catalogue order. Pure functions.
 
 /** @typedef {{id: string, title: string, summary: string, minutes: number, goals: number, questions: number}} Offer */
 /** @typedef {{id: string, title: string, broken: string[]|null, scenarios: Offer[]}} Offered a lesson of the catalogue */
@@ -7,7 +7,7 @@
 /** @param {Place} place */
 export const valueOf = ({ lesson, scenario }) => `${lesson}/${scenario}`;
 
-/** What is asked of the server; the empty value is the sandbox. @param {string} value @returns {Place|{}} */
+/** Convert an option value to a request body. The empty value means the sandbox. @param {string} value @returns {Place|{}} */
 export function placeOf(value) {
   const [lesson, scenario] = value.split("/");
   return lesson ? { lesson, scenario } : {};
@@ -17,10 +17,10 @@ export function placeOf(value) {
 const places = (lessons) => lessons.flatMap(({ id, scenarios }) => scenarios.map((scenario) => ({ lesson: id, scenario: scenario.id })));
 
 /**
- * The scenario after this one, in the same lesson or the next; after the last, and from the sandbox, the first of all.
+ * Return the next scenario in the catalogue. After the last one or the sandbox, return the first.
  * @param {Offered[]} lessons
  * @param {{lesson: string|null, scenario: string|null}} here
- * @returns {Place|null} null: nothing is offered
+ * @returns {Place|null} null if the catalogue is empty
  */
 export function nextOf(lessons, here) {
   const all = places(lessons);
@@ -28,7 +28,10 @@ export function nextOf(lessons, here) {
   return all[(at + 1) % all.length] ?? null;
 }
 
-/** With the title of its lesson. @param {Offered[]} lessons @param {string} value @returns {Offer & {lesson: string}|null} */
+/**
+ * Return the scenario for an option value, with its lesson's title.
+ * @param {Offered[]} lessons @param {string} value @returns {Offer & {lesson: string}|null}
+ */
 export function offerOf(lessons, value) {
   for (const { id, title, scenarios } of lessons) {
     const found = scenarios.find((scenario) => valueOf({ lesson: id, scenario: scenario.id }) === value);

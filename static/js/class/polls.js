@@ -1,4 +1,4 @@
-// What the class predicts: the answers to one question as bars, and the button that shows them to everybody.
+// A bar chart of the class's answers to a question, and the button that reveals it to the students.
 
 /** @import { Ask, Bar, Dash, DashView, Poll } from "./view_types.js" */
 
@@ -36,7 +36,7 @@ export function createPolls(root, ask) {
   });
   const invent = el("button", { class: "btn", type: "button", title: words.inventSays, "aria-haspopup": "dialog", on: { click: () => ask({ type: "invent" }) } }, words.invent);
   root.append(el("h2", {}, head, answered), prompt, bars, missed, vote.node, el("div", { class: "dist-f" }, reveal, invent, hide, picker));
-  /** The one that somebody picked; null: the newest. @type {string|null} */
+  /** The ID of the selected question, or null for the newest. @type {string|null} */
   let picked = null;
   /** @type {Dash|null} */
   let last = null;
@@ -62,7 +62,7 @@ export function createPolls(root, ask) {
     reveal.hidden = poll === null || (last?.over ?? false);
     reveal.classList.toggle("primary", !poll?.revealed);
     reveal.textContent = poll?.revealed ? words.unreveal : words.reveal;
-    // the answers of others must not be a hint
+    // Revealing the results of an open vote would influence the remaining answers.
     reveal.disabled = !poll?.closed && !poll?.revealed;
     reveal.title = reveal.disabled ? words.revealSays : "";
     missed.textContent = poll?.missed ?? "";

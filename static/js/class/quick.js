@@ -1,4 +1,4 @@
-// A question that the presenter has made up: it lies over the lab until it is answered, or the vote is closed.
+// A custom question from the presenter, shown over the lab until its vote closes.
 
 /** @import { ClassDocument, Split } from "./frames.js" */
 
@@ -17,11 +17,11 @@ export function createQuick(answer, close) {
   document.body.append(node);
   let asked = "";
   let drawn = "";
-  /** The result that the user has closed. */
+  /** The question whose results the user has dismissed. */
   let away = "";
   const vote = createVote((seconds) => close(asked, seconds));
 
-  /** How the class answered, once that is revealed. @param {Split} split */
+  /** Render the revealed results. @param {Split} split */
   const result = ({ question, prompt, bars, answered }) => {
     const put = el("button", { class: "btn sm", type: "button", on: { click: () => {
       away = question;

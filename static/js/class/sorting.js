@@ -1,4 +1,4 @@
-// Which students the dashboard shows, and in which order. Pure.
+// Filtering and sorting of students on the dashboard. Pure functions.
 
 /** @import { Dash, Student } from "./view_types.js" */
 
@@ -6,7 +6,7 @@
 /** @typedef {"first"|"last"|"help"|"few"|"many"} Order */
 
 const NAMES = new Intl.Collator(undefined, { numeric: true });
-/** An answer that was given, whatever became of it. */
+/** Verdicts that mean the student has responded. */
 const GIVEN = new Set(["right", "wrong", "locked", "skipped"]);
 
 /** @param {string} name */
@@ -18,7 +18,7 @@ const lastFirst = (name) => {
 /** @param {Student} student */
 const met = ({ goals }) => Object.values(goals).filter(({ state }) => state === "met").length;
 
-/** Whether a student has not answered the newest question. @param {Student} student @param {Dash} dash */
+/** Return whether a student has not answered the newest question. @param {Student} student @param {Dash} dash */
 function hasNotAnswered({ answers }, { polls }) {
   const newest = polls.at(-1);
   return newest !== undefined && !GIVEN.has(answers[newest.id] ?? "");
@@ -42,14 +42,14 @@ const ORDERS = {
   many: (a, b) => met(b) - met(a),
 };
 
-/** How many students each filter shows. @param {Dash} dash @returns {Record<Filter, number>} */
+/** Count the students that match each filter. @param {Dash} dash @returns {Record<Filter, number>} */
 export function counts(dash) {
   const entries = Object.entries(FILTERS).map(([name, fits]) => [name, dash.students.filter((student) => fits(student, dash)).length]);
   return /** @type {Record<Filter, number>} */ (Object.fromEntries(entries));
 }
 
 /**
- * The students that are wanted; those who are equal stand by their first names, as they came.
+ * Filter and sort the students. Ties keep their original order, by first name.
  * @param {Dash} dash
  * @param {{text: string, filter: Filter, order: Order}} wanted
  * @returns {Student[]}

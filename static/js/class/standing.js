@@ -1,4 +1,4 @@
-// The user's status in a class, in one line under the top bar, with what can be done about it. Pure.
+// Computes the text and buttons of the class status bar. Pure functions.
 
 /** @import { ClassDocument } from "./frames.js" */
 
@@ -8,18 +8,21 @@ import { doingOf, presents } from "./dash_model.js";
 /** @typedef {{key: string, title: string, text: string, button?: {says: string, does: () => void}, more?: {says: string, does: () => void, on: boolean}}} Standing */
 
 /**
- * What can be done from the line.
+ * The actions that the status bar can offer.
  * @typedef {object} Ways
  * @property {() => void} explore
  * @property {() => void} back
  * @property {() => void} giveBack
- * @property {() => void} hand raises it, or lowers it
+ * @property {() => void} hand raise or lower the user's hand
  * @property {() => void} take
  * @property {() => void} thaw
  * @property {() => void} dashboard
  */
 
-/** The presenter's: nothing is said while all is as usual. @param {ClassDocument} known @param {Ways} ways @returns {Standing|null} */
+/**
+ * Return the presenter's status, or null unless the class is frozen or a student has control.
+ * @param {ClassDocument} known @param {Ways} ways @returns {Standing|null}
+ */
 function presenting({ head }, ways) {
   if (head.frozen) return { key: "frozen", title: words.youFroze, text: words.frozenSays, button: { says: words.thaw, does: ways.thaw } };
   if (head.control === null) return null;
@@ -29,8 +32,8 @@ function presenting({ head }, ways) {
 
 /**
  * @param {ClassDocument} known
- * @param {"class"|"alone"|"earlier"} place in the presenter's room, in a private one, in one of what the class did before
- * @param {string} over why the class is over for this one
+ * @param {"class"|"alone"|"earlier"} place the presenter's room, a private room, or the room of an earlier scenario
+ * @param {string} over the reason why the user is no longer in the class, or ""
  * @param {Ways} ways
  * @returns {Standing|null}
  */

@@ -1,9 +1,9 @@
-// The class as received so far: first all of it, then the changes. Pure.
+// Applies class frames to the class document: a full document first, then changes. Pure functions.
 
 /** @import { ClassDocument, ClassFrame } from "./frames.js" */
 
 /**
- * What is known by its id in place of what was, and what is new behind it.
+ * Replace items that have the same key, and append new ones.
  * @template Item
  * @param {Item[]} known
  * @param {Item[]|null} changed

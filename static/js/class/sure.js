@@ -1,10 +1,10 @@
-// A button for what cannot be taken back: it takes two clicks.
+// A button that needs a second click, for irreversible actions.
 
 import { el, setText } from "../views/elements.js";
 
 /**
  * @param {string} says
- * @param {string} sure what it says before the second click
+ * @param {string} sure the label that asks for confirmation
  * @param {() => void} does
  */
 export function createSure(says, sure, does) {

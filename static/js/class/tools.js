@@ -1,4 +1,4 @@
-// Above the table of students: searching, filtering, sorting, and choosing the scenario.
+// The toolbar above the table of students: search, filters, sorting and the scenario picker.
 
 /** @import { Dash, DashView } from "./view_types.js" */
 /** @import { Filter, Order } from "./sorting.js" */
@@ -7,13 +7,13 @@ import { el, setText } from "../views/elements.js";
 import { tools as words } from "../words/en_class.js";
 import { chosen, counts } from "./sorting.js";
 
-/** A class that fits on the screen needs no filters. */
+/** Filters are hidden for classes smaller than this. */
 const FEW = 8;
 
 /**
  * @param {HTMLElement} root
  * @param {() => void} changed
- * @param {(round: number|null) => void} look at a scenario that the class did before; null: the one of now
+ * @param {(round: number|null) => void} look show an earlier scenario, or the current one for null
  * @returns {DashView & {apply: (dash: Dash) => Dash}}
  */
 export function createTools(root, changed, look) {
@@ -52,7 +52,7 @@ export function createTools(root, changed, look) {
       for (const { name, button } of filters) {
         setText(button, words.filters[name](number[name]));
         button.setAttribute("aria-pressed", String(name === filter));
-        // a filter that fits nobody is hidden, unless it is in use
+        // Hide a filter that matches no students, unless it is active.
         button.hidden = name !== filter && (number[name] === 0 || !many) && !(name === "hands" && number.hands > 0) && name !== "all";
       }
       group.hidden = !many && number.hands === 0;

@@ -1,4 +1,4 @@
-// An open vote: how many have answered, how long it is open, and for the presenter the way to close it.
+// An open vote: the number of answers, the countdown, and the presenter's buttons for closing it.
 
 import { el, setHidden, setText } from "../views/elements.js";
 import { dash as words } from "../words/en_class.js";
@@ -9,7 +9,7 @@ const COUNTDOWN_S = 60;
 
 /** @typedef {{answered: number, of: number, until_ms: number|null, teaches: boolean}} Open */
 
-/** @param {(seconds: number|null) => void} close at once (0), in so many seconds, or not by itself (null) */
+/** @param {(seconds: number|null) => void} close close the vote now (0) or after a delay, or cancel the countdown (null) */
 export function createVote(close) {
   const counted = el("span", { class: "num" });
   const left = createCountdown();

@@ -1,4 +1,4 @@
-// Saying who one is: with a class list the name is chosen from it, else it is typed.
+// The identity field: a picker if there is a class list, or else a text field.
 
 import { el } from "../views/elements.js";
 
@@ -6,14 +6,14 @@ import { el } from "../views/elements.js";
  * @typedef {object} Asked
  * @property {string} label
  * @property {string} says
- * @property {string[]} names of the class list that are still free; none: the name is typed
+ * @property {string[]} names the unclaimed names on the class list; empty for a text field
  * @property {string} pick
  * @property {string} notThere
  * @property {{type?: string, autocomplete?: string, maxlength?: number}} [field]
  */
 
 /**
- * A field with the id `who`. `picked` tells whether the name is one of the list.
+ * Create a field with the ID `who`. `picked` returns whether the name was chosen from the list.
  * @param {Asked} asked
  */
 export function createWho({ label, says, names, pick, notThere, field = {} }) {
@@ -26,7 +26,7 @@ export function createWho({ label, says, names, pick, notThere, field = {} }) {
   }
   const options = [...names].sort(new Intl.Collator(undefined, { numeric: true }).compare).map((name) => el("option", { value: name }, name));
   const list = el("select", { class: "input", id: "who", "aria-describedby": "who-says" }, el("option", { value: "" }, pick), ...options, el("option", { value: "\n" }, notThere));
-  // what is typed stands beside the list, under a name of its own
+  // The text field for unlisted names needs its own ID, because the picker uses `who`.
   input.id = "who-else";
   input.hidden = true;
   input.setAttribute("aria-label", label);

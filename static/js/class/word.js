@@ -1,4 +1,4 @@
-// What a page is to say when it is there again: the class has taken it elsewhere, and a page that goes away says nothing.
+// A flash message: a notice that is saved before a navigation and shown by the next page.
 
 const KEY = "orbital-raft.word";
 
@@ -7,11 +7,11 @@ export function keepWord(says) {
   try {
     sessionStorage.setItem(KEY, says);
   } catch {
-    // a browser that keeps nothing goes along in silence
+    // Without storage, the message is not shown.
   }
 }
 
-/** @returns {string|null} the saved text, once */
+/** Return the saved message and delete it. @returns {string|null} */
 export function takeWord() {
   try {
     const says = sessionStorage.getItem(KEY);

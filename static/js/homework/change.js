@@ -1,4 +1,4 @@
-// Changing homework that was set: the dialog.
+// The dialog for editing homework.
 
 /** @import { Results } from "./documents.js" */
 

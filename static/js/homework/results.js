@@ -1,4 +1,4 @@
-// One homework as the instructor sees it: the link, who has handed in, and the grades.
+// The instructor's page for an assignment: its link, submissions and grades.
 
 /** @import { Results, Row } from "./documents.js" */
 
@@ -25,7 +25,7 @@ const say = (/** @type {string} */ says) => setText(byId("polite"), says);
 /** @param {"GET"|"POST"|"PATCH"|"DELETE"} method @param {string} more @param {Record<string, unknown>} [body] */
 const ask = (method, more, body) => askServer(method, path + more, body, taking.trouble);
 
-/** Shows at the top why the server refuses something. @param {() => Promise<void>} does */
+/** Run a function and show an error at the top of the page if the server rejects its request. @param {() => Promise<void>} does */
 async function tried(does) {
   try {
     await does();
@@ -92,7 +92,7 @@ function rowOf(row, { scenarios, listed, in_course }) {
   );
 }
 
-/** What the gradebook of the course has, or why it does not have it. @param {Row} row */
+/** Create the cell that shows a score and whether the platform's gradebook has received it. @param {Row} row */
 function gradebookCell({ score }) {
   if (!score) return el("td", {});
   const points = words.points(score.given, score.possible);
@@ -103,7 +103,7 @@ function gradebookCell({ score }) {
 const find = el("input", { class: "input find", type: "search", placeholder: words.find, "aria-label": words.find });
 const place = el("div");
 
-/** Names first that come first; who has nothing to do with what is looked for is not there. @param {Results} known */
+/** Draw the students that match the search, sorted by name. @param {Results} known */
 function drawTable(known) {
   const wanted = find.value.trim().toLocaleLowerCase();
   const order = new Intl.Collator(undefined, { numeric: true });
@@ -156,7 +156,7 @@ let drawn = "";
 async function look() {
   const known = /** @type {Results} */ (await ask("GET", "/results"));
   const now = JSON.stringify(known);
-  // the menu or button that the user is about to press must stay
+  // Do not redraw while a menu is open, because that would remove it.
   if (now !== drawn && !document.querySelector(".menu:not([hidden])")) {
     drawn = now;
     draw(known);

@@ -1,4 +1,4 @@
-// Setting homework: what, until when, and how students say who they are.
+// The page for creating homework: scenarios, due date, and how students identify themselves.
 
 import { at } from "../page/base.js";
 import { ask } from "../class/ask.js";
@@ -7,7 +7,7 @@ import { offerLists } from "../class/lists.js";
 import { setting as words } from "../words/en_homework.js";
 import { dateIn, inAWeek, typedDate } from "./dates.js";
 
-/** Whether this browser has shown the instructor key. */
+/** Whether this browser has authenticated with the instructor key. */
 let known = false;
 
 async function recognise() {

@@ -1,4 +1,4 @@
-// Homework as a student has it: saying who one is, the scenarios, and handing in.
+// The student's page for an assignment: identification, the scenarios, and submission.
 
 /** @import { Own, Task } from "./documents.js" */
 
@@ -21,7 +21,7 @@ const ask = (method, path, body) => askServer(method, `/homework${path}`, body, 
 /** @param {string} title @param {string} says */
 const showNothing = (title, says) => page.replaceChildren(el("div", { class: "oops" }, el("h1", {}, title), el("p", { class: "oops-t" }, says)));
 
-/** What everybody sees of it first. @param {Task} task */
+/** Create the page header and set the document title. @param {Task} task */
 function head({ title, lesson, due, open, late_per_day }) {
   const facts = [due === null ? words.noDate : words.due(shownDate(due)), late_per_day > 0 && due !== null ? words.late(late_per_day) : ""];
   document.title = `${title} | Orbital Raft`;
@@ -33,13 +33,13 @@ function askWho(task, code) {
   const who = createWho({ label: words.asks[task.asks], says: words.asksSays[task.asks], names: task.names, pick: words.pick, notThere: words.notThere, field: FIELD[task.asks] });
   const trouble = el("div", { class: "trouble", role: "alert" });
   const form = el("form", { class: "cl-form", id: "begin", novalidate: true }, head(task), who.node, trouble, el("button", { class: "btn primary big", type: "submit" }, words.begin));
-  /** The student is not on the list, was asked about it, and confirms. */
+  /** The unlisted identity that the student was warned about. Submitting it again confirms it. */
   let sure = "";
   page.replaceChildren(form);
   listenToForm(form, words.beginning, { not_listed: "who", identity_taken: "who", bad_name: "who" }, async () => {
     const identity = who.value();
     if (!identity) throw new Amiss("who", words.noIdentity);
-    // who chose none of the names knows that they are not on the list
+    // A student who declined all names in the picker needs no warning.
     const isSure = identity === sure || (task.names.length > 0 && !who.picked());
     try {
       showOwn(await ask("POST", "/begin", { code, identity, sure: isSure }));
@@ -119,7 +119,7 @@ function otherWays({ homework, open }) {
 
 /** @param {Own} own */
 function showOwn(own) {
-  // a reload comes back here, and the link can be passed on
+  // Put the public code in the URL, so that the page can be reloaded and its link shared.
   history.replaceState(null, "", `#${own.code}`);
   page.replaceChildren(head(own), el("p", { class: "hw-you" }, words.you(own.you)), scenarios(own), handingIn(own), ...otherWays(own));
 }
@@ -129,7 +129,7 @@ async function start() {
   if (!given) return showNothing(words.noLink, words.noLinkSays);
   try {
     if (given.startsWith(BACK)) {
-      // a personal link is not to be read over a shoulder
+      // Remove the personal link from the address bar, where others could read it.
       history.replaceState(null, "", location.pathname);
       const [id, ...token] = given.slice(BACK.length).split(".");
       return showOwn(await ask("POST", `/${id}/back`, { token: token.join(".") }));
@@ -144,6 +144,6 @@ async function start() {
 }
 
 addEventListener("hashchange", () => void start());
-// after returning from the lab, students see how far they are
+// Refresh the progress when the student returns from the lab.
 addEventListener("pageshow", ({ persisted }) => void (persisted && start()));
 await start();

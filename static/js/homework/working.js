@@ -1,4 +1,4 @@
-// Homework in the lab: whose work it is, that it is saved, and the way to hand it in.
+// The lab during homework: a status bar with the due date, the save status and the submit button.
 
 /** @import { Own } from "./documents.js" */
 /** @import { Lab, Listeners } from "../lab.js" */
@@ -34,7 +34,7 @@ export class Working {
     this.seat = seat;
   }
 
-  /** The room's frames come as they are. @param {Listeners} listeners */
+  /** Return the listeners unchanged, because homework does not intercept frames. @param {Listeners} listeners */
   between(listeners) {
     return listeners;
   }
@@ -47,7 +47,7 @@ export class Working {
     this.#tell();
   }
 
-  /** Another run of the same scenario; the one there is stays, and its answers count first. */
+  /** Start another run of the scenario. The current run is kept, and its answers take precedence. */
   beginAnew = async () => {
     await tellingRefusals(this.#lab, async () => {
       await ask("POST", `/${this.own.homework}/room`, { scenario: this.scenario, anew: true });
@@ -65,7 +65,7 @@ export class Working {
     return scenarios[1 + scenarios.findIndex(({ id }) => id === this.scenario)];
   }
 
-  /** The way on; after the last scenario, to all of them. */
+  /** Return the URL of the next scenario, or of the overview after the last one. */
   #onward() {
     return this.#next ? at(`/lab?${new URLSearchParams({ homework: this.own.homework, scenario: this.#next.id })}`) : this.#overview();
   }
@@ -88,9 +88,9 @@ export class Working {
 
 /**
  * @param {string} id of the homework
- * @param {URLSearchParams} fields of the address
+ * @param {URLSearchParams} fields the URL's query parameters
  * @returns {Promise<Working>}
- * @throws {NoRoom} when no student of this homework uses this browser
+ * @throws {NoRoom} if this browser is not enrolled in the homework
  */
 export async function workAt(id, fields) {
   await fetchSheet("class_lab");

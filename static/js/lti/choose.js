@@ -1,4 +1,4 @@
-// The catalogue inside a platform: a date in the browser's time zone, which a class does not have.
+// The catalogue inside a learning platform. Converts the due date from the browser's time zone, and hides it for classes.
 
 import { byId, input } from "../class/form.js";
 import { dateIn } from "../homework/dates.js";

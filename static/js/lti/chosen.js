@@ -1,4 +1,4 @@
-// Brings what was chosen back to the platform.
+// Posts the selection back to the platform.
 
 import { byId } from "../class/form.js";
 

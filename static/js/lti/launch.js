@@ -1,4 +1,4 @@
-// The end of a login without a cookie: the platform gives back what proves that it began in this browser.
+// Completes a login without cookies by retrieving the secret that the platform stored for this browser.
 
 import { askPlatform, told } from "./storage.js";
 

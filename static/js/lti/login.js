@@ -1,4 +1,4 @@
-// The beginning of a login: the platform keeps the browser's proof too, in case no cookie of ours comes back.
+// Starts a login. The secret is also stored with the platform, in case the browser blocks our cookie.
 
 import { at } from "../page/base.js";
 import { askPlatform, told } from "./storage.js";

@@ -1,10 +1,10 @@
-// What the platform keeps for a tool whose cookies the browser blocks (LTI Client Side postMessages).
+// Platform storage for tools whose cookies are blocked (LTI Client Side postMessages).
 
 const PATIENCE_MS = 2_000;
 
 /**
- * Asks the platform's page, and resolves to what it has; null when it has nothing, or does not answer.
- * @param {{frame: string, origin: string}} where the frame that keeps things, and the only site that may read them
+ * Send a storage request to the platform. Resolves to the value, or to null if there is none or the request times out.
+ * @param {{frame: string, origin: string}} where the storage frame, and the only origin that may receive the message
  * @param {"lti.put_data"|"lti.get_data"} subject
  * @param {Record<string, string>} more
  * @returns {Promise<string|null>}
@@ -31,5 +31,5 @@ export function askPlatform({ frame, origin }, subject, more) {
   });
 }
 
-/** What a page says of itself to this script. @returns {DOMStringMap & Record<string, string>} */
+/** Return the data attributes that the server put in the page. @returns {DOMStringMap & Record<string, string>} */
 export const told = () => /** @type {any} */ (document.getElementById("lti")?.dataset ?? {});

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { along, crossing, hubSegments, hull, ringLayout, wayBetween } from "../../static/js/views/stage/layout.js";
-import { boxOf, meet, touches, widthOf } from "../../static/js/views/stage/tag_places.js";
+import { boxOf, overlaps, touches, widthOf } from "../../static/js/views/stage/tag_places.js";
 
 /** @param {number} found @param {number} expected @param {number} [by] */
 function near(found, expected, by = 0.5) {
@@ -60,7 +60,7 @@ Deno.test("labels overlap no server, label or edge for three to nine servers", (
         found.forEach((box, i) => {
           assert.ok(box.left >= 0 && box.right <= width && box.top >= ring.head - 2 && box.bottom <= height, `${box.id} of ${where}`);
           for (const server of ring.spots.values()) assert.ok(!touches(box, server, ring.timer), `${box.id} over ${server.id} of ${where}`);
-          for (const other of found.slice(i + 1)) assert.ok(!meet(box, other), `${box.id} over ${other.id} of ${where}`);
+          for (const other of found.slice(i + 1)) assert.ok(!overlaps(box, other), `${box.id} over ${other.id} of ${where}`);
         });
       }
     }

@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { ringLayout } from "../../static/js/views/stage/layout.js";
-import { flightPart, mannerOf, placeMessages } from "../../static/js/views/stage/motion.js";
-import { cargoOf } from "../../static/js/views/stage/shapes.js";
+import { flightPart, messageStyleOf, placeMessages } from "../../static/js/views/stage/motion.js";
+import { payloadLabel } from "../../static/js/views/stage/shapes.js";
 import { outcomesOf } from "../../static/js/raft/outcomes.js";
 import { initialState } from "./fixtures/cluster_story.js";
 
@@ -28,7 +28,7 @@ const placed = (messages, time_ms) => placeMessages({ ...initialState(), message
 
 Deno.test("a message shows a single short write, or else its number of entries", () => {
   const put = (/** @type {string} */ key) => /** @type {Entry} */ ({ index: 1, term: 1, kind: "command", data: { op: "put", key, value: "5" } });
-  const cargo = (/** @type {Entry[]} */ ...entries) => cargoOf({ ...message(1, "S1", "S2", 0, 1), type: "AppendEntries", entries });
+  const cargo = (/** @type {Entry[]} */ ...entries) => payloadLabel({ ...message(1, "S1", "S2", 0, 1), type: "AppendEntries", entries });
   assert.equal(cargo(put("x")), "x=5");
   assert.equal(cargo(put("altitude")), "[1]");
   assert.equal(cargo({ index: 1, term: 1, kind: "noop", data: null }), "[1]");
@@ -66,16 +66,16 @@ Deno.test("manually delivered messages queue at the sender, oldest first", () =>
 
 Deno.test("fast messages are drawn as a flow, but only during playback", () => {
   const state = initialState();
-  assert.equal(mannerOf(state, true, 1).flow, false);
-  assert.equal(mannerOf(state, true, 10).flow, true);
-  assert.equal(mannerOf(state, false, 10).flow, false);
-  assert.ok(mannerOf(state, true, 5).tail > mannerOf(state, true, 1).tail);
+  assert.equal(messageStyleOf(state, true, 1).flow, false);
+  assert.equal(messageStyleOf(state, true, 10).flow, true);
+  assert.equal(messageStyleOf(state, false, 10).flow, false);
+  assert.ok(messageStyleOf(state, true, 5).tail > messageStyleOf(state, true, 1).tail);
 });
 
 Deno.test("heartbeats are drawn small when many messages are in flight", () => {
   const state = initialState();
   state.messages = Array.from({ length: 13 }, (_, i) => message(i, "S1", "S2", 0, 100));
-  assert.equal(mannerOf(state, false, 1).small, true);
+  assert.equal(messageStyleOf(state, false, 1).small, true);
 });
 
 /** @param {Partial<Operation>} fields @returns {Operation} */

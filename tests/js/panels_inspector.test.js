@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { emptyMetrics, histogram, latency, percentile, stability, takeMetrics } from "../../static/js/views/inspector/metric_model.js";
 import { serverOf } from "../../static/js/views/inspector/state.js";
-import { Asker, targetOf } from "../../static/js/views/inspector/why_target.js";
+import { ExplanationRequester, targetOf } from "../../static/js/views/inspector/why_target.js";
 import { partOf } from "../../static/js/views/lesson/goals.js";
 import { words } from "../../static/js/words/en_panels.js";
 import { sampleMoment, sampleSteps, sampleWhy } from "./fixtures/sample_moment.js";
@@ -33,7 +33,7 @@ Deno.test("Why leaves the request for a selected log entry to the logs view", ()
 Deno.test("explanations are requested once after scrubbing, and only while Why is visible", async () => {
   /** @type {Action[]} */
   const sent = [];
-  const asker = new Asker((action) => void sent.push(action));
+  const asker = new ExplanationRequester((action) => void sent.push(action));
   asker.update(moment({ tab: "state", selection: null, why: null }));
   for (const position of [100, 200, 300]) asker.update(moment({ selection: null, why: null, position }));
   asker.update(moment({ selection: null, why: null, position: 300 }));

@@ -6,7 +6,7 @@ import { createFaults } from "../../static/js/views/timeline/lane_faults.js";
 import { emptyLanes, takeStep } from "../../static/js/views/timeline/lane_model.js";
 import { Axis, rulerStep, rulerText } from "../../static/js/views/timeline/axis.js";
 import { Forks, inOrder } from "../../static/js/views/timeline/branches.js";
-import { Reach } from "../../static/js/views/timeline/future.js";
+import { LookAhead } from "../../static/js/views/timeline/future.js";
 import { nearestStop } from "../../static/js/views/timeline/transport.js";
 import { sampleMoment, sampleSteps } from "./fixtures/sample_moment.js";
 
@@ -202,7 +202,7 @@ Deno.test("lanes are drawn ahead of the edge and redrawn when the margin runs lo
   const axis = new Axis();
   axis.resize(1000);
   axis.grow(10_000_000, true, false);
-  const reach = new Reach();
+  const reach = new LookAhead();
   const first = reach.beyond("main", axis, 1_000_000, 1);
   assert.equal(first, axis.x(3_000_000));
   assert.equal(reach.beyond("main", axis, 2_500_000, 1), first);

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { choiceOf, pickableIn, pickedBy, pickingOf, pickLook } from "../../static/js/raft/picking.js";
 import { openQuestion } from "../../static/js/state/view_model.js";
 import { isPast } from "../../static/js/views/question/decided.js";
-import { numberIn } from "../../static/js/views/question/number.js";
+import { parseNumber } from "../../static/js/views/question/number.js";
 import { groupsOf, inPlace, moved } from "../../static/js/views/question/order.js";
 import { pickWords } from "../../static/js/views/question/pick.js";
 
@@ -59,8 +59,8 @@ Deno.test("simultaneous events are correct in either order", () => {
 });
 
 Deno.test("numbers may contain spaces and a decimal comma", () => {
-  assert.deepEqual([" 3 ", "3,5", "1 200", "-0.25"].map(numberIn), ["3", "3.5", "1200", "-0.25"]);
-  assert.deepEqual(["", "three", "1e3", "3.", ".5", "1,200.5", "9".repeat(10)].map(numberIn), [null, null, null, null, null, null, null]);
+  assert.deepEqual([" 3 ", "3,5", "1 200", "-0.25"].map(parseNumber), ["3", "3.5", "1200", "-0.25"]);
+  assert.deepEqual(["", "three", "1e3", "3.", ".5", "1,200.5", "9".repeat(10)].map(parseNumber), [null, null, null, null, null, null, null]);
 });
 
 Deno.test("a design question blocks only its own branch, and other questions block all", () => {

@@ -1,7 +1,7 @@
 // Browser animations along a path, which are only updated when the path or the rate changes.
 
 import assert from "node:assert/strict";
-import { Ride } from "../../static/js/views/stage/message_animation.js";
+import { LinearAnimation } from "../../static/js/views/stage/message_animation.js";
 
 function track() {
   /** @type {string[]} */
@@ -28,33 +28,33 @@ function track() {
       return animation;
     },
   });
-  return { told, animation, ride: new Ride(node) };
+  return { told, animation, ride: new LinearAnimation(node) };
 }
 
 const WAY = [{ time_us: 1_000_000, transform: "a" }, { time_us: 3_000_000, transform: "b" }];
 
 Deno.test("an animation starts at the current time and needs no further updates", () => {
   const { told, animation, ride } = track();
-  ride.go(WAY, { time_us: 2_000_000, rate: 1, at_ms: 5_000 });
+  ride.play(WAY, { time_us: 2_000_000, rate: 1, at_ms: 5_000 });
   assert.equal(animation.start, 4_000);
-  ride.go(WAY, { time_us: 2_100_000, rate: 1, at_ms: 5_101 });
+  ride.play(WAY, { time_us: 2_100_000, rate: 1, at_ms: 5_101 });
   assert.deepEqual(told, ["animate 0.0000,0.0323,1.0000", "start"]);
 });
 
 Deno.test("a new rate adjusts the start time, and a new path reuses the animation", () => {
   const { told, animation, ride } = track();
-  ride.go(WAY, { time_us: 2_000_000, rate: 1, at_ms: 5_000 });
-  ride.go(WAY, { time_us: 2_100_000, rate: 2, at_ms: 5_100 });
+  ride.play(WAY, { time_us: 2_000_000, rate: 1, at_ms: 5_000 });
+  ride.play(WAY, { time_us: 2_100_000, rate: 2, at_ms: 5_100 });
   assert.equal(animation.playbackRate, 2);
   assert.equal(animation.start, 4_550);
-  ride.go([...WAY], { time_us: 2_200_000, rate: 2, at_ms: 5_150 });
+  ride.play([...WAY], { time_us: 2_200_000, rate: 2, at_ms: 5_150 });
   assert.deepEqual(told.slice(1), ["start", "start", "keyframes"]);
 });
 
 Deno.test("a stopped animation is recreated", () => {
   const { told, ride } = track();
-  ride.go(WAY, { time_us: 2_000_000, rate: 1, at_ms: 5_000 });
+  ride.play(WAY, { time_us: 2_000_000, rate: 1, at_ms: 5_000 });
   ride.stop();
-  ride.go(WAY, { time_us: 2_000_000, rate: 1, at_ms: 5_000 });
+  ride.play(WAY, { time_us: 2_000_000, rate: 1, at_ms: 5_000 });
   assert.equal(told.filter((each) => each.startsWith("animate")).length, 2);
 });

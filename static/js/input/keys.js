@@ -7,7 +7,7 @@ import { menuFor } from "./menus.js";
 import { isTyping, keysWanted } from "../page/shell.js";
 import { viewModel } from "../state/view_model.js";
 import { NEXT_ACTION_EVENT } from "../views/lesson/acts.js";
-import { pressed } from "../views/menu.js";
+import { matchesShortcut } from "../views/menu.js";
 
 export const SPEEDS = [0.1, 0.25, 0.5, 1, 2, 5, 10, 20];
 const TABS = /** @type {Tab[]} */ (["state", "why", "safety", "metrics"]);
@@ -129,7 +129,7 @@ function doToSelection(lab, event) {
     return true;
   }
   const menu = menuFor(selection, viewModel(lab.store, lab.playhead, lab.desk, performance.now()));
-  const item = menu?.groups.flat().find((one) => pressed(one.key, event));
+  const item = menu?.groups.flat().find((one) => matchesShortcut(one.key, event));
   if (!item) return false;
   if (item.why) lab.notify({ says: `${item.why}.` });
   else if (item.prompt) lab.openPrompt(selection, middleOf(selection), item.prompt);

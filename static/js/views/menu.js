@@ -15,7 +15,7 @@ import { createPopup } from "./popup.js";
  * @param {string} printed "C", "⇧C", ">"
  * @param {KeyboardEvent} event
  */
-export function pressed(printed, event) {
+export function matchesShortcut(printed, event) {
   if (event.ctrlKey || event.metaKey || event.altKey) return false;
   if (printed.startsWith("⇧")) return event.shiftKey && event.key.toUpperCase() === printed.slice(1);
   if (/^[A-Z]$/.test(printed)) return !event.shiftKey && event.key.toUpperCase() === printed;
@@ -126,7 +126,7 @@ class ContextMenu {
   /** Handle the items' keyboard shortcuts while the menu is open. @param {KeyboardEvent} event */
   #onKey(event) {
     const menu = this.#target && this.#last ? menuFor(this.#target, this.#last) : null;
-    const item = menu?.groups.flat().find((one) => pressed(one.key, event));
+    const item = menu?.groups.flat().find((one) => matchesShortcut(one.key, event));
     if (!item || event.target instanceof HTMLInputElement) return;
     event.preventDefault();
     this.#choose(item);

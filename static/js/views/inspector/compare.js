@@ -8,7 +8,7 @@ import { narrate } from "../../raft/narrate.js";
 import { words } from "../../words/en_panels.js";
 import { el, termChip } from "../elements.js";
 import { firstDifference, sharedSteps } from "../spacetime/compare.js";
-import { changesIn, fared } from "./outcomes_model.js";
+import { changesIn, branchStats } from "./outcomes_model.js";
 
 const MAX_CHANGES = 3;
 
@@ -90,7 +90,7 @@ export class CompareTab {
   /** @param {[Side, Side]} sides @param {number} shared */
   #table(sides, shared) {
     const until_us = Math.min(...sides.map(({ steps }) => steps.at(-1)?.time_us ?? 0));
-    const both = /** @type {[BranchStats, BranchStats]} */ (sides.map(({ steps }) => fared(steps, shared, until_us)));
+    const both = /** @type {[BranchStats, BranchStats]} */ (sides.map(({ steps }) => branchStats(steps, shared, until_us)));
     const body = rowsOf(both, until_us).map(({ says, values, differs }) =>
       el("tr", { class: differs ? "d" : null }, el("th", { scope: "row" }, says), ...values.map((value) => el("td", { class: "num" }, ...[value].flat())))
     );

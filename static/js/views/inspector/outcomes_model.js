@@ -43,7 +43,7 @@ class Leaders {
  * @param {number} until_us the latest time that both branches have reached
  * @returns {BranchStats}
  */
-export function fared(steps, shared, until_us) {
+export function branchStats(steps, shared, until_us) {
   const leaders = new Leaders();
   /** @type {BranchStats} */
   const all = { leader: null, term: 0, leaderless_us: 0, elections: 0, committed: 0, commits: new Map(), removed: 0, answered: 0, unknown: 0, violated: [] };

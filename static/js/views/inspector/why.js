@@ -7,7 +7,7 @@ import { stepAt } from "../fold.js";
 import { drawPicture } from "./why_picture.js";
 import { drawPlayed } from "./why_played.js";
 import { decisions } from "./why_rules.js";
-import { Asker } from "./why_target.js";
+import { ExplanationRequester } from "./why_target.js";
 
 /**
  * @import { ChainLink, Why } from "../../frames.js"
@@ -29,7 +29,7 @@ export class WhyTab {
   /** @param {Send} send */
   constructor(send) {
     this.send = send;
-    this.#requester = new Asker(send);
+    this.#requester = new ExplanationRequester(send);
     this.#draw(null, null);
   }
 

@@ -38,7 +38,7 @@ export function targetOf(vm) {
   return null;
 }
 
-export class Asker {
+export class ExplanationRequester {
   /** @type {ReturnType<typeof setTimeout>|undefined} */
   #timer;
   #asked = "";

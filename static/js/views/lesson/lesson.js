@@ -21,7 +21,7 @@ import { SandboxPanel } from "./sandbox.js";
  */
 
 /**
- * A step of a scenario, as the room tells it.
+ * A step of a scenario, as sent by the room.
  * @typedef {object} LessonStep
  * @property {string} id
  * @property {string} title
@@ -549,7 +549,7 @@ function goalsOf(step, goals) {
 }
 
 /**
- * What became of the question of a step, to show it again on the way back; a design is that of its branch.
+ * Return a step's question in its latest state, or null. A design question applies only to its own branch.
  * @param {LessonStep} step
  * @param {ViewModel} vm
  */

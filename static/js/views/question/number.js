@@ -12,7 +12,7 @@ const NUMBER = /^-?\d{1,9}(?:\.\d{1,6})?$/;
  * Normalize a typed number, or return null if it is invalid. Spaces are ignored and a decimal comma is accepted.
  * @param {string} typed
  */
-export function numberIn(typed) {
+export function parseNumber(typed) {
   const text = typed.replaceAll(/\s/g, "").replace(",", ".");
   return NUMBER.test(text) ? text : null;
 }
@@ -29,9 +29,9 @@ export function drawNumber(asking) {
   }
   const label = [words.lesson.number.label, question.unit].filter(Boolean).join(", ");
   const input = el("input", { class: "input mono", type: "text", inputmode: "decimal", autocomplete: "off", maxlength: 18, value: draft ?? "", disabled: !mayAnswer, "aria-label": label });
-  input.addEventListener("input", () => asking.type(numberIn(input.value)));
+  input.addEventListener("input", () => asking.type(parseNumber(input.value)));
   input.addEventListener("keydown", (event) => {
-    if (event.key === "Enter" && numberIn(input.value) !== null) asking.lock();
+    if (event.key === "Enter" && parseNumber(input.value) !== null) asking.lock();
   });
   const tolerance = question.tolerance ? el("p", { class: "how" }, words.lesson.number.tolerance(question.tolerance, question.unit)) : null;
   return [el("div", { class: "numberf" }, input, unit), tolerance];

@@ -7,7 +7,7 @@
 import { flightPoint } from "./layout.js";
 import { TAIL } from "./motion.js";
 import { svg } from "../elements.js";
-import { Ride } from "./message_animation.js";
+import { LinearAnimation } from "./message_animation.js";
 import { tailPart } from "./shapes.js";
 
 /** The length of a message's tail at departure, in pixels. */
@@ -59,7 +59,7 @@ export class MessageSprite {
   waypoints = [];
   /** @type {{message: Message|null, way: Way|null, until_us: number}} */
   #planned = { message: null, way: null, until_us: 0 };
-  #animation = new Ride(this.node);
+  #animation = new LinearAnimation(this.node);
   /** The most recent transform of the tail. */
   #lastTail = { scale: NaN, degrees: NaN };
 
@@ -126,7 +126,7 @@ export class MessageSprite {
       this.waypoints = waypointsOf(message, way, until_us, moment.time_us);
       this.stretchTail(way, way.length, longest);
     }
-    this.#animation.go(this.waypoints, moment);
+    this.#animation.play(this.waypoints, moment);
   }
 
   rest() {

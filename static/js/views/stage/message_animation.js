@@ -19,7 +19,7 @@ function framesOf(waypoints, length_us) {
   return frames;
 }
 
-export class Ride {
+export class LinearAnimation {
   /** @type {Animation|null} */
   #animation = null;
   /** @type {Waypoint[]} */
@@ -35,7 +35,7 @@ export class Ride {
    * @param {Waypoint[]} waypoints at least two; pass the same array while the path is unchanged
    * @param {ClockReading} moment
    */
-  go(waypoints, { time_us, rate = 0, at_ms = 0 }) {
+  play(waypoints, { time_us, rate = 0, at_ms = 0 }) {
     const start_us = waypoints[0].time_us;
     if (waypoints !== this.#waypoints) {
       this.#waypoints = waypoints;

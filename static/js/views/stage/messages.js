@@ -8,10 +8,10 @@
 /** @import { Passage } from "./outlook.js" */
 
 import { flightPoint, wayBetween } from "./layout.js";
-import { AHEAD_US, canMoveLinearly, mannerOf, placeMessages } from "./motion.js";
+import { AHEAD_US, canMoveLinearly, messageStyleOf, placeMessages } from "./motion.js";
 import { link as linkWords, server as serverWords } from "../../words/en.js";
 import { setAttribute, svg, termClass } from "../elements.js";
-import { Ride } from "./message_animation.js";
+import { LinearAnimation } from "./message_animation.js";
 import { MessageSprite, translateTo } from "./flying.js";
 import { Losses } from "./losses.js";
 import { textWidth } from "./measure.js";
@@ -112,12 +112,12 @@ export class Messages {
     this.#layer = layer;
     this.#labels = labels;
     this.#losses = new Losses(layer);
-    this.#labelAnimation = new Ride(labels);
+    this.#labelAnimation = new LinearAnimation(labels);
   }
 
   /** @param {ViewModel} vm @param {State} state @param {Ring} ring @returns {MessageStyle} */
   update(vm, state, ring) {
-    const manner = mannerOf(state, vm.playing, vm.speed);
+    const manner = messageStyleOf(state, vm.playing, vm.speed);
     const chosen = vm.selection?.kind === "message" ? vm.selection.id : "";
     const animated = Boolean(vm.rate) && !manner.flow && canMoveLinearly(state);
     const now = `${manner.flow} ${manner.small} ${animated}`;
@@ -253,7 +253,7 @@ export class Messages {
       const way = wayBetween(ring, message.from, message.to);
       if (!one || !way) continue;
       one.animate(way, until_us, manner.tail, vm);
-      if (key === this.#chosen) this.#labelAnimation.go(one.waypoints, vm);
+      if (key === this.#chosen) this.#labelAnimation.play(one.waypoints, vm);
     }
     // Each change to an animation costs an extra frame, so pause finished ones only when a new one starts.
     if (this.#entered) for (const one of this.#parked) one.rest();

@@ -54,7 +54,7 @@ export function flightPart({ sent_at_us, deliver_at_us }, time_us) {
  * @param {number} speed
  * @returns {MessageStyle}
  */
-export function mannerOf(state, playing, speed) {
+export function messageStyleOf(state, playing, speed) {
   const [low, high] = state.settings.latency;
   const flight_ms = (low + high) / 2 / 1000 / speed;
   const flow = playing && state.settings.network === "auto" && flight_ms < FLOW_MS;

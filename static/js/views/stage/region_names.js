@@ -5,7 +5,7 @@
 /** @import { Box } from "./tag_places.js" */
 
 import { HUB, along, crossing, wayBetween } from "./layout.js";
-import { meet, touches } from "./tag_places.js";
+import { overlaps, touches } from "./tag_places.js";
 
 /** The minimum gaps between a label and timers, other text, and the marks where links cross the region's edge. */
 const OFF_TIMER = 5;
@@ -73,7 +73,7 @@ export function placeName({ outline, ids, width }, words, state, ring) {
         const box = { left: x, right: x + width, top: y - 10, bottom: y + 3 };
         const cost = far + costOf(box, outline);
         if (cost >= best.cost || discs.some((disc) => touches(box, disc, disc.r))) continue;
-        if (words.some((each) => meet(box, each, OFF_WORDS)) || marks.some((mark) => touches(box, mark, OFF_MARK))) continue;
+        if (words.some((each) => overlaps(box, each, OFF_WORDS)) || marks.some((mark) => touches(box, mark, OFF_MARK))) continue;
         best = { cost, x, y };
       }
     }

@@ -82,7 +82,7 @@ const MAX_COMMAND_LENGTH = 4;
  * brackets, because "×1" reads as x = 1 and "+1" as the next term.
  * @param {Message} message
  */
-export function cargoOf({ entries = [] }) {
+export function payloadLabel({ entries = [] }) {
   const command = entries.length === 1 && entries[0].kind === "command" ? shortText(entries[0]) : "";
   return command && command.length <= MAX_COMMAND_LENGTH ? command : `[${entries.length}]`;
 }
@@ -95,7 +95,7 @@ function requestParts(message) {
     return [svg("circle", { class: "ring", r: 14.5 }), svg("circle", { class: "shape", r: 10.5 }), text(3.4, term, "mt sm")];
   }
   if (message.type === "AppendEntries") {
-    const says = `${term} ${cargoOf(message)}`;
+    const says = `${term} ${payloadLabel(message)}`;
     const half = Math.max(23, says.length * 3.4 + 5);
     return [
       svg("rect", { class: "stack", x: 5 - half, y: -15, width: 2 * half - 10, height: 21, rx: 3 }),

@@ -8,7 +8,7 @@
  */
 
 import { el } from "../elements.js";
-import { Ride } from "../stage/message_animation.js";
+import { LinearAnimation } from "../stage/message_animation.js";
 
 /** The minimum and maximum look-ahead of the lanes, in real time. At the minimum, they are redrawn up to the maximum. */
 const MIN_AHEAD_US = 400_000;
@@ -19,18 +19,18 @@ const MARK_PX = 6;
 export class FutureCover {
   #cover = el("span", { class: "future" });
   node = el("div", { class: "ahead", "aria-hidden": "true" }, this.#cover);
-  #animation = new Ride(this.#cover);
+  #animation = new LinearAnimation(this.#cover);
 
   /** @param {ViewModel} vm @param {Waypoint[]|null} way the live edge's path, or null if it is not animated @param {number} edge its x position */
   update(vm, way, edge) {
-    if (way) return this.#animation.go(way, vm);
+    if (way) return this.#animation.play(way, vm);
     this.#animation.stop();
     this.#cover.style.transform = `translateX(${(edge + MARK_PX).toFixed(1)}px)`;
   }
 }
 
 /** Tracks how far the lanes are drawn beneath the animated cover. */
-export class Reach {
+export class LookAhead {
   #x = 0;
   #key = "";
 

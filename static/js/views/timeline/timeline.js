@@ -5,10 +5,10 @@ import { words } from "../../words/en_panels.js";
 import { el, setAttribute, setHidden } from "../elements.js";
 import { createFold } from "../fold.js";
 import { emptyLanes, takeStep } from "./lane_model.js";
-import { Ride } from "../stage/message_animation.js";
+import { LinearAnimation } from "../stage/message_animation.js";
 import { Axis } from "./axis.js";
 import { BranchLane, Forks } from "./branches.js";
-import { Reach } from "./future.js";
+import { LookAhead } from "./future.js";
 import { LaneDrawing } from "./lanes.js";
 import { createTransport } from "./transport.js";
 
@@ -39,11 +39,11 @@ class Timeline {
   #branches = new BranchLane();
   #transport;
   #playhead = el("span", { class: "playhead" });
-  #animation = new Ride(this.#playhead);
+  #animation = new LinearAnimation(this.#playhead);
   /** @type {Waypoint[]} */
   #waypoints = [];
   #waypointsVersion = -1;
-  #lookAhead = new Reach();
+  #lookAhead = new LookAhead();
   #slider = el("div", { class: "lanes", role: "slider", tabindex: 0, "aria-label": words.time.label, "aria-valuemin": 0 });
   /** @type {{x: number, position: number|null, branch: string|null, moved: boolean}|null} */
   #press = null;
@@ -146,7 +146,7 @@ class Timeline {
     const x = axis.x(vm.time_us);
     const hidden = x < -1 || x > axis.width + 1;
     setHidden(this.#playhead, hidden);
-    if (way && !hidden) return this.#animation.go(way, vm);
+    if (way && !hidden) return this.#animation.play(way, vm);
     this.#animation.stop();
     this.#playhead.style.transform = shifted(x);
   }

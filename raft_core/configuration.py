@@ -1,4 +1,4 @@
-"""Cluster membership (paper 6, dissertation 4): who votes, who is leaving, who only learns."""
+"""Cluster membership: voters, outgoing voters and learners (paper 6, dissertation 4)."""
 
 from dataclasses import dataclass
 from typing import Final
@@ -43,12 +43,12 @@ class Configuration:
         return bool(self.outgoing_voters)
 
     def is_voter(self, server: ServerId) -> bool:
-        """Whether the server's vote counts in either set."""
+        """Return whether the server votes in either set."""
         return server in self.voters or server in self.outgoing_voters
 
     @property
     def electors(self) -> tuple[ServerId, ...]:
-        """Everybody whose vote counts, each once."""
+        """The voters of both sets, without duplicates."""
         return tuple(sorted({*self.voters, *self.outgoing_voters}))
 
     @property
@@ -60,11 +60,11 @@ class Configuration:
         return Phrases.with_learners(voters=voters, learners=server_names(self.learners)) if self.learners else voters
 
     def left(self) -> "Configuration":
-        """C_new of a joint configuration: the outgoing voters are gone (6)."""
+        """Return C_new of a joint configuration, without the outgoing voters (6)."""
         return Configuration(self.voters, (), self.learners)
 
     def voters_that_differ(self, other: "Configuration") -> int:
-        """How many servers vote in one of the two and not in the other."""
+        """Return the number of servers that vote in only one of the two configurations."""
         return len(set(self.voters) ^ set(other.voters))
 
     def __repr__(self) -> str:
@@ -91,7 +91,7 @@ class Change:
 
     @property
     def server(self) -> ServerId:
-        """The one server that a single-server change is about."""
+        """The subject of a single-server change."""
         return self.servers[0]
 
     @property
@@ -105,7 +105,7 @@ class Change:
         return f"{self.verb} {server_names(self.servers)}"
 
     def applied_to(self, old: Configuration) -> Configuration:
-        """The configuration that is asked for. Learners stay unless they are named."""
+        """Return the configuration after this change. Learners are kept unless the change names them."""
         voters, learners, named = set(old.voters), set(old.learners), set(self.servers)
         if self.verb == RECONFIGURE:
             voters, learners = named, learners - named

@@ -1,8 +1,8 @@
-"""Rules that decide and explain with the same clauses.
+"""Rules that use the same clauses to decide and to explain.
 
-A clause is a condition, the question it answers, a citation, and a sentence for either outcome in which the compared
-values are filled in. `holds` runs the conditions; `explain` runs the very same conditions and keeps what they compared.
-What a learner reads is therefore what decided.
+A clause has a condition, a question, a citation, and a sentence template for each outcome. `holds` evaluates the
+conditions. `explain` evaluates the same conditions and records the compared values, so an explanation always matches
+the decision.
 """
 
 from collections.abc import Callable, Mapping
@@ -17,14 +17,14 @@ B = TypeVar("B")
 V = TypeVar("V")
 
 Instead: TypeAlias = tuple[tuple[Callable[[A, B, V], bool], str], ...]
-"""Sentences for special cases, each after the condition under which it is said; the first that applies is taken.
+"""Pairs of a condition and a sentence for special cases. The first pair whose condition holds is used.
 
-A condition looks at the two subjects and at the outcome: whether the clause holds, or the value that was chosen.
+A condition receives both subjects and the outcome: whether the clause holds, or the chosen value.
 """
 
 
 class Sentence:
-    """A template such as "{request.term} < {node.current_term}", taken apart once and filled in often."""
+    """A template such as "{request.term} < {node.current_term}", parsed once and filled in many times."""
 
     __slots__ = ("_parts", "text")
 
@@ -36,7 +36,7 @@ class Sentence:
             self._parts.append((literal, field or "", subject, attrgetter(path) if path else None))
 
     def fill(self, subjects: dict[str, object]) -> Phrase:
-        """The sentence with its values, which have the names that the template gives them."""
+        """Fill in the template with attributes of the named subjects."""
         words: list[str] = []
         operands: dict[str, Value] = {}
         for literal, field, subject, read in self._parts:
@@ -49,7 +49,7 @@ class Sentence:
 
 
 def in_words(thing: object) -> Value:
-    """What a sentence says for a value: a number or a text as it is, anything else by its `words`."""
+    """Format a value for a sentence. Numbers and strings are unchanged; other objects use their `words`."""
     if isinstance(thing, (int, str)):
         return thing
     words = getattr(thing, "words", None)
@@ -57,10 +57,10 @@ def in_words(thing: object) -> Value:
 
 
 class Clause(Generic[A, B]):
-    """One condition of a judgement, with its citation, its question, and a sentence for either outcome.
+    """One condition of a judgement, with its citation, its question, and a sentence for each outcome.
 
-    `instead` has other sentences for cases in which those two would be wrong. A clause with `asked` concerns only some
-    occasions: on any other it holds, and nothing is said of it.
+    `instead` has sentences for special cases. If `asked` is given and returns false, the clause holds and is omitted
+    from the explanation.
     """
 
     __slots__ = ("asked", "citation", "condition", "instead", "left_out", "name", "no", "question", "yes")
@@ -89,31 +89,31 @@ class Clause(Generic[A, B]):
 
     @property
     def sentences(self) -> "tuple[Sentence, ...]":
-        """Everything that it may say."""
+        """All sentences of the clause."""
         return (self.yes, self.no, *[sentence for _, sentence in self.instead])
 
     def sentence(self, a: A, b: B, outcome: bool) -> Sentence:
-        """What it says of an outcome."""
+        """Return the sentence for an outcome."""
         for when, sentence in self.instead:
             if when(a, b, outcome):
                 return sentence
         return self.yes if outcome else self.no
 
     def deciding_by(self, condition: Callable[[A, B], bool]) -> "Clause[A, B]":
-        """The same question and the same words, decided otherwise."""
+        """Return a copy of the clause with a different condition."""
         twin = Clause(self.name, self.citation, self.question, condition, "", "", asked=self.asked)
         twin.yes, twin.no, twin.instead = self.yes, self.no, self.instead
         return twin
 
     def left_out_copy(self) -> "Clause[A, B]":
-        """The same clause, shown but no longer asked."""
+        """Return a copy of the clause that is shown in explanations but does not affect the decision."""
         twin = Clause(self.name, self.citation, self.question, self.condition, "", "", left_out=True)
         twin.yes, twin.no, twin.instead, twin.asked = self.yes, self.no, self.instead, self.asked
         return twin
 
 
 class ClauseVerdict:
-    """A clause as it came out: the answer, and a sentence with the numbers behind it."""
+    """The outcome of a clause, with a sentence that shows the compared values."""
 
     __slots__ = ("citation", "holds", "left_out", "name", "question", "says")
 
@@ -145,10 +145,9 @@ class ClauseVerdict:
 
 
 class Verdict:
-    """What a rule decided, with every clause it evaluated up to and including the one that decided.
+    """A rule's decision, with the clauses that were evaluated to reach it.
 
-    `events_before` counts the events that the step had when the rule decided, so that the decision behind an event can
-    be found.
+    `events_before` is the number of events in the step when the rule decided. It links an event to its decision.
     """
 
     __slots__ = (
@@ -193,15 +192,15 @@ class Verdict:
 
     @property
     def deciding(self) -> ClauseVerdict | None:
-        """The clause that decided: the one that refused, else the last."""
+        """The clause that failed, or the last one if all held."""
         judged = [clause for clause in self.clauses if not clause.left_out]
         return judged[-1] if judged else None
 
 
 class Judgement(Generic[A, B]):
-    """A rule that says yes or no. `subjects` are the names its templates give to the two things it looks at.
+    """A rule that returns true or false. `subjects` names its two arguments for use in templates.
 
-    `holds(a, b)` is whether every clause holds, without reasons: the fast path.
+    `holds(a, b)` is the fast path: it evaluates the clauses without building an explanation.
     """
 
     __slots__ = ("clauses", "heading", "holds", "name", "source", "subjects", "title")
@@ -218,7 +217,7 @@ class Judgement(Generic[A, B]):
         self.holds = _all([clause.condition for clause in clauses if not clause.left_out])
 
     def explain(self, a: A, b: B) -> Verdict:
-        """The same decision with its reasons."""
+        """Evaluate the rule and return the decision with its reasons."""
         names: dict[str, object] = {self.subjects[0]: a, self.subjects[1]: b}
         seen: list[ClauseVerdict] = []
         decision = True
@@ -234,7 +233,7 @@ class Judgement(Generic[A, B]):
         return Verdict(self.name, self.heading.fill(names), self.source, decision, "", seen, _server_of(a))
 
     def telling(self, tell: Callable[[Verdict], None]) -> "Judgement[A, B]":
-        """The same rule, which tells its reasons whenever it decides."""
+        """Return a copy of the rule that passes each verdict to `tell`."""
 
         def holds(a: A, b: B) -> bool:
             verdict = self.explain(a, b)
@@ -248,10 +247,9 @@ class Judgement(Generic[A, B]):
 
 
 class Choice(Generic[A, B, V]):
-    """A rule that returns a value. `says` may use {value} beside the two subjects.
+    """A rule that returns a value. The template `says` can use {value} and both subjects.
 
-    `words` puts a value into words that has none of its own. `instead` has other sentences for cases in which `says`
-    would be wrong.
+    `words` formats a value that has no `words` attribute. `instead` has sentences for special cases.
     """
 
     __slots__ = ("citation", "heading", "instead", "name", "pick", "says", "source", "subjects", "title", "words")
@@ -281,11 +279,11 @@ class Choice(Generic[A, B, V]):
 
     @property
     def sentences(self) -> "tuple[Sentence, ...]":
-        """Everything that it may say."""
+        """All sentences of the choice."""
         return (self.says, *[sentence for _, sentence in self.instead])
 
     def explain(self, a: A, b: B) -> tuple[V, Verdict]:
-        """The value together with the reasons for it."""
+        """Return the chosen value and its verdict."""
         value = self.pick(a, b)
         told = value if self.words is None else self.words(value)
         names: dict[str, object] = {self.subjects[0]: a, self.subjects[1]: b, "value": told}
@@ -295,7 +293,7 @@ class Choice(Generic[A, B, V]):
         return value, Verdict(self.name, title, self.source, True, str(in_words(told)), [clause], _server_of(a))
 
     def telling(self, tell: Callable[[Verdict], None]) -> "Choice[A, B, V]":
-        """The same rule, which tells its reasons whenever it chooses."""
+        """Return a copy of the rule that passes each verdict to `tell`."""
 
         def pick(a: A, b: B) -> V:
             value, verdict = self.explain(a, b)
@@ -310,21 +308,21 @@ class Choice(Generic[A, B, V]):
 
 
 def without(rule: Judgement[A, B], name: str) -> Judgement[A, B]:
-    """The rule with one clause left out; it keeps its place, so that an explanation can show what it would say."""
+    """Return the rule with one clause disabled. Explanations still show how that clause would have decided."""
     found = _clause(rule, name)
     clauses = tuple(clause.left_out_copy() if clause is found else clause for clause in rule.clauses)
     return Judgement(rule.name, rule.title, rule.source, rule.subjects, clauses)
 
 
 def with_clause(rule: Judgement[A, B], clause: Clause[A, B]) -> Judgement[A, B]:
-    """The rule with its clause of the same name replaced by another."""
+    """Return the rule with its clause of the same name replaced."""
     found = _clause(rule, clause.name)
     clauses = tuple(clause if old is found else old for old in rule.clauses)
     return Judgement(rule.name, rule.title, rule.source, rule.subjects, clauses)
 
 
 def choosing(choice: Choice[A, B, V], pick: Callable[[A, B], V], says: str) -> Choice[A, B, V]:
-    """The choice with another way of choosing."""
+    """Return the choice with a different function and sentence."""
     return Choice(choice.name, choice.title, choice.source, choice.subjects, choice.citation, pick, says, choice.words)
 
 
@@ -336,7 +334,7 @@ def _clause(rule: Judgement[A, B], name: str) -> Clause[A, B]:
 
 
 def _all(conditions: list[Callable[[A, B], bool]]) -> Callable[[A, B], bool]:
-    """One condition that asks all of these in order, put together beforehand: it is asked on almost every step."""
+    """Combine conditions with `and`. Short lists are unrolled, because the result runs on almost every step."""
     if not conditions:
         return lambda a, b: True
     if len(conditions) == 1:

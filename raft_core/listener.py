@@ -1,4 +1,4 @@
-"""Who wants to know why: hears the reasons of every decision of a step."""
+"""Collection of the verdicts of one step, for explanations."""
 
 from raft_core.event import Event
 from raft_core.explain import Verdict
@@ -6,7 +6,7 @@ from raft_core.rules import Rules, telling
 
 
 class Listener:
-    """Gathers `verdicts`, each with the number of events that the step had by then (`events` are the step's)."""
+    """A collector of `verdicts`. Each verdict records how many of the step's `events` preceded it."""
 
     __slots__ = ("_plain", "_telling", "events", "verdicts")
 
@@ -17,12 +17,12 @@ class Listener:
         self._telling: Rules | None = None
 
     def begin(self) -> None:
-        """Listen to another step."""
+        """Reset the listener for a new step."""
         self.verdicts = []
         self.events = []
 
     def hears(self, rules: Rules) -> Rules:
-        """The same rules, which tell their reasons here. They are made once, since that takes as long as a step."""
+        """Return a copy of the rules that reports to this listener. It is cached, as it costs as much as a step."""
         if self._telling is None or self._plain is not rules:
             self._plain, self._telling = rules, telling(rules, self._hear)
         return self._telling

@@ -11,11 +11,11 @@ CONFIGURATION: Final = 2
 ENTRY_KINDS: Final = ("command", "noop", "configuration")
 
 ABSENT: Final = -1
-"""The term at an index that a log does not hold."""
+"""The term of an index that is not in the log."""
 
 
 class Entry:
-    """One log entry; its index is where it stands. Entries are shared between logs and never change."""
+    """An immutable log entry, shared between logs. It does not store its index."""
 
     __slots__ = ("data", "kind", "term")
 
@@ -35,15 +35,15 @@ class Entry:
 
 
 def same_entry(one: Entry, other: Entry) -> bool:
-    """Whether two entries say the same, wherever they stand."""
+    """Return whether two entries have the same term and content."""
     return one is other or (one.term == other.term and one.kind == other.kind and one.data == other.data)
 
 
 class Log:
-    """Entries after `base_index`, up to `last_index`.
+    """The entries after `base_index`, up to `last_index`.
 
-    A copy is O(1) whatever the length, and so is compaction: all views share the buffer. Appending extends the buffer
-    when this view ends where it ends, else starts a new one; so a view never sees what another appended or removed.
+    Copying and compaction are O(1), because all views share one buffer. Appending extends the buffer if this view ends
+    at the buffer's end, and copies it otherwise, so views never see each other's changes.
     """
 
     __slots__ = ("_buffer", "_first", "_first_term", "base_index", "base_term", "last_index", "last_term")
@@ -53,13 +53,13 @@ class Log:
         self.base_term = base_term
         self.last_index = base_index
         self.last_term = base_term
-        # The buffer begins after this index, which compaction leaves behind.
+        # The buffer starts after this index. Compaction does not change it.
         self._first = base_index
         self._first_term = base_term
         self._buffer: list[Entry] = []
 
     def copy(self) -> "Log":
-        """A view of the same entries."""
+        """Return an independent view of the same entries."""
         twin = Log.__new__(Log)
         twin.base_index = self.base_index
         twin.base_term = self.base_term
@@ -72,7 +72,7 @@ class Log:
 
     @property
     def whole(self) -> "Log":
-        """The log as it was before compaction, as far as this view has it; for checkers alone."""
+        """The log including the compacted entries that are still in the buffer. Only checkers may use it."""
         if self._first == self.base_index:
             return self
         twin = self.copy()
@@ -80,19 +80,19 @@ class Log:
         return twin
 
     def term_at(self, index: int) -> int:
-        """The term at an index; the base's own; ABSENT where the log holds nothing."""
+        """Return the term at an index, including `base_index`, or ABSENT if the log has no such entry."""
         if self.base_index < index <= self.last_index:
             return self._buffer[index - self._first - 1].term
         return self.base_term if index == self.base_index else ABSENT
 
     def entry(self, index: int) -> Entry:
-        """The entry at an index. Raises IndexError outside of base_index + 1 .. last_index."""
+        """Return the entry at an index. Raises IndexError outside base_index + 1 .. last_index."""
         if not self.base_index < index <= self.last_index:
             raise IndexError(f"no entry at index {index}; the log holds {self.base_index + 1} to {self.last_index}")
         return self._buffer[index - self._first - 1]
 
     def entries(self, first: int, last: int) -> list[Entry]:
-        """The entries from index `first` to `last`, both included, as far as they exist."""
+        """Return the existing entries from `first` to `last`, inclusive."""
         if first <= self.base_index:
             first = self.base_index + 1
         if last > self.last_index:
@@ -123,14 +123,14 @@ class Log:
         self.base_index, self.base_term = index, self.term_at(index)
 
     def first_index_of_term(self, index: int) -> int:
-        """The lowest index of the run of equal terms that ends at `index` (5.3, fast backtracking)."""
+        """Return the first index of the run of equal terms that ends at `index` (5.3, fast backtracking)."""
         term = self.term_at(index)
         while index - 1 > self.base_index and self.term_at(index - 1) == term:
             index -= 1
         return index
 
     def shares_entry(self, other: "Log", index: int) -> bool:
-        """Whether both logs hold the same entry at an index (or the index is before both)."""
+        """Return whether both logs have an equal entry at an index. At or before a base, only terms are compared."""
         if index <= self.base_index or index <= other.base_index:
             return self.term_at(index) == other.term_at(index) or index == 0
         if index > self.last_index or index > other.last_index:
@@ -138,7 +138,7 @@ class Log:
         return same_entry(self.entry(index), other.entry(index))
 
     def is_one_with(self, other: "Log", index: int) -> bool:
-        """Whether both hold the very same entry at an index, and not just an equal one."""
+        """Return whether both logs have the same entry object at an index."""
         return (
             self.base_index < index <= self.last_index
             and other.base_index < index <= other.last_index
@@ -146,9 +146,9 @@ class Log:
         )
 
     def agreement_with(self, other: "Log") -> int:
-        """The highest index up to which the two views hold identical entries, searched from the end.
+        """Return the highest index at which both views have the same entry object.
 
-        Exact for two views of one server's log, where an entry stands in both only if all before it do.
+        For two views of one server's log, all earlier entries are then identical too.
         """
         index = min(other.last_index, self.last_index)
         if self._buffer is other._buffer:

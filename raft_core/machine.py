@@ -10,11 +10,11 @@ WRITES: Final = frozenset({"put", "append", "delete", "cas"})
 
 @dataclass(slots=True, frozen=True)
 class Command:
-    """One client operation as it stands in a log entry.
+    """A client operation, as stored in a log entry.
 
-    `op` is put, append, delete, cas or get. (client_id, serial_number) names the operation once and for all, however
-    often it is sent; a command of a starting state has client_id "". `text` is how another implementation's log wrote
-    the command; `op` is "other" for one that the key-value store does not know.
+    `op` is put, append, delete, cas or get. (client_id, serial_number) identifies the operation across retries;
+    commands in an initial state have an empty client_id. For an imported log, `text` is the command as written there,
+    and `op` is "other" if the key-value store does not support it.
     """
 
     op: str
@@ -37,16 +37,16 @@ SIGNS: Final = {"put": "=", "append": "+="}
 
 
 def in_short(command: Command) -> str:
-    """A command as the lab shows it: x = 1."""
+    """Format a command as the lab shows it, such as "x = 1"."""
     sign = SIGNS.get(command.op)
     return command.words if command.text or sign is None else f"{command.key} {sign} {command.value}"
 
 
 class Session:
-    """What the machine remembers of a client: its last executed serial number and the answer (dissertation 6.3).
+    """A client's last executed serial number and its result (dissertation 6.3).
 
-    `index` is where that command stands in the log, and `clock_us` what the server's own clock showed; the protocol
-    looks at neither, since replicas would not agree on the second.
+    `index` is the command's log index, and `clock_us` the server's local time. The correct protocol uses neither;
+    replicas would disagree on the time.
     """
 
     __slots__ = ("clock_us", "index", "result", "serial_number")
@@ -73,7 +73,7 @@ class Machine:
 
     @classmethod
     def holding(cls, values: dict[str, str], sessions: dict[str, Session]) -> "Machine":
-        """A machine in a given state; it copies the tables before it changes them."""
+        """Create a machine from existing tables, which it copies before the first write."""
         machine = cls()
         machine.values = values
         machine.sessions = sessions
@@ -81,7 +81,7 @@ class Machine:
         return machine
 
     def copy(self) -> "Machine":
-        """A machine in the same state that can change without changing this one."""
+        """Return an independent copy."""
         twin = Machine()
         twin.values = self.values
         twin.sessions = self.sessions
@@ -89,7 +89,7 @@ class Machine:
         return twin
 
     def execute(self, command: Command, index: int = 0, clock_us: int = 0) -> Result:
-        """Carry the command out and remember the answer in the client's session."""
+        """Execute a command and store the result in the client's session."""
         self._own()
         result = self._change(command)
         if command.client_id:
@@ -109,11 +109,11 @@ class Machine:
             self._shared = False
 
     def read(self, key: str) -> str | None:
-        """The value of a key, None when it is missing."""
+        """Return the value of a key, or None if it is missing."""
         return self.values.get(key)
 
     def answer_to(self, command: Command) -> Session | None:
-        """The remembered answer when this very command, or a later one of its client, was executed before."""
+        """Return the client's session if this command or a later one was already executed."""
         session = self.sessions.get(command.client_id)
         return session if session is not None and session.serial_number >= command.serial_number else None
 

@@ -23,9 +23,9 @@ READ_INDEX_REPLY: Final = 10
 
 
 class Carrier:
-    """What every message has, and what may go with it.
+    """The base class of messages.
 
-    `payload` is the text of it that a program wrote and another one will read (raft_core/outside). Nobody else sets it.
+    `payload` is the raw message of a student's program. Only `raft_core.outside` sets it.
     """
 
     __slots__ = ("payload",)
@@ -38,7 +38,7 @@ class Carrier:
 
 
 class ProgramMessage(Carrier):
-    """A message whose inside only programs understand."""
+    """A message between students' programs that is opaque to the simulator."""
 
     __slots__ = ("source", "target")
     type_name: ClassVar[str] = "Message"
@@ -50,7 +50,7 @@ class ProgramMessage(Carrier):
 
 @dataclass(slots=True, eq=False)
 class PreVote(Carrier):
-    """A server asks whether it would be elected (dissertation 9.6). `term` is the one it would stand in."""
+    """A request to learn whether the sender would be elected in `term` (dissertation 9.6)."""
 
     kind: ClassVar[int] = PRE_VOTE
     type_name: ClassVar[str] = "PreVote"
@@ -63,9 +63,9 @@ class PreVote(Carrier):
 
 @dataclass(slots=True, eq=False)
 class PreVoteReply(Carrier):
-    """Whether a vote would be granted (dissertation 9.6).
+    """A reply that says whether a vote would be granted (dissertation 9.6).
 
-    `term` is the one asked about when it would be, else the answering server's own.
+    `term` is the requested term if so, and the sender's own term otherwise.
     """
 
     kind: ClassVar[int] = PRE_VOTE_REPLY
@@ -78,9 +78,9 @@ class PreVoteReply(Carrier):
 
 @dataclass(slots=True, eq=False)
 class RequestVote(Carrier):
-    """A candidate asks for a vote (5.2, Figure 2).
+    """A candidate's request for a vote (5.2, Figure 2).
 
-    `disrupts` is set when a leader itself asked for this election (dissertation 4.2.3).
+    `disrupts` is set if the leader requested this election (dissertation 4.2.3).
     """
 
     kind: ClassVar[int] = REQUEST_VOTE
@@ -95,7 +95,7 @@ class RequestVote(Carrier):
 
 @dataclass(slots=True, eq=False)
 class RequestVoteReply(Carrier):
-    """A server grants or refuses its vote (5.2, Figure 2)."""
+    """A reply that grants or refuses a vote (5.2, Figure 2)."""
 
     kind: ClassVar[int] = REQUEST_VOTE_REPLY
     type_name: ClassVar[str] = "RequestVoteReply"
@@ -107,10 +107,10 @@ class RequestVoteReply(Carrier):
 
 @dataclass(slots=True, eq=False)
 class AppendEntries(Carrier):
-    """A leader replicates entries, or says that it still leads: a heartbeat has none (5.3, Figure 2).
+    """A leader's request to replicate entries, or a heartbeat if it has none (5.3, Figure 2).
 
-    `round` numbers the leader's rounds of heartbeats; the answer repeats it, so that the leader knows since when it
-    is acknowledged (dissertation 6.4).
+    `round` numbers the leader's heartbeat rounds. The reply repeats it, so the leader knows how recent the
+    acknowledgement is (dissertation 6.4).
     """
 
     kind: ClassVar[int] = APPEND_ENTRIES
@@ -126,17 +126,17 @@ class AppendEntries(Carrier):
 
     @property
     def last_index(self) -> int:
-        """The index of the last entry that it speaks of."""
+        """The index of the last entry, or `prev_log_index` if there are none."""
         return self.prev_log_index + len(self.entries)
 
 
 @dataclass(slots=True, eq=False)
 class AppendEntriesReply(Carrier):
-    """A follower's answer (5.3, Figure 2).
+    """A follower's reply to AppendEntries (5.3, Figure 2).
 
-    `prev_log_index` repeats the request's, so that a late refusal is recognized. On success `match_index` is the last
-    index known to equal the leader's log. On refusal `conflict_index` is where the leader may continue, and
-    `conflict_term` the term that stands in the way, 0 when the log is too short (end of 5.3).
+    `prev_log_index` repeats the request's, so that the leader can detect a stale refusal. On success, `match_index` is
+    the last index known to match the leader's log. On refusal, `conflict_index` is where the leader can retry, and
+    `conflict_term` is the conflicting term, or 0 if the log is too short (end of 5.3).
     """
 
     kind: ClassVar[int] = APPEND_ENTRIES_REPLY
@@ -159,9 +159,9 @@ class AppendEntriesReply(Carrier):
 
 @dataclass(slots=True, eq=False)
 class InstallSnapshot(Carrier):
-    """A leader sends a chunk of its snapshot to a follower whose next entry it has discarded (7, Figure 13).
+    """A snapshot chunk for a follower whose next entry the leader has discarded (7, Figure 13).
 
-    `offset` counts pairs; the last chunk, with `done`, carries the sessions as well.
+    `offset` counts key-value pairs. The last chunk has `done` set and also carries the sessions.
     """
 
     kind: ClassVar[int] = INSTALL_SNAPSHOT
@@ -181,10 +181,10 @@ class InstallSnapshot(Carrier):
 
 @dataclass(slots=True, eq=False)
 class InstallSnapshotReply(Carrier):
-    """A follower's answer to a chunk (Figure 13).
+    """A follower's reply to a snapshot chunk (Figure 13).
 
-    `next_offset` is where it wants the transfer to continue; `installed` says that it holds everything up to
-    last_included_index.
+    `next_offset` is the offset that it needs next. `installed` means that it has everything up to
+    `last_included_index`.
     """
 
     kind: ClassVar[int] = INSTALL_SNAPSHOT_REPLY
@@ -200,7 +200,7 @@ class InstallSnapshotReply(Carrier):
 
 @dataclass(slots=True, eq=False)
 class TimeoutNow(Carrier):
-    """A leader asks a server to stand for election at once (dissertation 3.10)."""
+    """A leader's request that a server start an election immediately (dissertation 3.10)."""
 
     kind: ClassVar[int] = TIMEOUT_NOW
     type_name: ClassVar[str] = "TimeoutNow"
@@ -211,7 +211,7 @@ class TimeoutNow(Carrier):
 
 @dataclass(slots=True, eq=False)
 class ReadIndex(Carrier):
-    """A follower asks the leader how far it has to be to answer a read (dissertation 6.4)."""
+    """A follower's request for the index that it must apply before it serves a read (dissertation 6.4)."""
 
     kind: ClassVar[int] = READ_INDEX
     type_name: ClassVar[str] = "ReadIndex"
@@ -224,7 +224,7 @@ class ReadIndex(Carrier):
 
 @dataclass(slots=True, eq=False)
 class ReadIndexReply(Carrier):
-    """The leader's answer: apply up to `read_index`, then answer; or, without success, that it does not lead."""
+    """The reply to ReadIndex. `success` is false if the sender is not the leader."""
 
     kind: ClassVar[int] = READ_INDEX_REPLY
     type_name: ClassVar[str] = "ReadIndexReply"

@@ -1,4 +1,4 @@
-"""The state of one server, in the order and with the names of Figure 2, beside what it has on disk."""
+"""The state of one server, in memory and on disk, with the names and order of Figure 2."""
 
 from raft_core.configuration import Configuration
 from raft_core.ids import NOBODY, SERVER_NAMES, ServerId, server_names
@@ -10,7 +10,7 @@ from raft_core.snapshot import Incoming, Snapshot
 
 
 class Durable:
-    """What is on disk: the persistent state of Figure 2 as of some write."""
+    """The persistent state of Figure 2, as of one write."""
 
     __slots__ = ("current_term", "log", "snapshot", "voted_for")
 
@@ -30,7 +30,7 @@ class Durable:
 
 
 class Write:
-    """A write on its way to the disk; it holds all of the persistent state as it was when issued."""
+    """A pending disk write, with all persistent state as of the time when it was issued."""
 
     __slots__ = ("done_at_us", "number", "started_at_position", "started_at_us", "state")
 
@@ -42,16 +42,16 @@ class Write:
         self.done_at_us = started_at_us
 
     def done_at(self, done_at_us: int) -> "Write":
-        """The same write, with another end; NEVER while the disk takes none."""
+        """Return a copy with a different completion time, which is NEVER while the disk is blocked."""
         twin = Write(self.number, self.state, self.started_at_us, self.started_at_position)
         twin.done_at_us = done_at_us
         return twin
 
 
 class FollowerRead:
-    """A read that a follower answers itself, once it has applied up to `index`; NEVER while the leader is asked.
+    """An immutable read that a follower serves once it has applied up to `index` (dissertation 6.4).
 
-    Immutable (dissertation 6.4).
+    `index` is NEVER until the leader replies.
     """
 
     __slots__ = ("command", "index")
@@ -62,11 +62,11 @@ class FollowerRead:
 
 
 class Node:
-    """One server. A reaction mutates it; to keep the state before, copy it first.
+    """The Raft state of one server. Reactions mutate it, so copy it first to keep the old state.
 
-    Times are on the server's own clock, in microseconds. A copy shares the log and the machine until one of the two
-    changes them (`change_log`, `change_machine`). `configurations` holds (index, configuration) of the snapshot and of
-    every configuration entry after it; `configuration` is the one in force.
+    Times are in microseconds on the server's own clock. A copy shares the log and the state machine until `change_log`
+    or `change_machine` is called. `configurations` has the (index, configuration) of the snapshot and of each later
+    configuration entry; `configuration` is the one in effect.
     """
 
     __slots__ = (
@@ -125,7 +125,7 @@ class Node:
         self.receiving: Incoming | None = None
         self._shares_log = False
         self._shares_machine = False
-        # The disk: what it holds, what is being written, and the messages that wait for it.
+        # The disk's content, pending writes, and the messages that wait for them.
         self.disk = disk
         self.durable_index = disk.log.last_index
         self.is_dirty = False
@@ -142,7 +142,7 @@ class Node:
         self.timer_draws = 0
 
     def copy(self) -> "Node":
-        """The same state, apart. O(servers + clients waiting), whatever the length of the log."""
+        """Return an independent copy, in O(servers + waiting clients) regardless of the log's length."""
         twin = Node.__new__(Node)
         twin.id = self.id
         twin.current_term = self.current_term
@@ -178,32 +178,32 @@ class Node:
         return twin
 
     def change_log(self) -> Log:
-        """The log, for changing: a view of its own if a copy of this node shares it."""
+        """Return the log for writing, copying it first if it is shared."""
         if self._shares_log:
             self.log = self.log.copy()
             self._shares_log = False
         return self.log
 
     def change_machine(self) -> Machine:
-        """The state machine, for changing: one of its own if a copy of this node shares it."""
+        """Return the state machine for writing, copying it first if it is shared."""
         if self._shares_machine:
             self.machine = self.machine.copy()
             self._shares_machine = False
         return self.machine
 
     def stop_timers(self) -> None:
-        """Let no timer of this server run out by itself."""
+        """Cancel all timers."""
         self.election_deadline_us = self.heartbeat_deadline_us = NEVER
         self.quorum_deadline_us = self.transfer_deadline_us = NEVER
 
     @property
     def name(self) -> str:
-        """S1 to S9."""
+        """The server's name, such as S1."""
         return SERVER_NAMES[self.id]
 
     @property
     def is_durable(self) -> bool:
-        """Whether the disk holds everything the server has decided so far."""
+        """Whether all persistent state has reached the disk."""
         return not self.writes and not self.is_dirty
 
     @property
@@ -213,12 +213,12 @@ class Node:
 
     @property
     def role_name(self) -> str:
-        """follower, candidate or leader."""
+        """The role: follower, pre_candidate, candidate or leader."""
         return ROLE_NAMES[self.role.kind]
 
     @property
     def role_words(self) -> str:
-        """The role as a sentence has it."""
+        """The role as a phrase, such as "a follower"."""
         return ROLE_WORDS[self.role.kind]
 
     @property
@@ -238,17 +238,17 @@ class Node:
 
     @property
     def configuration_index(self) -> int:
-        """The index of its latest configuration; 0 for the one that it began with."""
+        """The index of the latest configuration, or 0 for the initial one."""
         return self.configurations[-1][0]
 
     @property
     def committed_configuration(self) -> Configuration:
-        """The latest configuration that it knows to be committed."""
+        """The latest configuration that the server knows to be committed."""
         known = [configuration for index, configuration in self.configurations if index <= self.commit_index]
         return known[-1] if known else self.configurations[0][1]
 
     def match_table(self, own: int) -> list[int]:
-        """matchIndex by server number; `own` stands for the leader itself."""
+        """Return matchIndex by server number, with `own` as the leader's value."""
         table = [0] * 10
         table[self.id] = own
         if isinstance(self.role, Leader):
@@ -258,7 +258,7 @@ class Node:
 
 
 def _configurations(disk: Durable) -> tuple[tuple[int, Configuration], ...]:
-    """The snapshot's configuration and those of the log after it, each with its index."""
+    """Return the configurations of the snapshot and of later entries, each with its index."""
     found = [(disk.snapshot.index, disk.snapshot.configuration)]
     log = disk.log
     for index, entry in enumerate(log.entries(disk.snapshot.index + 1, log.last_index), disk.snapshot.index + 1):

@@ -1,6 +1,6 @@
-"""Phrases: English text that remembers which text it is and what was filled in, so that any language can say it.
+"""Translatable English text that keeps its key and its values.
 
-A phrase is a `str` and complete as it is: code that only needs English need not know of any of this.
+A phrase is an ordinary `str`, so code that only needs English can ignore translation.
 """
 
 import re
@@ -9,21 +9,21 @@ from functools import lru_cache
 from typing import TYPE_CHECKING, Final, TypeAlias
 
 if TYPE_CHECKING:
-    # An autograder may have to do with Python 3.10.
+    # Autograders may run on Python 3.10.
     from typing import Self
 
 Value: TypeAlias = "int | str"
 Form: TypeAlias = Callable[[int], int]
-"""The plural rule of a language: which of the forms in a template a number takes, 0 for the first."""
+"""A language's plural rule, which maps a number to the zero-based index of a form."""
 
 _FIELD: Final = re.compile(r"\{([\w.]+)(?::([^{}]*))?\}")
 _NONE: Final[Mapping[str, Value]] = {}
 
 
 class Phrase(str):
-    """A finished English text: the template `english` with its `values`.
+    """The result of filling the template `english` with `values`.
 
-    The `key` stays when the English changes. What a rule says has none: variants say other things in the same place.
+    `key` does not change when the English does. The sentences of rules have no key, because variants replace them.
     """
 
     __slots__ = ("english", "key", "values")
@@ -33,13 +33,13 @@ class Phrase(str):
     values: Mapping[str, Value]
 
     def __new__(cls, text: str, key: str = "", english: str = "", values: Mapping[str, Value] = _NONE) -> "Self":
-        """The text and what it was made from."""
+        """Create a phrase from its text and the parts that it was made from."""
         phrase = super().__new__(cls, text)
         phrase.key, phrase.english, phrase.values = key, english, values
         return phrase
 
     def document(self) -> dict[str, object]:
-        """What a browser needs to say it in another language: the key, and the values."""
+        """Return the key and values, which a browser needs to translate the phrase."""
         return {"key": self.key, "values": {name: _value_document(value) for name, value in self.values.items()}}
 
 
@@ -48,9 +48,9 @@ def _value_document(value: Value) -> object:
 
 
 class Text:
-    """An English template, such as "{server} lost {count:entry|entries}.". Calling it with its values makes a phrase.
+    """An English template, such as "{server} lost {count:entry|entries}.". Call it with values to get a phrase.
 
-    A field that lists forms stands for a number and the form that fits it: 1 entry, 2 entries.
+    A field that lists forms expands to a number and the matching form: 1 entry, 2 entries.
     """
 
     __slots__ = ("english", "fields", "key")
@@ -64,7 +64,7 @@ class Text:
         self.key = f"{area.__name__.lower()}.{name}"
 
     def __call__(self, *only: Value, **values: Value) -> Phrase:
-        """The phrase with these values, by the names of the fields; a text with one field takes its value without."""
+        """Fill in the fields by name. A text with one field also takes its value positionally."""
         if not values and (not only or (len(only) == 1 and type(only[0]) is int)):
             return _common_phrase(self, only)
         return self._filled(only, values)
@@ -76,22 +76,22 @@ class Text:
 
 @lru_cache(maxsize=1_024)
 def _common_phrase(text: Text, only: tuple[Value, ...]) -> Phrase:
-    """A phrase with at most one number. The simulator says the same few over and over, such as "saw term 3"."""
+    """Cache phrases with at most one number, such as "saw term 3", which the simulator repeats often."""
     return text._filled(only, _NONE)
 
 
 class Texts:
-    """The texts of one area. The name of the class and of the attribute are the key of each: `found.both_lead`."""
+    """A group of texts. Each text's key is the class name and attribute name, such as `found.both_lead`."""
 
     @classmethod
     def all(cls) -> list[Text]:
-        """The texts of this area and of those below it."""
+        """Return the texts of this class and its subclasses."""
         own = [text for text in vars(cls).values() if isinstance(text, Text)]
         return own + [text for area in cls.__subclasses__() for text in area.all()]
 
 
 class Phrases(Texts):
-    """Parts of sentences that several areas use."""
+    """Sentence fragments that several modules use."""
 
     and_last = Text("{others} and {last}")
     and_more = Text("{others}, {next}")
@@ -115,7 +115,7 @@ class Phrases(Texts):
 
 
 class Roles(Texts):
-    """The roles as sentences have them."""
+    """The names of the roles for use in sentences."""
 
     follower = Text("a follower")
     pre_candidate = Text("a pre-candidate")
@@ -124,7 +124,7 @@ class Roles(Texts):
 
 
 def fill(template: str, values: Mapping[str, Value], form: Form) -> str:
-    """The template with its values."""
+    """Fill in a template, using `form` to select plural forms."""
     begin, fields = _taken_apart(template)
     words = [begin]
     for name, forms, literal in fields:
@@ -138,14 +138,14 @@ def fill(template: str, values: Mapping[str, Value], form: Form) -> str:
 
 @lru_cache(maxsize=4_096)
 def _taken_apart(template: str) -> tuple[str, list[tuple[str, list[str], str]]]:
-    """What a template begins with, and each field with its forms and with what follows it."""
+    """Split a template into its leading text and a (name, forms, following text) tuple for each field."""
     begin, *rest = _FIELD.split(template)
     fields = zip(rest[::3], rest[1::3], rest[2::3], strict=True)
     return begin, [(name, forms.split("|") if forms else [], literal) for name, forms, literal in fields]
 
 
 def listed(names: Sequence[str]) -> str:
-    """Some names one after the other: S1, S2 and S3."""
+    """Join names into a phrase, such as "S1, S2 and S3"."""
     if len(names) < 2:
         return "".join(names)
     others = names[0]
@@ -155,7 +155,7 @@ def listed(names: Sequence[str]) -> str:
 
 
 def span(first: int, last: int) -> Phrase:
-    """Index 51, or indices 49 to 51."""
+    """Format a range as "index 51" or "indices 49 to 51"."""
     return Phrases.index(first) if first == last else Phrases.indices(first=first, last=last)
 
 

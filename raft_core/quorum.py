@@ -1,4 +1,4 @@
-"""Majorities: how many servers are enough."""
+"""Majorities and vote counting."""
 
 from collections.abc import Sequence
 
@@ -7,19 +7,19 @@ from raft_core.phrase import Phrases, listed
 
 
 def majority(voters: int) -> int:
-    """The smallest number of voters of which any two groups share one (5.2)."""
+    """Return the smallest group size for which any two groups of voters overlap (5.2)."""
     return voters // 2 + 1
 
 
 def agreed_index(match: Sequence[int], voters: tuple[ServerId, ...], needed: int) -> int:
-    """The highest index that at least `needed` of the voters have reached; `match` holds one for each server number."""
+    """Return the highest index that at least `needed` voters have reached. `match` is indexed by server number."""
     reached = [match[voter] for voter in voters]
     reached.sort()
     return reached[-needed] if 0 < needed <= len(reached) else 0
 
 
 def has_reached(match: list[int], voters: tuple[ServerId, ...], needed: int, index: int) -> bool:
-    """Whether at least `needed` of the voters have reached an index. It takes less time than `agreed_index`."""
+    """Return whether at least `needed` voters have reached an index. This is faster than `agreed_index`."""
     for voter in voters:
         if match[voter] >= index:
             needed -= 1
@@ -37,9 +37,9 @@ def _held_against(count: int, needed: int) -> str:
 
 
 class Tally:
-    """Who is in favour of something, against how many are needed: in one group of voters, or in both while joint.
+    """A count of supporters against the number needed, for one voter group or for both during joint consensus.
 
-    `subject` is what it is about: an index to commit, or a term to lead.
+    `subject` is the index to commit or the term to win.
     """
 
     __slots__ = ("_groups", "counts", "in_favour", "needed", "subject")
@@ -52,14 +52,14 @@ class Tally:
         self._groups: list[tuple[ServerId, ...]] = []
 
     def add_group(self, voters: tuple[ServerId, ...], needed: int) -> None:
-        """Count those in favour within a group of voters; who is named twice counts twice."""
+        """Count the supporters within a group of voters. A server listed twice counts twice."""
         self.counts.append(len([server for server in self.in_favour if server in voters]))
         self.needed.append(needed)
         self._groups.append(voters)
 
     @property
     def suffices(self) -> bool:
-        """Whether every group has as many in favour as it needs."""
+        """Whether every group has enough supporters."""
         for group, count in enumerate(self.counts):
             if count < self.needed[group]:
                 return False
@@ -72,5 +72,5 @@ class Tally:
 
     @property
     def who(self) -> str:
-        """Those in favour whose word counts, by name."""
+        """The names of the supporters that are voters."""
         return server_names([server for server in self.in_favour if any(server in group for group in self._groups)])

@@ -1,4 +1,4 @@
-"""One reaction of one server: what it may look at, what it decides, and what it asks the world to do."""
+"""A server's reaction to one input: the state that handlers read, and the output that they produce."""
 
 from dataclasses import dataclass
 
@@ -15,9 +15,9 @@ from raft_core.rules import Rules
 
 @dataclass(slots=True, frozen=True)
 class Options:
-    """The settings that the protocol itself looks at. Times in microseconds, the drift bound in 1/10,000.
+    """The settings that the protocol reads. Times are in microseconds, and the drift bound in 1/10,000.
 
-    `snapshot_every` 0 means that nobody takes snapshots by themselves.
+    `snapshot_every=0` disables automatic snapshots.
     """
 
     election_timeout_us: tuple[int, int] = (150_000, 300_000)
@@ -37,9 +37,9 @@ class Options:
 
 @dataclass(slots=True, eq=False)
 class Answer:
-    """A reply to a client: ok with a result, not_leader with a hint, or lost when leadership ended meanwhile.
+    """A reply to a client: ok with a result, not_leader with a hint, or lost if leadership ended first.
 
-    `index` is the entry's, or for a read the index that the answer reflects.
+    `index` is the entry's index or, for a read, the index that the result reflects.
     """
 
     server: ServerId
@@ -52,14 +52,13 @@ class Answer:
 
 
 class Reaction:
-    """A server's reaction to one input, while it runs.
+    """The context in which a server handles one input.
 
-    Handlers change `node` and fill the lists; the world sends `sends`, gives `answers` to clients, and starts the
-    writes. `events` and `answers` are those of the whole step. `rules` tell the `listener` their reasons if there is
-    one; `quiet_rules` are the same without any, for decisions that need none. `now_us` is the server's own clock.
-    `timer_wanted` says that a timer was restarted.
+    Handlers change `node` and fill the lists. The world then delivers `sends` and `answers` and starts the writes.
+    `events` and `answers` belong to the whole step. `rules` report to the `listener`, if any; `quiet_rules` never do.
+    `now_us` is the server's local time, and `timer_wanted` is set when a timer was restarted.
 
-    A world has one of these, and lets it `begin` again for every input.
+    A world reuses one instance, calling `begin` for each input.
     """
 
     __slots__ = (
@@ -107,7 +106,7 @@ class Reaction:
         self.commit_advanced = False
 
     def begin(self, node: Node, options: Options, now_us: int, position: int, events: list[Event]) -> None:
-        """React to another input, by the same rules."""
+        """Reset the reaction for a new input, keeping the rules."""
         self.node = node
         self.options = options
         self.now_us = now_us
@@ -128,9 +127,9 @@ class Reaction:
             )
 
     def step_down(self, reason: Text, *values: int) -> None:
-        """Return to follower (5.1). Clients of a former leader learn that their outcome is unknown.
+        """Become a follower (5.1), and notify a former leader's clients that their outcome is unknown.
 
-        Only a leader or a candidate gets a reason in words; a follower stays one without any.
+        The reason is recorded only if the server was not a follower already.
         """
         node, role = self.node, self.node.role
         if isinstance(role, Leader):
@@ -148,7 +147,7 @@ class Reaction:
             self.answer(command, outcome, index=index)
         for read in leader.reads:
             if read.follower == NOBODY:
-                # A read changes nothing: it may simply be asked again elsewhere.
+                # A read changes nothing, so the client can safely retry it elsewhere.
                 self.answer(read.command, "not_leader")
         node.former_match = {peer: progress.match_index for peer, progress in leader.progress.items()}
         node.heartbeat_deadline_us = node.quorum_deadline_us = node.transfer_deadline_us = NEVER
@@ -162,11 +161,11 @@ class Reaction:
 
     @property
     def least_timeout_us(self) -> int:
-        """The minimum election timeout, for which a leader is taken to be there (4.2.3, 6.2, 6.4.1)."""
+        """The minimum election timeout, during which a leader is assumed to be alive (4.2.3, 6.2, 6.4.1)."""
         return self.options.election_timeout_us[0]
 
     def arm_election_timer(self) -> None:
-        """Restart the election timer; the world draws how long it runs (5.2)."""
+        """Restart the election timer. The world draws its random duration (5.2)."""
         self.timer_wanted = True
 
     def arm_heartbeat_timer(self) -> None:
@@ -179,7 +178,7 @@ class Reaction:
         self.timer_wanted = True
 
     def arm_transfer_timer(self) -> None:
-        """Let a leader wait for so long for another one to take over (3.10)."""
+        """Start the timer that limits a leadership transfer (3.10)."""
         self.node.transfer_deadline_us = self.now_us + self.least_timeout_us
         self.timer_wanted = True
 
@@ -188,11 +187,11 @@ class Reaction:
         self.sends.append(message)
 
     def send_when_durable(self, message: Message) -> None:
-        """Send a message that asserts persistent state: it leaves when the disk has that state."""
+        """Send a message that depends on persistent state, once that state is on disk."""
         self.durable_sends.append(message)
 
     def issue_write(self) -> Write:
-        """Begin to write what changed (`node.is_dirty`)."""
+        """Start writing the changed persistent state, and clear `node.is_dirty`."""
         node = self.node
         node.is_dirty = False
         node.writes_issued += 1
@@ -202,10 +201,10 @@ class Reaction:
         return write
 
     def release(self) -> None:
-        """Send what waited for the disk and may leave now; let the rest wait for the last write issued."""
+        """Send the messages whose state is durable, and queue the rest behind the latest write."""
         node = self.node
         if self.listener is None and node.is_durable:
-            # No message has anything to wait for, whatever the rule.
+            # With no pending write, no message has to wait under any rule.
             self.sends += self.durable_sends
             self.durable_sends = []
             return

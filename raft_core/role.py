@@ -1,4 +1,4 @@
-"""What a server is at the moment, and the state that goes with it (Figure 4; Figure 2, state on leaders)."""
+"""The roles of a server and their state (Figure 4; Figure 2, state on leaders)."""
 
 from typing import Final, TypeAlias
 
@@ -23,18 +23,18 @@ NEVER: Final = -1
 
 
 class Follower:
-    """Listens (5.1). Has no state of its own."""
+    """The follower role, which has no state (5.1)."""
 
     __slots__ = ()
     kind: Final = FOLLOWER
 
     def copy(self) -> "Follower":
-        """Itself: there is nothing to change."""
+        """Return the same object, since it is immutable."""
         return self
 
 
 class PreCandidate:
-    """Asks whether it would be elected (dissertation 9.6). `votes` lists who said yes, the server itself included."""
+    """The pre-candidate role (dissertation 9.6). `votes` lists the granted pre-votes, including the server's own."""
 
     __slots__ = ("refusals", "votes")
     kind: Final = PRE_CANDIDATE
@@ -44,12 +44,12 @@ class PreCandidate:
         self.refusals = refusals
 
     def copy(self) -> "PreCandidate":
-        """A pre-candidate with the same answers."""
+        """Return an independent copy."""
         return PreCandidate(self.votes[:], self.refusals[:])
 
 
 class Candidate:
-    """Asks for votes (5.2). `votes` lists every vote counted, the own one included."""
+    """The candidate role (5.2). `votes` lists the counted votes, including the server's own."""
 
     __slots__ = ("refusals", "votes")
     kind: Final = CANDIDATE
@@ -59,16 +59,16 @@ class Candidate:
         self.refusals = refusals
 
     def copy(self) -> "Candidate":
-        """A candidate with the same votes."""
+        """Return an independent copy."""
         return Candidate(self.votes[:], self.refusals[:])
 
 
 class Progress:
-    """What a leader believes of one peer (Figure 2: nextIndex, matchIndex) and how it sends to it.
+    """A leader's replication state for one peer (Figure 2: nextIndex, matchIndex).
 
-    While probing at most one AppendEntries is outstanding; while replicating up to max_inflight are, and `inflight`
-    lists the last index of each (dissertation 10.2.2); in snapshot mode the chunk at `snapshot_offset` is.
-    `acknowledged_round` is the latest round of heartbeats that it answered.
+    In probe mode, at most one AppendEntries is outstanding. In replicate mode, up to max_inflight are, and `inflight`
+    lists the last index of each (dissertation 10.2.2). In snapshot mode, the chunk at `snapshot_offset` is.
+    `acknowledged_round` is the latest heartbeat round that the peer answered.
     """
 
     __slots__ = (
@@ -95,7 +95,7 @@ class Progress:
         self.snapshot_offset = 0
 
     def copy(self) -> "Progress":
-        """The same belief, apart."""
+        """Return an independent copy."""
         twin = Progress.__new__(Progress)
         twin.next_index = self.next_index
         twin.match_index = self.match_index
@@ -110,10 +110,10 @@ class Progress:
 
 
 class Read:
-    """A read that waits at a leader (dissertation 6.4): for its index, and for a quorum to confirm the leader.
+    """An immutable read that waits at a leader for its index and a quorum's confirmation (dissertation 6.4).
 
-    `index` is NEVER until the leader knows what is committed; `round` is the first round of heartbeats that counts.
-    `follower` asked on behalf of its client, or is nobody. Immutable.
+    `index` is NEVER until the leader knows the commit index. `round` is the first heartbeat round that counts.
+    `follower` is the server that forwarded the read, or NOBODY.
     """
 
     __slots__ = ("command", "follower", "index", "round")
@@ -125,16 +125,16 @@ class Read:
         self.round = round_
 
     def at(self, index: int, round_: int) -> "Read":
-        """The same read, once its index is known."""
+        """Return a copy with the index and round set."""
         return Read(self.command, self.follower, index, round_)
 
 
 class Leader:
-    """Replicates (5.3). `pending` holds, by log index, the commands whose clients wait for an answer.
+    """The leader role (5.3). `pending` maps log indices to the commands whose clients await a reply.
 
-    `round` numbers the rounds of heartbeats and `round_starts` holds (round, when it began) for those that matter;
-    `reads` wait for a confirmed round; `transfer_to` is who is to take over, and `leases_void` says that leadership
-    was offered away in this term. A copy shares every Progress until `change` is called for it.
+    `round` numbers the heartbeat rounds, and `round_starts` has (round, start time) for those still needed. `reads`
+    wait for a confirmed round. `transfer_to` is the target of a leadership transfer, and `leases_void` is set once a
+    transfer was attempted in this term.
     """
 
     __slots__ = (
@@ -166,7 +166,7 @@ class Leader:
         self._own = set(progress)
 
     def copy(self) -> "Leader":
-        """A leader that believes the same."""
+        """Return a copy that shares each Progress until `change` is called for it."""
         twin = Leader.__new__(Leader)
         twin.progress = self.progress.copy()
         twin.votes = self.votes
@@ -182,7 +182,7 @@ class Leader:
         return twin
 
     def change(self, peer: ServerId) -> Progress:
-        """What it believes of a peer, for changing. Raises KeyError for a server that is no peer."""
+        """Return a peer's progress for writing. Raises KeyError if the server is not a peer."""
         progress = self.progress[peer]
         if peer not in self._own:
             progress = self.progress[peer] = progress.copy()
@@ -190,7 +190,7 @@ class Leader:
         return progress
 
     def set_peers(self, peers: tuple[ServerId, ...], next_index: int) -> None:
-        """Begin to replicate to those who joined, and stop for those who left (4.1)."""
+        """Start replicating to new peers, and stop for removed ones (4.1)."""
         for peer in [peer for peer in self.progress if peer not in peers]:
             del self.progress[peer]
             self._own.discard(peer)

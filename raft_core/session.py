@@ -1,4 +1,4 @@
-"""A timeline under watch: every step of every branch passes the checkers, and what is planned comes in its time."""
+"""A timeline with property checks on every branch, and scheduled interventions."""
 
 from collections.abc import Iterator, Sequence
 from typing import Final
@@ -16,15 +16,15 @@ from raft_core.sim.world import World
 from raft_core.variant import Variant
 
 CHECKPOINT_EVERY: Final = 1_024
-"""Positions between two kept states of the checkers; a fork folds the steps after the last one again."""
-MOST_CHECKPOINTS: Final = 24
-"""Each state remembers as much as there is history. When there are more, every second one goes."""
+"""The number of positions between checkpoints of the checkers. A fork rechecks the steps after the nearest one."""
+MAX_CHECKPOINTS: Final = 24
+"""The limit above which every second checkpoint is dropped, since each grows with the history."""
 
 
 class Session:
-    """A timeline, and for each branch the checkers that have seen all of its steps.
+    """A timeline, with checkers that have seen every step of each branch.
 
-    Raises ValueError when the scenario names an unknown variant.
+    `variant` is applied after the variants that the scenario names. Raises ValueError if one of those is unknown.
     """
 
     def __init__(
@@ -38,23 +38,23 @@ class Session:
 
     @property
     def main(self) -> Branch:
-        """The branch that everything began with."""
+        """The initial branch."""
         return self.timeline.branches[MAIN]
 
     def world(self, branch: Branch) -> World:
-        """The newest world of a branch."""
+        """Return the newest world of a branch."""
         return self.timeline.edge(branch)
 
     def checks(self, branch: Branch) -> Checks:
-        """The checkers at the edge of a branch."""
+        """Return the checkers at the end of a branch."""
         return self._checks[branch.id]
 
     def findings(self, branch: Branch, position: int) -> list[Finding]:
-        """What was found up to a position."""
+        """Return the property violations found up to a position."""
         return [finding for finding in self._checks[branch.id].findings if finding.position <= position]
 
     def advance(self, branch: Branch, until_us: int) -> Step | None:
-        """The next step due at or before a time; None when there is none, and then that time is reached."""
+        """Take the next step that is due by `until_us`. If there is none, move to that time and return None."""
         while (planned := self._agendas[branch.id].next) is not None and planned.time_us <= until_us:
             before = self._advance(branch, planned.time_us) if planned.time_us > branch.now_us else None
             done = before if before is not None else next(self.catch_up(branch), None)
@@ -63,7 +63,7 @@ class Session:
         return self._advance(branch, until_us)
 
     def next_due_us(self, branch: Branch) -> int:
-        """When the next thing happens by itself or by plan, or NEVER."""
+        """Return the time of the next event or scheduled intervention, or NEVER."""
         planned = self._agendas[branch.id].next
         due_us = self.timeline.next_due_us(branch)
         if planned is None:
@@ -72,45 +72,45 @@ class Session:
         return planned_us if due_us == NEVER else min(due_us, planned_us)
 
     def plan(self, branch: Branch, plan: Sequence[tuple[int, Intervention]], who: str) -> None:
-        """Let interventions come by themselves, each in its time. What was planned before is given up."""
+        """Schedule (time, intervention) pairs, replacing the previous schedule."""
         items = tuple(Planned(time_us, intervention) for time_us, intervention in plan)
         self._agendas[branch.id].plan(Plan(branch.last_position, who, items))
 
     def catch_up(self, branch: Branch) -> Iterator[Step]:
-        """Carry out what is planned for now or earlier, before anything else happens."""
+        """Apply the scheduled interventions that are due, and yield their steps."""
         while (planned := self._agendas[branch.id].next) is not None and planned.time_us <= branch.now_us:
             step = self._carry_out(branch, planned)
             if step is not None:
                 yield step
 
     def planned(self, branch: Branch) -> tuple[Planned, ...]:
-        """What is planned and still to come."""
+        """Return the scheduled interventions that have not run yet."""
         return self._agendas[branch.id].left
 
     def intervene(self, branch: Branch, intervention: Intervention, who: str = "") -> Step | Refusal:
-        """Carry out an intervention at the edge of a branch; a refused one changes nothing."""
+        """Apply an intervention at the end of a branch. A refused one changes nothing."""
         done = self.timeline.intervene(branch, intervention, who)
         if isinstance(done, Step):
             self._fold(branch, done)
         return done
 
     def settle(self, branch: Branch, count: int | None = None) -> Iterator[Step]:
-        """With timers frozen, deliver and persist until nothing is in flight, or so many times."""
+        """Deliver messages and finish writes with timers frozen, until none remain or for `count` steps."""
         for step in self.timeline.settle(branch, count):
             self._fold(branch, step)
             yield step
 
     def fork(self, branch: Branch, position: int) -> Branch:
-        """A new branch from a position. Raises IndexError for a position that is not there."""
-        twig = self.timeline.fork(branch, position)
+        """Create a branch at a position. Raises IndexError if the position does not exist."""
+        fork = self.timeline.fork(branch, position)
         checks = self.checks_at(branch, position)
-        self._checks[twig.id] = checks
-        self._checkpoints[twig.id] = {position: checks.copy()}
-        self._agendas[twig.id] = self._agendas[branch.id].at(position)
-        return twig
+        self._checks[fork.id] = checks
+        self._checkpoints[fork.id] = {position: checks.copy()}
+        self._agendas[fork.id] = self._agendas[branch.id].at(position)
+        return fork
 
     def checks_at(self, branch: Branch, position: int) -> Checks:
-        """The checkers as they stood at a position."""
+        """Return a copy of the checkers as of a position."""
         if position == branch.last_position:
             return self._checks[branch.id].copy()
         origin = branch
@@ -131,7 +131,7 @@ class Session:
         return step
 
     def _carry_out(self, branch: Branch, planned: Planned) -> Step | None:
-        """Do what is planned; None when it is refused."""
+        """Apply a scheduled intervention. Return None if it is refused."""
         agenda = self._agendas[branch.id]
         done = self.intervene(branch, planned.intervention, agenda.who)
         agenda.done(planned, branch.last_position)
@@ -143,6 +143,6 @@ class Session:
         if step.position % CHECKPOINT_EVERY == 0:
             kept = self._checkpoints[branch.id]
             kept[step.position] = checks.copy()
-            if len(kept) > MOST_CHECKPOINTS:
+            if len(kept) > MAX_CHECKPOINTS:
                 for position in sorted(kept)[1::2]:
                     del kept[position]

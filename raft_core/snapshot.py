@@ -1,4 +1,4 @@
-"""A snapshot: the state after an index, in place of the log up to there (7, dissertation 5)."""
+"""Snapshots, which replace the log up to an index (7, dissertation 5)."""
 
 from typing import TypeAlias
 
@@ -10,9 +10,9 @@ Pair: TypeAlias = "tuple[str, str]"
 
 
 class Snapshot:
-    """Immutable: keys, values, client sessions and configuration as of `index`; index 0 is the beginning.
+    """The immutable keys, values, client sessions and configuration as of `index`.
 
-    The tables are shared with the state machine that they were taken from, which copies before it changes them.
+    The tables are shared with the source state machine, which copies them before it writes.
     """
 
     __slots__ = ("_pairs", "configuration", "index", "sessions", "term", "values")
@@ -34,13 +34,13 @@ class Snapshot:
 
     @classmethod
     def of(cls, machine: Machine, index: int, term: int, configuration: Configuration) -> "Snapshot":
-        """The snapshot of a state machine as it is now."""
+        """Take a snapshot of a state machine."""
         twin = machine.copy()
         return cls(index, term, twin.values, twin.sessions, configuration)
 
     @classmethod
     def beginning(cls, configuration: Configuration) -> "Snapshot":
-        """What every server starts from: nothing but a configuration."""
+        """Create the empty snapshot at index 0 from which every server starts."""
         return cls(0, 0, {}, {}, configuration)
 
     @property
@@ -56,12 +56,12 @@ class Snapshot:
         return f"up to index {self.index} of term {self.term}"
 
     def machine(self) -> Machine:
-        """A state machine in this state."""
+        """Return a state machine with the snapshot's state."""
         return Machine.holding(self.values, self.sessions)
 
 
 class Incoming:
-    """What a server has received so far of a snapshot that comes in chunks (Figure 13). Immutable."""
+    """The immutable part of a chunked snapshot that a server has received so far (Figure 13)."""
 
     __slots__ = ("index", "pairs", "source", "term")
 
@@ -73,5 +73,5 @@ class Incoming:
 
     @property
     def offset(self) -> int:
-        """Where the next chunk has to begin."""
+        """The expected offset of the next chunk."""
         return len(self.pairs)

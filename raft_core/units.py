@@ -1,4 +1,4 @@
-"""Durations, ranges and probabilities as people write them: 150ms, 150ms..300ms, 2.5%."""
+"""Parsing and formatting of durations, ranges and percentages: 150ms, 150ms..300ms, 2.5%."""
 
 import re
 from typing import Final
@@ -11,7 +11,7 @@ MAX_DURATION_US: Final = 86_400_000_000
 
 
 def parse_duration(text: str) -> int:
-    """Microseconds of "150ms", "2s" or "400us". Raises ValueError for anything else, and for more than a day."""
+    """Parse "150ms", "2s" or "400us" into microseconds. Raises ValueError if invalid or longer than a day."""
     found = _DURATION.fullmatch(text.lower())
     if found is None:
         raise ValueError(f"{text!r} is not a duration; write a number with us, ms or s, such as 150ms")
@@ -24,20 +24,20 @@ def parse_duration(text: str) -> int:
 
 
 def format_duration(us: int) -> str:
-    """The shortest exact way to write a number of microseconds."""
+    """Format microseconds exactly, in the largest unit that fits."""
     if us and us % 1_000_000 == 0:
         return f"{us // 1_000_000}s"
     return f"{us // 1_000}ms" if us and us % 1_000 == 0 else f"{us}us"
 
 
 def told_duration(us: int) -> str:
-    """A duration as a sentence has it: 17.81ms, 1.2s."""
+    """Format a rounded duration for a sentence, such as 17.81ms or 1.2s."""
     number, unit = (us / 1_000_000, "s") if us >= 1_000_000 else (us / 1_000, "ms")
     return f"{number:.3f}".rstrip("0").rstrip(".") + unit
 
 
 def parse_range(text: str) -> tuple[int, int]:
-    """Lowest and highest of "150ms..300ms"; a single duration is both. Raises ValueError when they are swapped."""
+    """Parse "150ms..300ms", or a single duration, into (low, high). Raises ValueError if low exceeds high."""
     low, dots, high = text.partition("..")
     first = parse_duration(low)
     last = parse_duration(high) if dots else first
@@ -47,13 +47,13 @@ def parse_range(text: str) -> tuple[int, int]:
 
 
 def format_range(bounds: tuple[int, int]) -> str:
-    """A range as it is written; one duration when both ends are equal."""
+    """Format a range, or a single duration if both ends are equal."""
     low, high = bounds
     return format_duration(low) if low == high else f"{format_duration(low)}..{format_duration(high)}"
 
 
 def parse_percent(text: str) -> int:
-    """Hundredths of a percent of "2.5%". Raises ValueError for anything else, and beyond 100%."""
+    """Parse "2.5%" into hundredths of a percent. Raises ValueError if invalid or above 100%."""
     found = _PERCENT.fullmatch(text)
     if found is None:
         raise ValueError(f"{text!r} is not a percentage; write 0% to 100%, such as 2.5%")
@@ -65,13 +65,13 @@ def parse_percent(text: str) -> int:
 
 
 def format_percent(hundredths: int) -> str:
-    """Hundredths of a percent as they are written."""
+    """Format hundredths of a percent."""
     whole, fraction = divmod(hundredths, 100)
     return f"{whole}.{fraction:02}".rstrip("0").rstrip(".") + "%" if fraction else f"{whole}%"
 
 
 def quoted(word: str) -> str:
-    """A word as a script writes it: in double quotes when it is empty or holds anything that would split it."""
+    """Quote a word for a script if it is empty or contains a special character."""
     if word and not any(character in word for character in ' \t;#"\\=|()<>!'):
         return word
     return '"' + word.replace("\\", "\\\\").replace('"', '\\"') + '"'

@@ -1,7 +1,7 @@
-"""Editions: how earlier versions of the engine decided, so that saved runs replay exactly as they were recorded.
+"""Editions: the behaviour of earlier engine versions, so that saved runs replay exactly.
 
-The newest edition is the code itself. An earlier one says what was different in it: a rule, a variant, or a checker
-that a correction has replaced since. Documents note their edition; those without a number are of edition 1.
+The newest edition is the code itself. An earlier one lists the rules, variants and checkers that have been corrected
+since. A saved document records its edition; the default is 1.
 """
 
 from collections.abc import Mapping
@@ -25,16 +25,16 @@ FIRST: Final = 1
 """The edition of every document that does not name one."""
 
 EARLIER: Final[Mapping[int, Edition]] = MappingProxyType({1: one.EDITION})
-"""Every edition but the newest, by its number. Each says how it differed from the one after it."""
+"""The earlier editions by number, each described by its differences from the next."""
 
 
 def first_world(scenario: Scenario, players: Players | None = None) -> World:
-    """The world at position 0, under the rules of the scenario's edition. Raises ValueError for an unknown variant."""
+    """Return the world at position 0 under the scenario's edition. Raises ValueError for an unknown variant."""
     return initial_world(scenario, rules_in(scenario.edition), players)
 
 
 def checks_of(world: World, edition: int) -> Checks:
-    """The checkers of an edition, for a history that begins with a world."""
+    """Return an edition's checkers for a history that starts at `world`."""
     replaced: dict[type, type] = {}
     for earlier in _back_to(edition):
         replaced.update(earlier.checkers)
@@ -42,12 +42,15 @@ def checks_of(world: World, edition: int) -> Checks:
 
 
 def rules_in(edition: int, variant: Variant | None = None) -> RulesFor:
-    """How a world of an edition finds the rules for the names of variants."""
+    """Return a function that maps variant names to the rules of an edition."""
     return partial(rules_of, edition=edition, variant=variant)
 
 
 def rules_of(names: tuple[str, ...], edition: int = EDITION, variant: Variant | None = None) -> Rules:
-    """The rules of an edition with the named variants applied, in order. Raises ValueError for an unknown name."""
+    """Return an edition's rules after applying the named variants in order, and then `variant`.
+
+    Raises ValueError for an unknown name.
+    """
     rules = RAFT
     variants: dict[str, Variant] = {}
     for earlier in _back_to(edition):
@@ -58,7 +61,7 @@ def rules_of(names: tuple[str, ...], edition: int = EDITION, variant: Variant | 
 
 
 def _back_to(edition: int) -> list[Edition]:
-    """The differences that lead from the newest edition back to an earlier one. Raises ValueError for no edition."""
+    """Return the earlier editions from newest back to `edition`. Raises ValueError if it does not exist."""
     if not FIRST <= edition <= EDITION:
         raise ValueError(f"there is no edition {edition}; editions are {FIRST} to {EDITION}")
     return [EARLIER[number] for number in range(EDITION - 1, edition - 1, -1)]

@@ -1,4 +1,4 @@
-"""What an edition is: the differences from the edition after it."""
+"""The description of an earlier edition."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
@@ -9,10 +9,10 @@ from raft_core.variant.base import Variant
 
 @dataclass(slots=True, frozen=True)
 class Edition:
-    """How an earlier engine differed from the edition after it.
+    """The differences between an edition and the next one.
 
-    `rules` puts the old rules in place of the corrected ones. `variants` holds those that changed another decision
-    then, by name; `checkers` the old checker for each corrected one.
+    `rules` restores the old rules. `variants` has the old definitions of changed variants by name, and `checkers` maps
+    each corrected checker to the old one.
     """
 
     rules: Callable[[Rules], Rules]

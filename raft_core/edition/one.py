@@ -1,4 +1,4 @@
-"""Edition 1, as of commit 695e81e: what it decided otherwise."""
+"""Edition 1, as of commit 695e81e."""
 
 from collections.abc import Callable
 from dataclasses import replace
@@ -21,14 +21,14 @@ B = TypeVar("B")
 
 
 def _may_stand(node: Node, trigger: str) -> bool:
-    """Went by the latest configuration that the server knew to be committed: after a restart, an old one."""
+    """Decide by the latest configuration known to be committed, which is outdated after a restart."""
     if node.configuration.is_voter(node.id):
         return True
     return node.configuration_index > node.commit_index and node.committed_configuration.is_voter(node.id)
 
 
 class _Membership(Membership):
-    """Made the same assumption as `_may_stand`."""
+    """The membership checker with the same assumption as `_may_stand`."""
 
     __slots__ = ()
 
@@ -40,7 +40,7 @@ class _Membership(Membership):
 
 
 class _Liveness(Liveness):
-    """Blamed the cluster for waiting when one disk was slower than the others."""
+    """The liveness checker that wrongly reported a stall when one disk was slower than the others."""
 
     __slots__ = ()
 
@@ -49,7 +49,7 @@ class _Liveness(Liveness):
 
 
 def _waits_for_its_disk(node: Node, peer: ServerId) -> bool:
-    """With `parallel_disk=off` a heartbeat waited like entries, so that a slow disk cost the leader its office."""
+    """Delay heartbeats like entries under `parallel_disk=off`, so that a slow disk can depose the leader."""
     return False
 
 
@@ -62,13 +62,13 @@ def _rules(rules: Rules) -> Rules:
 
 
 def _asking(rule: Judgement[Node, B], name: str, condition: Callable[[Node, B], bool]) -> Judgement[Node, B]:
-    """The rule with another condition in one of its clauses."""
+    """Return the rule with the condition of one clause replaced."""
     now = next(clause for clause in rule.clauses if clause.name == name)
     return with_clause(rule, now.deciding_by(condition))
 
 
 def _truncates_on_entries_only(rules: Rules) -> Rules:
-    """Left the log alone on a late heartbeat without entries."""
+    """Apply `truncates_always`, but leave the log unchanged on a late heartbeat without entries."""
     return replace(VARIANTS["truncates_always"].rules(rules), compares_log=RAFT.compares_log)
 
 

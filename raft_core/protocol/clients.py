@@ -1,4 +1,4 @@
-"""Client interaction (8): commands go to the leader, anyone may answer a local read."""
+"""Client interaction (8): the leader handles commands, and any server can serve a local read."""
 
 from raft_core.event import ReadServed
 from raft_core.ids import NOBODY
@@ -11,7 +11,7 @@ from raft_core.role import Leader
 
 
 def on_command(reaction: Reaction, command: Command) -> None:
-    """Take a command into the log, repeat an answer already given, or name the leader (8)."""
+    """Append a command to the log, repeat a stored result, or redirect the client to the leader (8)."""
     node, role = reaction.node, reaction.node.role
     if not reaction.rules.accepts_command.holds(node, command) or not isinstance(role, Leader):
         reaction.answer(command, "not_leader", hint=NOBODY if node.leader_id == node.id else node.leader_id)
@@ -30,7 +30,7 @@ def on_command(reaction: Reaction, command: Command) -> None:
 
 
 def on_local_read(reaction: Reaction, command: Command) -> None:
-    """Answer from the own state machine, however old that is: fast, and no promise (dissertation 6.4)."""
+    """Serve a read from the local state machine, which is fast but may be stale (dissertation 6.4)."""
     node = reaction.node
     reaction.events.append(ReadServed(node.id, command.client_id, command.serial_number, node.last_applied, "local"))
     reaction.answer(command, "ok", node.machine.read(command.key), node.id, node.last_applied)

@@ -22,7 +22,7 @@ def advance_commit(reaction: Reaction) -> None:
         if reaction.listener is None and not has_reached(match, voters, needed, node.commit_index + 1):
             return
         index = min(index, agreed_index(match, voters, needed))
-    # When nothing new is agreed on, the first uncommitted index is judged all the same: somebody wants the reason.
+    # If nothing new can commit, still evaluate the first uncommitted index, so that the listener gets the reason.
     index = max(index, node.commit_index + 1)
     holders = node.configuration.members
     if node.id not in holders:
@@ -35,7 +35,7 @@ def advance_commit(reaction: Reaction) -> None:
 
 
 def commit_until(reaction: Reaction, index: int) -> None:
-    """Move commitIndex and apply what became committed."""
+    """Advance commitIndex and apply the newly committed entries."""
     node = reaction.node
     if index != node.commit_index:
         reaction.events.append(CommitAdvanced(node.id, node.commit_index, index))
@@ -69,7 +69,7 @@ def apply(reaction: Reaction) -> None:
 
 
 def _execute(reaction: Reaction, command: Command, index: int, repeated: list[int]) -> Result:
-    """Carry out a command once; a retry gets the remembered answer (8, dissertation 6.3)."""
+    """Execute a command once, and return the stored result for a retry (8, dissertation 6.3)."""
     if reaction.rules.may_execute.holds(reaction.node, command):
         return reaction.node.change_machine().execute(command, index, reaction.now_us)
     repeated.append(index)

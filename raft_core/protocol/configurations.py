@@ -1,4 +1,4 @@
-"""Which configuration is in force (dissertation 4.1): the latest in the log, committed or not."""
+"""Tracking of the effective configuration: the latest in the log, committed or not (dissertation 4.1)."""
 
 from raft_core.configuration import Configuration
 from raft_core.event import ConfigurationAppended, ConfigurationRestored
@@ -8,7 +8,7 @@ from raft_core.role import Leader
 
 
 def note_entry(reaction: Reaction, index: int, entry: Entry) -> None:
-    """Take note of an entry that came into the log, if it is a configuration."""
+    """Record a newly appended entry if it is a configuration."""
     if entry.kind != CONFIGURATION or not isinstance(entry.data, Configuration):
         return
     node, data = reaction.node, entry.data
@@ -30,14 +30,14 @@ def forget_entries(reaction: Reaction, keep: int) -> None:
 
 
 def adopt_committed(reaction: Reaction) -> None:
-    """Ask again after a commit: who uses a configuration from its commit on turns to it now."""
+    """Re-evaluate the configuration after a commit, for variants that adopt only committed ones."""
     node = reaction.node
     if reaction.quiet_rules.effective_configuration.pick(node, None) is not node.configuration:
         adopt(reaction)
 
 
 def announce_restored(reaction: Reaction) -> None:
-    """Say which configuration is in force again."""
+    """Emit an event for the configuration that was restored."""
     node, data = reaction.node, reaction.node.configuration
     index = node.configuration_index
     reaction.events.append(
@@ -46,10 +46,10 @@ def announce_restored(reaction: Reaction) -> None:
 
 
 def adopt(reaction: Reaction) -> None:
-    """Use the configuration that is in force; a leader begins or stops to replicate accordingly."""
+    """Adopt the effective configuration, and update a leader's peers accordingly."""
     node = reaction.node
     node.configuration = reaction.rules.effective_configuration.pick(node, None)
     if isinstance(node.role, Leader):
-        # A server that is new in the log is replicated to at once, whatever the rules count it for.
+        # Replicate to a new server as soon as it is in the log, whether or not the rules count it.
         members = {*node.configurations[-1][1].members, *node.configuration.members} - {node.id}
         node.role.set_peers(tuple(sorted(members)), max(1, node.log.last_index))

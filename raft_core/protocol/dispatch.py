@@ -34,7 +34,7 @@ from raft_core.role import Leader
 
 
 def receive(reaction: Reaction, message: Message) -> None:
-    """React to a message."""
+    """Pass a message to its handler."""
     if isinstance(message, AppendEntries):
         on_append_entries(reaction, message)
     elif isinstance(message, AppendEntriesReply):
@@ -50,7 +50,7 @@ def receive(reaction: Reaction, message: Message) -> None:
 
 
 def after_commit(reaction: Reaction) -> None:
-    """What follows when a commit index has moved: changes of membership, reads and snapshots continue."""
+    """Continue membership changes, reads and snapshots after the commit index has advanced."""
     node, role = reaction.node, reaction.node.role
     if len(node.configurations) > 1:
         adopt_committed(reaction)
@@ -84,7 +84,7 @@ def _receive_in_practice(reaction: Reaction, message: Message) -> None:
 
 
 def _after_acknowledgement(reaction: Reaction) -> None:
-    """A follower answered, which may confirm reads and let a transfer continue."""
+    """Confirm reads and continue a leadership transfer after a follower's reply."""
     role = reaction.node.role
     if isinstance(role, Leader):
         if role.reads:
@@ -94,7 +94,7 @@ def _after_acknowledgement(reaction: Reaction) -> None:
 
 
 def _is_heard(reaction: Reaction, request: RequestVote) -> bool:
-    """Whether a request for a vote is looked at: a server with a living leader keeps it (4.2.3)."""
+    """Return whether to process a vote request. A server with a live leader ignores it (4.2.3)."""
     if not reaction.options.leader_stickiness:
         return True
     if reaction.rules.hears_candidate.holds(reaction.node, approach(reaction, request)):

@@ -1,4 +1,4 @@
-"""What the disk has to do with the protocol (Figure 2, State; dissertation 3.8, 10.2.1)."""
+"""Completed disk writes and restarts (Figure 2, State; dissertation 3.8, 10.2.1)."""
 
 from raft_core.event import WriteCompleted
 from raft_core.listener import Listener
@@ -12,7 +12,7 @@ from raft_core.rules import Rules
 
 
 def on_write_completed(reaction: Reaction, write: Write) -> None:
-    """A write is durable: release what waited for it, and count the own vote or the own entries."""
+    """Send the messages that waited for a write, and count the server's own vote or entries."""
     node = reaction.node
     node.disk = write.state
     if node.writes[-1] is write:
@@ -38,7 +38,7 @@ def on_write_completed(reaction: Reaction, write: Write) -> None:
 
 
 def restarted(node: Node, rules: Rules, listener: Listener | None) -> Node:
-    """The server after a crash and a restart: what was durable, and nothing else (Figure 2, State)."""
+    """Return the node after a crash and restart, with only its durable state (Figure 2, State)."""
     heard = rules if listener is None else listener.hears(rules)
     fresh = Node(node.id, heard.survives_restart.pick(node, node.disk))
     fresh.configuration = rules.effective_configuration.pick(fresh, None)

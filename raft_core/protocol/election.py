@@ -12,7 +12,7 @@ from raft_core.role import Candidate, Leader, Progress
 
 
 def campaign(reaction: Reaction, *, disrupts: bool) -> None:
-    """Stand for election in a new term (5.2). `disrupts` says that the leader itself wants it (4.2.3)."""
+    """Start an election in a new term (5.2). `disrupts` is set if the leader requested it (4.2.3)."""
     node = reaction.node
     node.current_term += 1
     node.voted_for = reaction.rules.candidate_vote.pick(node, None)
@@ -45,7 +45,7 @@ def on_request_vote(reaction: Reaction, request: RequestVote) -> None:
 
 
 def on_request_vote_reply(reaction: Reaction, reply: RequestVoteReply) -> None:
-    """Count a vote; lead once enough are counted (5.2)."""
+    """Count a vote, and become leader if there are enough (5.2)."""
     node = reaction.node
     if reply.term > node.current_term:
         observe_term(reaction, reply)
@@ -63,7 +63,7 @@ def on_request_vote_reply(reaction: Reaction, reply: RequestVoteReply) -> None:
 
 
 def count_own_vote(reaction: Reaction) -> None:
-    """A candidate votes for itself, once that vote is on disk (5.2, Figure 2)."""
+    """Count the candidate's own vote once it is on disk (5.2, Figure 2)."""
     node, role = reaction.node, reaction.node.role
     if isinstance(role, Candidate) and reaction.rules.counts_own_vote.holds(node, role):
         role.votes.append(node.id)
@@ -71,7 +71,7 @@ def count_own_vote(reaction: Reaction) -> None:
 
 
 def note_vote(reaction: Reaction, role: Candidate, voter: int, *, granted: bool) -> None:
-    """Take note of an answer; lead if it was the one that was missing."""
+    """Record a vote or refusal, and become leader if the election is won."""
     node = reaction.node
     counted = tally(reaction, node.current_term, role.votes)
     reaction.events.append(VoteCounted(node.id, voter, node.current_term, granted, len(role.votes), counted.needed[0]))
@@ -80,7 +80,7 @@ def note_vote(reaction: Reaction, role: Candidate, voter: int, *, granted: bool)
 
 
 def _lead(reaction: Reaction, candidate: Candidate) -> None:
-    """Take office: know nothing of the followers yet, and say so to each of them (Figure 2, leaders)."""
+    """Become leader, reset the followers' progress, and send the first AppendEntries (Figure 2, leaders)."""
     node = reaction.node
     keep = reaction.rules.log_in_office.pick(node, None)
     peers = [peer for peer in node.configurations[-1][1].members if peer != node.id]

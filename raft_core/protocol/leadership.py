@@ -1,4 +1,4 @@
-"""A leader's clockwork: heartbeats, touch with a quorum, handing over (5.2, dissertation 6.2, 3.10)."""
+"""A leader's timers: heartbeats, check-quorum and leadership transfer (5.2, dissertation 6.2, 3.10)."""
 
 from raft_core.event import TransferEnded, TransferStarted
 from raft_core.ids import NOBODY, SERVER_NAMES, ServerId
@@ -15,7 +15,7 @@ from raft_core.rules.handover import Target, Waiting
 
 
 def on_leader_timer(reaction: Reaction, _: None) -> None:
-    """One of a leader's deadlines passed."""
+    """Handle an expired leader deadline."""
     node = reaction.node
     if NEVER < node.transfer_deadline_us <= reaction.now_us:
         _give_transfer_up(reaction)
@@ -26,7 +26,7 @@ def on_leader_timer(reaction: Reaction, _: None) -> None:
 
 
 def on_heartbeat_timer(reaction: Reaction, _: None) -> None:
-    """The heartbeat interval is over: tell every peer who leads (5.2), with entries where some are due."""
+    """Send a heartbeat to every peer (5.2), with any entries that are due."""
     role = reaction.node.role
     reaction.node.heartbeat_deadline_us = NEVER
     if isinstance(role, Leader):
@@ -38,7 +38,7 @@ def on_heartbeat_timer(reaction: Reaction, _: None) -> None:
 
 
 def begin_round(reaction: Reaction, leader: Leader, number: int) -> None:
-    """Begin a round of heartbeats; older rounds than the last one confirmed do not matter any more (6.4.1)."""
+    """Start a heartbeat round, and drop the rounds before the last confirmed one (6.4.1)."""
     if number <= leader.round:
         return
     known, _ = confirmed(reaction, leader)
@@ -48,7 +48,7 @@ def begin_round(reaction: Reaction, leader: Leader, number: int) -> None:
 
 
 def on_transfer(reaction: Reaction, target: ServerId) -> None:
-    """Begin to hand over: take no commands, bring the target up to date, and tell it to stand (3.10)."""
+    """Start a leadership transfer: refuse commands, update the target, and send it TimeoutNow (3.10)."""
     node, role = reaction.node, reaction.node.role
     if not reaction.rules.may_transfer.holds(node, Target(target)) or not isinstance(role, Leader):
         return
@@ -60,13 +60,13 @@ def on_transfer(reaction: Reaction, target: ServerId) -> None:
 
 
 def go_on_with_transfer(reaction: Reaction) -> None:
-    """A follower answered: if it was the target, it may be up to date now."""
+    """Continue a leadership transfer after a reply, since the target may be up to date now."""
     if isinstance(reaction.node.role, Leader):
         _order_if_ready(reaction, reaction.node.role)
 
 
 def on_timeout_now(reaction: Reaction, request: TimeoutNow) -> None:
-    """The leader hands over: stand for election at once, without asking first (3.10)."""
+    """Start an election immediately, without a pre-vote (3.10)."""
     node = reaction.node
     if request.term > node.current_term:
         observe_term(reaction, request)
@@ -99,7 +99,7 @@ def _give_transfer_up(reaction: Reaction) -> None:
 
 
 def _check_quorum(reaction: Reaction) -> None:
-    """Has a quorum answered since a minimum election timeout ago (6.2)?"""
+    """Step down unless a quorum has replied within the minimum election timeout (6.2)."""
     node, role = reaction.node, reaction.node.role
     node.quorum_deadline_us = NEVER
     if not isinstance(role, Leader) or not reaction.options.check_quorum:

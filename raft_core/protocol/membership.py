@@ -11,7 +11,7 @@ from raft_core.rules.membership import Placed
 
 
 def on_change(reaction: Reaction, change: Change) -> None:
-    """A leader is asked to change the membership (4.1; 4.3 for an arbitrary set)."""
+    """Handle a request to change the membership (4.1; 4.3 for an arbitrary set)."""
     if not reaction.rules.may_change_membership.holds(reaction.node, change):
         return
     _append(reaction, reaction.rules.next_configuration.pick(reaction.node, change))
@@ -19,10 +19,10 @@ def on_change(reaction: Reaction, change: Change) -> None:
 
 
 def finish_change(reaction: Reaction) -> None:
-    """Go on with a change that got further: leave the joint configuration, or the office (4.3, 4.2.2)."""
+    """Continue a membership change: leave the joint configuration, or step down if removed (4.3, 4.2.2)."""
     node = reaction.node
     if not isinstance(node.role, Leader) or (len(node.configurations) == 1 and not node.configuration.is_joint):
-        # Nothing has changed since the snapshot; but that may have been taken while the configuration was joint.
+        # No configuration follows the snapshot's, but that one may be joint.
         return
     joint = _last_joint(reaction)
     if joint is not None and reaction.rules.leaves_joint.holds(node, joint):
@@ -39,7 +39,7 @@ def _append(reaction: Reaction, configuration: Configuration) -> None:
 
 
 def _last_joint(reaction: Reaction) -> Placed | None:
-    """The latest joint configuration, unless what followed it is committed."""
+    """Return the latest joint configuration, unless its successor is committed."""
     node = reaction.node
     joint = [Placed(*placed) for placed in node.configurations if placed[1].is_joint]
     if not joint or (node.configuration_index > joint[-1].index and node.configuration_index <= node.commit_index):

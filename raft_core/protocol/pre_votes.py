@@ -1,4 +1,4 @@
-"""Pre-votes (dissertation 9.6): ask first, so that a server that cannot win does not disturb the others."""
+"""Pre-votes, which keep a server that cannot win from disrupting the cluster (dissertation 9.6)."""
 
 from raft_core.event import PreVoteAnswered, PreVoteStarted
 from raft_core.ids import NOBODY
@@ -13,17 +13,17 @@ from raft_core.rules.pre_vote import Approach
 
 
 def on_election_timer(reaction: Reaction, _: None) -> None:
-    """The election timer ran out (5.2)."""
+    """Handle an election timeout (5.2)."""
     stand(reaction, BY_TIMER)
 
 
 def on_election_by_hand(reaction: Reaction, _: None) -> None:
-    """The election timer was made to run out now."""
+    """Handle an election timeout that the user forced."""
     stand(reaction, BY_HAND)
 
 
 def stand(reaction: Reaction, trigger: str) -> None:
-    """Stand for election, or ask first whether that has any prospect."""
+    """Start an election, or a pre-vote if those are enabled."""
     node = reaction.node
     node.election_deadline_us = NEVER
     reaction.arm_election_timer()
@@ -42,7 +42,7 @@ def stand(reaction: Reaction, trigger: str) -> None:
 
 
 def on_pre_vote(reaction: Reaction, request: PreVote) -> None:
-    """Say whether the other would be elected from here; nothing changes by it (dissertation 9.6)."""
+    """Reply whether the vote would be granted, without changing any state (dissertation 9.6)."""
     node = reaction.node
     if request.term <= node.current_term and not reaction.rules.answers_pre_vote.holds(node, request):
         return
@@ -53,7 +53,7 @@ def on_pre_vote(reaction: Reaction, request: PreVote) -> None:
 
 
 def on_pre_vote_reply(reaction: Reaction, reply: PreVoteReply) -> None:
-    """Count a promise; stand for election once enough are counted (dissertation 9.6)."""
+    """Count a pre-vote, and start the election if there are enough (dissertation 9.6)."""
     node = reaction.node
     if not reply.vote_granted and reply.term > node.current_term:
         observe_term(reaction, reply)
@@ -72,7 +72,7 @@ def on_pre_vote_reply(reaction: Reaction, reply: PreVoteReply) -> None:
 
 
 def approach(reaction: Reaction, request: PreVote | RequestVote) -> Approach:
-    """The request, and how long ago a leader was heard here."""
+    """Pair a vote request with the time since the server last heard from a leader."""
     node = reaction.node
     heard = node.leader_heard_at_us
     silence = heard if heard == NEVER else reaction.now_us - heard

@@ -1,4 +1,4 @@
-"""Who has to agree: the groups of voters that each must give a majority (5.2, 6)."""
+"""The voter groups that must each reach a majority (5.2, 6)."""
 
 from raft_core.ids import ServerId
 from raft_core.quorum import Tally, agreed_index
@@ -6,14 +6,14 @@ from raft_core.reaction import Reaction
 from raft_core.role import NEVER, Leader
 
 Group = tuple[tuple[ServerId, ...], int]
-"""Who counts, and how many of them are enough."""
+"""The servers that count, and how many of them are needed."""
 
 
 def groups(reaction: Reaction) -> list[Group]:
-    """One group, or two while the configuration is joint."""
+    """Return the voter groups: one, or two during joint consensus."""
     node, rules, quiet = reaction.node, reaction.rules, reaction.quiet_rules
     found: list[Group] = []
-    # What is as always needs no words: only a joint configuration, or one without the server itself, does.
+    # Only a joint configuration, or one without this server, needs an explanation.
     majorities = rules.majorities if node.configuration.outgoing_voters else quiet.majorities
     for voters in majorities.pick(node, node.configuration):
         counted_servers = quiet.counted_servers if node.id in voters else rules.counted_servers
@@ -22,7 +22,7 @@ def groups(reaction: Reaction) -> list[Group]:
 
 
 def tally(reaction: Reaction, subject: int, in_favour: list[ServerId]) -> Tally:
-    """Count those in favour in every group."""
+    """Count the supporters in each group."""
     counted = Tally(subject, in_favour)
     for voters, needed in groups(reaction):
         counted.add_group(voters, needed)
@@ -30,16 +30,16 @@ def tally(reaction: Reaction, subject: int, in_favour: list[ServerId]) -> Tally:
 
 
 def electors(reaction: Reaction) -> list[ServerId]:
-    """Everybody else whose vote counts, each once."""
+    """Return the other voters, without duplicates."""
     node = reaction.node
     asked = {server for voters in reaction.quiet_rules.majorities.pick(node, node.configuration) for server in voters}
     return sorted(asked - {node.id})
 
 
 def confirmed(reaction: Reaction, leader: Leader) -> tuple[int, int]:
-    """The latest round of heartbeats that a quorum answered, and when a quorum had last answered anything.
+    """Return the latest heartbeat round that a quorum answered, and the time of a quorum's last reply.
 
-    The leader answers itself at once. (0, NEVER) when no quorum answered.
+    The leader counts as answering itself immediately. The result is (0, NEVER) if no quorum has answered.
     """
     node = reaction.node
     rounds, heard = [0] * 10, [NEVER] * 10

@@ -18,7 +18,7 @@ from raft_core.rules.reads import Acknowledgement, Lease, LeaseTerms
 
 @dataclass(slots=True, frozen=True)
 class ReadRequest:
-    """A client's read: `how` is index or lease; `here` says that this very server was asked for, leader or not."""
+    """A client's read. `how` is index or lease; `here` means that this server should serve it even as a follower."""
 
     command: Command
     how: str
@@ -26,7 +26,7 @@ class ReadRequest:
 
 
 def on_read(reaction: Reaction, request: ReadRequest) -> None:
-    """Answer a read as new as the moment in which it came, or name the leader (6.4)."""
+    """Serve a linearizable read, or redirect the client to the leader (6.4)."""
     node, role = reaction.node, reaction.node.role
     command = request.command
     if isinstance(role, Leader):
@@ -42,7 +42,7 @@ def on_read(reaction: Reaction, request: ReadRequest) -> None:
 
 
 def on_read_index(reaction: Reaction, request: ReadIndex) -> None:
-    """A follower asks how far it has to be (6.4)."""
+    """Handle a follower's request for a read index (6.4)."""
     node, role = reaction.node, reaction.node.role
     if request.term > node.current_term:
         observe_term(reaction, request)
@@ -55,7 +55,7 @@ def on_read_index(reaction: Reaction, request: ReadIndex) -> None:
 
 
 def on_read_index_reply(reaction: Reaction, reply: ReadIndexReply) -> None:
-    """A follower learns how far it has to be; it answers as soon as it is (6.4)."""
+    """Record a follower's read index, and serve the read once that index is applied (6.4)."""
     node = reaction.node
     if reply.term > node.current_term:
         observe_term(reaction, reply)
@@ -89,7 +89,7 @@ def confirm_reads(reaction: Reaction) -> None:
 
 
 def find_indices(reaction: Reaction) -> None:
-    """Reads that came before the leader knew what is committed get their index now (6.4, step 1)."""
+    """Assign an index to the reads that arrived before the leader knew the commit index (6.4, step 1)."""
     role = reaction.node.role
     if isinstance(role, Leader) and any(read.index == NEVER for read in role.reads):
         reads, role.reads = role.reads, tuple([read for read in role.reads if read.index != NEVER])
@@ -99,7 +99,7 @@ def find_indices(reaction: Reaction) -> None:
 
 
 def serve_follower_reads(reaction: Reaction) -> None:
-    """Answer the reads of this follower that it is new enough for (6.4, step 4)."""
+    """Serve the follower's reads whose index has been applied (6.4, step 4)."""
     node = reaction.node
     waiting: list[FollowerRead] = []
     for read in node.reads:
@@ -111,7 +111,7 @@ def serve_follower_reads(reaction: Reaction) -> None:
 
 
 def lease_end_us(reaction: Reaction, leader: Leader) -> int:
-    """Until when, on its own clock, no other leader can exist; NEVER without a confirmed round (6.4.1)."""
+    """Return the local time until which no other leader can exist, or NEVER without a confirmed round (6.4.1)."""
     round_, answered_us = confirmed(reaction, leader)
     starts = [start for number, start in leader.round_starts if number <= round_]
     if not starts:
@@ -129,7 +129,7 @@ def _is_under_lease(reaction: Reaction, leader: Leader, read: Read) -> bool:
 
 
 def _register(reaction: Reaction, leader: Leader, read: Read) -> None:
-    """Steps 1 to 3: note commitIndex, and send a new round of heartbeats to see whether it still leads."""
+    """Record commitIndex, and start a heartbeat round to confirm leadership (steps 1 to 3)."""
     node, command = reaction.node, read.command
     key = (command.client_id, command.serial_number, read.follower)
     if any((known.command.client_id, known.command.serial_number, known.follower) == key for known in leader.reads):

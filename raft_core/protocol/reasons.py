@@ -1,4 +1,4 @@
-"""Why a server gives up a role, and why a leader stays."""
+"""The reasons that events give for giving up or keeping a role."""
 
 from raft_core.phrase import Text, Texts
 

@@ -15,7 +15,7 @@ from raft_core.rules.leaders import Refused
 
 
 def append_as_leader(reaction: Reaction, entry: Entry) -> int:
-    """Add an entry to the leader's own log; returns its index."""
+    """Append an entry to the leader's log, and return its index."""
     node = reaction.node
     node.change_log().append(entry)
     node.is_dirty = True
@@ -26,7 +26,7 @@ def append_as_leader(reaction: Reaction, entry: Entry) -> int:
 
 
 def truncate(reaction: Reaction, keep: int) -> None:
-    """Remove every entry after an index from the own log, if there are any (5.3)."""
+    """Remove all entries after an index from the server's log (5.3)."""
     node = reaction.node
     if keep < node.log.last_index:
         reaction.events.append(EntriesTruncated(node.id, keep + 1, node.log.last_index))
@@ -37,7 +37,7 @@ def truncate(reaction: Reaction, keep: int) -> None:
 
 
 def broadcast(reaction: Reaction) -> None:
-    """Send every peer what it lacks, as far as flow control lets."""
+    """Send each peer its missing entries, as far as flow control allows."""
     role = reaction.node.role
     if isinstance(role, Leader):
         for peer in role.progress:
@@ -62,7 +62,7 @@ def send_what_is_due(reaction: Reaction, leader: Leader, peer: ServerId) -> None
 
 
 def send_entries(reaction: Reaction, leader: Leader, peer: ServerId) -> None:
-    """Send one AppendEntries from nextIndex, with the entries that fit; with none it is a heartbeat (5.2)."""
+    """Send one AppendEntries, with as many entries from nextIndex as fit. With none, it is a heartbeat (5.2)."""
     node, progress = reaction.node, leader.change(peer)
     prev = progress.next_index - 1
     if progress.mode == SNAPSHOT or (
@@ -91,7 +91,7 @@ def send_entries(reaction: Reaction, leader: Leader, peer: ServerId) -> None:
 
 
 def send_heartbeat(reaction: Reaction, leader: Leader, peer: ServerId) -> None:
-    """Tell a peer who leads (5.2), with the entries that it lacks, unless they wait for the leader's own disk."""
+    """Send a heartbeat (5.2) with the peer's missing entries, unless they are waiting for the leader's disk."""
     node = reaction.node
     if reaction.options.parallel_disk or node.is_durable or not reaction.rules.sends_heartbeat_first.holds(node, peer):
         send_entries(reaction, leader, peer)
@@ -102,7 +102,7 @@ def send_heartbeat(reaction: Reaction, leader: Leader, peer: ServerId) -> None:
 
 
 def on_append_entries(reaction: Reaction, request: AppendEntries) -> None:
-    """Take over a leader's entries, or say where the logs part (Figure 2, AppendEntries RPC)."""
+    """Accept a leader's entries, or report where the logs conflict (Figure 2, AppendEntries RPC)."""
     node = reaction.node
     if request.term > node.current_term:
         observe_term(reaction, request)
@@ -126,7 +126,7 @@ def on_append_entries(reaction: Reaction, request: AppendEntries) -> None:
 
 
 def follow(reaction: Reaction, request: AppendEntries | InstallSnapshot) -> None:
-    """Recognize the leader of this term and wait for it again (5.2)."""
+    """Recognize the sender as this term's leader, and restart the election timer (5.2)."""
     node = reaction.node
     if isinstance(node.role, Leader):
         reaction.step_down(Because.other_leader, node.current_term)
@@ -161,7 +161,7 @@ def _merge(reaction: Reaction, request: AppendEntries) -> None:
 
 
 def _refusal(reaction: Reaction, request: AppendEntries) -> AppendEntriesReply:
-    """Say no, and where to continue: at the first entry of the conflicting term, or after the log's end (5.3)."""
+    """Build a refusal that points to the first entry of the conflicting term, or past the log's end (5.3)."""
     node, log = reaction.node, reaction.node.log
     conflict_term, conflict_index = 0, log.last_index + 1
     if request.prev_log_index <= log.last_index:
@@ -181,7 +181,7 @@ def _refusal(reaction: Reaction, request: AppendEntries) -> AppendEntriesReply:
 
 
 def on_append_entries_reply(reaction: Reaction, reply: AppendEntriesReply) -> None:
-    """Learn how far a follower matches, or go back where it does not (Figure 2, leaders)."""
+    """Advance a follower's matchIndex on success, or back up its nextIndex on refusal (Figure 2, leaders)."""
     node = reaction.node
     if reply.term > node.current_term:
         observe_term(reaction, reply)
@@ -199,7 +199,7 @@ def on_append_entries_reply(reaction: Reaction, reply: AppendEntriesReply) -> No
 
 
 def note_acknowledgement(reaction: Reaction, progress: Progress, round_: int) -> None:
-    """A peer answered in this term, and with it a round of heartbeats (6.2, 6.4 of the dissertation)."""
+    """Record that a peer answered a heartbeat round in this term (dissertation 6.2, 6.4)."""
     progress.heard_at_us = reaction.now_us
     if round_ > progress.acknowledged_round:
         progress.acknowledged_round = round_
@@ -224,7 +224,7 @@ def _advance_match(reaction: Reaction, leader: Leader, progress: Progress, reply
 
 
 def _go_back(reaction: Reaction, leader: Leader, progress: Progress, reply: AppendEntriesReply) -> None:
-    """Answer a refusal at once, from an earlier index, unless it is old news."""
+    """Retry immediately from an earlier index, unless the refusal is stale."""
     if not reaction.rules.heeds_refusal.holds(reaction.node, Refused(reply, progress)):
         return
     next_index = reaction.rules.next_index_after_conflict.pick(reaction.node, reply)

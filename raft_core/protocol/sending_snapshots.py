@@ -8,7 +8,7 @@ from raft_core.role import SNAPSHOT, Leader
 
 
 def send_snapshot(reaction: Reaction, leader: Leader, peer: ServerId) -> None:
-    """Send the chunk that is due; the first one begins a transfer. Sent again with every heartbeat until answered."""
+    """Send the next snapshot chunk, starting a transfer if needed. Each heartbeat repeats an unanswered chunk."""
     node, progress = reaction.node, leader.change(peer)
     snapshot = progress.snapshot
     if progress.mode != SNAPSHOT or snapshot is None:

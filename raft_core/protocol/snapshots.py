@@ -15,13 +15,13 @@ from raft_core.snapshot import Incoming, Snapshot
 
 
 def snapshot_if_due(reaction: Reaction) -> None:
-    """Compact by policy: after so many applied entries (dissertation 5.1.2)."""
+    """Take a snapshot if `snapshot_every` entries were applied since the last one (dissertation 5.1.2)."""
     if reaction.rules.snapshot_due.holds(reaction.node, reaction.options.snapshot_every):
         take_snapshot(reaction, None)
 
 
 def take_snapshot(reaction: Reaction, _: None) -> None:
-    """Write the state down, and discard the log up to there but for a trailing part (7)."""
+    """Take a snapshot, and discard the entries that it covers, except for the trailing ones (7)."""
     node = reaction.node
     index = reaction.rules.snapshot_index.pick(node, None)
     if index <= node.snapshot.index or not knows_members(node, index):
@@ -39,16 +39,15 @@ def take_snapshot(reaction: Reaction, _: None) -> None:
 
 
 def knows_members(node: Node, index: int) -> bool:
-    """Whether a server knows the configuration as of an index, which a snapshot has to hold (7).
+    """Return whether a server knows the configuration at an index, which a snapshot must include (7).
 
-    One that was added does not, until the entry that names it is committed: the cluster's first configuration stands in
-    nobody's log.
+    An added server does not until the entry that adds it commits, because the initial configuration is in no log.
     """
     return any(configuration.members for at, configuration in node.configurations if at <= index)
 
 
 def on_install_snapshot(reaction: Reaction, request: InstallSnapshot) -> None:
-    """Store a chunk; with the last one, take the snapshot over (Figure 13, receiver implementation)."""
+    """Store a chunk, and install the snapshot after the last one (Figure 13, receiver implementation)."""
     node = reaction.node
     if request.term > node.current_term:
         observe_term(reaction, request)
@@ -105,10 +104,10 @@ def _store(reaction: Reaction, request: InstallSnapshot) -> None:
 
 
 def _install(reaction: Reaction, request: InstallSnapshot) -> None:
-    """Steps 5 to 8: take the state over; keep what the log holds after it, or discard the whole log.
+    """Load the snapshot's state, and keep the later entries or discard the whole log (steps 5 to 8).
 
-    Step 6 keeps the state as well when it keeps the log. Here the snapshot is ahead of what is applied, so its state is
-    what applying the log up to there would give.
+    In the paper, step 6 also keeps the state machine. Here the snapshot is ahead of lastApplied, so loading it gives
+    the same state as applying the log up to its index.
     """
     node, received = reaction.node, reaction.node.receiving
     pairs = received.pairs if received is not None else ()

@@ -8,7 +8,7 @@ from raft_core.reaction import Reaction
 
 
 def observe_term(reaction: Reaction, message: Message) -> None:
-    """Adopt the term of a message that is newer than the own (Figure 2, rules for all servers)."""
+    """Adopt a message's term if it is newer than the server's (Figure 2, rules for all servers)."""
     node = reaction.node
     stays = not reaction.rules.steps_down.holds(node, message)
     old, term = node.current_term, reaction.rules.observed_term.pick(node, message)

@@ -1,7 +1,7 @@
-"""The rules of Raft, in the order of the paper's Figure 2, one file for each of its boxes.
+"""The rules of Raft, in the order of the paper's Figure 2, with one module for each of its boxes.
 
-A *judgement* says yes or no, a *choice* returns a value. Both decide and explain with the same words, and the protocol
-takes every decision through a record of them: `RAFT` is the correct one, a variant is `RAFT` with an entry replaced.
+A *judgement* returns true or false, and a *choice* returns a value. The protocol makes every decision through a `Rules`
+record. `RAFT` is the correct record, and a variant is `RAFT` with an entry replaced.
 """
 
 from collections.abc import Callable
@@ -156,5 +156,5 @@ RAFT: Final = Rules()
 
 
 def telling(rules: Rules, tell: Callable[[Verdict], None]) -> Rules:
-    """The same rules, which tell their reasons whenever they decide."""
+    """Return a copy of the rules that passes each verdict to `tell`."""
     return Rules(**{field.name: getattr(rules, field.name).telling(tell) for field in fields(rules)})

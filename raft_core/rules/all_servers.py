@@ -10,7 +10,7 @@ from raft_core.node import Durable, Node
 
 
 class Moment:
-    """Where a server is: the index that it applied last, and what its own clock shows."""
+    """A server's last applied index and its local time."""
 
     __slots__ = ("applied", "clock_us")
 
@@ -20,7 +20,7 @@ class Moment:
 
 
 def _still_writes(message: str) -> Instead[Node, object, bool]:
-    """What the disk lacks, when it lacks anything, and that a message (or a vote) waits for it."""
+    """Return the sentences for a message or vote that waits for state that is not on disk yet."""
     return (
         (
             lambda node, _, on_disk: not on_disk and node.disk.current_term != node.current_term,
@@ -51,7 +51,7 @@ def _is_outdated(node: Node, command: Command) -> bool:
 
 
 def disk_state(node: Node, disk: Durable) -> Durable:
-    """currentTerm, votedFor and log[] survive; everything else is volatile."""
+    """Return the state that survives a restart: currentTerm, votedFor and log[]."""
     return disk
 
 

@@ -10,7 +10,7 @@ from raft_core.node import Node
 
 
 class Merge:
-    """What becomes of a log: it is kept up to index `keep`, and the new entries after the first `skip` go behind it."""
+    """A log update: keep the entries up to `keep`, then append the request's entries after the first `skip`."""
 
     __slots__ = ("keep", "skip")
 
@@ -27,13 +27,13 @@ def _prev_log_term_matches(node: Node, request: AppendEntries) -> bool:
 
 
 def merge(node: Node, request: AppendEntries) -> Merge:
-    """Steps 3 and 4: remove what conflicts, and only that; append what is new.
+    """Remove only conflicting entries, and append the new ones (steps 3 and 4).
 
     A late or repeated request therefore never shortens the log (5.3).
     """
     log, index = node.log, request.prev_log_index
     for skip, entry in enumerate(request.entries):
-        # What a snapshot has replaced is committed, and therefore equal (7).
+        # Entries covered by a snapshot are committed, so they match (7).
         if log.term_at(index + 1) != entry.term and index >= log.base_index:
             return Merge(index, skip)
         index += 1

@@ -1,4 +1,4 @@
-"""How a leader leaves: it lost touch with a quorum, or hands over (dissertation 6.2, 3.10)."""
+"""Rules for stepping down after losing a quorum, and for leadership transfer (dissertation 6.2, 3.10)."""
 
 from typing import Final, NamedTuple
 
@@ -12,30 +12,30 @@ from raft_core.units import told_duration
 
 
 class Waiting(NamedTuple):
-    """How long a transfer has taken, and how long it may take."""
+    """The elapsed time of a leadership transfer, and its timeout."""
 
     since_us: int
     timeout_us: int
 
     @property
     def since(self) -> str:
-        """How long it has taken, as a phrase."""
+        """The elapsed time as a phrase."""
         return told_duration(self.since_us)
 
     @property
     def timeout(self) -> str:
-        """How long it may take, as a phrase."""
+        """The timeout as a phrase."""
         return told_duration(self.timeout_us)
 
 
 class Target(NamedTuple):
-    """The server that is to lead."""
+    """The target of a leadership transfer."""
 
     server: ServerId
 
     @property
     def name(self) -> str:
-        """Its name."""
+        """The server's name."""
         return SERVER_NAMES[self.server]
 
 

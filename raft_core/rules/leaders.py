@@ -13,7 +13,7 @@ from raft_core.role import REPLICATE, SNAPSHOT, Leader, Progress
 
 
 class Refused(NamedTuple):
-    """A follower's refusal, beside what the leader believes of that follower."""
+    """A follower's refusal, with the leader's progress record for that follower."""
 
     reply: AppendEntriesReply
     progress: Progress
@@ -25,12 +25,12 @@ class Refused(NamedTuple):
 
     @property
     def is_contradicted(self) -> bool:
-        """Whether the follower refuses what it has acknowledged before."""
+        """Whether the follower refuses an index that it has already acknowledged."""
         return self.reply.prev_log_index <= self.progress.match_index
 
     @property
     def is_news(self) -> bool:
-        """Whether it answers what the leader wants to know; while it replicates, several questions are under way."""
+        """Whether the refusal is current. In replicate mode, several requests are in flight."""
         if self.progress.mode == REPLICATE:
             return not self.is_contradicted
         return self.reply.prev_log_index == self.progress.next_index - 1
@@ -63,20 +63,20 @@ ACCEPTS_COMMAND: Final = Judgement[Node, Command](
 
 
 def known_match(node: Node, peer: ServerId) -> int:
-    """matchIndex of a peer as the leader has it; 0 for a server that does not lead."""
+    """Return the leader's matchIndex for a peer, or 0 if the node is not a leader."""
     return node.role.progress[peer].match_index if isinstance(node.role, Leader) else 0
 
 
 def known_next(node: Node, peer: ServerId) -> int:
-    """nextIndex of a peer as the leader has it; 1 for a server that does not lead."""
+    """Return the leader's nextIndex for a peer, or 1 if the node is not a leader."""
     return node.role.progress[peer].next_index if isinstance(node.role, Leader) else 1
 
 
 def after_conflict(node: Node, reply: AppendEntriesReply) -> int:
-    """Fast backtracking (end of 5.3): skip a whole conflicting term at once.
+    """Return the next index to try, skipping a whole conflicting term (fast backtracking, end of 5.3).
 
-    When the leader has entries of the conflicting term, it continues after its last one; else at the first entry the
-    follower has of it, or where the follower's log ends.
+    If the leader has entries of that term, it continues after its last one. Otherwise it continues at the follower's
+    first entry of that term, or at the end of the follower's log.
     """
     index = min(reply.prev_log_index, node.log.last_index)
     if reply.conflict_term:
@@ -135,7 +135,7 @@ COUNTS_AS_MATCH: Final = Judgement[Node, AppendEntriesReply](
 
 
 def told_to_client(outcome: str) -> str:
-    """What a client hears that waits for a leader that is one no more, as a phrase."""
+    """Describe the reply that a waiting client gets when its leader steps down."""
     return Phrases.outcome_unknown() if outcome == "lost" else Phrases.not_the_leader()
 
 

@@ -20,7 +20,7 @@ class Placed:
 
 
 def next_configuration(node: Node, change: Change) -> Configuration:
-    """One server more or less at once; an arbitrary set by way of C_old,new, which needs both majorities (4.3)."""
+    """Return the next configuration: the new one for a single-server change, or else C_old,new (4.3)."""
     target = change.applied_to(node.configuration)
     if change.is_single:
         return target
@@ -28,7 +28,7 @@ def next_configuration(node: Node, change: Change) -> Configuration:
 
 
 def each_group(groups: tuple[tuple[ServerId, ...], ...]) -> str:
-    """One group of voters or two, as a phrase."""
+    """Format one or two groups of voters as a phrase."""
     new, *old = [server_names(group) for group in groups]
     return Phrases.as_well_as(new=new, old=old[0]) if old else new
 
@@ -240,10 +240,10 @@ LEAVES_OFFICE: Final = Judgement[Node, Placed](
 
 
 def may_stand(node: Node, trigger: str) -> bool:
-    """Whether its configuration gives it a vote, or the one before does while the latest may not be committed yet.
+    """Return whether the server votes in the latest configuration or, if that may be uncommitted, the previous one.
 
-    A leader begins a change only after the one before it was committed, so the configuration before the latest is.
-    Until the change that removes a server commits, the others may need that server to lead them (dissertation 4.2.2).
+    The previous configuration is always committed, because a leader waits for that before it starts a change. Until a
+    server's removal commits, the cluster may need that server as its leader (dissertation 4.2.2).
     """
     if node.configuration.is_voter(node.id):
         return True

@@ -1,4 +1,4 @@
-"""Elections in practice: pre-votes and servers that keep their leader (dissertation 9.6, 4.2.3)."""
+"""Rules for pre-votes and leader stickiness (dissertation 9.6, 4.2.3)."""
 
 from typing import Final, NamedTuple
 
@@ -12,9 +12,9 @@ from raft_core.units import told_duration
 
 
 class Approach(NamedTuple):
-    """A request for a vote in the moment in which it reaches a server, on that server's own clock.
+    """A vote request, with the receiver's timing on its local clock.
 
-    `silence_us` is how long ago it heard a leader, NEVER if it never did, 0 when it leads itself.
+    `silence_us` is the time since it last heard from a leader: NEVER if it never did, and 0 if it is the leader.
     """
 
     request: "RequestVote | PreVote"
@@ -28,12 +28,12 @@ class Approach(NamedTuple):
 
     @property
     def is_disruption_wanted(self) -> bool:
-        """Whether the leader itself asked for this election."""
+        """Whether the leader requested this election."""
         return isinstance(self.request, RequestVote) and self.request.disrupts
 
     @property
     def silence(self) -> str:
-        """How long no leader was heard, as a phrase."""
+        """The time since a leader was last heard, as a phrase."""
         return told_duration(self.silence_us)
 
     @property

@@ -13,7 +13,7 @@ from raft_core.units import told_duration
 
 
 class Acknowledgement(NamedTuple):
-    """The latest round of heartbeats that a peer answered, held against a read."""
+    """The latest heartbeat round that a peer answered, and the read that it may confirm."""
 
     read: Read
     peer: ServerId
@@ -26,7 +26,7 @@ class Acknowledgement(NamedTuple):
 
 
 class LeaseTerms(NamedTuple):
-    """What a lease is made from, on the leader's own clock: when the last confirmed round began, and was answered."""
+    """The inputs of a lease: when the last confirmed round began and was answered, on the leader's clock."""
 
     started_us: int
     answered_us: int
@@ -40,19 +40,19 @@ class LeaseTerms(NamedTuple):
 
     @property
     def bound(self) -> str:
-        """The bound of the drift, as a phrase."""
+        """The clock drift bound as a phrase."""
         return f"{self.drift_bound / 100:g}%"
 
 
 class Lease(NamedTuple):
-    """A lease in the moment of a read. `until_us` is NEVER when no round was confirmed."""
+    """A lease at the time of a read. `until_us` is NEVER if no round was confirmed."""
 
     until_us: int
     now_us: int
 
     @property
     def left(self) -> str:
-        """How long it lasts, as a phrase."""
+        """The time until or since expiry, as a phrase."""
         if self.until_us == NEVER:
             return Phrases.no_round_confirmed()
         left = self.until_us - self.now_us

@@ -9,7 +9,7 @@ from raft_core.node import Node
 
 
 def is_up_to_date(node: Node, request: "RequestVote | PreVote") -> bool:
-    """5.4.1: the later last term wins; with equal terms the longer log."""
+    """Compare logs as in 5.4.1: the later last term wins, and with equal terms, the longer log."""
     if request.last_log_term != node.log.last_term:
         return request.last_log_term > node.log.last_term
     return request.last_log_index >= node.log.last_index

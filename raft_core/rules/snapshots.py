@@ -9,7 +9,7 @@ from raft_core.snapshot import Snapshot
 
 
 def contents(node: Node, index: int) -> Snapshot:
-    """Keys, values, sessions, and the latest configuration up to the index (7)."""
+    """Return a snapshot of the keys, values, sessions and latest configuration up to the index (7)."""
     configurations = [configuration for at, configuration in node.configurations if at <= index]
     return Snapshot.of(node.machine, index, node.log.term_at(index), configurations[-1])
 

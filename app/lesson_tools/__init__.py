@@ -1,1 +1,1 @@
-"""What lesson authors use: scaffolding, recording, and the proof that a lesson can be done as written."""
+"""Tools for lesson authors: scaffolding, recording and checking."""

@@ -1,8 +1,8 @@
-"""Proof that lessons work: `orbital-raft lessons check`.
+"""The implementation of `orbital-raft lessons check`.
 
-Of every scenario it shows that the solution reaches every goal, that each question comes up, cannot be answered by
-looking, and is decided as its author says, that doing nothing reaches no goal and no step completes by itself, that
-every text is short enough to be read while something happens, and that every source exists.
+For each scenario, it checks that the solution meets every goal and that waiting meets none. Each question must be
+asked, must not have a visible answer, and must be decided as the author states. Texts must be short enough to read
+while the cluster runs, and every source must exist.
 """
 
 from __future__ import annotations
@@ -26,12 +26,12 @@ from raft_core.text import printable
 
 _SECOND: Final = 1_000_000
 BY_WAITING: Final = "; make the goal depend on something that only the learner does, such as a cut, a crash or a write"
-"""What helps against a goal that is reached by waiting."""
+"""The advice for a goal that is met by waiting."""
 
 
 @dataclass(slots=True)
 class Report:
-    """What was found out about a scenario: facts for the reader, and everything that is wrong."""
+    """The results for a scenario: the checks that passed, the problems and the warnings."""
 
     scenario: Scenario
     facts: list[str] = field(default_factory=list)
@@ -40,9 +40,9 @@ class Report:
 
 
 def main(folder: Path, say: Callable[[str], None] | None = None, only: str | None = None) -> int:
-    """Check every lesson of a folder and tell how it went: 0 when everything is right, else 1.
+    """Check the lessons in a folder and print the results. Return 1 if there are problems, and 0 otherwise.
 
-    `only` names one scenario or one lesson. So does the folder of one.
+    To check a single lesson or scenario, pass its name as `only`, or pass its folder.
     """
     tell = say if say is not None else _print
     for file in (SCENARIO_FILE, LESSON_FILE):
@@ -75,7 +75,7 @@ def main(folder: Path, say: Callable[[str], None] | None = None, only: str | Non
 
 
 def _chosen(lesson: Lesson | BrokenLesson, only: str | None) -> Lesson | BrokenLesson | None:
-    """A lesson with the scenarios to check, if there are any."""
+    """Return the lesson with only the selected scenarios, or None if there are none."""
     if only in (None, lesson.id):
         return lesson
     if isinstance(lesson, BrokenLesson):
@@ -85,7 +85,7 @@ def _chosen(lesson: Lesson | BrokenLesson, only: str | None) -> Lesson | BrokenL
 
 
 def check_scenario(scenario: Scenario, lesson: Lesson) -> Report:
-    """Find out everything about one scenario."""
+    """Run all checks on a scenario."""
     report = Report(scenario, warnings=[*style_warnings(scenario), *unused_recordings(scenario)])
     report.problems.extend(wording(scenario, lesson.works))
     report.problems.extend(wrong_recordings(scenario))
@@ -104,7 +104,7 @@ def check_scenario(scenario: Scenario, lesson: Lesson) -> Report:
 
 
 def _as_written(report: Report) -> None:
-    """Doing what the text says, in nobody's hurry, reaches the goals."""
+    """Check that following the text, with pauses, meets the goals."""
     scenario = report.scenario
     if not can_be_rehearsed(scenario):
         return
@@ -139,7 +139,7 @@ def _solution(trial: Trial, report: Report) -> None:
 
 
 def _idle(scenario: Scenario, trial: Trial, report: Report) -> None:
-    """Doing nothing reaches no goal; and from the beginning of no step does it reach the end of that step."""
+    """Check that waiting meets no goal and completes no step."""
     idle = do_nothing(scenario)
     met = [goal.id for goal in scenario.goals if idle.progress.mark(goal.id).met]
     if met:
@@ -157,7 +157,7 @@ def _idle(scenario: Scenario, trial: Trial, report: Report) -> None:
 
 
 def _wrong_rubric(lesson: Lesson) -> list[str]:
-    """What is wrong with the rubric in its front matter."""
+    """Return the problems of the rubric in a lesson's front matter."""
     from app.grading.compile import assignment_of
     from app.grading.rubric import RubricError
 
@@ -209,7 +209,7 @@ def _missing_prerequisites(lesson: Lesson, catalogue: Catalogue) -> Iterator[str
 
 
 def _wrong_translations(lesson: Lesson) -> Iterator[str]:
-    """What keeps a translation from being used, and what is too long in one."""
+    """Yield the errors that make a translation unusable, and its wording problems."""
     for report in lesson.reports:
         if report.problem:
             yield report.problem
@@ -227,7 +227,7 @@ def _only_in_translations(lesson: Lesson, check: Callable[[Scenario], Iterator[s
 
 
 def _state_of(report: TranslationReport) -> str:
-    """A translation that lacks something shows that in English; it is no mistake, but told."""
+    """Return a translation's status line. Missing or stale texts fall back to English, so they are not errors."""
     lacks = [
         f"{name}: {', '.join(paths)}" for name, paths in (("missing", report.missing), ("stale", report.stale)) if paths
     ]
@@ -235,7 +235,7 @@ def _state_of(report: TranslationReport) -> str:
 
 
 def _tasks(scenarios: list[Scenario]) -> tuple[str, str]:
-    """How many goals and questions some scenarios have."""
+    """Format the number of goals and of questions in the scenarios."""
     goals = sum(len(scenario.goals) for scenario in scenarios)
     return _many(goals, "goal"), _many(sum(len(scenario.questions) for scenario in scenarios), "question")
 

@@ -1,4 +1,4 @@
-"""Proof that a question is a good one: it is asked, nobody can read off the answer, and the run decides it as said."""
+"""Checks that a question is asked, that its answer is not visible yet, and that the run decides it as stated."""
 
 from __future__ import annotations
 
@@ -14,11 +14,11 @@ from app.lessons.question import FALLS, NOBODY, STANDS, Design, Number, Order, P
 MOST_CANDIDATES: Final = 60
 
 Proof = tuple[str, str]
-"""What is wrong, as the end of a sentence that begins with the question; and what was proved when nothing is."""
+"""A (problem, fact) pair, of which one is empty. Each completes a sentence that starts with the question."""
 
 
 def prove(question: Question, trial: Trial) -> Proof:
-    """Find out about a question on the way of the solution."""
+    """Check a question against the run of the solution."""
     asked, answer = trial.asked.get(question.id), trial.progress.answer_to(question.id)
     if asked is None:
         return " is never asked while the solution runs", ""
@@ -35,7 +35,7 @@ def prove(question: Question, trial: Trial) -> Proof:
 
 
 def _is_on_show(question: Question, asked: Asked) -> str:
-    """Something that can be seen when it is asked, and should not be."""
+    """Return a problem if the answer is already visible when the question is asked."""
     showing = ", ".join(asked.held_when_asked)
     if not showing or (isinstance(question, Pick) and question.until is not None):
         return ""

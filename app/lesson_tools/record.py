@@ -1,4 +1,4 @@
-"""A run as a scenario: its set-up, what was done as the solution, and goals that it reached and waiting does not."""
+"""Conversion of a trace to a scenario, with the run's actions as the solution and suggested goals."""
 
 from __future__ import annotations
 
@@ -56,11 +56,11 @@ eventually: {predicate}
 
 
 class RecordError(ValueError):
-    """A trace that does not say what happened, as a sentence."""
+    """An error for a trace that cannot be converted."""
 
 
 def scenario_files(trace: Trace, slug: str) -> Files:
-    """The files of a scenario that repeats everything in a trace. Raises RecordError."""
+    """Return the files of a scenario that reproduces a trace. Raises RecordError."""
     steps: list[Step] = []
     goals = _Goals(trace.scenario)
 
@@ -89,18 +89,18 @@ def scenario_files(trace: Trace, slug: str) -> Files:
 
 
 def scenario_archive(text: str, slug: str) -> bytes:
-    """The folder of a scenario as a ZIP archive, from the text of a trace. For a worker, because it replays the run."""
+    """Convert the text of a trace to a ZIP archive of a scenario. Call it in a worker, since it replays the run."""
     files = scenario_files(read_trace(text), slug)
     archive = BytesIO()
     with ZipFile(archive, "w", ZIP_DEFLATED) as folder:
         for name, content in files.items():
-            # Archives of the same run are the same: no file has a time of its own.
+            # Files have a fixed timestamp, so the same run gives the same archive.
             folder.writestr(ZipInfo(f"01-{slug}/{name}"), content, ZIP_DEFLATED)
     return archive.getvalue()
 
 
 class _Goals:
-    """What a goal could be: what comes true in the run, in that order, was not so at first, and is not by waiting."""
+    """A collector of candidate goals: predicates that become true during the run, but not by waiting alone."""
 
     def __init__(self, scenario: Scenario) -> None:
         self._scenario = scenario
@@ -108,7 +108,7 @@ class _Goals:
         self._came_true: dict[str, str] = {}
 
     def observe(self, view: View) -> None:
-        """Look at the next moment of the run."""
+        """Record the predicates that are true at the next position."""
         now = dict(_true_of(view))
         if self._at_first is None:
             self._at_first = set(now)
@@ -117,13 +117,13 @@ class _Goals:
                 self._came_true.setdefault(text, title)
 
     def reached(self) -> list[tuple[str, str]]:
-        """Some of them, the earliest first, the last of all among them: it is what the run was for."""
+        """Return a selection of the goals in order. It always includes the last, which is the run's likely purpose."""
         by_waiting = self._by_waiting(set(self._came_true))
         left = [(text, title) for text, title in self._came_true.items() if text not in by_waiting]
         return left if len(left) <= MOST_GOALS else [*left[: MOST_GOALS - 1], left[-1]]
 
     def _by_waiting(self, texts: set[str]) -> set[str]:
-        """Those that come true when nothing is done."""
+        """Return the predicates that become true without any action."""
         session = Session(self._scenario)
         predicates = {text: parse_predicate(text) for text in texts}
         met: set[str] = set()
@@ -135,7 +135,7 @@ class _Goals:
 
 
 def _true_of(view: View) -> Iterator[tuple[str, str]]:
-    """What is worth saying of a moment: predicates, each with a title."""
+    """Yield the notable predicates that are true at a position, each with a title."""
     for server in view.world.members():
         name, node = server.node.name, server.node
         if not server.up:

@@ -1,7 +1,7 @@
-"""A learner who does what the text of a scenario says, action by action, and takes as long as people do.
+"""A simulated learner who follows a scenario's text at human speed.
 
-Between two actions 1 to 15 seconds of real time pass. If an action lets time run, the cluster keeps running meanwhile:
-a task that only works for quick hands is found here.
+The learner pauses for 1 to 15 seconds of real time between actions, and a running cluster keeps running. This finds
+tasks that only work with fast reactions.
 """
 
 from __future__ import annotations
@@ -23,12 +23,12 @@ SEEDS: Final = 20
 SHORTEST_S: Final = 1.0
 LONGEST_S: Final = 15.0
 PATIENCE_US: Final = 120_000_000
-"""How long a learner waits for the end of an action that plays, in simulated time."""
+"""The simulated time that a learner waits for a playing action to finish."""
 _SECOND: Final = 1_000_000
 
 
 class _Stuck(Exception):  # noqa: N818 - not an error but the end of a rehearsal
-    """The text leads no further."""
+    """The signal that following the text makes no further progress."""
 
 
 @dataclass(slots=True)
@@ -36,13 +36,13 @@ class _Learner:
     trial: Trial
     chance: Random
     position: int | None = None
-    """What is looked at, when that is the past."""
+    """The viewed position, if it is in the past."""
     runs: bool = False
     waited: bool = False
-    """Whether the cluster went on while the learner took their time."""
+    """Whether the cluster kept running during a pause."""
 
     def take(self, scenario: Scenario) -> None:
-        """Take every step. Raises _Stuck."""
+        """Follow every step. Raises _Stuck."""
         for at, step in enumerate(scenario.steps):
             for act in step.acts:
                 self.pause_to_read(step)
@@ -66,11 +66,11 @@ class _Learner:
                 raise _Stuck(f"question {question.id} is never {fate} if one follows the text")
 
     def is_past(self, step: int) -> bool:
-        """Whether a step is done."""
+        """Return whether a step is complete."""
         return self.trial.progress.step > step
 
     def pause_to_read(self, step: Step) -> None:
-        """Take a while; the cluster does not wait."""
+        """Pause for a random time, during which a running cluster continues."""
         real_s = self.chance.uniform(SHORTEST_S, LONGEST_S)
         if self.runs:
             self.waited = True
@@ -100,7 +100,7 @@ class _Learner:
             self.play(act)
 
     def play(self, act: Act) -> None:
-        """Let time run as far as an action says."""
+        """Advance time as far as an action specifies."""
         self.runs = not act.until and act.for_us is None
         if act.for_us is not None:
             self.advance(act.for_us, lambda: False)
@@ -110,7 +110,7 @@ class _Learner:
                 raise _Stuck(f"plays for {PATIENCE_US // _SECOND} s, but that never happens")
 
     def advance(self, time_us: int, stop: Callable[[], bool]) -> bool:
-        """Let simulated time pass. Whether it was stopped before it was over."""
+        """Advance simulated time. Return whether `stop` ended it early."""
         until_us = self.trial.branch.now_us + time_us
         while not stop():
             if self.trial.session.advance(self.trial.branch, until_us) is None:
@@ -119,7 +119,7 @@ class _Learner:
         return True
 
     def now(self, text: str) -> str:
-        """A line with its names replaced by what they stand for now. Raises _Stuck."""
+        """Replace the names in a line with their current values. Raises _Stuck."""
         try:
             return filled_now(text, self.trial.progress.remembered, self.view)
         except NobodyThere as nobody:
@@ -127,19 +127,19 @@ class _Learner:
 
     @property
     def view(self) -> View:
-        """The edge, as predicates see it."""
+        """The predicate view of the newest position."""
         return View(self.trial.session.world(self.trial.branch), self.trial.session.checks(self.trial.branch))
 
 
 def can_be_rehearsed(scenario: Scenario) -> bool:
-    """Whether the text has all the actions that its goals need."""
+    """Return whether every step with a required goal has actions in its text."""
     return all(step.acts for step in scenario.steps if any(goal.required for goal in step.goals))
 
 
 def rehearse(scenario: Scenario, seeds: int = SEEDS, ahead_us: int = 0) -> Iterator[str]:
-    """What goes wrong for learners who do exactly what the text says, each in their own time.
+    """Yield the problems of learners who follow the text exactly, each with different pauses.
 
-    With `ahead_us` they let time run for so long before they begin.
+    `ahead_us` is how long the cluster runs before they start.
     """
     for seed in range(1, seeds + 1):
         trial = beginning(scenario)
@@ -152,4 +152,4 @@ def rehearse(scenario: Scenario, seeds: int = SEEDS, ahead_us: int = 0) -> Itera
             yield f"{stuck} (learner {seed} of {seeds})"
             return
         if not learner.waited:
-            return  # the cluster stood still whenever somebody read: everybody meets the same run
+            return  # the cluster was paused during all reading, so every seed gives the same run

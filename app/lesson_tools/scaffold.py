@@ -1,4 +1,4 @@
-"""New scenarios: from the template, which is the example of the authoring guide, or from a run that was recorded."""
+"""Creation of scenarios from a recorded run, or from the template in the authoring guide."""
 
 from __future__ import annotations
 
@@ -20,12 +20,12 @@ Files = Mapping[str, str]
 
 
 class ScaffoldError(ValueError):
-    """Something that cannot be made there, as a sentence."""
+    """An error for a scenario that cannot be created at the requested location."""
 
 
 @dataclass(slots=True, frozen=True)
 class Place:
-    """Where a scenario goes: its own folder, in that of a lesson."""
+    """The folder of a new scenario, inside that of its lesson."""
 
     scenario: Path
 
@@ -36,12 +36,12 @@ class Place:
 
     @property
     def slug(self) -> str:
-        """The name of the scenario in addresses."""
+        """The scenario's name in URLs."""
         return _slug(self.scenario)
 
 
 def place_for(slug: str, lesson: Path | None) -> Place:
-    """The next free number in a lesson; without one, in a new lesson below `lessons`. Raises ScaffoldError."""
+    """Return the next numbered folder in a lesson, or in a new lesson under `lessons`. Raises ScaffoldError."""
     if not NAME.fullmatch(slug):
         raise ScaffoldError(f"{slug!r} cannot be used in a URL; expected {A_NAME}, such as a-lost-write")
     lesson = lesson if lesson is not None else _next(Path("lessons"), slug)
@@ -53,7 +53,7 @@ def place_for(slug: str, lesson: Path | None) -> Place:
 
 
 def check_place(scenario: Path) -> Place:
-    """A folder that was named for a scenario. Raises ScaffoldError when nothing can be written there."""
+    """Validate the folder for a new scenario. Raises ScaffoldError if it cannot be used."""
     _check_name(scenario)
     _check_name(scenario.parent)
     there = [name for name in SCENARIO_FILES if (scenario / name).exists()]
@@ -63,7 +63,7 @@ def check_place(scenario: Path) -> Place:
 
 
 def template(slug: str) -> Files:
-    """The files of the template, under another name."""
+    """Return the template's files, renamed to `slug`."""
     folder = data_folder("lessons") / TEMPLATE
     files = {name: (folder / name).read_text(encoding="utf-8") for name in SCENARIO_FILES}
     return {**files, SCENARIO_FILE: renamed(files[SCENARIO_FILE], slug)}
@@ -88,13 +88,13 @@ def write(place: Place, files: Files) -> list[Path]:
 
 
 def renamed(text: str, slug: str) -> str:
-    """A file with the id and the title that go with a name."""
+    """Replace the ID and title in a file with those for `slug`."""
     text = re.sub(r"^id: .*$", f"id: {slug}", text, count=1, flags=re.MULTILINE)
     return re.sub(r"^title: .*$", f"title: {title_of(slug)}", text, count=1, flags=re.MULTILINE)
 
 
 def title_of(slug: str) -> str:
-    """A name as a title: a-lost-write is A lost write."""
+    """Convert a slug to a title: "a-lost-write" becomes "A lost write"."""
     words = slug.replace("-", " ")
     return words[:1].upper() + words[1:]
 
@@ -105,7 +105,7 @@ def _check_name(folder: Path) -> None:
 
 
 def _next(folder: Path, slug: str) -> Path:
-    """The folder with the next free number."""
+    """Return the folder with the next free number."""
     taken = [int(place.name[:2]) for place in _numbered(folder)]
     number = max(taken, default=0) + 1
     if number > 99:

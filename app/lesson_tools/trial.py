@@ -1,4 +1,4 @@
-"""A scenario that runs alone or with its solution, to see what its goals and questions make of it."""
+"""Trial runs of a scenario, idle or with its solution, that track its goals and questions."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch
 
 IDLE_US: Final = 120_000_000
-"""How long nothing is done, to see that nothing is reached by it."""
+"""The duration of the idle run, which must not meet any goal."""
 
 Chooser = Callable[[Question], str | None]
 
@@ -29,12 +29,12 @@ def right(question: Question) -> str:
 
 
 def skip(question: Question) -> None:
-    """Answers nothing."""
+    """Skip a question."""
 
 
 @dataclass(slots=True)
 class Asked:
-    """A question that was asked: what could be seen already at that moment, and what when it was decided."""
+    """A question that was asked, with what was visible at that time and when it was decided."""
 
     question: Question
     position: int
@@ -44,7 +44,7 @@ class Asked:
 
 @dataclass(slots=True)
 class Trial:
-    """A run with the progress it made. `began` maps each step that began to the position at which it did."""
+    """A run and its lesson progress. `began` maps each started step to its first position."""
 
     session: Session
     branch: Branch
@@ -54,7 +54,7 @@ class Trial:
     began: dict[int, int] = field(default_factory=lambda: {0: 0})
 
     def observe(self, refused_by: str, choose: Chooser) -> None:
-        """Let the lesson see the edge, and answer what it asks; a design is put into force at once."""
+        """Update the lesson's progress and answer its questions. A chosen design takes effect immediately."""
         view = View(self.session.world(self.branch), self.session.checks(self.branch), refused_by)
         position, time_us = self.branch.last_position, view.world.time_us
         step = self.session.timeline.step(self.branch, position)
@@ -82,7 +82,7 @@ class Trial:
 
 
 def solve(scenario: Scenario, choose: Chooser = right) -> Trial:
-    """Take a scenario by its solution. Raises ScriptError for a solution that is no script."""
+    """Run a scenario's solution. Raises ScriptError if the solution is not a valid script."""
     trials: list[Trial] = []
 
     def observe(session: Session, refused_by: str) -> None:
@@ -96,13 +96,13 @@ def solve(scenario: Scenario, choose: Chooser = right) -> Trial:
 
 
 def beginning(scenario: Scenario) -> Trial:
-    """A scenario in which nothing has happened yet, not even a look at it."""
+    """Return a new trial that has not run or been observed yet."""
     session = Session(setup_script(scenario).scenario)
     return Trial(session, session.main, Progress(scenario))
 
 
 def do_nothing(scenario: Scenario, since: Trial | None = None, position: int = 0) -> Trial:
-    """Let time pass in a scenario from its beginning, or from a position of a trial on, and do nothing."""
+    """Run a scenario without any action, from its start or from a position of another trial."""
     if since is None:
         trial = beginning(scenario)
     else:
@@ -117,7 +117,7 @@ def do_nothing(scenario: Scenario, since: Trial | None = None, position: int = 0
 
 
 def try_design(trial: Trial, question: Design, choice: str) -> Trial:
-    """Choose a design where a trial was asked for one, and let it meet its fault; nothing else is done."""
+    """Choose a design at the position where a trial asked for one, and run only its fault."""
     known = trial.progress.asked(question.id)
     if known is None:
         raise ValueError(f"question {question.id} was not asked")
@@ -133,7 +133,7 @@ def try_design(trial: Trial, question: Design, choice: str) -> Trial:
 
 
 def fork(trial: Trial, position: int) -> Trial:
-    """A trial that leaves another one at a position."""
+    """Return a trial that branches from another at a position."""
     return Trial(trial.session, trial.session.fork(trial.branch, position), trial.progress.fork(position))
 
 
@@ -145,12 +145,12 @@ def _go_on(trial: Trial, until_us: int, stop: Callable[[Step], bool]) -> None:
 
 
 def setup_script(scenario: Scenario) -> Script:
-    """The set-up of a scenario. Raises ScriptError."""
+    """Parse a scenario's set-up. Raises ScriptError."""
     return parse(scenario.setup, "setup.raft")
 
 
 def solution_script(scenario: Scenario) -> Script:
-    """The set-up and the solution as one script. Raises ScriptError with the line of solution.raft."""
+    """Parse the set-up and solution as one script. Raises ScriptError with the line in solution.raft."""
     try:
         return parse(f"{scenario.setup}\n{scenario.solution}", "solution.raft")
     except ScriptError as error:
@@ -158,5 +158,5 @@ def solution_script(scenario: Scenario) -> Script:
 
 
 def solution_place(scenario: Scenario, place: Place) -> Place:
-    """A place in set-up and solution as one script, told as one of the solution."""
+    """Convert a location in the combined script to one in solution.raft."""
     return Place("solution.raft", place.line - scenario.setup.count("\n") - 1, place.column)

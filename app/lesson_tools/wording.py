@@ -1,4 +1,4 @@
-"""Rules for the words of a lesson: short enough to be read while something happens, and every claim with its source."""
+"""Checks of a lesson's texts: they must be short enough to read while the cluster runs, and cite known sources."""
 
 from __future__ import annotations
 
@@ -13,18 +13,18 @@ from app.lessons.render import plain_html, word_count
 from app.lessons.words import explained
 
 MOST_WORDS: Final = 45
-"""In one text: what a step says before anything is done, a question, its feedback, a hint, what is revealed."""
+"""The word limit for a step's text, a question, its feedback, a hint or a reveal."""
 MOST_WORDS_OF_A_LINE: Final = 15
-"""In a title, a goal or an option."""
+"""The word limit for a title, a goal or an option."""
 MOST_WORDS_AT_ONCE: Final = 100
-"""In a step and its question with all options: what there is to read before something happens again."""
+"""The word limit for a step, its question and all options together."""
 MOST_NEW_WORDS: Final = 4
-"""Words that are explained in one step, because they appear there for the first time."""
+"""The maximum number of glossary terms that one step introduces."""
 _EXPLAINED: Final = re.compile(r'<span class="word"[^>]*>([^<]+)<')
 
 
 def wording_of(lesson: Lesson) -> Iterator[str]:
-    """What is wrong with the words of a lesson outside of its scenarios."""
+    """Yield a message for each problem in a lesson's own texts, excluding its scenarios."""
     yield from _unknown_sources("lesson.md", citations_in(plain_html(lesson.html + lesson.notes)), lesson.works)
 
 
@@ -50,13 +50,13 @@ def style_warnings(scenario: Scenario) -> Iterator[str]:
 
 
 def new_words(scenario: Scenario) -> list[list[str]]:
-    """The words that the text of each step explains, because they appear there for the first time."""
+    """Return, for each step, the glossary terms that it introduces."""
     texts = list(explained(text for step in scenario.steps for text in (step.html, step.reveal)))
     return [_EXPLAINED.findall(text) for text in texts[::2]]
 
 
 def words_at_once(step: Step) -> int:
-    """How many words there are to read before something happens: the text, the question and its answers."""
+    """Count the words in a step's text, its question and the options."""
     question = step.question
     if question is None:
         return word_count(step.text)
@@ -98,7 +98,7 @@ def _of_question(question: Question, works: Mapping[str, str]) -> Iterator[str]:
 
 def _of_options(where: str, question: Prediction | Design) -> Iterator[str]:
     answers = question.answer.split(",")
-    # What a learner reads after a wrong answer: why it is wrong. For a prediction, also what came true.
+    # After a wrong answer, a learner reads why it is wrong and, for a prediction, what happened.
     because = question.option(answers[0]).because if isinstance(question, Prediction) else ""
     for option in question.options:
         yield from _too_long(f"{where}: option {option.id}", option.says, MOST_WORDS_OF_A_LINE)

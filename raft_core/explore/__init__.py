@@ -1,9 +1,8 @@
-"""Adversaries: schedules of faults drawn from a seed, biased to where protocols break, against every checker.
+"""A search for fault schedules that violate a property, generated from a seed.
 
-Uniform choice finds almost nothing. A schedule therefore draws a cluster, its settings and a handful of habits: to
-crash a server right after it promised something, to cut off a leader in the moment of its election, to keep old
-messages and let them go late. Each strategy has its blind spots, so a search mixes them. What is found is made smaller
-and written as Raft script.
+Uniformly random faults find almost nothing. So each schedule draws a cluster, its settings and a few targeted
+strategies: crashing a server right after it votes, isolating a new leader, delivering old messages late. Each strategy
+misses some bugs, so a search mixes them. Counterexamples are shrunk and written as Raft script.
 """
 
 from raft_core.explore.case import Case, case_of, play, script_of

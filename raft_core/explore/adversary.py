@@ -1,4 +1,4 @@
-"""An adversary: some strategies, how readily it follows each, and the random numbers that decide."""
+"""An adversary that applies fault strategies with random probabilities."""
 
 from typing import Final
 
@@ -21,7 +21,7 @@ from raft_core.sim.step import Step
 from raft_core.sim.world import World
 
 _OF: Final = 1_000
-"""Readiness is so many of a thousand chances."""
+"""The denominator of a strategy's probability."""
 
 _READINESS: Final[dict[type, tuple[int, ...]]] = {
     MessageSent: (0, 0, 5, 20, 50),
@@ -34,11 +34,13 @@ _READINESS: Final[dict[type, tuple[int, ...]]] = {
     TransferStarted: (0, 100, 400),
     SnapshotStarted: (0, 100, 400),
 }
-"""What a readiness is drawn from, by what provokes it: messages are many, elections few."""
+"""The probabilities to draw from, by triggering event: low for frequent messages, high for rare elections."""
 
 
 class Adversary:
-    """Follows a random subset of all strategies (a swarm): what one habit hides, a schedule without it shows."""
+    """An adversary with a random subset of the strategies (swarm testing), since one strategy can mask another's
+    bug.
+    """
 
     __slots__ = ("_reflexes", "_scene", "_whims", "_whims_total")
     is_busy = False
@@ -53,7 +55,7 @@ class Adversary:
         by_hand = world.settings.timers == "manual"
         self._whims: list[tuple[Whim, int]] = []
         total = 0
-        # What only some clusters ever see is asked in some schedules only, and there often.
+        # Rarely applicable strategies are enabled in only some schedules, but used often in those.
         asked = random.pick(((), (), *[(whim,) for whim in PRACTICE], PRACTICE))
         for whim in asked:
             total += random.pick((5, 20, 40))
@@ -63,16 +65,16 @@ class Adversary:
             if whim is ask:
                 readiness = random.pick((50, 100, 200))
             elif whim is expire_timer:
-                # Where no timer runs by itself, all progress comes from here.
+                # With manual timers, only this strategy makes progress.
                 readiness = random.pick((20, 50)) if by_hand else random.pick((0, 0, 10, 30))
             total += readiness
             self._whims.append((whim, total))
         self._whims_total = total
 
     def next(self, step: Step | None) -> Intervention | None:
-        """What to do after a step; None to let things take their course.
+        """Return the intervention to apply after a step, or None.
 
-        Without a step nothing happens by itself any more, and plans are hurried on.
+        `step` is None if the cluster is idle; planned interventions are then applied early.
         """
         scene = self._scene
         due = scene.due(at_once=step is None)

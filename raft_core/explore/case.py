@@ -1,4 +1,4 @@
-"""A counterexample as something to run again and to make smaller: a cluster, and interventions with steps between."""
+"""Counterexamples that can be replayed and shrunk: a cluster and a sequence of interventions."""
 
 from dataclasses import dataclass, replace
 from typing import Any
@@ -22,7 +22,7 @@ from raft_core.variant import find
 
 @dataclass(slots=True, frozen=True)
 class Act:
-    """Let so many steps pass, then intervene."""
+    """An intervention, and the number of steps to run before it."""
 
     steps: int
     intervention: Intervention
@@ -30,11 +30,10 @@ class Act:
 
 @dataclass(slots=True, frozen=True)
 class Case:
-    """What leads to a finding of a property: `tail` steps follow the last act.
+    """A sequence of acts, followed by `tail` steps, that violates the property `breaks`.
 
-    When `waits`, the harm is that nothing happens any more, so the cluster is healed then, and given time. When
-    `with_majority`, a minority stays down. When `given`, the cluster stays as it is, and only what is done to it may
-    become less.
+    `waits` marks a liveness violation: the cluster is healed at the end and given time to recover, with a minority
+    still down if `with_majority` is set. If `given` is set, shrinking removes acts but keeps the cluster.
     """
 
     scenario: Scenario
@@ -61,9 +60,9 @@ accept_earlier_arguments(Case, _earlier_arguments)
 
 @dataclass(slots=True, frozen=True)
 class Replay:
-    """A case as it ran: what it found, if it did, the acts that were not refused, and the steps after the last one.
+    """The result of running a case: the finding, the accepted acts, and the steps after the last one.
 
-    `ended` is what healed the cluster, and what it was asked then.
+    `ended` has the acts that healed and probed the cluster.
     """
 
     finding: Finding | None
@@ -73,8 +72,8 @@ class Replay:
 
 
 def case_of(outcome: Outcome, name: str, given: bool = False) -> Case:
-    """The case of a schedule that found a property broken."""
-    # Only the wait at the end of a schedule finds something that no server did.
+    """Return the case for a schedule that violated the named property."""
+    # Only the final liveness check produces a finding that names no server.
     waits = name == "liveness" and any(finding.property == name and not finding.servers for finding in outcome.findings)
     deeds = outcome.deeds[: len(outcome.deeds) - outcome.healing] if waits else outcome.deeds
     acts: list[Act] = []
@@ -88,7 +87,7 @@ def case_of(outcome: Outcome, name: str, given: bool = False) -> Case:
 
 
 def play(case: Case, players: Players | None = None) -> Replay:
-    """Run a case up to its finding. Acts that are refused are left out, their steps are not."""
+    """Run a case up to its finding. Refused acts are dropped, but their steps still run."""
     world = first_world(case.scenario, players)
     world.is_recorded = players is not None
     checks = checks_of(world, case.scenario.edition)
@@ -128,7 +127,7 @@ def _wait_for_progress(world: World, checks: Checks, done: tuple[Act, ...], pass
 
 
 def script_of(case: Case, replay: Replay, origin: str) -> str:
-    """The case as Raft script that fails the protocol in the same way, with a sentence on what happened."""
+    """Format a case as a script that reproduces the violation, with a comment that describes it."""
     if replay.finding is None:
         raise ValueError("a case without a finding tells no story")
     lines = [f"# {line}" for line in _story(case, replay.finding, origin)]
@@ -149,7 +148,7 @@ def script_of(case: Case, replay: Replay, origin: str) -> str:
 
 
 def with_servers(case: Case, count: int) -> Case:
-    """The case with fewer voters, those of the highest numbers gone."""
+    """Return the case with only its first `count` voters."""
     scenario = case.scenario
     gone = scenario.servers[count:]
     names = {SERVER_NAMES[server] for server in gone}
@@ -166,7 +165,7 @@ def _words(intervention: Intervention) -> list[str]:
 
 
 def _walk(world: World, checks: Checks, steps: int, name: str) -> int:
-    """Let steps pass until the property breaks; returns how many there were."""
+    """Run up to `steps` steps, stopping when the property is violated. Return the number run."""
     for done in range(steps):
         if world.next_us() == NEVER:
             return done
@@ -192,6 +191,6 @@ def _story(case: Case, finding: Finding, origin: str) -> list[str]:
     settings = changed(case.scenario.settings, tuple(pair for act in set_later for pair in act.pairs))
     names = settings.variant
     rule = ", ".join(find(name).title for name in names) or "The protocol as it should be"
-    # Of a program that ended, the first line says so; its last words follow.
+    # If a program exited, the first line reports that, and the rest is its last output.
     says = finding.says.partition("\n")[0]
     return [f"{rule} ({', '.join(names) or 'no variant'}): {case.breaks}. {origin}", says]

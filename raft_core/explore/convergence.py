@@ -1,8 +1,8 @@
-"""How every schedule ends: the faults are over, and the cluster has to get on again.
+"""The liveness check at the end of a schedule: heal all faults, then wait for the cluster to recover.
 
-Bounded liveness (protocol: L-1, L-2): all members run and hear each other, no message is lost, and within a generous
-bound there is a leader, it commits a new command, and all members agree. Servers outside of every configuration that
-may still count are stopped, for nobody promises that they keep quiet (dissertation 4.2.3).
+This is bounded liveness (protocol: L-1, L-2). With all members up and connected and no message loss, a leader must be
+elected and commit a new command, and all members must agree, within a generous time limit. Servers outside every
+relevant configuration are stopped, because they could be disruptive (dissertation 4.2.3).
 """
 
 from collections.abc import Iterator
@@ -32,15 +32,17 @@ from raft_core.sim.world import World
 from raft_core.units import format_range
 
 PATIENCE: Final = 40
-"""The bound, in longest election timeouts: forty split votes in a row would take less than half of that."""
+"""The time limit, in maximum election timeouts. Forty split votes in a row would take less than half of it."""
 
 QUICK: Final = 20
-"""How many messages fit into the shortest election timeout, at least."""
+"""The minimum ratio of the shortest election timeout to the message latency."""
 
 MOST_HELD: Final = 30
 MOST_WRITES: Final = 10
-"""Where timers and messages wait for a hand, hundreds of messages and writes may have piled up. To work them off would
-take longer than the schedule itself. So above these numbers held messages are lost, and a server starts again.
+"""The backlog limits, above which held messages are dropped and a server is restarted.
+
+With manual timers and delivery, hundreds of messages and writes can pile up. Processing them all would take longer than
+the schedule itself.
 """
 
 LEAST_US: Final = 5_000_000
@@ -50,21 +52,21 @@ LAST_KEY: Final = "last"
 
 @dataclass(slots=True, frozen=True)
 class Recovery:
-    """Whether a cluster got on, or broke a property while it tried; and what was done to heal it and to ask it."""
+    """Whether a cluster recovered, and the interventions that healed and probed it."""
 
     got_on: bool
     acts: tuple[tuple[Step, Intervention], ...]
 
 
 def bound_us(world: World) -> int:
-    """How long a healed cluster may take, in simulated microseconds."""
+    """Return the time limit for recovery, in simulated microseconds."""
     return max(LEAST_US, PATIENCE * world.settings.election_timeout[1])
 
 
 def healing(world: World, checks: Checks, *, with_majority: bool = False) -> Iterator[Intervention]:
-    """What ends all faults, one after the other; ask only for the next one after the last was carried out.
+    """Yield the interventions that end all faults. Apply each before requesting the next.
 
-    `with_majority` leaves those servers down that a majority can do without.
+    `with_majority` leaves servers down if the rest still form a majority.
     """
     if len(world.held) > MOST_HELD:
         yield Partition(tuple([(server.id,) for server in world.members()]))
@@ -93,7 +95,7 @@ def healing(world: World, checks: Checks, *, with_majority: bool = False) -> Ite
     has |= {"network": settings.network, "timers": settings.timers}
     pairs = [(key, value) for key, value in wanted.items() if has[key] != value]
     if settings.latency[1] * QUICK > settings.election_timeout[0]:
-        # Elections need messages that are much quicker than timeouts (5.6): that is the network's part.
+        # Elections need a message latency far below the election timeout (5.6).
         slowest_us = settings.election_timeout[0] // QUICK
         pairs.append(("latency", format_range((slowest_us // 2, slowest_us))))
     if pairs:
@@ -101,16 +103,16 @@ def healing(world: World, checks: Checks, *, with_majority: bool = False) -> Ite
 
 
 def members_that_count(world: World, checks: Checks) -> set[ServerId]:
-    """The members of the configuration that was committed last, and of those that may yet be."""
+    """Return the members of the last committed configuration and of those that may still commit."""
     configurations = [checks.committed_configuration]
     for server in world.members():
-        # At an index that is committed, another configuration than the committed one is on its way out.
+        # At a committed index, any other configuration will be overwritten.
         configurations += [later for index, later in server.node.configurations if index > checks.committed_index]
     return {member for configuration in configurations for member in configuration.members}
 
 
 def _can_do_without(world: World, absent: ServerId) -> bool:
-    """Whether the servers that are up are majorities of every configuration that one of them knows of."""
+    """Return whether the running servers form a majority of every configuration that any of them knows."""
     up = [server for server in world.members() if server.up and server.id != absent]
     configurations = [configuration for server in up for _, configuration in server.node.configurations]
     present = {server.id for server in up}
@@ -123,7 +125,7 @@ def _can_do_without(world: World, absent: ServerId) -> bool:
 
 
 def recovers(world: World, checks: Checks, *, with_majority: bool = False) -> Recovery:
-    """Heal, and see whether the cluster gets on, in place. Ends with the step that breaks a property, if one does."""
+    """Heal the world in place and wait for it to recover. Stop early if a property is violated."""
     found = len(checks.findings)
     acts: list[tuple[Step, Intervention]] = []
 
@@ -147,7 +149,7 @@ def recovers(world: World, checks: Checks, *, with_majority: bool = False) -> Re
             continue
         chief = leader(world)
         term = world.server(chief).node.current_term if chief else 0
-        # Without a no-op, only a command of its own tells a leader what is committed; so each leader is asked.
+        # Without a no-op, a leader learns the commit index only from its own command, so send one to each leader.
         if term > asked_in_term and not _waits(world):
             asked_in_term = term
             do(InvokeClient(LAST_CLIENT, "put", LAST_KEY, f"done in term {term}"))
@@ -162,7 +164,7 @@ def _waits(world: World) -> bool:
 
 
 def says(world: World) -> str:
-    """What is wrong with a cluster that did not recover."""
+    """Describe the state of a cluster that did not recover."""
     chief = leader(world)
     within = bound_us(world) // 1_000_000
     if not chief:

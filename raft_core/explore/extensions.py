@@ -1,4 +1,4 @@
-"""What an adversary asks of Raft in practice: other members, snapshots, another leader, clocks that drift."""
+"""Strategies for Raft's extensions: membership changes, snapshots, leadership transfer and clock drift."""
 
 from raft_core.event import ConfigurationAppended, SnapshotStarted, TransferStarted
 from raft_core.explore.scene import Scene
@@ -26,11 +26,11 @@ DRIFTS = (96, 100, 105)
 """Clock rates in percent, any two of which lie within the default clock_drift_bound."""
 
 
-# Reflexes.
+# Strategies triggered by an event.
 
 
 def part_after_change(scene: Scene, event: ConfigurationAppended) -> Intervention | None:
-    """Let a leader that has begun to change the membership be cut off, with a few servers or alone, or crash."""
+    """Crash or partition a leader that has just started a membership change."""
     random, world = scene.random, scene.world
     if world.server(event.server).node.role.kind != LEADER:
         return None
@@ -46,17 +46,17 @@ def part_after_change(scene: Scene, event: ConfigurationAppended) -> Interventio
 
 
 def disturb_handover(scene: Scene, event: TransferStarted | SnapshotStarted) -> Intervention | None:
-    """Cut off the server that is about to take over the leadership, or a snapshot, for a while."""
+    """Temporarily isolate the target of a leadership transfer or a snapshot."""
     whom = event.target if isinstance(event, TransferStarted) else event.follower
     scene.later(scene.random.between(5, 50), HealEverything())
     return Isolate(whom)
 
 
-# Whims.
+# Strategies triggered at random.
 
 
 def change_members(scene: Scene) -> Intervention | None:
-    """Ask a leader, possibly a deposed one, for another configuration."""
+    """Request a membership change from a leader, which may be a deposed one."""
     random, leaders = scene.random, scene.leaders()
     if not leaders:
         return None
@@ -75,13 +75,13 @@ def change_members(scene: Scene) -> Intervention | None:
 
 
 def compact(scene: Scene) -> Intervention | None:
-    """Let a server take a snapshot now."""
+    """Make a server take a snapshot."""
     running = scene.running()
     return TakeSnapshot(scene.random.pick(running).id) if running else None
 
 
 def hand_over(scene: Scene) -> Intervention | None:
-    """Ask a leader to let another one lead."""
+    """Request a leadership transfer."""
     leaders: list[Server] = scene.leaders()
     if not leaders:
         return None
@@ -91,7 +91,7 @@ def hand_over(scene: Scene) -> Intervention | None:
 
 
 def drift(scene: Scene) -> Intervention | None:
-    """Let a clock run a little fast or slow."""
+    """Make a clock run slightly fast or slow."""
     return ChangeClock(scene.random.pick(scene.world.members()).id, scene.random.pick(DRIFTS))
 
 

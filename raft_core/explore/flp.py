@@ -1,9 +1,8 @@
-"""The adversary of Fischer, Lynch and Paterson (1985), against Raft: deliver everything, and never let anybody lead.
+"""The adversary of Fischer, Lynch and Paterson (1985), which delivers every message yet prevents any election.
 
-It may hold a message back, though not for ever. It looks at timers and terms and lets nothing arrive that would tell a
-server of a newer term: so each server finds its own way into every term, by its own timer, votes for itself there, and
-refuses all others. Every message is delivered; nobody is ever elected. Where messages have to arrive within a bound
-that is short against the spread of the timeouts, it loses: sooner or later a request comes before the other's timer.
+It delays each message that would reveal a newer term. So every server enters every term by its own timer, votes for
+itself, and refuses all others. The adversary loses if the maximum delay is short compared with the spread of the
+timeouts, because a request then eventually arrives before the receiver's timer expires.
 """
 
 from dataclasses import dataclass
@@ -28,7 +27,7 @@ EQUAL_TIMEOUT_US: Final = 150_000
 
 @dataclass(slots=True, frozen=True)
 class Choice:
-    """One thing that the adversary did: a message that it let arrive, when, and why just then."""
+    """A message that the adversary delivered, with the time and the reason."""
 
     time_us: int
     source: ServerId
@@ -40,7 +39,7 @@ class Choice:
 
 @dataclass(slots=True, frozen=True)
 class FlpRun:
-    """How it went. `leader` is nobody (0) when the adversary won; `undelivered` counts messages still held."""
+    """The result of a run. `leader` is NOBODY if the adversary won; `undelivered` counts the messages still held."""
 
     scenario: Scenario
     choices: tuple[Choice, ...]
@@ -52,21 +51,21 @@ class FlpRun:
 
 
 def scenario_for(servers: int, seed: int, timeout_us: tuple[int, int]) -> Scenario:
-    """A cluster whose messages move by hand and whose timers run by themselves."""
+    """Return a scenario with manual message delivery and automatic timers."""
     settings = Settings(seed=seed, election_timeout=timeout_us, fsync=(0, 0), network="manual")
     return Scenario(tuple(range(1, servers + 1)), settings=settings)
 
 
 def run_flp(scenario: Scenario, rounds: int, max_hold_us: int | None = None) -> FlpRun:
-    """Play until every server has stood so many times, or somebody leads.
+    """Run until every server has campaigned `rounds` times or a leader is elected.
 
-    `max_hold_us` bounds how long a message may be held; then it has to arrive, whatever it does.
+    A message must be delivered once it has been held for `max_hold_us`.
     """
     return _Game(scenario, rounds, max_hold_us).play()
 
 
 def script_of(run: FlpRun) -> str:
-    """The run as Raft script, each choice with its reason."""
+    """Format the run as a script, with the reason for each choice."""
     lines = [
         "# The adversary of Fischer, Lynch and Paterson: every message is delivered, and nobody is elected. It holds",
         "# back whatever would tell a server of a newer term until that server has stood in it by its own timer.",
@@ -85,7 +84,7 @@ def script_of(run: FlpRun) -> str:
 
 
 class _Game:
-    """One run, while it lasts."""
+    """The state of a run in progress."""
 
     def __init__(self, scenario: Scenario, rounds: int, max_hold_us: int | None) -> None:
         self.scenario = scenario
@@ -123,7 +122,7 @@ class _Game:
         return min(server.node.current_term for server in self.world.members())
 
     def _deliver_what_is_harmless(self) -> bool:
-        """Let a message arrive that tells its target nothing new."""
+        """Deliver a message that reveals no newer term to its target."""
         for flight in self.world.held:
             message = flight.message
             node = self.world.server(message.target).node
@@ -147,7 +146,7 @@ class _Game:
         return f"The refusal of {source} tells {target} nothing new: both are in term {node.current_term} or beyond."
 
     def _go_on(self) -> bool:
-        """Let time pass: to the next timer, or to the moment at which a message may not be held any longer."""
+        """Advance to the next timer or delivery deadline."""
         world = self.world
         due_us = world.next_us()
         oldest = min(world.held, key=lambda flight: flight.sent_at_us, default=None)
@@ -176,10 +175,10 @@ class _Game:
 
 
 def randomized(servers: int, seed: int) -> Scenario:
-    """The same cluster with the paper's timeouts, drawn again each time (5.2)."""
+    """Return a scenario with the paper's randomized timeouts (5.2)."""
     return scenario_for(servers, SeededRandom(seed).below(2**32), (EQUAL_TIMEOUT_US, 2 * EQUAL_TIMEOUT_US))
 
 
 def equal(servers: int) -> Scenario:
-    """A cluster in which all wait equally long."""
+    """Return a scenario in which all servers have the same fixed timeout."""
     return scenario_for(servers, 1, (EQUAL_TIMEOUT_US, EQUAL_TIMEOUT_US))

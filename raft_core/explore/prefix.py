@@ -1,4 +1,4 @@
-"""Directed prefixes: a schedule begins like one of the stories in which protocols break, and continues at random."""
+"""Directed prefixes: schedules that start with a known failure pattern and continue at random."""
 
 from typing import Final
 
@@ -12,14 +12,14 @@ from raft_core.sim.step import Step
 from raft_core.sim.world import World
 
 CALM: Final = 60
-"""Steps that pass quietly before a story begins: enough for an election and a few commits."""
+"""The number of fault-free steps before a story starts, enough for an election and a few commits."""
 
 LONGEST_CALM: Final = 120
-"""Steps after which a story begins although nobody leads."""
+"""The number of steps after which a story starts even without a leader."""
 
 
 class DirectedPrefix:
-    """An adversary that is calm for a while, plays the beginning of a story, and then follows its habits."""
+    """An adversary that waits, plays the start of a story, and then uses its random strategies."""
 
     __slots__ = ("_habits", "_scene", "_story", "_until")
     is_busy = False
@@ -31,7 +31,7 @@ class DirectedPrefix:
         self._until = random.between(CALM // 2, CALM)
 
     def next(self, step: Step | None) -> Intervention | None:
-        """What to do after a step; None to let things take their course."""
+        """Return the intervention to apply after a step, or None."""
         scene = self._scene
         due = scene.due(at_once=step is None)
         if due is not None:
@@ -47,7 +47,7 @@ class DirectedPrefix:
         return self._habits.next(step)
 
     def _pass_time(self, leads: bool) -> Intervention | None:
-        """Quiet: a server leads and gets requests at times. With timers by hand, one timer runs out."""
+        """Send occasional requests during the fault-free phase, and expire a timer if timers are manual."""
         scene, random = self._scene, self._scene.random
         if scene.world.settings.timers == "manual" and random.happens(10):
             if not leads:

@@ -1,8 +1,8 @@
-"""PCT: probabilistic concurrency testing (Burckhardt and others, 2010), for messages and timers.
+"""Probabilistic concurrency testing (PCT; Burckhardt and others, 2010) for messages and timers.
 
-Everything that can happen has a random priority; what has the highest happens next, and at a few random points the
-highest priority drops to the lowest. A bug that takes d ordered events is then found with a probability that depends
-on d, and not on how long the run is. Unlike timed faults, this loses no votes to bad luck.
+Each possible event has a random priority, and the highest runs next. At a few random points, the highest priority drops
+to the lowest. The chance of finding a bug that needs d ordered events then depends on d, not on the length of the run.
+Unlike timed faults, this never loses votes by chance.
 """
 
 from typing import Final, TypeAlias
@@ -16,14 +16,14 @@ from raft_core.sim.step import Step
 from raft_core.sim.world import World
 
 Key: TypeAlias = int
-"""What can happen: a message arrives (source * 10 + target), or a timer runs out (TIMERS + server)."""
+"""A possible event: a delivery (source * 10 + target) or a timeout (TIMERS + server)."""
 
 TIMERS: Final = 100
 HIGHEST: Final = 1_000_000
 
 
 class Priorities:
-    """An adversary that lets messages arrive and timers run out by priority. Everything waits for its hand."""
+    """An adversary that delivers messages and expires timers by priority. Both must be set to manual."""
 
     __slots__ = ("_changes", "_clients", "_crashes", "_lowest", "_of", "_scene")
     is_busy = False
@@ -37,7 +37,7 @@ class Priorities:
         self._crashes = random.pick((0, 0, 10, 30))
 
     def next(self, step: Step | None) -> Intervention | None:
-        """What happens next; None to let a disk or a client continue."""
+        """Return the next intervention, or None to let a disk or client proceed."""
         scene, random = self._scene, self._scene.random
         due = scene.due(at_once=step is None)
         if due is not None:
@@ -63,7 +63,7 @@ class Priorities:
         return possible + [TIMERS + server.id for server in self._scene.running()]
 
     def _highest(self) -> Key | None:
-        """What has the highest priority. Each thing draws its priority when it first becomes possible."""
+        """Return the event with the highest priority. An event draws its priority when it first becomes possible."""
         best: Key | None = None
         highest = 0
         for key in self._possible():

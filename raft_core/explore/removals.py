@@ -1,7 +1,7 @@
-"""Restarts while the membership changes: a server that joined later leads, is removed, and restarts in the middle.
+"""A schedule in which a newly added server becomes leader, is removed, and restarts during its removal.
 
-Another server is down meanwhile, and stays down: a majority has to be enough. Random faults hardly ever come in this
-order (dissertation 4.2.2).
+Another server stays down throughout, so a bare majority must suffice. Random faults almost never occur in this order
+(dissertation 4.2.2).
 """
 
 from collections.abc import Iterator
@@ -27,12 +27,12 @@ from raft_core.sim.step import Step
 from raft_core.sim.world import World
 
 STEPS: Final = 600
-"""Three changes of leader may take more steps than most schedules have."""
+"""The step limit. Three leader changes can take more steps than most schedules have."""
 LONGEST_WAIT: Final = 200
 
 
 def fit(scenario: Scenario) -> Scenario:
-    """The cluster in which this happens: three voters, and nothing that goes wrong by chance."""
+    """Adapt a scenario to this schedule: three voters and no random faults."""
     settings = replace(
         scenario.settings,
         latency=(1_000, 5_000),
@@ -46,7 +46,7 @@ def fit(scenario: Scenario) -> Scenario:
 
 
 class Removals:
-    """An opponent with a plan; what it waits for is given up after a while."""
+    """An adversary that follows a fixed plan, with a limit on each wait."""
 
     __slots__ = ("_plan", "is_busy")
 
@@ -55,7 +55,7 @@ class Removals:
         self.is_busy = True
 
     def next(self, step: Step | None) -> Intervention | None:
-        """What to do after a step; None to let things take their course."""
+        """Return the intervention to apply after a step, or None."""
         for act in self._plan:
             return act
         self.is_busy = False
@@ -83,7 +83,7 @@ def _plan(world: World, random: SeededRandom) -> Iterator[Intervention | None]:
 
 
 def _until_leader(world: World, wanted: ServerId | None) -> Iterator[None]:
-    """Wait until somebody leads, or a certain server does."""
+    """Wait for any leader, or for the `wanted` one."""
     for _ in range(LONGEST_WAIT):
         if any(server.node.role.kind == LEADER and wanted in (None, server.id) for server in world.members()):
             return
@@ -91,7 +91,7 @@ def _until_leader(world: World, wanted: ServerId | None) -> Iterator[None]:
 
 
 def _first_write(client: str) -> Iterator[Intervention | None]:
-    """Without a no-op only this commits something of the leader's own term, which every change needs first."""
+    """Commit an entry of the leader's term, which a membership change requires if there is no no-op."""
     yield InvokeClient(client, "put", "x", client)
     yield from _pause(30)
 

@@ -1,4 +1,4 @@
-"""One schedule: a cluster and an adversary drawn from a seed, run in place until something breaks or it ends."""
+"""One schedule: a cluster and an adversary drawn from a seed, run until a violation or the step limit."""
 
 from collections.abc import Callable
 from dataclasses import dataclass, replace
@@ -25,24 +25,24 @@ STEPS: Final = 200
 STRATEGIES: Final = ("faults", "priorities", "prefix", "removals")
 PORTFOLIO: Final = "portfolio"
 REMOVALS_EVERY: Final = 8
-"""Of so many schedules of the portfolio one restarts servers while the membership changes."""
+"""The portfolio uses the `removals` strategy once in this many schedules."""
 _MIX: Final = ("faults", "faults", "priorities", "prefix", "prefix")
 
 
 class Scheduler(Protocol):
-    """What decides what happens next."""
+    """The interface of an adversary."""
 
     @property
     def is_busy(self) -> bool:
-        """Whether it has plans that it wants to carry out, even if the schedule takes longer than asked."""
+        """Whether the adversary has plans left that should extend the schedule beyond its step limit."""
 
     def next(self, step: Step | None) -> Intervention | None:
-        """What to do after a step, None to let things take their course; without a step nothing happens by itself."""
+        """Return the intervention to apply after a step, or None. `step` is None if the cluster is idle."""
 
 
 @dataclass(slots=True, frozen=True)
 class RecordedAction:
-    """An intervention of a schedule: the position it became, and when."""
+    """An intervention of a schedule, with its position and time."""
 
     position: int
     time_us: int
@@ -55,9 +55,9 @@ Deed = RecordedAction
 
 @dataclass(slots=True, frozen=True)
 class Outcome:
-    """How a schedule ended. A scenario and its deeds are a recording: running them again gives the same findings.
+    """The result of a schedule. Replaying `deeds` on the scenario gives the same findings.
 
-    The last deeds, as many as `healing` says, ended the faults.
+    The last `healing` deeds are those that ended the faults.
     """
 
     seed: int
@@ -83,14 +83,12 @@ def run_schedule(
     spares: Callable[[Intervention], bool] | None = None,
     edition: int = EDITION,
 ) -> Outcome:
-    """The schedule of a seed, against the rules of a variant.
+    """Run the schedule of a seed against a variant.
 
-    It ends with the first step that breaks a property: one of those that are wanted, or any when none is named. In a
-    cluster that is given, it begins by setting the variant and the options that were drawn.
-
-    With `converge` the faults are healed at the end and the cluster has to get on; if it does not, that is a finding of
-    `liveness`. `players` play the servers if there are any; `spares` says what is never done to them. Raises ValueError
-    for an unknown variant or strategy.
+    The run stops at the first violation of a `wanted` property, or of any property if none is named. With a `given`
+    cluster, it first sets the variant and the drawn options. With `converge`, it heals all faults at the end and
+    reports a `liveness` finding if the cluster does not recover. `players` replace the built-in servers, and `spares`
+    selects the interventions never to apply to them. Raises ValueError for an unknown variant or strategy.
     """
     if strategy != PORTFOLIO and strategy not in STRATEGIES:
         raise ValueError(f"{strategy!r} is not a strategy; strategies are {', '.join(STRATEGIES)} and {PORTFOLIO}")
@@ -154,7 +152,7 @@ def _play(
             step = happen(world)
             found = checks.fold(world, step)
         else:
-            # Timers wait for a hand, or everything is down: the adversary has to think of something.
+            # Timers are manual or all servers are down, so only the adversary can make progress.
             step = None
             idle += 1
             continue
@@ -169,7 +167,7 @@ def _do(world: World, checks: Checks, deeds: list[RecordedAction], act: Interven
 
 
 def _end(world: World, checks: Checks, deeds: list[RecordedAction], *, with_majority: bool) -> None:
-    """Heal everything, or all but the servers that a majority can do without, and see whether the cluster gets on."""
+    """Heal all faults, or just enough for a majority, and check that the cluster recovers."""
     recovery = convergence.recovers(world, checks, with_majority=with_majority)
     deeds += [RecordedAction(step.position, step.time_us, act) for step, act in recovery.acts]
     if not recovery.got_on:

@@ -1,7 +1,7 @@
-"""Many schedules: in this process or in several, in order of their seeds, until enough was found or time is up.
+"""A search over many schedules, in one or more processes, until enough is found or time runs out.
 
-Schedule i of a search is a function of the search's seed and of i alone, so the report does not depend on how many
-workers there are, and a search can continue where another one stopped.
+Schedule i depends only on the search's seed and on i. So the report does not depend on the number of workers, and a
+search can resume where another stopped.
 """
 
 import time
@@ -21,14 +21,14 @@ from raft_core.variant import find
 BATCH: Final = 25
 SEED_STRIDE: Final = 1_000_003
 SHORT: Final = 30
-"""Interventions that a reader can follow. For a longer counterexample, a shorter one is looked for."""
+"""The number of interventions above which the search keeps looking for a shorter counterexample."""
 FURTHER: Final = 1_000
-"""How many more schedules that may take, beside as many again as the first one took."""
+"""The extra schedules allowed for that, in addition to as many as the first counterexample took."""
 
 
 @dataclass(slots=True, frozen=True)
 class Plan:
-    """What is searched. `servers` None means clusters of two to seven; `given` is the cluster if there is just one."""
+    """The parameters of a search. `servers=None` means clusters of two to seven; `given` fixes the cluster."""
 
     seed: int = 1
     variant: tuple[str, ...] = ()
@@ -43,20 +43,22 @@ class Plan:
 
     @property
     def wanted(self) -> frozenset[str]:
-        """The properties that the variants are known to violate: once one of them is found, the search may end."""
+        """The properties that the variants are known to violate. The search can stop once it finds one."""
         return frozenset(name for variant in self.variant for name in find(variant).violates)
 
     @property
     def converges(self) -> bool:
-        """Whether schedules end with healing: always for the correct protocol, and where progress is at stake."""
+        """Whether schedules end with a liveness check: for the correct protocol and for variants that break
+        liveness.
+        """
         return not self.variant or "liveness" in self.wanted
 
 
 @dataclass(slots=True, frozen=True)
 class Found:
-    """A property that broke: the first schedule in which it did, and the shrunk script of this one.
+    """A violated property, with the first schedule that found it and a shrunk script.
 
-    `schedule` is the one that the script comes from: the first, unless a later one gave something much shorter.
+    `schedule` is the source of the script: the first one, unless a later one gave a much shorter script.
     """
 
     property: str
@@ -71,7 +73,7 @@ class Found:
 
 @dataclass(slots=True)
 class Report:
-    """What a search did. `next_schedule` is where to continue."""
+    """The result of a search. Pass `next_schedule` to `search` to resume it."""
 
     plan: Plan
     schedules: int = 0
@@ -87,7 +89,7 @@ class Report:
 
 @dataclass(slots=True, frozen=True)
 class Batch:
-    """What a few schedules in a row did: how many steps, and those that found something."""
+    """The result of consecutive schedules: their step count, and the outcomes that have findings."""
 
     first: int
     count: int
@@ -96,18 +98,18 @@ class Batch:
 
 
 Progress = Callable[[int, int, list[Found]], None]
-"""Called with how many schedules are done, of how many, and what was found so far."""
+"""A callback that receives the number of finished schedules, the total, and the findings so far."""
 
 
 def schedule_seed(seed: int, number: int) -> int:
-    """The seed of one schedule of a search."""
+    """Return the seed of one schedule of a search."""
     return seed * SEED_STRIDE + number
 
 
 def search(plan: Plan, first: int = 0, tell: Progress | None = None, begin: Callable[[], None] | None = None) -> Report:
-    """Run the schedules first, first + 1, ... of a plan. Raises RuntimeError when a worker died.
+    """Run a plan's schedules, starting with number `first`.
 
-    `begin` is what each worker does first.
+    `begin` initializes each worker. Raises RuntimeError if a worker dies.
     """
     report = Report(plan, first)
     began = time.monotonic()
@@ -125,7 +127,7 @@ def search(plan: Plan, first: int = 0, tell: Progress | None = None, begin: Call
 
 
 def run_batch(plan: Plan, first: int, count: int) -> Batch:
-    """Run a few schedules in a row."""
+    """Run `count` consecutive schedules."""
     smallest, largest = (plan.servers, plan.servers) if plan.servers is not None else (2, 7)
     if plan.given is not None:
         smallest = largest = len(plan.given.servers)
@@ -151,7 +153,7 @@ def run_batch(plan: Plan, first: int, count: int) -> Batch:
 
 
 def _take(report: Report, number: int, outcome: Outcome) -> None:
-    """Shrink what is new, and what may become shorter."""
+    """Shrink and record the findings that are new or may give a shorter script."""
     for finding in outcome.findings:
         known = next((found for found in report.found if found.property == finding.property), None)
         if known is None:
@@ -163,7 +165,7 @@ def _take(report: Report, number: int, outcome: Outcome) -> None:
 
 
 def show(plan: Plan, number: int, outcome: Outcome, finding: Finding) -> Found:
-    """Make what a schedule found smaller, and write it as a script."""
+    """Shrink a schedule's finding and format it as a script."""
     case, replay = shrink(case_of(outcome, finding.property, plan.given is not None))
     script = script_of(case, replay, f"Found in schedule {number} of seed {plan.seed} ({outcome.strategy}).")
     broken = replay.finding or finding
@@ -179,7 +181,7 @@ def _is_enough(report: Report) -> bool:
 
 
 def _batches(plan: Plan, first: int, began: float, begin: Callable[[], None] | None) -> Iterator[Batch]:
-    """The batches of a plan in order, as they are done."""
+    """Yield a plan's batches in order as they finish."""
     starts = range(first, first + plan.schedules, BATCH)
     sizes = {start: min(BATCH, first + plan.schedules - start) for start in starts}
     if plan.workers <= 1:

@@ -1,4 +1,4 @@
-"""The chance of a schedule: a stream of draws that depends on its seed and nothing else."""
+"""A stream of random numbers that depends only on its seed."""
 
 from collections.abc import Sequence
 from typing import Final, TypeVar
@@ -8,11 +8,11 @@ from raft_core.sim import chance
 X = TypeVar("X")
 
 SCHEDULE: Final = 100
-"""The purpose of these draws, apart from those of the simulated world."""
+"""The key that separates these draws from those of the simulated world."""
 
 
 class SeededRandom:
-    """Draws in a row. Equal seeds give equal rows."""
+    """A random number generator. Equal seeds give equal sequences."""
 
     __slots__ = ("_count", "_seed")
 
@@ -21,23 +21,23 @@ class SeededRandom:
         self._count = 0
 
     def below(self, limit: int) -> int:
-        """A number from 0 to limit - 1."""
+        """Return a number from 0 to limit - 1."""
         self._count += 1
         return chance.below(limit, self._seed, SCHEDULE, 0, self._count)
 
     def between(self, low: int, high: int) -> int:
-        """A number from low to high, both included."""
+        """Return a number from low to high, inclusive."""
         return low + self.below(high - low + 1)
 
     def happens(self, percent: int) -> bool:
-        """True in so many of a hundred cases."""
+        """Return True with a probability of `percent` percent."""
         return self.below(100) < percent
 
     def pick(self, choices: Sequence[X]) -> X:
-        """One of several. Raises IndexError when there are none."""
+        """Return a random element. Raises IndexError if there are none."""
         return choices[self.below(len(choices))]
 
     def shuffled(self, things: Sequence[X]) -> list[X]:
-        """All of several, in another order."""
+        """Return the elements in random order."""
         rest = list(things)
         return [rest.pop(self.below(len(rest))) for _ in things]

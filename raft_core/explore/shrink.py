@@ -1,7 +1,7 @@
-"""Making a counterexample smaller: delta debugging (Zeller and Hildebrandt, 2002) over what was done, then the cluster.
+"""Shrinking of counterexamples by delta debugging (Zeller and Hildebrandt, 2002): first acts, then the cluster.
 
-A smaller case is kept when it still breaks the same property. Randomness is keyed, so leaving one act out changes
-nothing but what follows from it.
+A smaller case is kept if it still violates the same property. Randomness is keyed, so removing an act changes only its
+consequences.
 """
 
 from dataclasses import replace
@@ -13,7 +13,7 @@ from raft_core.sim.players import Players
 from raft_core.sim.settings import Settings
 
 ROUNDS: Final = 600
-"""How many smaller cases are tried at most."""
+"""The maximum number of smaller cases to try."""
 
 _PLAIN: Final[tuple[tuple[str, Any], ...]] = (
     ("loss", 0),
@@ -30,11 +30,11 @@ _PLAIN: Final[tuple[tuple[str, Any], ...]] = (
     ("max_inflight", 16),
     ("fsync", (0, 0)),
 )
-"""Settings in their plain form, which a reader need not think about."""
+"""The simplest value of each setting, which makes a script easier to read."""
 
 
 def shrink(case: Case, players: Players | None = None, rounds: int = ROUNDS) -> tuple[Case, Replay]:
-    """The smallest case that was found, and how it runs. Raises ValueError when the case finds nothing itself."""
+    """Return the smallest case found and its replay. Raises ValueError if the case has no finding."""
     replay = play(case, players)
     if replay.finding is None:
         raise ValueError("this case finds nothing; there is nothing to make smaller")
@@ -42,7 +42,7 @@ def shrink(case: Case, players: Players | None = None, rounds: int = ROUNDS) -> 
 
 
 class _Shrinking:
-    """One search, while it lasts."""
+    """The state of a shrink in progress."""
 
     def __init__(self, case: Case, replay: Replay, players: Players | None, rounds: int) -> None:
         self.case, self.replay = replace(case, acts=replay.acts, tail=replay.tail), replay
@@ -50,7 +50,7 @@ class _Shrinking:
         self.left = rounds
 
     def result(self) -> tuple[Case, Replay]:
-        """Alternate until nothing gets smaller."""
+        """Alternate between the reductions until none succeeds."""
         self._remove_acts()
         if not self.case.given:
             self._plain_settings()
@@ -61,7 +61,7 @@ class _Shrinking:
         return self.case, self.replay
 
     def _keeps(self, smaller: Case) -> bool:
-        """Try a smaller case; it becomes the case when it still breaks the property."""
+        """Try a smaller case, and keep it if it still violates the property."""
         if self.left <= 0:
             return False
         self.left -= 1
@@ -72,9 +72,9 @@ class _Shrinking:
         return True
 
     def _remove_acts(self) -> bool:
-        """ddmin: leave out ever smaller parts, from the end; whether anything could be.
+        """Remove ever smaller runs of acts, starting from the end (ddmin). Return whether any was removed.
 
-        What changes the rules in a given cluster stays, because the rule is what should break the property.
+        In a given cluster, the act that sets the variant is kept, because the variant should cause the violation.
         """
         before = len(self.case.acts)
         kept = sum(_changes_rules(act) for act in self.case.acts[:1])
@@ -105,7 +105,7 @@ class _Shrinking:
                 return
 
     def _fewer_clients(self) -> None:
-        """A client that never asks need not be set up."""
+        """Remove the clients that send no request."""
         for client in self.case.scenario.clients:
             rest = tuple(other for other in self.case.scenario.clients if other is not client)
             if not any(act.intervention.directive.startswith(f"client {client.name} ") for act in self.case.acts):
@@ -117,7 +117,7 @@ def _changes_rules(act: Act) -> bool:
 
 
 def _without(case: Case, start: int, end: int) -> Case:
-    """The case without some acts; the steps before them still pass."""
+    """Return the case without a range of acts. Their steps still run."""
     gone, rest = case.acts[start:end], case.acts[end:]
     passed = sum(act.steps for act in gone) + len(gone)
     if rest:

@@ -1,4 +1,4 @@
-"""The cluster a schedule plays with: its size, its network, its disks, its options, all drawn."""
+"""Random generation of a schedule's cluster: its size, network, disks and options."""
 
 from dataclasses import replace
 
@@ -28,22 +28,21 @@ _OPTIONS = (
     "timers",
     "variant",
 )
-"""What is set in a cluster that is given."""
+"""The settings that are changed in a given cluster."""
 
-# The least election timeout, and how many times longer the longest is.
+# The minimum election timeout, and the ratios of the maximum to it.
 _TIMEOUT_US = 100_000
 _SPREADS = (2, 2, 3, 4)
-# Shares of that timeout, in percent: what a message takes, and a write. Where messages take long, elections collide.
+# Message and write latencies, in percent of that timeout. High message latency makes elections collide.
 _LATENCIES = ((1, 2), (1, 10), (5, 10), (1, 40), (1, 100))
 _DISKS = ((0, 0), (1, 2), (1, 20))
 
 
 def draw_scenario(random: SeededRandom, smallest: int, largest: int, variant: tuple[str, ...]) -> Scenario:
-    """A cluster of smallest to largest servers.
+    """Draw a cluster of `smallest` to `largest` servers, with anything from no to heavy loss and duplication.
 
-    Some networks double and lose much, some nothing. With batches of one or two entries and short windows, entries
-    are committed that other settings would commit together with later ones; without the no-op, the last entry of an
-    earlier term stays the last one for a while.
+    Small batches and short windows commit entries that would otherwise commit together with later ones. Without the
+    no-op, an entry of an earlier term stays at the end of the log for longer.
     """
     settings = Settings(
         seed=random.below(2**32),
@@ -74,9 +73,10 @@ def draw_scenario(random: SeededRandom, smallest: int, largest: int, variant: tu
 
 
 def preparations(given: Scenario, drawn: Scenario) -> list[SetSetting]:
-    """What makes the options of a given cluster those that were drawn, one each, so that any can be left out.
+    """Return the interventions that apply the drawn options to a given cluster.
 
-    Times are stretched to the pace of the given cluster, so that people can watch it.
+    There is one for each option, so that shrinking can remove any. Times are scaled to the given cluster's pace, so
+    that users can watch the run.
     """
     before, after = given.settings, _at_the_pace_of(given.settings, drawn.settings)
     pairs = [(key, format_setting(before, key), format_setting(after, key)) for key in reversed(_OPTIONS)]
@@ -99,5 +99,5 @@ def _at_the_pace_of(given: Settings, drawn: Settings) -> Settings:
 
 
 def _share(percents: tuple[int, int]) -> tuple[int, int]:
-    """Shares of the least election timeout, in microseconds."""
+    """Convert percentages of the minimum election timeout to microseconds."""
     return _TIMEOUT_US * percents[0] // 100, _TIMEOUT_US * percents[1] // 100

@@ -1,8 +1,8 @@
-"""Small worlds: every schedule there is, up to some bounds, breadth first; so the first finding is a shortest one.
+"""Exhaustive breadth-first search of small clusters, so the first counterexample is a shortest one.
 
-Any message in flight may arrive or be lost next, any timer may run out, a client may ask, a server may crash and come
-back. Two states are the same when every future is: terms, votes, logs, roles, what leaders believe, what is in flight,
-and what the properties remember (who led, who voted, what is committed).
+In each state, any message can be delivered or lost, any timer can expire, a client can send a request, and a server can
+crash and restart. Two states are equal if they have the same terms, votes, logs, roles, leader progress, messages in
+flight, and history of leaders, votes and commits.
 """
 
 import time
@@ -31,17 +31,17 @@ from raft_core.sim.step import Cause, Step, arrive, begin, finish
 from raft_core.sim.world import World
 
 STATES: Final = 500_000
-"""More are not kept."""
+"""The maximum number of stored states."""
 
 Ghost: TypeAlias = "tuple[frozenset[tuple[int, int]], frozenset[tuple[int, int, int]]]"
-"""Who led which term, and who gave which vote: (term, leader), and (voter, term, candidate)."""
+"""The history of leaders as (term, leader), and of votes as (voter, term, candidate)."""
 
 
 @dataclass(slots=True, frozen=True)
 class Bounds:
-    """How small the world is. `losses`, `crashes` and `commands` count over a whole schedule.
+    """The limits of the search. `losses`, `crashes` and `commands` are totals for a schedule.
 
-    `in_order` lets the messages of one link arrive in the order they were sent, which makes a world much smaller.
+    `in_order` delivers each link's messages in order, which greatly reduces the number of states.
     """
 
     servers: int = 3
@@ -55,7 +55,7 @@ class Bounds:
 
 @dataclass(slots=True, frozen=True)
 class State:
-    """A world, the checkers that came along, the budget that was used, and how it was reached."""
+    """A world with its checkers, the budget used so far, and the path that reached it."""
 
     world: World
     checks: Checks
@@ -66,7 +66,7 @@ class State:
 
 @dataclass(slots=True)
 class Exhausted:
-    """How it went. `path` leads to the finding; `complete` says that nothing within the bounds was left out."""
+    """The result of a search. `path` leads to the finding; `complete` means that all states were visited."""
 
     states: int = 0
     depth: int = 0
@@ -77,7 +77,10 @@ class Exhausted:
 
 
 def explore(bounds: Bounds, variant: tuple[str, ...] = (), seconds: float | None = None) -> Exhausted:
-    """Search until something breaks, everything was seen, or time is up. Raises ValueError for an unknown variant."""
+    """Search until a violation is found, all states are visited, or time runs out.
+
+    Raises ValueError for an unknown variant.
+    """
     settings = Settings(network="manual", timers="manual", fsync=(0, 0), noop=False, max_inflight=1, variant=variant)
     scenario = Scenario(tuple(range(1, bounds.servers + 1)), settings=settings)
     start = first_world(scenario)
@@ -108,7 +111,7 @@ def explore(bounds: Bounds, variant: tuple[str, ...] = (), seconds: float | None
 
 
 def fingerprint(state: State) -> int:
-    """What the future and the properties depend on, as one number."""
+    """Hash the parts of a state that affect its future or the properties."""
     world = state.world
     servers = tuple(_of_server(server) for server in world.members())
     flights = tuple(sorted(_of_message(flight.message) for flight in world.flights()))
@@ -179,7 +182,7 @@ def _next_to_arrive(world: World, bounds: Bounds) -> list[Flight]:
 
 
 def _is_heard(world: World, leader: ServerId) -> bool:
-    """Whether a heartbeat is under way already, or its answer: a second one tells nobody anything new."""
+    """Return whether a heartbeat or its reply is already in flight, which makes another one redundant."""
     return any(
         (flight.message.source == leader and isinstance(flight.message, AppendEntries) and not flight.message.entries)
         or (flight.message.target == leader and isinstance(flight.message, AppendEntriesReply))

@@ -1,4 +1,4 @@
-"""Stories of what arrives late: answers, acknowledgements, chunks and retries that the world has overtaken."""
+"""Stories about stale replies, acknowledgements, snapshot chunks and retries."""
 
 from raft_core.event import BecameLeader, CommitAdvanced, EntriesTruncated, Event
 from raft_core.explore.scene import Follow, Scene
@@ -19,7 +19,7 @@ from raft_core.sim.intervention import (
 
 
 def read_from_the_old(leader: ServerId, reads: tuple[str, ...]) -> Follow:
-    """Write to a new leader at once; when that is committed, read from the old one."""
+    """Write to a new leader, and read from the old one once the write commits."""
 
     def follow(scene: Scene, event: Event) -> Intervention | None:
         if not isinstance(event, (BecameLeader, CommitAdvanced)) or event.server == leader:
@@ -35,7 +35,7 @@ def read_from_the_old(leader: ServerId, reads: tuple[str, ...]) -> Follow:
 
 
 def slow_answers(scene: Scene) -> None:
-    """All that a leader hears is old, and then some or all of the others hear nothing from it any more."""
+    """Delay all messages to a leader, then cut its links to some or all other servers."""
     leaders = scene.leaders()
     if not leaders:
         return
@@ -55,10 +55,10 @@ def slow_answers(scene: Scene) -> None:
 
 
 def back_in_office(scene: Scene) -> None:
-    """A leader's entries reach one friend and are lost to another leader; then it leads again, and remembers.
+    """Replicate a leader's entries to one follower, have another leader overwrite them, and re-elect the first.
 
-    The friend's acknowledgements may be under way all that time. In its second term the leader reaches one server
-    only, so that every acknowledgement it believes in counts.
+    The follower's acknowledgements may be in flight throughout. In its second term, the leader reaches only one server,
+    so every stale acknowledgement matters.
     """
     leaders = scene.leaders()
     if not leaders or len(leaders[0].node.configuration.voters) < 5:
@@ -76,7 +76,7 @@ def back_in_office(scene: Scene) -> None:
 
     def follow(scene: Scene, event: Event) -> Intervention | None:
         if isinstance(event, BecameLeader) and event.server == rival:
-            # A cut would lose what is under way from the friend to the leader.
+            # Cutting the link would drop the follower's messages that are in flight.
             for other in (rival, *rest):
                 scene.later(1, HealLink(leader, other))
             return CutLink(leader, friend, one_way=True)
@@ -93,7 +93,7 @@ def back_in_office(scene: Scene) -> None:
 
 
 def two_snapshots(scene: Scene) -> None:
-    """A server far behind is sent chunks out of order, forgets them, and is sent those of a later snapshot."""
+    """Send a lagging server chunks out of order, make it lose them, then send chunks of a later snapshot."""
     leaders = scene.leaders()
     if not leaders:
         return
@@ -117,9 +117,9 @@ def two_snapshots(scene: Scene) -> None:
 
 
 def late_retry(scene: Scene) -> None:
-    """A command is stored and its leader crashes before it answers; the client asks again, after a long time.
+    """Crash a leader between storing a command and replying, and have the client retry much later.
 
-    One server misses all that, and applies the command and its retry in the same moment.
+    One server misses all of this, and applies the command and its retry at the same time.
     """
     leaders = scene.leaders()
     if not leaders:

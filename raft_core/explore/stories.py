@@ -1,4 +1,4 @@
-"""How protocols break, as stories: each plans the first deeds of a schedule around the leader of the moment."""
+"""Stories: known failure patterns, each of which plans a schedule's first interventions around the leader."""
 
 from collections.abc import Callable
 from dataclasses import dataclass, replace
@@ -22,7 +22,7 @@ from raft_core.sim.settings import ClientStart, Scenario
 
 @dataclass(slots=True, frozen=True)
 class Story:
-    """What is planned, and what it needs: settings, a cluster of some sizes, clients that wait for so long."""
+    """A story's plan and its requirements: settings, cluster sizes and client timeouts."""
 
     plan: Callable[[Scene], None]
     needs: tuple[tuple[str, Any], ...] = ()
@@ -31,7 +31,7 @@ class Story:
     retries: bool = False
 
     def fit(self, scenario: Scenario, smallest: int, largest: int) -> Scenario:
-        """The scenario in which the story can happen, if clusters of smallest to largest servers allow it."""
+        """Adapt a scenario to the story, if a cluster of `smallest` to `largest` servers allows it."""
         if self.needs:
             scenario = replace(scenario, settings=replace(scenario.settings, **dict(self.needs)))
         if self.patience_us:
@@ -46,7 +46,7 @@ class Story:
 
 
 def deposed(scene: Scene) -> None:
-    """A leader is cut off with at most one friend, and is given work that cannot commit; another one is elected."""
+    """Partition a leader with at most one follower, and send it commands while another leader is elected."""
     leaders = scene.leaders()
     if not leaders:
         return
@@ -61,7 +61,7 @@ def deposed(scene: Scene) -> None:
 
 
 def lost_minority(scene: Scene) -> None:
-    """A leader reaches one server, crashes, and comes back when another has led: the first steps of Figure 8."""
+    """Replicate to one server, crash the leader, and restart it after another has led (the start of Figure 8)."""
     leaders = scene.leaders()
     if not leaders:
         return
@@ -78,7 +78,7 @@ def lost_minority(scene: Scene) -> None:
 
 
 def laggard(scene: Scene) -> None:
-    """One server misses what the others commit, and is let back in."""
+    """Disconnect one server while the others commit, then reconnect it."""
     members = scene.world.members()
     whom = scene.random.pick(members).id
     scene.later(0, Isolate(whom))
@@ -88,7 +88,7 @@ def laggard(scene: Scene) -> None:
 
 
 def stale_reader(scene: Scene) -> None:
-    """A leader is cut off and does not know; the others write, and somebody reads from the old one."""
+    """Isolate a leader, write to the other servers, and read from the old leader."""
     for leader in scene.leaders()[:1]:
         scene.later(0, Isolate(leader.id))
         scene.follows.append(read_from_the_old(leader.id, _reads(scene)))
@@ -96,7 +96,7 @@ def stale_reader(scene: Scene) -> None:
 
 
 def handed_over(scene: Scene) -> None:
-    """A leader hands over, and does not hear how it went; somebody reads from it."""
+    """Transfer leadership, hide the result from the old leader, and read from it."""
     for leader in scene.leaders()[:1]:
         others = [server for server in leader.node.configuration.voters if server != leader.id]
         if not others:
@@ -112,7 +112,7 @@ def _reads(scene: Scene) -> tuple[str, ...]:
 
 
 def slow_clock(scene: Scene) -> None:
-    """The clock of a leader runs slow, and those of the others fast, within the bound; then it is cut off."""
+    """Slow the leader's clock and speed up the others within the drift bound, then isolate the leader."""
     for leader in scene.leaders()[:1]:
         scene.later(0, ChangeClock(leader.id, 70))
         for other in scene.others(leader.id):
@@ -150,4 +150,4 @@ STORIES: Final = (
     Story(two_snapshots, (("snapshot_every", 2), ("snapshot_trailing", 0), ("snapshot_chunk", 1))),
     Story(late_retry, _UNHURRIED, (3, 5), _LATE_US, retries=True),
 )
-"""What a directed schedule may begin with."""
+"""The stories with which a directed schedule can start."""

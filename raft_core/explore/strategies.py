@@ -1,6 +1,6 @@
-"""What an adversary does, as small functions from a scene to an intervention, or to nothing.
+"""Fault strategies: functions that take a scene and return an intervention or None.
 
-A *reflex* answers an event; a *whim* needs no reason.
+A `Reflex` is triggered by an event, and a `Whim` at random.
 """
 
 from collections.abc import Callable
@@ -53,11 +53,11 @@ Reflex: TypeAlias = Callable[[Scene, Any], Intervention | None]
 Whim: TypeAlias = Callable[[Scene], Intervention | None]
 
 
-# Reflexes.
+# Strategies triggered by an event.
 
 
 def crash_after_promise(scene: Scene, event: MessageSent) -> Intervention | None:
-    """Crash a server that just sent a vote or an acknowledgement: is the promise on its disk?"""
+    """Crash a server that just sent a vote or acknowledgement, to test that its state was durable."""
     message = event.message
     if isinstance(message, (RequestVoteReply, AppendEntriesReply)) and not _is_refusal(message):
         return _crash(scene, message.source)
@@ -65,12 +65,12 @@ def crash_after_promise(scene: Scene, event: MessageSent) -> Intervention | None
 
 
 def crash_before_disk(scene: Scene, event: VoteGranted | EntriesAppended) -> Intervention | None:
-    """Crash a server that just decided something, before its disk can have it."""
+    """Crash a server that just changed its state, before the write completes."""
     return _crash(scene, event.server)
 
 
 def keep_message(scene: Scene, event: MessageSent) -> Intervention | None:
-    """Hold a message back for long, let a copy of it arrive late, or lose it."""
+    """Delay a message, deliver a duplicate late, or drop it."""
     message, random = event.message, scene.random
     which = message.source, message.target, message.type_name
     by_us = random.pick((10_000, 50_000, 200_000, 1_000_000))
@@ -79,13 +79,13 @@ def keep_message(scene: Scene, event: MessageSent) -> Intervention | None:
         return DropMessage(*which)
     if kind == 1:
         return DelayMessage(*which, by_us=by_us)
-    # The copy is delivered on time, and the original when it is old.
+    # The duplicate arrives on time, and the original late.
     scene.later(0, DelayMessage(*which, by_us=by_us))
     return DuplicateMessage(*which)
 
 
 def cut_off_leader(scene: Scene, event: BecameLeader | CommitAdvanced | MatchAdvanced) -> Intervention | None:
-    """Part a leader from the rest in the moment of its election, or of a commit; heal after a while."""
+    """Partition a leader at its election or at a commit, and heal the partition later."""
     leader, random = event.server, scene.random
     scene.later(random.between(5, 60), HealEverything())
     others = scene.others(leader)
@@ -101,23 +101,23 @@ def cut_off_leader(scene: Scene, event: BecameLeader | CommitAdvanced | MatchAdv
 
 
 def rival(scene: Scene, event: ElectionStarted) -> Intervention | None:
-    """Let another server stand for election at the same time."""
+    """Make another server start an election at the same time."""
     other = scene.random.pick(scene.others(event.server) or [event.server])
     return _expire(scene, other) if scene.by_hand else None
 
 
-# Whims.
+# Strategies triggered at random.
 
 
 def ask(scene: Scene) -> Intervention | None:
-    """Let a client do something, at times at a server that is no longer the leader."""
+    """Send a client request, sometimes to a deposed leader."""
     leaders = scene.leaders()
     to = scene.random.pick(leaders).id if leaders and scene.random.happens(60) else NOBODY
     return _operation(scene, to)
 
 
 def expire_timer(scene: Scene) -> Intervention | None:
-    """Let a timer run out: an election timer, or a leader's heartbeat."""
+    """Expire an election timer or a leader's heartbeat timer."""
     running = scene.running()
     server = scene.random.pick(running) if running else None
     if server is None or (not scene.by_hand and server.node.role.kind != LEADER):
@@ -126,7 +126,7 @@ def expire_timer(scene: Scene) -> Intervention | None:
 
 
 def stumble(scene: Scene) -> Intervention | None:
-    """Crash a server that runs, or start one that is down."""
+    """Crash a running server, or restart a crashed one."""
     server = scene.random.pick(scene.world.members())
     return _crash(scene, server.id) if server.up else Restart(server.id)
 
@@ -141,7 +141,7 @@ def stall(scene: Scene) -> Intervention | None:
 
 
 def divide(scene: Scene) -> Intervention | None:
-    """Draw a line through the cluster, cut a single direction, or make everything whole."""
+    """Partition the cluster, cut one direction of a link, or heal the network."""
     random, members = scene.random, [server.id for server in scene.world.members()]
     kind = random.below(3)
     if kind == 0 or len(members) < 2:
@@ -155,7 +155,7 @@ def divide(scene: Scene) -> Intervention | None:
 
 
 def slow_disk(scene: Scene) -> Intervention | None:
-    """Make a disk slow, so that much happens while it writes; or fast again."""
+    """Slow down a disk so that more happens during its writes, or restore its speed."""
     server = scene.random.pick(scene.world.members())
     return ChangeDisk(server.id, (20_000, 100_000) if server.fsync is None else scene.world.settings.fsync)
 
@@ -174,7 +174,7 @@ def _expire(scene: Scene, server: ServerId) -> Intervention:
 
 
 def _wish(scene: Scene, leader: ServerId) -> None:
-    """Give a leader that is about to be cut off something to do."""
+    """Send a request to a leader that is about to be partitioned."""
     operation = _operation(scene, leader)
     if operation is not None:
         scene.later(1, operation)
@@ -186,7 +186,7 @@ def _operation(scene: Scene, to: ServerId) -> InvokeClient | None:
     if not idle:
         return None
     client, key = random.pick(idle), random.pick(("x", "x", "y"))
-    # Every written value is written once, so that a read tells which write it saw.
+    # Written values are unique, so a read identifies the write that it saw.
     value = f"v{world.position}"
     kind = random.below(10)
     if kind < 5:
@@ -204,7 +204,7 @@ def _way_to_read(scene: Scene) -> str:
 
 
 def _reader(scene: Scene, to: ServerId) -> ServerId:
-    """The server that would get a write, or any server: followers answer reads as well (dissertation 6.4)."""
+    """Choose the target of a read, which can be any server, since followers serve reads too (dissertation 6.4)."""
     running = scene.running()
     return scene.random.pick(running).id if running and scene.random.happens(30) else to
 
@@ -224,7 +224,7 @@ REFLEXES: Final[dict[type, tuple[Reflex, ...]]] = {
     TransferStarted: (disturb_handover,),
     SnapshotStarted: (disturb_handover,),
 }
-"""What each kind of event may provoke."""
+"""The strategies that each type of event can trigger."""
 
 WHIMS: Final[tuple[Whim, ...]] = (ask, expire_timer, stumble, stall, divide, slow_disk)
 PRACTICE: Final[tuple[Whim, ...]] = (change_members, compact, hand_over, drift)

@@ -1,4 +1,4 @@
-"""Reading the words of one directive: each reader takes a word and gives a value, or says what would be legal."""
+"""Parsers for the arguments of a directive. Each returns a value or raises an error that lists what is allowed."""
 
 import re
 from collections.abc import Callable
@@ -27,7 +27,7 @@ _RATE: Final = re.compile(r"([0-9]{1,3})(?:\.([0-9]{1,2}))?")
 
 
 class Arguments:
-    """The words after the verb, taken one by one from the left. `members` are the cluster's servers, when known."""
+    """The words after the verb, consumed from left to right. `members` are the cluster's servers, if known."""
 
     def __init__(self, statement: Statement, members: tuple[str, ...] = ()) -> None:
         self.statement = statement
@@ -42,12 +42,12 @@ class Arguments:
         return Place(place.file, place.line, self.statement.start + len(self.statement.text) + 1)
 
     def peek(self) -> Word | None:
-        """The next word, None at the end."""
+        """Return the next word without consuming it, or None at the end."""
         words = self.statement.words
         return words[self._at] if self._at < len(words) else None
 
     def take(self, legal: str) -> Word:
-        """The next word. Raises ScriptError at the end."""
+        """Consume the next word. Raises ScriptError at the end."""
         word = self.peek()
         if word is None:
             raise ScriptError(self.end, END, legal)
@@ -55,14 +55,14 @@ class Arguments:
         return word
 
     def take_plain(self, legal: str) -> Word:
-        """The next word, which must not be of the form key=value unless it is quoted."""
+        """Consume the next word, which must be quoted if it has the form key=value."""
         word = self.take(legal)
         if word.equals >= 0:
             raise ScriptError(word.place, shown(word.raw), f"{legal}; a word with = in it goes into quotes")
         return word
 
     def take_bare(self, *words: str) -> bool:
-        """Whether the next word is one of these, unquoted; takes it if so."""
+        """Consume the next word if it is unquoted and one of those given. Return whether it was."""
         word = self.peek()
         if word is None or word.raw not in words:
             return False
@@ -70,7 +70,7 @@ class Arguments:
         return True
 
     def options(self, legal: tuple[str, ...]) -> dict[str, Word]:
-        """All that is left: values by key. Raises ScriptError for unknown and repeated keys."""
+        """Consume the remaining words as key=value pairs. Raises ScriptError for unknown or repeated keys."""
         found: dict[str, Word] = {}
         while (word := self.peek()) is not None:
             self._at += 1
@@ -92,7 +92,7 @@ class Arguments:
 
 
 def server(word: Word) -> ServerId:
-    """A server's number."""
+    """Parse a server name."""
     number = _SERVER_NUMBERS.get(word.text)
     if number is None:
         raise ScriptError(word.place, shown(word.raw), SERVER)
@@ -100,7 +100,7 @@ def server(word: Word) -> ServerId:
 
 
 def servers(word: Word) -> tuple[ServerId, ...]:
-    """The numbers of a comma list of different servers."""
+    """Parse a comma-separated list of distinct servers."""
     numbers = [_SERVER_NUMBERS.get(name, 0) for name in word.text.split(",")]
     if 0 in numbers or len(set(numbers)) < len(numbers):
         raise ScriptError(word.place, shown(word.raw), "different servers with commas between them, such as S4,S5")
@@ -108,7 +108,7 @@ def servers(word: Word) -> tuple[ServerId, ...]:
 
 
 def link(word: Word) -> tuple[ServerId, ServerId, bool]:
-    """Source, target, and whether only that direction is meant."""
+    """Parse a link into its source, its target, and whether it is one-way."""
     found = _LINK.fullmatch(word.text)
     if found is None or found[1] == found[3]:
         raise ScriptError(word.place, shown(word.raw), LINK)
@@ -116,7 +116,7 @@ def link(word: Word) -> tuple[ServerId, ServerId, bool]:
 
 
 def direction(word: Word) -> tuple[ServerId, ServerId]:
-    """Source and target. They may be the same: a leader that stepped down can send itself a request for a read."""
+    """Parse a source and target. They can be equal, since a deposed leader can send itself a read request."""
     found = _LINK.fullmatch(word.text)
     if found is None or found[2] != ">":
         raise ScriptError(word.place, shown(word.raw), DIRECTION)
@@ -124,29 +124,29 @@ def direction(word: Word) -> tuple[ServerId, ServerId]:
 
 
 def client(word: Word) -> str:
-    """A client's name."""
+    """Parse a client name."""
     if _CLIENT.fullmatch(word.text) is None:
         raise ScriptError(word.place, shown(word.raw), CLIENT)
     return word.text
 
 
 def duration(word: Word) -> int:
-    """Microseconds."""
+    """Parse a duration into microseconds."""
     return read(word, parse_duration, DURATION)
 
 
 def time_range(word: Word) -> tuple[int, int]:
-    """Lowest and highest, in microseconds."""
+    """Parse a range into (low, high) microseconds."""
     return read(word, parse_range, RANGE)
 
 
 def percent(word: Word) -> int:
-    """Hundredths of a percent."""
+    """Parse a percentage into hundredths of a percent."""
     return read(word, parse_percent, PERCENT)
 
 
 def rate(word: Word) -> int:
-    """A clock's rate in percent."""
+    """Parse a clock rate in percent."""
     found = _RATE.fullmatch(word.text)
     whole = int(found[1]) * 100 + int((found[2] or "").ljust(2, "0")) if found is not None else 0
     if not 1 <= whole <= 10_000:
@@ -155,7 +155,7 @@ def rate(word: Word) -> int:
 
 
 def number(word: Word, lowest: int, highest: int) -> int:
-    """A whole number within bounds."""
+    """Parse an integer within bounds."""
     text = word.text
     if not (text.isascii() and text.isdigit() and len(text) <= 18 and lowest <= int(text) <= highest):
         raise ScriptError(word.place, shown(word.raw), f"a whole number from {lowest:,} to {highest:,}")
@@ -163,14 +163,14 @@ def number(word: Word, lowest: int, highest: int) -> int:
 
 
 def one_of(word: Word, words: tuple[str, ...], what: str) -> str:
-    """One of some words."""
+    """Parse a word that must be one of `words`."""
     if word.text not in words:
         raise unknown_word(word.place, word.text, words, what)
     return word.text
 
 
 def read(word: Word, parse: Callable[[str], T], legal: str) -> T:
-    """What a parser of values makes of the word."""
+    """Parse a word with `parse`, converting its ValueError to a ScriptError."""
     try:
         return parse(word.text)
     except ValueError as error:

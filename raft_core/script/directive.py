@@ -1,4 +1,4 @@
-"""What a script consists of: a scenario, then directives, each an intervention or one of the actions here."""
+"""The parts of a script: a scenario, and directives that are interventions or the actions defined here."""
 
 from dataclasses import dataclass, field
 from typing import Final, TypeAlias
@@ -11,93 +11,93 @@ from raft_core.sim.settings import Scenario
 from raft_core.units import format_duration
 
 WITHIN_US: Final = 60_000_000
-"""How long `run until` waits when it does not say."""
+"""The default time limit of `run until`."""
 
 
 @dataclass(slots=True, frozen=True)
 class StepOn:
-    """Let the next so many things happen, whenever they are due."""
+    """A directive that takes the next `count` steps, whenever they are due."""
 
     count: int = 1
 
     @property
     def directive(self) -> str:
-        """Its line of Raft script."""
+        """The action as a line of script."""
         return "step" if self.count == 1 else f"step {self.count}"
 
 
 @dataclass(slots=True, frozen=True)
 class RunFor:
-    """Let simulated time pass."""
+    """A directive that advances simulated time."""
 
     duration_us: int
 
     @property
     def directive(self) -> str:
-        """Its line of Raft script."""
+        """The action as a line of script."""
         return f"run {format_duration(self.duration_us)}"
 
 
 @dataclass(slots=True, frozen=True)
 class RunUntil:
-    """Run to the first position at which a predicate holds; fails when that takes too long."""
+    """A directive that runs until a predicate holds, and fails at the time limit."""
 
     predicate: Predicate
     within_us: int = WITHIN_US
 
     @property
     def directive(self) -> str:
-        """Its line of Raft script."""
+        """The action as a line of script."""
         within = f" within {format_duration(self.within_us)}" if self.within_us != WITHIN_US else ""
         return f"run until {self.predicate.text}{within}"
 
 
 @dataclass(slots=True, frozen=True)
 class Settle:
-    """With all timers frozen, deliver and persist until nothing is in flight, or so many times."""
+    """A directive that delivers messages and finishes writes with timers frozen, until idle or for `count` steps."""
 
     count: int | None = None
 
     @property
     def directive(self) -> str:
-        """Its line of Raft script."""
+        """The action as a line of script."""
         return "settle" if self.count is None else f"settle {self.count}"
 
 
 @dataclass(slots=True, frozen=True)
 class Expect:
-    """A predicate that must hold here."""
+    """A predicate that must hold at the current position."""
 
     predicate: Predicate
 
     @property
     def directive(self) -> str:
-        """Its line of Raft script."""
+        """The action as a line of script."""
         return f"expect {self.predicate.text}"
 
 
 @dataclass(slots=True, frozen=True)
 class Watch:
-    """A predicate that must hold at every position from here to the end; at none when it is forbidden."""
+    """A predicate that must hold at every later position, or at none if `is_forbidden` is set."""
 
     predicate: Predicate
     is_forbidden: bool
 
     @property
     def directive(self) -> str:
-        """Its line of Raft script."""
+        """The action as a line of script."""
         return f"{'never' if self.is_forbidden else 'always'} {self.predicate.text}"
 
 
 @dataclass(slots=True, frozen=True)
 class Show:
-    """Print the state of a server, or of everything, into the transcript."""
+    """A directive that prints the state of a server or the cluster to the transcript."""
 
     server: ServerId = NOBODY
 
     @property
     def directive(self) -> str:
-        """Its line of Raft script."""
+        """The action as a line of script."""
         return f"show {SERVER_NAMES[self.server]}" if self.server != NOBODY else "show"
 
 
@@ -106,7 +106,7 @@ Action: TypeAlias = "Intervention | StepOn | RunFor | RunUntil | Settle | Expect
 
 @dataclass(slots=True, frozen=True)
 class Directive:
-    """An action and where the script says it. Two directives are equal when their actions are."""
+    """An action and its location in the script. Equality ignores the location."""
 
     action: Action
     place: Place = field(compare=False)
@@ -121,5 +121,5 @@ class Script:
 
     @property
     def doings(self) -> list[Action]:
-        """What it does, without what it only expects or shows."""
+        """The actions that affect the run, without those that only check or show state."""
         return [each.action for each in self.directives if not isinstance(each.action, Expect | Watch | Show)]

@@ -1,4 +1,4 @@
-"""What is wrong with a script: where, what was found, and what would be legal there."""
+"""Script errors, which give the location, the offending text and what is allowed."""
 
 import re
 import unicodedata
@@ -25,7 +25,7 @@ _MINUS: Final = "\u2212"
 
 
 class ScriptError(ValueError):
-    """Bad input. `found` is the offending text, `legal` what could stand there, `problem` why this may not."""
+    """An invalid script. `found` is the offending text, `legal` what is allowed, and `problem` the reason."""
 
     def __init__(self, place: Place, found: str, legal: str, problem: str = "") -> None:
         super().__init__(place, found, legal, problem)
@@ -51,7 +51,7 @@ class ScriptError(ValueError):
 
     @property
     def says(self) -> str:
-        """The trouble as a sentence, without its place."""
+        """The message without the location."""
         trouble = f"found {self.found}"
         if self.problem:
             trouble += f": {self.problem}"
@@ -62,7 +62,7 @@ class ScriptError(ValueError):
 
 
 def unknown_word(place: Place, word: str, legal: Iterable[str], what: str) -> ScriptError:
-    """The error for a word that is none of the legal ones; names a similar one when there is one."""
+    """Return the error for an unknown word, suggesting a similar one if possible."""
     words = {each.lower(): each for each in legal}
     similar = get_close_matches(word.lower(), words, 1, 0.75)
     hint = f"; did you mean {words[similar[0]]}?" if similar else ""
@@ -70,9 +70,9 @@ def unknown_word(place: Place, word: str, legal: Iterable[str], what: str) -> Sc
 
 
 def typography(line: str) -> str:
-    """The first sign that only looks like one of a script; "" when there is none. What is in quotes may have any.
+    """Return the first unquoted look-alike of a script's punctuation, or "" if there is none.
 
-    Word processors, web pages and Chinese keyboards write such signs.
+    Word processors, web pages and Chinese keyboards produce such characters.
     """
     for column, letter in enumerate(re.sub('"[^"]*"', lambda quoted: " " * len(quoted[0]), line), 1):
         meant = _looks_like(letter)
@@ -93,12 +93,12 @@ def _looks_like(letter: str) -> str:
 
 
 def reason(error: ValueError, found: str) -> str:
-    """What a parser of values has against the text it was given; "" when that only repeats what is legal."""
+    """Extract the reason from a value parser's error, or "" if it only repeats what is allowed."""
     says = str(error).partition(";")[0]
     return f"it {says.removeprefix(f'{found!r} ')}" if says.startswith(f"{found!r} ") else ""
 
 
 def shown(text: str) -> str:
-    """A piece of a script as a message shows it: in quotes, and not longer than a line bears."""
+    """Quote and truncate a piece of script for an error message."""
     text = text if len(text) <= 60 else text[:57] + "..."
     return "'" + "".join(letter if letter.isprintable() else f"\\u{ord(letter):04x}" for letter in text) + "'"

@@ -1,9 +1,9 @@
-"""Writing a script: one directive a line, without comments; reading it again gives an equal script."""
+"""Formatting of scripts."""
 
 from raft_core.script.directive import Script
 from raft_core.script.start import format_scenario
 
 
 def format_script(script: Script) -> str:
-    """The script's text."""
+    """Format a script with one directive per line and no comments. Parsing the result gives an equal script."""
     return format_scenario(script.scenario) + "".join(f"{each.action.directive}\n" for each in script.directives)

@@ -1,4 +1,4 @@
-"""How each intervention is written: one line of the table an intervention."""
+"""The syntax of each intervention."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -69,7 +69,7 @@ READS: Final = ("index", "lease", "log", "local")
 
 @dataclass(slots=True, frozen=True)
 class Form:
-    """How an intervention is written: its verb, the words after it as people are shown them, and their reader."""
+    """An intervention's syntax: its verb, its usage text and its argument parser."""
 
     verb: str
     usage: str
@@ -89,7 +89,7 @@ def _invoke(words: Arguments) -> Intervention:
     to = read.server(options["to"]) if "to" in options else NOBODY
     how = None
     if op == "get":
-        # A bare get is a read-index.
+        # A plain `get` is a read-index read.
         how = read.one_of(options["read"], READS, "way to read") if "read" in options else "index"
     value = values[-1] if len(values) > 1 else None
     return InvokeClient(client, op, values[0], value, values[1] if op == "cas" else None, how, to)
@@ -153,7 +153,7 @@ def _only_option(words: Arguments, key: str) -> Word:
 
 
 def _messages(words: Arguments) -> tuple[ServerId, ServerId, str, bool]:
-    """Direction, type ("" for any), and whether all are meant."""
+    """Parse a message selector: the direction, the type ("" for any), and whether it selects all matches."""
     source, target = read.direction(words.take(read.DIRECTION))
     kind = ""
     word = words.peek()
@@ -190,7 +190,7 @@ def _set(words: Arguments) -> Intervention:
 
 
 def _asked(words: Arguments) -> ServerId:
-    """The last word of a request to a leader: to=S1, or nobody."""
+    """Parse a request's optional `to=S1`. Return NOBODY if it is absent."""
     options = words.options(("to",))
     return read.server(options["to"]) if "to" in options else NOBODY
 
@@ -244,4 +244,4 @@ FORMS: Final = (
     Form("transfer", "S2 [to=S1]", lambda words: TransferLeadership(_server(words), _asked(words))),
     Form("set", "loss=10% ...", _set),
 )
-"""Every intervention a script can ask for, in the order of the manual."""
+"""All interventions that a script can use, in the order of the manual."""

@@ -1,4 +1,4 @@
-"""Keywords in another letter case: `Crash s1` says what `crash S1` says. What clients write stays as it is."""
+"""Case-insensitive keywords: `Crash s1` means `crash S1`. Client keys and values keep their case."""
 
 import re
 from typing import Final
@@ -15,27 +15,27 @@ VALUES: Final = frozenset(
         *SIMULATED,
     ]
 )
-"""The words that a predicate compares with, besides what clients write."""
+"""The keywords that a predicate can compare with."""
 
 _CAPITALS: Final = {word.lower(): word for word in (*SIMULATED, *MESSAGE_TYPES)}
 _PART: Final = re.compile("[a-z0-9]+")
 _BEFORE_KEY: Final = 3
-"""So many words stand before the key in `client c1 put x 1`."""
+"""The number of words before the key in `client c1 put x 1`."""
 
 
 def in_usual_case(text: str) -> str:
-    """A keyword, or several with signs between them, as the manual writes them: s1>s2 is S1>S2, Loss=5% is loss=5%."""
+    """Normalize the case of keywords: s1>s2 becomes S1>S2, and Loss=5% becomes loss=5%."""
     return _PART.sub(lambda part: _CAPITALS.get(part[0], part[0]), text.lower())
 
 
 def usual_value(text: str) -> str:
-    """A value of a predicate as the manual writes it, when it is one of VALUES or several with commas between them."""
+    """Normalize the case of a predicate's value if it is one of VALUES, or a comma-separated list of them."""
     usual = in_usual_case(text)
     return usual if VALUES.issuperset(usual.split(",")) else text
 
 
 def with_usual_words(statement: Statement) -> Statement:
-    """A directive with its keywords as the manual writes them. Predicates read theirs in any case."""
+    """Normalize the case of a directive's keywords. Predicates handle their own."""
     is_client = statement.words[0].raw.lower() == "client"
     words = [
         word if word.text != word.raw or (is_client and at >= _BEFORE_KEY and word.equals < 0) else _usual(word)

@@ -1,4 +1,4 @@
-"""Reading a script: set-up lines first, then everything else."""
+"""The script parser. A script has set-up lines, followed by directives."""
 
 from collections.abc import Callable
 from functools import lru_cache, partial
@@ -33,13 +33,13 @@ T = TypeVar("T")
 
 MAX_STEPS: Final = 1_000_000
 SHORT: Final = 100
-"""Directives of so many letters are remembered."""
+"""The maximum length of a cached directive."""
 
 
 def parse(text: str, file: str = "<script>", edition: int = EDITION) -> Script:
-    """The script that a text says. Raises ScriptError at the first place where it says nothing legal.
+    """Parse a script. Raises ScriptError at the first mistake.
 
-    `edition` is that of a script which names none: the newest, unless it was stored by an earlier engine.
+    `edition` applies if the script names none. Pass an older one for a script that an earlier engine saved.
     """
     found = list(statements(text, file))
     if not found:
@@ -48,7 +48,7 @@ def parse(text: str, file: str = "<script>", edition: int = EDITION) -> Script:
 
 
 def _in_any_case(read: Callable[[list[Statement]], T], found: list[Statement]) -> T:
-    """What directives say, whatever the letter case of their keywords. Raises ScriptError."""
+    """Parse statements regardless of the case of their keywords. Raises ScriptError."""
     try:
         return read(found)
     except ScriptError:
@@ -59,7 +59,7 @@ def _in_any_case(read: Callable[[list[Statement]], T], found: list[Statement]) -
 
 
 def _as_written(error: ScriptError, found: list[Statement]) -> ScriptError:
-    """An error that shows a word in the letter case in which it was written, and names signs that a keyboard lacks."""
+    """Return the error with the word in its original case, and a hint about look-alike characters."""
     there = [statement for statement in found if statement.words[0].place.line == error.line]
     line = there[0].line if there else ""
     written = shown(line[error.column - 1 : error.column - 3 + len(error.found)])
@@ -90,7 +90,7 @@ def _script(found: list[Statement], edition: int) -> Script:
 
 
 def parse_directive(text: str, file: str = "<directive>") -> Action:
-    """The action that one line says. Raises ScriptError, also for set-up lines and for more than one directive."""
+    """Parse one directive. Raises ScriptError if it is invalid, a set-up line, or followed by another."""
     return _known(text, file) if len(text) <= SHORT else _single(text, file)
 
 
@@ -104,7 +104,7 @@ def _single(text: str, file: str) -> Action:
 
 
 _known: Final = lru_cache(maxsize=4_096)(_single)
-"""The sessions of a class say the same few lines over and over."""
+"""A cache, because the sessions of a class repeat the same few lines."""
 
 
 def _directive(found: list[Statement]) -> Action:
@@ -115,7 +115,7 @@ def _directive(found: list[Statement]) -> Action:
 
 
 def parse_predicate(text: str, file: str = "<predicate>") -> Predicate:
-    """The predicate that a text says. Raises ScriptError."""
+    """Parse a predicate. Raises ScriptError."""
     found = list(statements(text, file))
     origin = Place(file, 1, 1)
     if len(found) != 1:
@@ -128,7 +128,7 @@ def parse_predicate(text: str, file: str = "<predicate>") -> Predicate:
 
 
 def decode(content: bytes, file: str) -> str:
-    """The text of a script's bytes. Raises ScriptError when they are too many or no text."""
+    """Decode a script file. Raises ScriptError if it is too large or not text."""
     check_size(len(content), file)
     try:
         return text_of(content)
@@ -137,7 +137,7 @@ def decode(content: bytes, file: str) -> str:
 
 
 def _sets_up(statement: Statement) -> bool:
-    """Whether a statement is a `server` line, or a `client` line with nothing but key=value after the name."""
+    """Return whether a statement is a `server` line, or a `client` line with only key=value arguments."""
     words = statement.words
     if words[0].raw == "client":
         return len(words) == 2 or (len(words) > 2 and all(word.key for word in words[2:]))
@@ -145,7 +145,7 @@ def _sets_up(statement: Statement) -> bool:
 
 
 def _with_created(members: tuple[str, ...], directives: list[Statement]) -> tuple[str, ...]:
-    """The names of all servers that a script may speak of: `add` and `reconfigure` create those that are missing."""
+    """Return all servers that a script can name, including those that `add` and `reconfigure` create."""
     names = set(members)
     for statement in directives:
         if statement.words[0].raw in ("add", "reconfigure"):

@@ -1,4 +1,4 @@
-"""Running a script: its directives one after the other, with its monitors and a transcript."""
+"""Execution of a script, with its monitors and a transcript."""
 
 from collections.abc import Callable
 from dataclasses import dataclass, field, replace
@@ -31,12 +31,12 @@ from raft_core.variant import Variant
 
 Teller: TypeAlias = Callable[[Moment], str]
 Observer: TypeAlias = Callable[[Session, str], None]
-"""Sees the run at every position; for a refusal also the rule that refused, else "". It may act on the session too."""
+"""A callback for every position, which may act on the session. It also receives the refusing rule, or ""."""
 
 
 @dataclass(slots=True, frozen=True)
 class Failure:
-    """What did not hold: the directive that was being carried out, and the monitor that broke if it was one."""
+    """A failed expectation: the directive that was running, and the monitor that failed, if any."""
 
     place: Place
     directive: str
@@ -48,7 +48,7 @@ class Failure:
 
 @dataclass(slots=True, frozen=True)
 class Refused:
-    """An intervention that was refused; the script went on."""
+    """An intervention that was refused. The script continues after it."""
 
     place: Place
     directive: str
@@ -59,7 +59,7 @@ class Refused:
 
 @dataclass(slots=True)
 class Outcome:
-    """How a script ended. `held` counts the expectations that held: expect, run until, and the unbroken monitors."""
+    """The result of a script. `held` counts the `expect`, `run until` and monitor directives that held."""
 
     session: Session
     transcript: list[str] = field(default_factory=list)
@@ -69,7 +69,7 @@ class Outcome:
 
     @property
     def branch(self) -> Branch:
-        """The history that the script made."""
+        """The branch on which the script ran."""
         return self.session.main
 
     @property
@@ -79,7 +79,7 @@ class Outcome:
 
 
 class _Failed(Exception):  # noqa: N818 - not an error but the end of a run
-    """Ends a run at the first expectation that does not hold."""
+    """The signal that ends a run at the first failed expectation."""
 
     def __init__(self, failure: Failure) -> None:
         super().__init__(failure.says)
@@ -87,7 +87,7 @@ class _Failed(Exception):  # noqa: N818 - not an error but the end of a run
 
 
 def with_seed(script: Script, seed: int) -> Script:
-    """The same script under another seed."""
+    """Return the script with a different seed."""
     scenario = script.scenario
     return replace(script, scenario=replace(scenario, settings=replace(scenario.settings, seed=seed)))
 
@@ -100,12 +100,15 @@ def run(
     *,
     variant: Variant | None = None,
 ) -> Outcome:
-    """Run a script to its end, or to the first expectation that fails. `tell` hears each transcript line at once."""
+    """Run a script to its end or to the first failed expectation.
+
+    `tell` receives each transcript line as it is written. `variant` is applied after those that the script names.
+    """
     return _Run(script, Session(script.scenario, players=players, variant=variant), tell, observe).to_the_end()
 
 
 class _Run:
-    """One run of a script, while it lasts."""
+    """The state of a run in progress."""
 
     def __init__(
         self,
@@ -125,7 +128,7 @@ class _Run:
         self._directive: Directive | None = None
 
     def to_the_end(self) -> Outcome:
-        """Carry out every directive, then say how it went."""
+        """Run every directive and return the outcome."""
         try:
             self._notice()
             for directive in self.script.directives:
@@ -214,7 +217,7 @@ class _Run:
             self._say(f"    {line}")
 
     def _after(self, step: Step, teller: Teller) -> None:
-        """Tell a step, and let the monitors look at where it led."""
+        """Add a step to the transcript, and evaluate the monitors."""
         timeline, branch = self.session.timeline, self.branch
         told = teller(Moment(step, timeline.edge(branch), lambda: timeline.explain(branch, step.position)))
         if told:
@@ -223,7 +226,7 @@ class _Run:
         self._notice()
 
     def _notice(self, refused_by: str = "") -> None:
-        """Let the observer see the moment; what it did is watched as well."""
+        """Call the observer, and evaluate the monitors again if it acted."""
         if self._observe is None:
             return
         position = self.branch.last_position

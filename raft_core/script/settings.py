@@ -1,4 +1,4 @@
-"""The keys of the `cluster` line and of `set`: reading their values, writing those that differ from the default."""
+"""Parsing and formatting of the settings in `cluster` and `set` lines."""
 
 from typing import Final
 
@@ -9,7 +9,7 @@ from raft_core.sim.settings import SETTING_KINDS, Settings, changed, format_sett
 from raft_core.variant import find
 
 SETTABLE: Final = tuple(key for key in SETTING_KINDS if key != "seed")
-"""What `set` may change while the cluster runs: a seed that changes would make two histories of one."""
+"""The settings that `set` can change. The seed is excluded, because it identifies the history."""
 
 _LEGAL: Final = {
     "names": "none, or names of variants with commas between",
@@ -24,7 +24,7 @@ _LEGAL: Final = {
 
 
 def setting_text(key: str, word: Word) -> str:
-    """The value of a key, in the one way in which it is written from now on. Raises ScriptError for an illegal one."""
+    """Return the canonical text of a setting's value. Raises ScriptError if it is invalid."""
     kind = SETTING_KINDS[key]
     try:
         names = changed(Settings(), ((key, word.text),)).variant
@@ -32,18 +32,18 @@ def setting_text(key: str, word: Word) -> str:
     except ValueError as error:
         legal = _LEGAL.get(kind, ", ".join(kind.split("|")))
         if kind == "names":
-            # The function that finds a variant by name also lists them all.
+            # The lookup's error message lists all variants.
             legal += str(error).partition(";")[2].replace(" variants are", ":", 1)
         raise ScriptError(word.place, shown(word.raw), legal, reason(error, word.text)) from None
 
 
 def settings_of(pairs: dict[str, Word]) -> Settings:
-    """The settings of a `cluster` line. Raises ScriptError."""
+    """Parse the settings of a `cluster` line. Raises ScriptError."""
     return changed(Settings(), tuple((key, setting_text(key, word)) for key, word in pairs.items()))
 
 
 def differing(settings: Settings) -> list[str]:
-    """The settings as words key=value: the seed, and what differs from the preset they are based on."""
+    """Format the seed, and the settings that differ from their timing preset, as key=value words."""
     plain = changed(Settings(), (("timing", settings.timing),))
     words = [f"seed={settings.seed}"]
     words += [f"timing={settings.timing}"] if settings.timing != "lan" else []

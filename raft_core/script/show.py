@@ -12,7 +12,7 @@ from raft_core.units import quoted
 
 
 def show_cluster(world: World) -> list[str]:
-    """Every server in a line, then links, messages and clients as far as there is something to say."""
+    """Return a line for each server, followed by any notable links, messages and clients."""
     lines = [_server_line(server) for server in world.members()]
     ids = [server.id for server in world.members()]
     cut = [
@@ -32,7 +32,7 @@ def show_cluster(world: World) -> list[str]:
 
 
 def show_server(world: World, server: ServerId) -> list[str]:
-    """One server, a line for each thing that a predicate can ask of it."""
+    """Return a line for each field of a server that predicates can read."""
     machine = world.servers[server]
     if machine is None:
         return [f"there is no {SERVER_NAMES[server]}"]

@@ -1,4 +1,4 @@
-"""The set-up lines: cluster, server and client; read into a scenario, and written back."""
+"""Parsing and formatting of the set-up lines: `cluster`, `server` and `client`."""
 
 from typing import Final
 
@@ -20,7 +20,7 @@ SERVERS: Final = "servers, such as S1 S2 S3"
 
 
 class ScenarioReader:
-    """Gathers the set-up lines of one script; `scenario` is what they say together."""
+    """A builder that collects a script's set-up lines into a scenario."""
 
     def __init__(self, statement: Statement, edition: int) -> None:
         words = Arguments(statement)
@@ -44,7 +44,7 @@ class ScenarioReader:
 
     @property
     def scenario(self) -> Scenario:
-        """The scenario, servers and clients in their order."""
+        """The scenario, with servers and clients in order."""
         return Scenario(
             tuple(sorted(self._members)),
             tuple(sorted(self._learners)),
@@ -55,7 +55,7 @@ class ScenarioReader:
         )
 
     def add(self, statement: Statement) -> None:
-        """Take in a `server` or `client` line. Raises ScriptError."""
+        """Add a `server` or `client` line. Raises ScriptError."""
         words = Arguments(statement)
         if words.verb.raw == "server":
             self._server(words)
@@ -69,7 +69,7 @@ class ScenarioReader:
         self._members.append(server)
 
     def _read_learners(self, word: Word | None) -> list[ServerId]:
-        """The servers of learners=S4,S5, none of which may be named before."""
+        """Parse learners=S4,S5, which must not repeat a server that was already named."""
         learners: list[ServerId] = []
         for name in word.text.split(",") if word is not None else ():
             server = server_number(name) if name in SIMULATED else NOBODY
@@ -128,7 +128,7 @@ class ScenarioReader:
 
 
 def format_scenario(scenario: Scenario) -> str:
-    """The set-up lines of a scenario. The newest edition is left out: scripts run under it unless they name another."""
+    """Format a scenario's set-up lines. The edition is omitted if it is the newest, which is the default."""
     members = " ".join(SERVER_NAMES[server] for server in scenario.servers)
     learners = ",".join(SERVER_NAMES[server] for server in scenario.learners)
     words = [f"learners={learners}"] if learners else []
@@ -141,7 +141,7 @@ def format_scenario(scenario: Scenario) -> str:
 
 
 def _server_options(words: Arguments) -> tuple[dict[str, Word], bool]:
-    """The keys of a `server` line, and whether it says down."""
+    """Parse the options of a `server` line, and whether it includes `down`."""
     down, pairs = False, words.statement
     kept: list[Word] = pairs.words[:2]
     for word in pairs.words[2:]:
@@ -159,7 +159,7 @@ def _server_options(words: Arguments) -> tuple[dict[str, Word], bool]:
 
 
 def _terms(word: Word) -> tuple[int, ...]:
-    """The terms of a log, which never go down."""
+    """Parse the terms of a log, which must not decrease."""
     legal = "terms with commas between them, none lower than the one before, such as 1,1,2,3"
     terms: list[int] = []
     for text in word.text.split(","):
@@ -172,7 +172,7 @@ def _terms(word: Word) -> tuple[int, ...]:
 
 
 def _snapshot(word: Word) -> tuple[int, int]:
-    """The last index and term of a snapshot: 5@3."""
+    """Parse a snapshot's last index and term, such as 5@3."""
     legal = f"index@term of the last entry it stands for, such as 5@3; the index at most {MAX_SNAPSHOT:,}"
     index, _, term = word.text.partition("@")
     for text, highest in ((index, MAX_SNAPSHOT), (term, MAX_TERM)):

@@ -18,7 +18,7 @@ from raft_core.telling.values import entries_of, value_of
 
 
 class Moment:
-    """A step, the world after it, and the reasons behind it, found out when they are asked for."""
+    """A step, the world after it, and its lazily computed verdicts."""
 
     __slots__ = ("_explain", "step", "world")
 
@@ -28,11 +28,11 @@ class Moment:
         self._explain = explain
 
     def node(self, server: ServerId) -> Node:
-        """A server as it is now."""
+        """Return a server's node after the step."""
         return self.world.server(server).node
 
     def refusal_by(self, rule: str) -> str:
-        """Why a rule said no, with its source, as the end of a sentence; "" when it did not."""
+        """Return the reason and citation of a rule's refusal as the end of a sentence, or "" if it did not refuse."""
         for verdict in self._explain():
             clause = verdict.deciding
             if verdict.rule == rule and not verdict.holds and clause is not None:
@@ -41,30 +41,30 @@ class Moment:
 
 
 def clock(time_us: int) -> str:
-    """A simulated time as the transcript shows it: seconds with milliseconds."""
+    """Format a simulated time as seconds with three decimals."""
     return f"{time_us // 1_000_000}.{time_us // 1_000 % 1_000:03}s"
 
 
 def told_briefly(moment: Moment) -> str:
-    """What of a step is worth a line while time runs by itself; "" when nothing is."""
+    """Describe only a step's notable events. Return "" if there are none."""
     return " ".join(_sentences(moment, _is_news))
 
 
 def told_fully(moment: Moment) -> str:
-    """All that a step did, down to the messages that it sent or lost."""
+    """Describe everything that a step did, including sent and lost messages."""
     sentences = _sentences(moment, lambda *_: True)
     sentences += _messages(moment.step)
     return " ".join(sentences)
 
 
 def told_with_cause(moment: Moment) -> str:
-    """All that a step did, and why it happened."""
+    """Describe a step's cause and everything that it did."""
     cause = moment.step.cause.says
     return f"{cause[:1].upper()}{cause[1:]}. {told_fully(moment)}".rstrip()
 
 
 def _sentences(moment: Moment, lines: Callable[[Event, Moment], bool]) -> list[str]:
-    """The lines of the events that are worth one."""
+    """Return a sentence for each selected event."""
     found = [_line(event, moment) for event in moment.step.events if lines(event, moment)]
     return [line for line in found if line]
 
@@ -78,13 +78,13 @@ def _line(event: Event, moment: Moment) -> str:
 
 
 def _value(event: Event, field: str, moment: Moment) -> Value:
-    """What a line has in place of {field}: something from the world, or from the event."""
+    """Return the value of a sentence's {field}, taken from the world or the event."""
     known = OF_THE_WORLD.get(field)
     return known(event, moment) if known is not None else value_of(event, field)
 
 
 def _messages(step: Step) -> list[str]:
-    """Messages sent and lost, those of one type and source in one sentence."""
+    """Describe sent and lost messages, with one sentence for each type and source."""
     sent: dict[tuple[int, str], list[int]] = {}
     lost: dict[str, int] = {}
     for event in step.events:
@@ -110,7 +110,7 @@ _LOST: Final = {
 
 
 def _entries(event: Any, moment: Moment) -> str:  # noqa: ANN401 - the events have no type in common
-    """The content of the entries that an event is about."""
+    """Describe the content of an event's entries."""
     words = [entry.words for entry in moment.node(event.server).log.whole.entries(*entries_of(event))]
     return ", ".join(words) if len(words) <= 3 else f"{words[0]} and {len(words) - 1} more"
 
@@ -176,10 +176,10 @@ BRIEF: Final = frozenset(
         happened.SnapshotInstalled,
     }
 )
-"""What is worth a line while time runs by itself."""
+"""The events that are reported while time runs freely."""
 
 
 def _is_news(event: Event, moment: Moment) -> bool:
-    """Whether an event is worth a line while time runs by itself; that followers learn of a commit is not."""
+    """Return whether to report an event while time runs freely. A follower's commit is omitted."""
     is_hearsay = isinstance(event, happened.CommitAdvanced) and not _leads(event.server, moment)
     return type(event) in BRIEF and not is_hearsay

@@ -1,4 +1,4 @@
-"""A script as lines of words: quotes, comments and separators, and where each word stands."""
+"""The script tokenizer, which handles quotes, comments and separators, and records each word's location."""
 
 import re
 from collections.abc import Iterator
@@ -11,14 +11,14 @@ MAX_BYTES: Final = 1 << 20
 END: Final = "the end of the line"
 
 _PLAIN: Final = re.compile(r'[^ \t;#"|=]+(?=[ \t;#]|$)')
-"""A word without quotes, signs or values, as most are."""
+"""The common case: a word without quotes, `|` or `=`."""
 
 
 class Word:
-    """One word. `text` is what it says without its quotes, `raw` how it is written.
+    """A word of a script. `text` is its unquoted value, and `raw` its source text.
 
-    `equals` is where `text` has its first =, -1 when there is none before the first quote. The value of key=value is a
-    word of its own, and `pair` is the whole that it was part of.
+    `equals` is the offset of the first = in `text`, or -1 if none precedes the first quote. For the value of key=value,
+    `pair` is the whole word.
     """
 
     __slots__ = ("equals", "pair", "place", "raw", "text")
@@ -32,17 +32,17 @@ class Word:
 
     @property
     def key(self) -> str:
-        """What stands before the = of key=value; "" when the word is not of that form."""
+        """The key of key=value, or "" if the word has another form."""
         return self.text[: self.equals] if self.equals > 0 else ""
 
     def value_word(self) -> "Word":
-        """The value of key=value as a word of its own, in its own place."""
+        """Return the value of key=value as a separate word with its own location."""
         place = Place(self.place.file, self.place.line, self.place.column + self.equals + 1)
         return Word(place, self.text[self.equals + 1 :], self.raw[self.equals + 1 :], -1, self)
 
 
 class Statement:
-    """One directive as it is written: its words, and its text from column `start` of the line on."""
+    """The words of one directive, and its span within the source line."""
 
     __slots__ = ("end", "line", "start", "words")
 
@@ -54,12 +54,12 @@ class Statement:
 
     @property
     def text(self) -> str:
-        """The directive as it is written, without separator and comment."""
+        """The directive's source text, without separator or comment."""
         return self.line[self.start : self.end].rstrip()
 
 
 def statements(text: str, file: str) -> Iterator[Statement]:
-    """The directives of a script, one after the other. Raises ScriptError for broken quotes and beyond the limits."""
+    """Yield a script's statements. Raises ScriptError for unclosed quotes or if a limit is exceeded."""
     check_size(len(text.encode("utf-8", "surrogatepass")), file)
     count = 0
     for number, line in enumerate(text.removeprefix("\ufeff").split("\n"), 1):
@@ -73,7 +73,7 @@ def statements(text: str, file: str) -> Iterator[Statement]:
 
 
 def check_size(size: int, file: str) -> None:
-    """Raise ScriptError for a script of too many bytes."""
+    """Raise ScriptError if a script is too large."""
     if size > MAX_BYTES:
         raise ScriptError(Place(file, 1, 1), f"more than {MAX_BYTES:,} bytes", f"at most {MAX_BYTES:,} bytes a script")
 
@@ -101,7 +101,7 @@ def _line(line: str, origin: Place) -> Iterator[Statement]:
 
 
 def _word(line: str, start: int, origin: Place) -> tuple[Word, int]:
-    """The word that begins at an offset, and the offset after it. A | outside of quotes is a word of its own."""
+    """Return the word at an offset, and the offset after it. An unquoted | is a separate word."""
     plain = _PLAIN.match(line, start)
     if plain is not None:
         return Word(Place(origin.file, origin.line, start + 1), plain[0], plain[0], -1), plain.end()
@@ -124,7 +124,7 @@ def _word(line: str, start: int, origin: Place) -> tuple[Word, int]:
 
 
 def quoted_part(line: str, start: int, origin: Place) -> tuple[str, int]:
-    """The text in the quotes that open at an offset, and the offset after the closing one."""
+    """Return the quoted text that starts at an offset, and the offset after the closing quote."""
     text, at = "", start + 1
     while at < len(line):
         letter = line[at]

@@ -1,1 +1,1 @@
-"""Documents: the state of a world, what changes from step to step, and recordings that can be run again."""
+"""JSON documents: the state of a world, the changes between steps, and replayable traces."""

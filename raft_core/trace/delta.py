@@ -1,4 +1,4 @@
-"""What changed from one world to the next, as a document: the browser's way of following along."""
+"""Deltas between consecutive worlds, which the browser applies to follow a run."""
 
 from operator import attrgetter
 from typing import Any, Final
@@ -29,9 +29,9 @@ _NUMBER: Final = attrgetter("number")
 
 
 class DeltaWriter:
-    """Follows a branch world by world. Remembers what it said of each server, so that a step costs what changed.
+    """A writer of deltas along a branch. `world` is the last world that it has seen.
 
-    `world` is the last one that it has seen.
+    It caches each server's fields, so that the cost of a step depends on what changed.
     """
 
     def __init__(self, world: World) -> None:
@@ -40,7 +40,7 @@ class DeltaWriter:
         self._flights = _flying(world)
 
     def delta(self, after: World, found: list[Finding], linearizable: str | None) -> Document:
-        """What is different in `after`. `linearizable` None means unchanged."""
+        """Return the changes from the previous world to `after`. `linearizable=None` means unchanged."""
         before, self.world = self.world, after
         document: Document = {"time_us": after.time_us}
         count = len(self._fields)
@@ -113,7 +113,7 @@ def _flying(world: World) -> set[Flight]:
 
 
 def _only_replicates(old: Server, new: Server, world: World) -> bool:
-    """Whether no field can differ but those of `_replication_fields`. That is true of nine steps in ten."""
+    """Return whether only the `_replication_fields` can differ, which is true of nine steps in ten."""
     was, node = old.node, new.node
     before, role = was.role, node.role
     if isinstance(role, Leader) and isinstance(before, Leader):
@@ -143,7 +143,7 @@ def _only_replicates(old: Server, new: Server, world: World) -> bool:
 
 
 def _replication_fields(old: Server, new: Server, known: Document) -> Document:
-    """The fields of `server_fields` that heartbeats and entries may have changed. `known` are those of `old`."""
+    """Return the server fields that heartbeats and entries can change. `known` has the fields of `old`."""
     was, node = old.node, new.node
     heard_at_us = node.leader_heard_at_us
     fields: Document = {
@@ -167,7 +167,7 @@ def _replication_fields(old: Server, new: Server, known: Document) -> Document:
 
 
 def _add_log(change: Document, old: Server, new: Server) -> None:
-    """The part of the log that is different: entries from index `from` on replace what stood there."""
+    """Add the log's changes to a delta. The entries from index `from` onward replace the old ones."""
     before: Log = old.node.log
     after: Log = new.node.log
     agreed = after.agreement_with(before)

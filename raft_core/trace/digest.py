@@ -14,31 +14,31 @@ from raft_core.messages import MESSAGE_TYPES, AppendEntries, Message
 from raft_core.sim.step import Step
 
 SHORT = 12
-"""Hexadecimal digits of the running digest that a trace notes at each intervention."""
+"""The number of hexadecimal digits of the running digest that a trace stores for each intervention."""
 MOST_KNOWN: Final = 100
 MOST_LINES: Final = 1_000
-"""So much is hashed at once: what happened, a line each."""
+"""The number of lines to buffer before hashing."""
 
 
 class Digest:
-    """Takes in steps one by one."""
+    """An incremental digest of steps."""
 
     __slots__ = ("_hash", "_known", "_lines")
 
     def __init__(self) -> None:
         self._hash = sha256()
         self._lines: list[str] = []
-        # What was said of messages that are probably heard of again: most are sent in one step and arrive in another.
+        # Formatted messages are cached, because most appear twice: when they are sent and when they arrive.
         self._known: dict[Message, str] = {}
 
     def update(self, step: Step) -> None:
-        """Take in a step."""
+        """Add a step to the digest."""
         cause, lines = step.cause, self._lines
         if len(lines) > MOST_LINES:
             self._hash_lines()
         lines.append(_STEP % (step.position, step.time_us, cause.kind, cause.server, cause.position, cause.number))
         for event in step.events:
-            # The most frequent kinds are written out. Their forms would give the same lines.
+            # A fast path for the most frequent events. `_Form` would give the same lines.
             if isinstance(event, MessageSent):
                 lines.append(f"MessageSent ({event.number}, {self._message(event.message)})\n")
             elif isinstance(event, MessageDelivered):
@@ -55,12 +55,12 @@ class Digest:
                 lines.append(form.template % values)
 
     def hexdigest(self) -> str:
-        """The digest so far, in hexadecimal."""
+        """Return the current digest in hexadecimal."""
         self._hash_lines()
         return self._hash.hexdigest()
 
     def short(self) -> str:
-        """The first SHORT digits of the digest so far."""
+        """Return the first SHORT digits of the current digest."""
         return self.hexdigest()[:SHORT]
 
     def _hash_lines(self) -> None:
@@ -77,9 +77,9 @@ class Digest:
 
 
 class _Form:
-    """How to write one kind of event or message: its name, and its fields as Python prints a tuple of them.
+    """The canonical form of one type of event or message: its name, and the repr of its fields as a tuple.
 
-    An event that `has_message` begins with the message's number, and then has the message.
+    If `has_message` is set, the event's first two fields are the message's number and the message.
     """
 
     __slots__ = ("has_message", "read", "template")

@@ -1,4 +1,4 @@
-"""The state document, part by part, as plain JSON values with integers only."""
+"""Serialization of a world to plain JSON values. All numbers are integers."""
 
 from typing import Final
 
@@ -27,7 +27,7 @@ STATE_VERSION: Final = 1
 
 
 def state_document(world: World, findings: list[Finding], linearizable: str) -> Document:
-    """Everything about a world, for `--state` and for browsers."""
+    """Serialize a whole world, for `--state` and for browsers."""
     return {
         "format": STATE_FORMAT,
         "version": STATE_VERSION,
@@ -44,12 +44,12 @@ def state_document(world: World, findings: list[Finding], linearizable: str) -> 
 
 
 def name_or_none(server: ServerId) -> str | None:
-    """A server's name; None for nobody."""
+    """Return a server's name, or None for NOBODY."""
     return SERVER_NAMES[server] if server != NOBODY else None
 
 
 def settings_document(settings: Settings) -> Document:
-    """The settings by key; ranges as pairs of microseconds, probabilities in percent."""
+    """Serialize the settings, with ranges as pairs of microseconds and probabilities in percent."""
     document: Document = {}
     for key, kind in SETTING_KINDS.items():
         value = getattr(settings, key)
@@ -61,7 +61,7 @@ def settings_document(settings: Settings) -> Document:
 
 
 def server_document(server: Server, world: World) -> Document:
-    """One server, with its whole log."""
+    """Serialize a server with its whole log."""
     document = server_fields(server, world)
     document["log"] = log_document(server.node)
     document["kv"] = server.node.machine.values.copy()
@@ -69,7 +69,7 @@ def server_document(server: Server, world: World) -> Document:
 
 
 def server_fields(server: Server, world: World) -> Document:
-    """One server without its log and its keys, which may be long."""
+    """Serialize a server without its log and keys, which can be large."""
     node, role = server.node, server.node.role
     votes, refused = (role.votes, role.refusals) if isinstance(role, (Candidate, PreCandidate)) else ([], [])
     if isinstance(role, Leader):
@@ -105,7 +105,7 @@ def server_fields(server: Server, world: World) -> Document:
 
 
 def writes_document(node: Node) -> list[Document]:
-    """The writes that are on their way to a server's disk."""
+    """Serialize a server's pending disk writes."""
     return [
         {
             "id": write.number,
@@ -120,7 +120,7 @@ def writes_document(node: Node) -> list[Document]:
 
 
 def waiting_document(node: Node) -> list[Document]:
-    """The messages that wait for those writes."""
+    """Serialize the messages that wait for pending writes."""
     return [
         {
             "type": message.type_name,
@@ -134,7 +134,7 @@ def waiting_document(node: Node) -> list[Document]:
 
 
 def _accepted(message: Message) -> bool | None:
-    """Whether a reply says yes; None for a request."""
+    """Return whether a reply is positive, or None for a request."""
     if isinstance(message, (RequestVoteReply, PreVoteReply)):
         return message.vote_granted
     if isinstance(message, InstallSnapshotReply):
@@ -143,7 +143,7 @@ def _accepted(message: Message) -> bool | None:
 
 
 def progress_document(leader: Server, progress: Progress) -> Document:
-    """What a leader believes of one peer."""
+    """Serialize a leader's progress record for one peer."""
     return {
         "next_index": progress.next_index,
         "match_index": progress.match_index,
@@ -155,7 +155,7 @@ def progress_document(leader: Server, progress: Progress) -> Document:
 
 
 def timer_document(server: Server) -> Document | None:
-    """The timer that runs out next; None when no timer runs."""
+    """Serialize the timer that expires next, or return None if none is running."""
     node, due = server.node, server.due_us()
     if due == NEVER or not server.up:
         return None
@@ -167,17 +167,17 @@ def timer_document(server: Server) -> Document | None:
 
 
 def log_document(node: Node) -> Document:
-    """A log: its snapshot, (0, 0) for none, and the entries it holds, those that trail behind the snapshot included."""
+    """Serialize a log: its snapshot, (0, 0) if there is none, and all entries, including trailing ones."""
     return {"snapshot": snapshot_document(node), "entries": entries_document(node.log, node.log.base_index + 1)}
 
 
 def snapshot_document(node: Node) -> Document:
-    """The last index and term that a server's snapshot stands for."""
+    """Serialize the last index and term of a server's snapshot."""
     return {"index": node.snapshot.index, "term": node.snapshot.term}
 
 
 def flight_document(flight: Flight) -> Document:
-    """A message in flight with its fields in the paper's names; `deliver_at_us` is None while it is held."""
+    """Serialize a message in flight with the paper's field names. `deliver_at_us` is None while it is held."""
     document = message_document(flight.number, flight.message)
     document["sent_at_us"] = flight.sent_at_us
     document["deliver_at_us"] = flight.deliver_at_us if flight.deliver_at_us != NEVER else None
@@ -187,7 +187,7 @@ def flight_document(flight: Flight) -> Document:
 
 
 def message_document(number: int, message: Message) -> Document:
-    """What identifies a message."""
+    """Serialize the fields that identify a message."""
     return {
         "id": number,
         "type": message.type_name,
@@ -198,13 +198,13 @@ def message_document(number: int, message: Message) -> Document:
 
 
 def links_document(world: World) -> list[Document]:
-    """Every direction between two servers, in order."""
+    """Serialize every directed link, in order."""
     members = [server.id for server in world.members()]
     return [link_document(world, source, target) for source in members for target in members if source != target]
 
 
 def link_document(world: World, source: ServerId, target: ServerId) -> Document:
-    """One direction: whether it is up, and its own habits where it has any."""
+    """Serialize a directed link: whether it is up, and any settings that it overrides."""
     link = world.network.link(source, target)
     return {
         "from": SERVER_NAMES[source],
@@ -221,7 +221,7 @@ def _percent(hundredths: int) -> int | float:
 
 
 def client_document(client: Client) -> Document:
-    """A client: its last operation, the leader it believes in, the operations before."""
+    """Serialize a client: its last operation, its presumed leader, and its earlier operations."""
     operation = client.operation
     return {
         "last": operation.outcome if operation is not None else "none",
@@ -233,7 +233,7 @@ def client_document(client: Client) -> Document:
 
 
 def operation_document(operation: Operation) -> Document:
-    """One operation of a client, with how it ended if it has."""
+    """Serialize a client operation, with its result if it has finished."""
     command = operation.command
     return {
         "serial": command.serial_number,
@@ -255,13 +255,13 @@ def operation_document(operation: Operation) -> Document:
 
 
 def violation_document(finding: Finding) -> Document:
-    """A broken property for a browser, which may say it in another language."""
+    """Serialize a finding for a browser, with the data needed to translate it."""
     says = finding.says
     return {**finding_document(finding), "said": says.document() if isinstance(says, Phrase) else None}
 
 
 def finding_document(finding: Finding) -> Document:
-    """A broken property."""
+    """Serialize a finding."""
     return {
         "property": finding.property,
         "position": finding.position,

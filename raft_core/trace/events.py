@@ -1,4 +1,4 @@
-"""Steps and events as documents, with names for numbers."""
+"""Serialization of steps and events, with servers given by name."""
 
 from collections.abc import Callable
 from dataclasses import fields
@@ -12,7 +12,7 @@ from raft_core.trace.document import message_document, name_or_none
 from raft_core.trace.parts import Document
 
 _Field: TypeAlias = tuple[str, str, Callable[[Any], object] | None]
-"""A field of an event, its key in the document, and what turns its numbers into names."""
+"""An event's field, its key in the document, and the function that converts its numbers to names."""
 
 _SERVER_FIELDS: Final = frozenset({"server", "candidate", "voter", "leader", "follower", "target"})
 _SERVER_LISTS: Final = frozenset({"votes", "voters", "outgoing_voters", "learners"})
@@ -20,12 +20,12 @@ _RENAMED: Final = {"source": "from", "target": "to"}
 
 
 def step_document(step: Step) -> Document:
-    """A step without its delta: where, when, why, and what happened."""
+    """Serialize a step's position, time, cause and events, without its delta."""
     events: list[Document] = []
     for event in step.events:
         document = event_document(event)
         if "reason" in document and isinstance(document["reason"], Phrase):
-            # A browser may say the reason in another language.
+            # Include the data that a browser needs to translate the reason.
             document["said"] = document["reason"].document()
         events.append(document)
     return {
@@ -38,7 +38,7 @@ def step_document(step: Step) -> Document:
 
 
 def cause_document(cause: Cause) -> Document:
-    """Why a step happened; `position` is the step that sent, armed or issued what became due."""
+    """Serialize a step's cause. `position` is the step that sent the message, set the timer or issued the write."""
     return {
         "kind": CAUSE_KINDS[cause.kind],
         "server": name_or_none(cause.server),
@@ -51,7 +51,7 @@ def cause_document(cause: Cause) -> Document:
 
 
 def event_document(event: Event) -> Document:
-    """An event as its kind and its fields; servers by name, a message by what identifies it."""
+    """Serialize an event's kind and fields, with servers by name and messages by their identifying fields."""
     if isinstance(event, MessageSent):
         return {"kind": "MessageSent", "message": message_document(event.number, event.message)}
     if isinstance(event, MessageDelivered):
@@ -74,7 +74,7 @@ def _field(kind: type, name: str) -> _Field:
 
 
 def _names(servers: object) -> object:
-    """A list of servers by name. `votes` may also be a count, which stays as it is."""
+    """Convert server numbers to names. `votes` can also be a count, which is left unchanged."""
     return [SERVER_NAMES[server] for server in servers] if isinstance(servers, list) else servers
 
 

@@ -1,4 +1,4 @@
-"""Parts of a server's document: snapshots on their way, leases, reads that wait, leadership handed over."""
+"""Serialization of a server's snapshot transfers, leases, pending reads and leadership transfer."""
 
 from typing import Any
 
@@ -13,7 +13,7 @@ Document = dict[str, Any]
 
 
 def extension_fields(server: Server, world: World) -> Document:
-    """What Raft in practice adds to Figure 2's state; null or empty where there is nothing."""
+    """Serialize the state that Raft's extensions add to Figure 2. Unused fields are null or empty."""
     node, role = server.node, server.node.role
     incoming, heard = node.receiving, node.leader_heard_at_us
     fields: Document = {
@@ -44,7 +44,7 @@ def extension_fields(server: Server, world: World) -> Document:
 
 
 def transfer_progress(progress: Progress) -> Document | None:
-    """How far a snapshot has been sent to a peer; None when none is."""
+    """Serialize the progress of a snapshot transfer to a peer, or return None if there is none."""
     snapshot = progress.snapshot
     if snapshot is None:
         return None

@@ -29,11 +29,11 @@ _SHOWN: Final[dict[type[Any], tuple[str, ...]]] = {
     ReadIndexReply: ("client_id", "serial_number", "read_index", "success"),
     TimeoutNow: (),
 }
-"""The fields beside those that every message has, by type, where they are shown as they are."""
+"""For each message type, the specific fields that are serialized unchanged."""
 
 
 def configuration_document(configuration: Configuration) -> Document:
-    """Who votes, who is leaving, who learns."""
+    """Serialize the voters, outgoing voters and learners."""
     return {
         "voters": [SERVER_NAMES[server] for server in configuration.voters],
         "outgoing_voters": [SERVER_NAMES[server] for server in configuration.outgoing_voters],
@@ -42,12 +42,12 @@ def configuration_document(configuration: Configuration) -> Document:
 
 
 def entries_document(log: Log, first: int) -> list[Document]:
-    """The entries of a log from an index on."""
+    """Serialize a log's entries, starting at index `first`."""
     return [entry_document(index, entry) for index, entry in enumerate(log.entries(first, log.last_index), first)]
 
 
 def entry_document(index: int, entry: Entry) -> Document:
-    """One entry: where it stands, its term, its kind and its content."""
+    """Serialize an entry's index, term, kind and content."""
     if isinstance(entry.data, Command):
         data: Document | None = command_document(entry.data)
     else:
@@ -56,7 +56,7 @@ def entry_document(index: int, entry: Entry) -> Document:
 
 
 def command_document(command: Command) -> Document:
-    """A command with the fields it has."""
+    """Serialize the fields of a command that are set."""
     document: Document = {"op": command.op, "key": command.key}
     if command.value is not None:
         document["value"] = command.value
@@ -71,7 +71,7 @@ def command_document(command: Command) -> Document:
 
 
 def rpc_fields(message: Message) -> Document:
-    """What a message says, in the names of Figures 2 and 13."""
+    """Serialize a message's fields with the names of Figures 2 and 13."""
     if isinstance(message, AppendEntries):
         first = message.prev_log_index + 1
         return {

@@ -1,4 +1,4 @@
-"""Reading a trace back: its lines, checked one by one."""
+"""Parsing and validation of traces."""
 
 import json
 import re
@@ -34,15 +34,15 @@ _FIELDS: Final[dict[str, dict[str, tuple[type, ...]]]] = {
     "end": {"position": (int,), "time_us": (int,), "digest": (str,), "findings": (list,), "goals": (dict,)},
     "signature": {"value": (str,)},
 }
-"""The types of line and the fields each must have. A signature line is the room's; see the application."""
+"""The required fields of each line type. The application adds and checks the signature line."""
 
 
 LARGEST_NUMBER: Final = 2**62
-"""Of positions and times: beyond it there are numbers that not every reader and writer of JSON takes."""
+"""The limit for positions and times. Not every JSON library supports larger numbers."""
 
 
 class TraceError(ValueError):
-    """A trace that cannot be read: the line, and what is wrong with it."""
+    """An invalid trace, with the line number and the reason."""
 
     def __init__(self, line: int, says: str) -> None:
         super().__init__(f"line {line}: {says}")
@@ -52,7 +52,7 @@ class TraceError(ValueError):
 
 @dataclass(slots=True, frozen=True)
 class Trace:
-    """A trace as it was read. `checks` holds, by position, the running digests that its interventions note."""
+    """A parsed trace. `checks` maps the position of each intervention to its running digest."""
 
     header: Header
     scenario: Scenario
@@ -65,7 +65,7 @@ class Trace:
 
 
 def read_trace(text: str) -> Trace:
-    """Read a trace. Raises TraceError for anything that is not one: a missing end, a line without a known type."""
+    """Parse a trace. Raises TraceError if it is invalid, for example if the end line is missing."""
     if len(text) > MAX_TRACE_BYTES:
         raise TraceError(1, f"a trace has at most {MAX_TRACE_BYTES} bytes")
     lines = [
@@ -107,7 +107,7 @@ def read_trace(text: str) -> Trace:
 
 
 def _optional(number: int, line: Line, field: str) -> int | None:
-    """A position or a time that only some lines have."""
+    """Read an optional position or time."""
     value: int | None = line.get(field)
     if value is not None and not _is_number(value):
         raise TraceError(number, f"the {line['type']} line has no proper {field!r}")
@@ -115,7 +115,7 @@ def _optional(number: int, line: Line, field: str) -> int | None:
 
 
 def read_header(first_line: str) -> Header | None:
-    """Whose trace it is, by its first line; None when that is no header."""
+    """Parse a trace's first line, or return None if it is not a header."""
     try:
         line = _line(1, first_line)
         return _whose(line) if _is_header(line) else None
@@ -138,12 +138,12 @@ def _is_header(line: Line) -> bool:
 def _line(number: int, text: str) -> Line:
     text = text.strip(_SPACE)
     try:
-        # json.loads does the same in twice the time, and a trace has thousands of lines.
+        # json.loads takes twice as long, and a trace has thousands of lines.
         line, end = _DECODE(text)
         if end < len(text):
             raise ValueError(text)
         if "\\u" in text:
-            # half of a pair of escapes is a text to this parser, and to nobody else
+            # this parser accepts lone surrogates, which cannot be encoded later
             json.dumps(line, ensure_ascii=False).encode()
     except (ValueError, RecursionError):
         raise TraceError(number, "this is not a JSON object") from None
@@ -196,7 +196,7 @@ def _record(number: int, line: Line) -> Recorded:
 
 
 def _declined(number: int, end: Line) -> tuple[Declined, ...]:
-    """The refusals in the end line."""
+    """Read the refusals from the end line."""
     told = end.get("refused", [])
     if not isinstance(told, list):
         raise TraceError(number, "the end line has no proper 'refused'")

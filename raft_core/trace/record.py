@@ -1,6 +1,6 @@
-"""Traces: a run as its set-up, its interventions and its length, from which everything else is computed again.
+"""Writing of traces. A trace has a run's set-up, interventions and length; everything else is recomputed.
 
-One JSON object a line, keys sorted, integers only.
+Each line is a JSON object with sorted keys and only integer numbers.
 """
 
 import json
@@ -26,10 +26,10 @@ Line = dict[str, Any]
 
 @dataclass(slots=True, frozen=True)
 class Header:
-    """Who made the trace, of what, where and when (`created` in seconds since 1970; 0 when nobody says).
+    """A trace's lesson, participant, room and creation time (seconds since 1970, or 0 if unknown).
 
-    A run may continue somebody else's, such as that of a class: up to the position `given_until` it is not the
-    participant's own. `revision` identifies the rules of the lesson at the time; traces of early versions have none.
+    If the run continues another one, such as a class's, the steps up to `given_until` are not the participant's own.
+    `revision` identifies the lesson's rules at the time; traces of early versions have none.
     """
 
     lesson: str = ""
@@ -42,10 +42,10 @@ class Header:
 
 @dataclass(slots=True, frozen=True)
 class Answered:
-    """An answer to a question: where it was asked, and whether the simulator agreed; None while it has not said.
+    """An answer, with the position of its question and whether it was correct (None while undecided).
 
-    `given_at` is there when it was given later than it was asked. `answered_s` is the real time at which it was given,
-    in seconds since 1970, as far as that is known: several runs of one learner are compared by it.
+    `given_at` is set if it was given at a later position. `answered_s` is the real time in seconds since 1970, if
+    known; it orders the answers from several runs of one learner.
     """
 
     question: str
@@ -58,9 +58,9 @@ class Answered:
 
 @dataclass(slots=True, frozen=True)
 class Declined:
-    """An intervention that was refused after the step of a position, and by which rule. It changed nothing.
+    """A refused intervention, with its position and the rule that refused it.
 
-    A lesson may ask for a refusal; then its trace has to tell of it.
+    A refusal changes nothing, but the trace must record it if a lesson's goal depends on it.
     """
 
     position: int
@@ -72,7 +72,7 @@ class Declined:
 
 @dataclass(slots=True, frozen=True)
 class Extras:
-    """What a lesson adds to a trace: answers, goals reached with their positions, refusals that mattered to it."""
+    """A lesson's additions to a trace: answers, goals with their positions, and relevant refusals."""
 
     answers: tuple[Answered, ...] = ()
     goals: dict[str, int] = field(default_factory=dict)
@@ -82,12 +82,12 @@ class Extras:
 def write_trace(
     session: Session, branch: Branch, header: Header, extras: Extras | None = None, with_events: bool = False
 ) -> str:
-    """The trace of a branch from the beginning to its edge."""
+    """Return the trace of a whole branch."""
     extras = extras if extras is not None else Extras()
     timeline = session.timeline
     steps = timeline.steps(branch)
     records = timeline.recorded(branch)
-    # Programs that do not know editions can still read the script.
+    # Omit the edition, so that programs that predate editions can parse the script.
     script = format_scenario(replace(timeline.scenario, edition=EDITION))
     lines = [header_line(header, script, timeline.scenario.edition)]
     digest = Digest()
@@ -98,7 +98,7 @@ def write_trace(
 
 
 def header_line(header: Header, script: str, edition: int = EDITION) -> Line:
-    """The first line of a trace."""
+    """Return the first line of a trace."""
     return {
         "type": "header",
         "format": TRACE_FORMAT,
@@ -118,7 +118,7 @@ def header_line(header: Header, script: str, edition: int = EDITION) -> Line:
 def body_lines(
     steps: list[Step], records: list[Recorded], extras: Extras, with_events: bool, digest: Digest
 ) -> list[Line]:
-    """Interventions, answers and (when wanted) events, by position. The digest takes in all steps."""
+    """Return the lines for interventions, answers and optionally events, by position. Add all steps to `digest`."""
     by_position: dict[int, list[Line]] = {}
     checks = running_digests(steps, {record.position for record in records}, digest)
     for record in records:
@@ -142,7 +142,7 @@ def body_lines(
 
 
 def intervention_line(record: Recorded, check: str) -> Line:
-    """One intervention; `check` is the running digest after its step, so that a difference can be located."""
+    """Return an intervention's line. `check` is the running digest after its step, which helps locate a mismatch."""
     return {
         "type": "intervention",
         "position": record.position,
@@ -154,7 +154,7 @@ def intervention_line(record: Recorded, check: str) -> Line:
 
 
 def event_lines(step: Step) -> list[Line]:
-    """The events of a step, one line each (`--events`)."""
+    """Return a line for each event of a step (`--events`)."""
     return [
         {"type": "event", "position": step.position, "time_us": step.time_us, "event": event_document(event)}
         for event in step.events
@@ -162,7 +162,7 @@ def event_lines(step: Step) -> list[Line]:
 
 
 def end_line(position: int, time_us: int, digest: str, findings: list[Finding], extras: Extras) -> Line:
-    """The last line of a trace. `refused` is there when anything was refused; who does not know it may ignore it."""
+    """Return the last line of a trace. It has `refused` only if there were refusals; readers may ignore that field."""
     refused = {"refused": [asdict(declined) for declined in extras.declined]} if extras.declined else {}
     return {
         "type": "end",
@@ -176,7 +176,7 @@ def end_line(position: int, time_us: int, digest: str, findings: list[Finding], 
 
 
 def running_digests(steps: list[Step], positions: set[int], digest: Digest) -> dict[int, str]:
-    """The short running digest after each of the positions."""
+    """Return the short running digest after each of the positions."""
     found = {}
     for step in steps:
         digest.update(step)
@@ -186,5 +186,5 @@ def running_digests(steps: list[Step], positions: set[int], digest: Digest) -> d
 
 
 def encode(line: Line) -> str:
-    """A line of a trace as canonical JSON."""
+    """Encode a trace line as canonical JSON."""
     return json.dumps(line, sort_keys=True, separators=(",", ":"), ensure_ascii=False)

@@ -1,4 +1,4 @@
-"""Doing again what was recorded, in a session: its worlds, its checkers, and every branch that may follow."""
+"""Replay of a recording in a session, which restores its worlds and checkers so that it can be forked."""
 
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
@@ -10,7 +10,7 @@ from raft_core.sim.timeline import Branch, Recorded
 
 
 class ReplayError(ValueError):
-    """A recording that differs from its replay: at which position, and how."""
+    """A mismatch between a recording and its replay, with the position and the reason."""
 
     def __init__(self, position: int, says: str) -> None:
         super().__init__(f"position {position}: {says}")
@@ -21,10 +21,10 @@ class ReplayError(ValueError):
 def replay(
     session: Session, branch: Branch, records: Iterable[Recorded], position: int, time_us: int
 ) -> Iterator[Step]:
-    """Take the steps of a recording at the edge of a branch, up to a position and a time. Raises ReplayError.
+    """Replay a recording at the end of a branch, up to a position and time. Raises ReplayError.
 
-    `records` are those after the edge, by position; those beyond the end are left out. Whether the steps are those
-    that were recorded is for `verify` to say.
+    `records` are the later interventions in order; those beyond `position` are ignored. Use `verify` to check that the
+    steps match the recorded ones.
     """
     for record in records:
         if record.position > position:
@@ -41,7 +41,7 @@ def replay(
 
 
 def _advance(session: Session, branch: Branch, position: int, time_us: int) -> Iterator[Step]:
-    """So many steps, then the rest of the time: more may be due at that instant, and came later."""
+    """Run to a position, then to a time. Other events due at that same instant are left for later."""
     while branch.last_position < position:
         step = session.advance(branch, time_us)
         if step is None:
@@ -54,6 +54,6 @@ def _settle(session: Session, branch: Branch, position: int, count: int | None) 
     left = position - branch.last_position
     if left <= 0:
         return
-    # where it did not come to rest the first time, the run went on from there
+    # the original run also continued after a `settle` that did not finish
     with suppress(RuntimeError):
         yield from session.settle(branch, left if count is None else min(count, left))

@@ -1,4 +1,4 @@
-"""Running a trace again and comparing: the ground on which grades stand."""
+"""Verification of a trace by replay, on which grading relies."""
 
 from collections import deque
 from collections.abc import Callable
@@ -20,14 +20,14 @@ from raft_core.trace.read import Trace
 from raft_core.trace.record import Declined
 
 Observer = Callable[[World, Checks, Step | None], None]
-"""Sees the initial world (no step) and then the world after every step, as it goes by."""
+"""A callback for the initial world, with no step, and for the world after each step."""
 Refuser = Callable[[World, Checks, Declined], None]
-"""Sees what was refused after the step of its position."""
+"""A callback for each refusal, called after the step at its position."""
 
 
 @dataclass(slots=True, frozen=True)
 class Verification:
-    """How a replay compares. `position` is the first that differs, None when all is identical."""
+    """The result of a verification. `position` is the first mismatch, or None if there is none."""
 
     position: int | None
     says: str
@@ -40,7 +40,7 @@ class Verification:
 
 
 class _DifferenceError(Exception):
-    """The replay parts from the trace at a position."""
+    """A mismatch between the replay and the trace at a position."""
 
     def __init__(self, position: int, says: str) -> None:
         super().__init__(says)
@@ -49,7 +49,7 @@ class _DifferenceError(Exception):
 
 
 def verify(trace: Trace, observe: Observer | None = None, refuse: Refuser | None = None) -> Verification:
-    """Execute a trace again and compare it with what it claims."""
+    """Replay a trace and compare the result with what it records."""
     replay = _Replay(trace, observe, refuse)
     try:
         replay.run()
@@ -59,7 +59,7 @@ def verify(trace: Trace, observe: Observer | None = None, refuse: Refuser | None
 
 
 class _Replay:
-    """The second run of a recording, in place and without explanations."""
+    """A replay that changes one world in place and collects no explanations."""
 
     def __init__(self, trace: Trace, observe: Observer | None, refuse: Refuser | None) -> None:
         self.trace = trace
@@ -119,9 +119,9 @@ class _Replay:
         self._take(done)
 
     def _skipped(self, time_us: int) -> int | None:
-        """When something is due that time would have to jump over to get there.
+        """Return the time of an event that advancing to `time_us` would skip, if any.
 
-        `settle` may leave a client's timer overdue. Whoever acts at that same instant skips nothing.
+        `settle` can leave a client's timer overdue. An intervention at that same instant skips nothing.
         """
         due = self.world.next_us() if time_us > self.world.time_us else NEVER
         return due if NEVER < due < time_us else None
@@ -137,7 +137,7 @@ class _Replay:
             self._ask_again()
 
     def _ask_again(self) -> None:
-        """What was refused here must be refused again, by the same rule."""
+        """Check that the interventions refused at this position are refused again by the same rule."""
         world = self.world
         while self._declined and self._declined[0].position == world.position:
             declined = self._declined.popleft()
@@ -169,7 +169,7 @@ class _Replay:
 
 
 def _facts(findings: list[Any]) -> list[Any]:
-    """What was found, without the sentences: those may be put better from one version to the next."""
+    """Return the findings without their sentences, whose wording can change between versions."""
     return [
         {key: value for key, value in finding.items() if key != "says"} if isinstance(finding, dict) else finding
         for finding in findings

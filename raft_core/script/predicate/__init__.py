@@ -1,4 +1,4 @@
-"""Predicates: what a script expects, forbids and waits for."""
+"""Predicates: the conditions that a script expects, forbids or waits for."""
 
 from raft_core.script.predicate.names import Name, Value, written
 from raft_core.script.predicate.parse import NAMES, PredicateReader

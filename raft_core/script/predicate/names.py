@@ -1,4 +1,4 @@
-"""The names that a predicate may ask for, and how each is read."""
+"""The names that predicates can use, and the functions that read their values."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -17,11 +17,11 @@ from raft_core.units import quoted
 T = TypeVar("T")
 
 Value: TypeAlias = "str | int | bool | None"
-"""What a name stands for; None is written none."""
+"""The value of a name. Scripts write None as `none`."""
 
 
 class Field(Generic[T]):
-    """One thing that can be asked of a server, a client or the cluster. A boolean one may stand alone."""
+    """A readable field of a server, a client or the cluster. A boolean field is a predicate on its own."""
 
     __slots__ = ("is_boolean", "read", "says")
 
@@ -32,7 +32,7 @@ class Field(Generic[T]):
 
 
 class ClusterContext(Generic[T]):
-    """A family of fields, one for each argument: `S1.kv.x`. `legal` lists the arguments, none when any will do."""
+    """A field that takes an argument, as in `S1.kv.x`. `legal` lists the allowed arguments, if they are limited."""
 
     __slots__ = ("argument", "is_boolean", "legal", "read", "says")
 
@@ -162,7 +162,7 @@ CLUSTER_TABLES: Final[dict[str, ClusterContext[View]]] = {
 
 @dataclass(slots=True, frozen=True)
 class Name:
-    """A name of the tables: `owner` is a server, a client or "" for the cluster."""
+    """A reference to a field. `owner` is a server, a client, or "" for the cluster."""
 
     owner: str
     field: str
@@ -170,24 +170,24 @@ class Name:
 
     @property
     def text(self) -> str:
-        """The name as a script writes it."""
+        """The name in script syntax."""
         parts = [self.owner, self.field] if self.owner else [self.field]
         return ".".join(parts if self.argument is None else [*parts, quoted(self.argument)])
 
     @property
     def servers(self) -> tuple[str, ...]:
-        """The servers that it names."""
+        """The servers that the name refers to."""
         peers = (self.argument,) if self.field in ("next", "match") and self.argument else ()
         return (self.owner, *peers) if self.owner.startswith("S") else ()
 
     @property
     def is_of_clients(self) -> bool:
-        """Whether its value is a text that a client wrote."""
+        """Whether the value is a string that a client wrote."""
         return self.field in ("kv", "committed", "value")
 
     @property
     def is_boolean(self) -> bool:
-        """Whether it is true or false, and may stand alone."""
+        """Whether the value is a boolean, which makes the name a predicate on its own."""
         if self.argument is not None:
             return not self.owner and CLUSTER_TABLES[self.field].is_boolean
         if not self.owner:
@@ -195,7 +195,7 @@ class Name:
         return self.owner.startswith("S") and SERVER_FIELDS[self.field].is_boolean
 
     def value(self, view: View) -> Value:
-        """What it stands for now. What does not exist has no fields: none."""
+        """Return the current value, or None if the server or client does not exist."""
         if not self.owner:
             if self.argument is not None:
                 return CLUSTER_TABLES[self.field].read(view, self.argument)
@@ -212,7 +212,7 @@ class Name:
 
 
 def written(value: Value) -> str:
-    """A value as a message shows it, so that none and the text "none" look different."""
+    """Format a value for a message, distinguishing None from the string "none"."""
     if value is None:
         return "none"
     if isinstance(value, str):
@@ -221,7 +221,7 @@ def written(value: Value) -> str:
 
 
 def text_of(value: Value) -> str:
-    """A value as the text that = compares; meaningless for none."""
+    """Convert a value other than None to the string that `=` compares."""
     if isinstance(value, bool):
         return "true" if value else "false"
     return str(value)

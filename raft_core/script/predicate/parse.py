@@ -1,4 +1,4 @@
-"""Reading a predicate: or binds loosest, then and, then not; parentheses group."""
+"""The predicate parser. `not` binds tightest, then `and`, then `or`; parentheses group."""
 
 import re
 from typing import Final
@@ -28,7 +28,7 @@ NAMES: Final = (
     *[f"S1.{word}" for word in _SERVER_WORDS],
     *[f"c1.{word}" for word in CLIENT_FIELDS],
 )
-"""Every name there is, with examples for servers, clients and arguments."""
+"""All names, with example servers, clients and arguments."""
 
 
 class _Token:
@@ -46,18 +46,18 @@ class _Token:
         self.ends_quoted = raw.endswith('"')
 
     def is_word(self, *words: str) -> bool:
-        """Whether it is one of some unquoted words."""
+        """Return whether the token is one of the given unquoted words."""
         return not self.is_symbol and self.raw.lower() in words
 
     def is_sign(self, *signs: str) -> bool:
-        """Whether it is one of some symbols."""
+        """Return whether the token is one of the given symbols."""
         return self.is_symbol and self.text in signs
 
 
 class PredicateReader:
-    """Reads one predicate from a statement, from an offset of its line on; `rest` is what follows it.
+    """A parser for one predicate, starting at an offset in a statement's line.
 
-    `members` are the servers that it may name; all of them when the cluster is not known.
+    `members` are the servers that the predicate may name: all servers, if the cluster is unknown.
     """
 
     def __init__(self, statement: Statement, start: int, place: Place, members: tuple[str, ...] = ()) -> None:
@@ -67,16 +67,16 @@ class PredicateReader:
         self._end = Place(place.file, place.line, len(statement.line[: statement.end].rstrip()) + 1)
 
     def predicate(self) -> Predicate:
-        """The predicate. Raises ScriptError when it is not one."""
+        """Parse the predicate. Raises ScriptError."""
         return self._either(0)
 
     def rest(self) -> list[tuple[Place, str]]:
-        """The words after the predicate, each with its place."""
+        """Return the words after the predicate, each with its location."""
         return [(token.place, token.raw) for token in self._tokens[self._at :]]
 
     @property
     def end(self) -> Place:
-        """Where the statement ends."""
+        """The location of the statement's end."""
         return self._end
 
     def _peek(self) -> _Token | None:
@@ -140,7 +140,7 @@ class PredicateReader:
         if token.has_dot and not token.starts_quoted:
             right = self._name(token)
         else:
-            # What clients write is in a letter case of their own, and quotes keep any word as it is.
+            # Client values and quoted words keep their case.
             keeps = left.is_of_clients or '"' in token.raw
             value = token.text if keeps else usual_value(token.text)
             right = Literal(None if value == "none" and '"' not in token.raw else value)
@@ -209,7 +209,7 @@ def _name(token: _Token) -> Name:
 
 
 def _field(token: _Token, owner: str, text: str) -> Name:
-    """A field of a server or of the cluster, with its argument when it has one."""
+    """Parse a field of a server or the cluster, with its argument if it takes one."""
     field, dot, argument = text.partition(".")
     field = field.lower()
     fields: frozenset[str] = frozenset(SERVER_FIELDS if owner else CLUSTER_FIELDS)

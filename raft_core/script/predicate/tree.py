@@ -1,4 +1,4 @@
-"""Predicates as small trees, and whether they hold."""
+"""The syntax tree of predicates, and its evaluation."""
 
 import re
 from dataclasses import dataclass
@@ -21,7 +21,7 @@ class Literal:
 
     @property
     def written(self) -> str:
-        """The word as a script writes it: quoted where it would mean something else."""
+        """The literal in script syntax, quoted if it would be ambiguous."""
         if self.text is None:
             return "none"
         if self.text == "none" or "." in self.text or usual_value(self.text) != self.text:
@@ -30,28 +30,28 @@ class Literal:
         return quoted(self.text)
 
     def value(self, view: View) -> Value:
-        """Itself, whatever happened."""
+        """Return the literal's text."""
         return self.text
 
 
 @dataclass(slots=True, frozen=True)
 class Stands:
-    """A boolean name that stands alone."""
+    """A boolean name used as a predicate."""
 
     name: Name
 
     @property
     def text(self) -> str:
-        """The predicate as a script writes it."""
+        """The predicate in script syntax."""
         return self.name.text
 
     @property
     def names(self) -> tuple[Name, ...]:
-        """Every name it asks for, in order."""
+        """The names that the predicate reads, in order."""
         return (self.name,)
 
     def holds(self, view: View) -> bool:
-        """Whether it is true of a moment."""
+        """Evaluate the predicate."""
         return self.name.value(view) is True
 
 
@@ -65,17 +65,17 @@ class Compares:
 
     @property
     def text(self) -> str:
-        """The predicate as a script writes it."""
+        """The predicate in script syntax."""
         right = self.right.text if isinstance(self.right, Name) else self.right.written
         return f"{self.left.text} {self.operator} {right}"
 
     @property
     def names(self) -> tuple[Name, ...]:
-        """Every name it asks for, in order."""
+        """The names that the predicate reads, in order."""
         return (self.left, self.right) if isinstance(self.right, Name) else (self.left,)
 
     def holds(self, view: View) -> bool:
-        """Whether it is true of a moment. = compares text; < and its kin need two integers."""
+        """Evaluate the comparison. `=` compares text, and the ordering operators need two integers."""
         left, right = self.left.value(view), self.right.value(view)
         if self.operator in ("=", "!="):
             both_there = left is not None and right is not None
@@ -94,43 +94,43 @@ class Compares:
 
 @dataclass(slots=True, frozen=True)
 class Not:
-    """The opposite of a predicate."""
+    """The negation of a predicate."""
 
     part: "Predicate"
 
     @property
     def text(self) -> str:
-        """The predicate as a script writes it."""
+        """The predicate in script syntax."""
         return f"not {_grouped(self.part, (And, Or))}"
 
     @property
     def names(self) -> tuple[Name, ...]:
-        """Every name it asks for, in order."""
+        """The names that the predicate reads, in order."""
         return self.part.names
 
     def holds(self, view: View) -> bool:
-        """Whether it is true of a moment."""
+        """Evaluate the predicate."""
         return not self.part.holds(view)
 
 
 @dataclass(slots=True, frozen=True)
 class And:
-    """Two predicates or more that must all hold."""
+    """The conjunction of two or more predicates."""
 
     parts: "tuple[Predicate, ...]"
 
     @property
     def text(self) -> str:
-        """The predicate as a script writes it."""
+        """The predicate in script syntax."""
         return " and ".join(_grouped(part, (And, Or)) for part in self.parts)
 
     @property
     def names(self) -> tuple[Name, ...]:
-        """Every name it asks for, in order."""
+        """The names that the predicate reads, in order."""
         return tuple(name for part in self.parts for name in part.names)
 
     def holds(self, view: View) -> bool:
-        """Whether it is true of a moment."""
+        """Evaluate the predicate."""
         for part in self.parts:
             if not part.holds(view):
                 return False
@@ -139,22 +139,22 @@ class And:
 
 @dataclass(slots=True, frozen=True)
 class Or:
-    """Two predicates or more of which one must hold."""
+    """The disjunction of two or more predicates."""
 
     parts: "tuple[Predicate, ...]"
 
     @property
     def text(self) -> str:
-        """The predicate as a script writes it."""
+        """The predicate in script syntax."""
         return " or ".join(_grouped(part, (Or,)) for part in self.parts)
 
     @property
     def names(self) -> tuple[Name, ...]:
-        """Every name it asks for, in order."""
+        """The names that the predicate reads, in order."""
         return tuple(name for part in self.parts for name in part.names)
 
     def holds(self, view: View) -> bool:
-        """Whether it is true of a moment."""
+        """Evaluate the predicate."""
         for part in self.parts:
             if part.holds(view):
                 return True
@@ -165,7 +165,7 @@ Predicate: TypeAlias = "Stands | Compares | Not | And | Or"
 
 
 def operands(predicate: Predicate, view: View) -> str:
-    """What the names of a predicate stand for now, as a phrase: S1.role is candidate, S1.term is 3."""
+    """Describe the current values of a predicate's names, such as "S1.role is candidate, S1.term is 3"."""
     seen = dict.fromkeys(predicate.names)
     return ", ".join(f"{name.text} is {written(name.value(view))}" for name in seen)
 

@@ -1,4 +1,4 @@
-"""What a predicate is about: the world, what the checkers saw of its past, and the last refusal."""
+"""The input of a predicate: the world, the checkers' history, and the last refusal."""
 
 from dataclasses import dataclass
 
@@ -12,7 +12,7 @@ from raft_core.sim.world import World
 
 @dataclass(slots=True, frozen=True)
 class View:
-    """A moment of a run. `refused_by` is the rule that refused the last intervention, "" when it was carried out."""
+    """A run at one position. `refused_by` is the rule that refused the last intervention, or "" if none did."""
 
     world: World
     checks: Checks
@@ -20,12 +20,12 @@ class View:
 
 
 def leaders(world: World) -> list[Server]:
-    """The up servers that believe they lead."""
+    """Return the running servers in the leader role."""
     return [server for server in world.members() if server.up and server.node.role.kind == LEADER]
 
 
 def leader(world: World) -> ServerId:
-    """The up leader of the highest term, or nobody."""
+    """Return the running leader with the highest term, or NOBODY."""
     best, term = NOBODY, -1
     for server in leaders(world):
         if server.node.current_term > term:
@@ -34,9 +34,9 @@ def leader(world: World) -> ServerId:
 
 
 def converged(world: World) -> bool:
-    """Whether the up members of the leader's configuration agree on log, commit, state and configuration.
+    """Return whether the leader's running members agree on log, commit index, state and configuration.
 
-    Without a leader nobody says who the members are, and nothing has converged.
+    Without a leader, the membership is undefined and the result is false.
     """
     chief = leader(world)
     if chief == NOBODY:

@@ -33,7 +33,8 @@ from app.settings import Settings
 EVERYWHERE = ("0.0.0.0", "::")  # noqa: S104 - only compared with other addresses
 LOCAL = ("http://127.", "http://localhost", "http://[::1]")
 GRACE_S = 3.0
-OPEN_FILES = 65_536
+OPEN_FILES = (65_536, 10_240)
+"""The limits on open files to try. macOS reports no hard limit, but may refuse more than 10,240."""
 LARGEST_MESSAGE = 16 * 1024 * 1024
 
 
@@ -160,10 +161,13 @@ def allow_many_connections() -> None:
         # Windows has no such limit.
         return
     now, most = resource.getrlimit(resource.RLIMIT_NOFILE)
-    wanted = OPEN_FILES if most == resource.RLIM_INFINITY else min(OPEN_FILES, most)
-    if now != resource.RLIM_INFINITY and now < wanted:
+    for limit in OPEN_FILES:
+        wanted = limit if most == resource.RLIM_INFINITY else min(limit, most)
+        if now == resource.RLIM_INFINITY or now >= wanted:
+            return
         with contextlib.suppress(OSError, ValueError):
             resource.setrlimit(resource.RLIMIT_NOFILE, (wanted, most))
+            return
 
 
 def tell_instructor_key(config: uvicorn.Config) -> None:

@@ -51,12 +51,12 @@ class Settings(BaseModel):
     trusted_proxies: tuple[str, ...] = Field(
         (), description="addresses or networks of proxies whose X-Forwarded-For and -Proto are trusted"
     )
-    max_rooms: int = Field(200, ge=1, le=100_000, description="rooms open at a time")
-    max_viewers: int = Field(400, ge=1, le=100_000, description="viewers of one room")
+    max_rooms: int = Field(500, ge=1, le=100_000, description="rooms in memory at a time")
+    max_viewers: int = Field(500, ge=1, le=100_000, description="viewers of one room")
     max_steps: int = Field(100_000, ge=1, le=10_000_000, description="steps of one room, all branches together")
     max_branches: int = Field(64, ge=1, le=10_000, description="branches of one room")
     max_rate: int = Field(20, ge=1, le=100_000, description="interventions a second, from one viewer")
-    max_openings: int = Field(240, ge=1, le=100_000, description="rooms opened a minute, from one address")
+    max_openings: int = Field(600, ge=1, le=100_000, description="rooms opened a minute, from one address")
     max_connections: int = Field(1_000, ge=1, le=100_000, description="viewers connected at a time, from one address")
     max_classes: int = Field(50, ge=0, le=10_000, description="classes open at a time")
     max_members: int = Field(400, ge=1, le=100_000, description="members of one class")

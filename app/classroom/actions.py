@@ -43,8 +43,7 @@ async def explore(
     if session.state.frozen:
         raise RequestError("frozen", FROZEN, legal=Legal.when_class_resumes(), status=409)
     async with session.lock_of(member):
-        own = await session.woken(member.own.room) if member.own is not None else None
-        if own is not None and not anew:
+        if not anew and (own := await session.own_room(member)) is not None:
             return session.seat(member, own.id), False
         if len(member.rooms) >= MOST_PRIVATE:
             says = Errors.own_rooms_limit(MOST_PRIVATE)
@@ -53,10 +52,10 @@ async def explore(
         here = source.broadcast.stream(branch).branch if branch is not None else source.branch
         if position is not None:
             check_position(here, position)
-        session.rooms.check_space()
         polls = session.state.round.polls.values()
         answers = {poll.id: poll.votes[member.id].choice for poll in polls if member.id in poll.votes}
         async with session.forking:
+            session.check_space(member)
             room = await fork_room(source, here, position, answers, words)
         session.take_in(room)
         await session.rooms.keep(room)
@@ -164,6 +163,7 @@ async def move(session: ClassSession, room: Room, lesson: str | None, scenario: 
     if left is not None:
         left.clock.pause()
     session.view = None
+    session.refused.clear()
     session.catch_up()
     session.subscribers.stir_all()
     session.subscribers.show()

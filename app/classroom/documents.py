@@ -6,6 +6,7 @@ from collections import Counter
 from itertools import islice
 from typing import Any, Final
 
+from app.classroom.capacity import low_limits
 from app.classroom.names import initials, shown_code
 from app.classroom.snapshot import ClassSnapshot
 from app.classroom.standing import looks
@@ -85,6 +86,8 @@ def head(snapshot: ClassSnapshot) -> Head:
         exploring=here["exploring"],
         ended=state.ended,
         hands=sum(student.hand is not None for student in state.students),
+        refused=sum(student.id in snapshot.live.refused for student in state.students),
+        low_limits=low_limits(state, snapshot.live.settings),
         asks=next((_asked(poll) for poll in polls if poll.own), None),
         rounds=[each.title for each in state.rounds],
         closing=next((Closing(question=name, until_ms=at) for name, at in until.items() if at is not None), None),
@@ -179,6 +182,7 @@ def row(snapshot: ClassSnapshot, member: Member) -> Row:
         snapshot.earlier.get(member.id),
     )
     own = earlier or snapshot.own.get(member.id)
+    own_id = own.id if own is not None else _kept(snapshot, member.own) if snapshot.round is state.round else None
     answers = answers_of(snapshot, member)
     right = sum(snapshot.points.get(question, 0) for question, given in answers.items() if given.right)
     here = own if where == "exploring" else snapshot.room if where == "following" else None
@@ -203,7 +207,7 @@ def row(snapshot: ClassSnapshot, member: Member) -> Row:
         joined=member.joined,
         last_act=member.last_act,
         needs=looks(state, member, where, sum(given.right is False for given in answers.values()), live.clock()),
-        seat=live.seat(presenter, own.id) if own is not None and presenter is not None else None,
+        seat=live.seat(presenter, own_id) if own_id is not None and presenter is not None else None,
         earlier=earlier is not None,
         hand=member.hand,
         missed={

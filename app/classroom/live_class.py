@@ -14,18 +14,24 @@ from app.live.room import Room
 from app.live.rooms import Rooms
 from app.live.viewer import Role
 from app.security import Signer
+from app.settings import Settings
 from app.wire.classroom import Seat, View
 
 
 class LiveClass:
     """The members of a class and the rooms that are open to them. `view` is what the presenter looks at."""
 
-    def __init__(self, state: ClassState, rooms: Rooms, signer: Signer, clock: Callable[[], float] = time) -> None:
+    def __init__(
+        self, state: ClassState, rooms: Rooms, signer: Signer, settings: Settings, clock: Callable[[], float] = time
+    ) -> None:
         self.state = state
         self.rooms = rooms
+        self.settings = settings
         self.clock = clock
         self.countdowns = Countdowns(clock)
         self.view: View | None = None
+        self.refused: set[str] = set()
+        """The members who were refused a room in this scenario, and have not entered one of their own since."""
         self._signer = signer
         self._seats: dict[tuple[str, str], Seat] = {}
 

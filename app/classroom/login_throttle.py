@@ -13,8 +13,8 @@ from app.errors import RequestError
 from app.http.rate_limits import network_of
 from app.texts import Errors, Legal
 
-FREE: Final = 20
-"""Wrong ones in a row. A class behind one address mistypes now and then; 244 million codes are not tried like that."""
+FREE: Final = 200
+"""Wrong attempts in a row: half of a full class behind one address may mistype. There are 244 million codes."""
 EACH_S: Final = 6.0
 """So long until another is free."""
 MOST_ADDRESSES: Final = 10_000

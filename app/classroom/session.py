@@ -19,7 +19,7 @@ from app.errors import RequestError
 from app.journal import Journal
 from app.live.commands import WATCHERS_MAY, answer
 from app.live.room import Admitted, Room
-from app.live.rooms import Rooms
+from app.live.rooms import ROOMS_LIMIT, Lecture, Rooms
 from app.live.viewer import Role, Viewer
 from app.security import Signer
 from app.settings import Settings
@@ -33,7 +33,7 @@ MOST_FORKING: Final = 2
 FROZEN: Final = Errors.frozen()
 
 
-class ClassSession(LiveClass):
+class ClassSession(LiveClass, Lecture):
     """The host of a class's rooms. `lock` is held while something is decided that two may ask for at once."""
 
     def __init__(
@@ -45,8 +45,7 @@ class ClassSession(LiveClass):
         journal: Journal,
         clock: Callable[[], float] = time,
     ) -> None:
-        super().__init__(state, rooms, signer, clock)
-        self.settings = settings
+        super().__init__(state, rooms, signer, settings, clock)
         self.log = ClassLog(state, journal, clock)
         self.subscribers = Subscribers(self, self.log)
         self.lock = asyncio.Lock()
@@ -65,14 +64,46 @@ class ClassSession(LiveClass):
         return room
 
     async def woken(self, identity: str) -> Room | None:
-        """A room, which is loaded first if it was unloaded."""
+        """Return a room, loading it if necessary, or None if it is lost.
+
+        The room limit does not apply: exporting or deleting a class must not skip rooms when the server is full.
+        """
         presenter = self.state.presenter
         if presenter is not None:
             with suppress(RequestError):
-                await self.rooms.wake(identity, self.seat(presenter, identity).key)
+                await self.rooms.wake(identity, self.seat(presenter, identity).key, over_limit=True)
         if identity == self.state.round.room:
             self.catch_up()
         return self.known_room(identity)
+
+    async def own_room(self, member: Member) -> Room | None:
+        """Return a member's private room, or None if there is none. Raises RequestError if the server is full."""
+        own = member.own
+        if own is None:
+            return None
+        try:
+            await self.rooms.wake(own.room, self.seat(member, own.room).key)
+        except RequestError as error:
+            if error.code == ROOMS_LIMIT:
+                raise
+        return self.known_room(own.room) if member.own is own else None
+
+    def check_space(self, member: Member) -> None:
+        """Make space for a member's new room. Raises RequestError if the server is full, and tells the presenter."""
+        try:
+            self.rooms.check_space()
+        except RequestError:
+            self.note_refusal(member.id)
+            raise
+
+    def note_refusal(self, member: str) -> None:
+        """Show on the dashboard that a member could not get a room."""
+        self.refused.add(member)
+        self.subscribers.stir(member)
+
+    def is_presenting_in(self, room: str) -> bool:
+        """Return whether a room is the one that the class currently follows."""
+        return not self.state.ended and bool(self.state.rounds) and room == self.state.round.room
 
     def lock_of(self, member: Member) -> asyncio.Lock:
         """A lock for each member, so that pressing a button twice makes one room."""
@@ -174,6 +205,8 @@ class ClassSession(LiveClass):
     def stir(self, room: Room) -> None:
         """A dashboard may show something else now."""
         self.seen_at = self.clock()
+        if self.refused and not self.is_presenting_in(room.id):
+            self.refused -= {viewer.member for viewer in room.viewers}
         self.subscribers.stir_room(room)
 
     def whose(self, room: str, branch: Branch) -> tuple[str, int | None]:

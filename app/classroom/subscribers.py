@@ -146,6 +146,11 @@ class Subscribers:
     def stir_room(self, room: Room) -> None:
         """Something in a room may have changed."""
         self._rooms.add(room.id)
+        if not room.viewers:
+            # The room may be unloaded before the next beat.
+            for member in self._live.state.students:
+                if member.own is not None and member.own.room == room.id:
+                    self._note_progress(member)
         self._beat()
 
     def stir_all(self) -> None:

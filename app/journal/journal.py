@@ -104,6 +104,11 @@ class SqliteJournal:
         """Keep records with the next commit."""
         self._hand_over(_Doing(_in_bytes(records), monotonic()))
 
+    async def flush(self) -> None:
+        """Wait until all queued records have been written, or have failed."""
+        with contextlib.suppress(JournalError):
+            await self._promise(())
+
     async def replace(self, stream: str, *records: Record) -> None:
         """Put records in the place of a whole stream, at once."""
         await self._promise(records, stream)
@@ -179,9 +184,12 @@ class SqliteJournal:
 
     def _run(self) -> None:
         while (batch := self._next_batch()) is not None:
-            if batch or self.trouble is None:
+            if self.trouble is None or any(doing.records or doing.dropped for doing in batch):
                 self._commit(batch)
             else:
+                # A flush writes nothing, so its success would not show that the disk works again.
+                for doing in batch:
+                    doing.tell(self.trouble)
                 self._look_for_space()
 
     def _next_batch(self) -> list[_Doing] | None:
@@ -215,7 +223,7 @@ class SqliteJournal:
         self._change(trouble)
         for doing in batch:
             doing.tell(trouble)
-            if trouble is None:
+            if trouble is None and (doing.records or doing.dropped):
                 self._on_commit(now - doing.since)
 
     def _look_for_space(self) -> None:

@@ -29,6 +29,9 @@ class MemoryJournal:
             self._streams.setdefault(record.stream, []).append(record)
             self._written[record.stream] = int(time())
 
+    async def flush(self) -> None:
+        """Return at once, because records are never queued."""
+
     async def replace(self, stream: str, *records: Record) -> None:
         """Put records in the place of a stream."""
         if self.trouble is not None:

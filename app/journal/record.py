@@ -38,6 +38,9 @@ class Journal(Protocol):
     def write_soon(self, *records: Record) -> None:
         """Keep records some time soon: what would be no loss if the power failed now."""
 
+    async def flush(self) -> None:
+        """Wait until all queued records have been written, or have failed."""
+
     async def replace(self, stream: str, *records: Record) -> None:
         """Put records in the place of a whole stream, at once. Raises as `write` does."""
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import logging
+from abc import abstractmethod
 from time import monotonic
 from typing import Final
 
@@ -31,8 +32,23 @@ SAVED_WHILE_PLAYING: Final = 4_000
 """A room gets another checkpoint after so many steps. To take them again, it needs less than half a second."""
 BREATHER: Final = 20
 """After a checkpoint there is no other for this many times as long as it took."""
-EVICTABLE_S: Final = 600.0
-"""When the server is full, a room that nobody has watched for so long makes way for another."""
+FIRST_VIEWER_S: Final = 60.0
+"""How long a room that was just opened or loaded expects its first viewer. Other rooms are unloaded before it."""
+UNSAVED_IDLE_S: Final = 600.0
+"""How long a room that is not saved must be without viewers before a full server may close it, which loses its run."""
+ROOMS_LIMIT: Final = "rooms_limit"
+
+
+class Lecture(RoomOwner):
+    """A room owner with a presenter, whose current room is exempt from the room limit."""
+
+    @abstractmethod
+    def is_presenting_in(self, room: str) -> bool:
+        """Return whether a room is the one that the class currently follows."""
+
+    @abstractmethod
+    def note_refusal(self, member: str) -> None:
+        """Record that a member could not get a room because the server is full."""
 
 
 class Rooms:
@@ -45,6 +61,7 @@ class Rooms:
         self._waking: dict[str, asyncio.Lock] = {}
         self._metrics = metrics
         self._rooms: dict[str, Room] = {}
+        self._loaded_at: dict[str, float] = {}
         self._metronome = Metronome(metrics.tick_lag.observe)
         self.closed = 0
         self.hosts: dict[str, RoomOwner] = {}
@@ -55,11 +72,13 @@ class Rooms:
         return len(self._rooms)
 
     def check_space(self) -> None:
-        """Raises RequestError when no other room may be opened."""
-        if len(self._rooms) >= self._settings.max_rooms and not self._make_way():
-            limit = self._settings.max_rooms
-            says = Errors.rooms_limit()
-            raise RequestError("rooms_limit", says, legal=Legal.most_rooms(limit), status=503, retry_after_s=60)
+        """Make space for another room, unloading unwatched ones if needed. Raises RequestError if that fails."""
+        if not self._make_space():
+            raise self._limit_error()
+
+    def _limit_error(self) -> RequestError:
+        legal = Legal.most_rooms(self._settings.max_rooms)
+        return RequestError(ROOMS_LIMIT, Errors.rooms_limit(), legal=legal, status=503, retry_after_s=60)
 
     def add(self, room: Room) -> None:
         """Let a new room be found. It is saved from its log's next commit on, unless a program plays in it."""
@@ -67,7 +86,6 @@ class Rooms:
             self._store.begin(room)
         self._admit(room)
         self._metrics.rooms_opened.inc()
-        self._metrics.rooms.set(len(self._rooms))
         self._log.info("room opened", extra={"room": room.id, "title": room.title})
 
     async def keep(self, room: Room) -> None:
@@ -77,12 +95,14 @@ class Rooms:
             async with room.writing():
                 pass
         except RequestError:
-            self._rooms.pop(room.id, None)
-            self._metrics.rooms.set(len(self._rooms))
+            self._remove(room)
             raise
 
-    async def wake(self, identity: str, key: str) -> None:
-        """Load a saved room for a request with a key to it. Raises RequestError when that fails."""
+    async def wake(self, identity: str, key: str, *, over_limit: bool = False) -> None:
+        """Load a saved room for a request with a key to it. Raises RequestError when that fails.
+
+        With `over_limit`, the room is loaded even if the server is full, as a presenter's room always is.
+        """
         store = self._store
         if store is None or identity in self._rooms or not self._fits(store, identity, key):
             return
@@ -90,8 +110,12 @@ class Rooms:
         try:
             async with lock:
                 if identity not in self._rooms and identity in store:
-                    self.check_space()
+                    if not (self._make_space() or over_limit or self._is_presented(identity)):
+                        self._report_refusal(identity, key)
+                        raise self._limit_error()
                     began = monotonic()
+                    # The room may have been unloaded a moment ago, and its last records may still be queued.
+                    await store.journal.flush()
                     room = await store.rebuild(identity)
                     self._admit(room)
                     spent_ms = round((monotonic() - began) * 1000)
@@ -99,6 +123,11 @@ class Rooms:
                     self._log.info("room woken", extra={"room": identity, "ms": spent_ms, "steps": steps})
         finally:
             self._waking.pop(identity, None)
+
+    def _report_refusal(self, identity: str, key: str) -> None:
+        host = self.hosts.get(identity)
+        if isinstance(host, Lecture) and (guest := host.admit(identity, key)) is not None:
+            host.note_refusal(guest.member)
 
     def _fits(self, store: RoomStore, identity: str, key: str) -> bool:
         host = self.hosts.get(identity)
@@ -125,11 +154,21 @@ class Rooms:
             self._store.journal.on_trouble(self._on_trouble)
 
     def _admit(self, room: Room) -> None:
+        # Concurrent requests may all have passed `check_space` for the same free place.
+        self._make_space()
         self._rooms[room.id] = room
+        self._loaded_at[room.id] = room.seen_at = monotonic()
+        self._metrics.rooms.set(len(self._rooms))
         room.clock.metronome = self._metronome
         room.host = self.hosts.get(room.id)
         if self._store is not None:
             self._stand(room, self._store.journal.trouble)
+
+    def _remove(self, room: Room) -> None:
+        # A caller may hold a room that was unloaded, and has since been loaded again as another object.
+        if self._rooms.get(room.id) is room:
+            del self._rooms[room.id], self._loaded_at[room.id]
+            self._metrics.rooms.set(len(self._rooms))
 
     def _on_trouble(self, trouble: JournalError | None) -> None:
         for room in self._rooms.values():
@@ -167,8 +206,7 @@ class Rooms:
     def close(self, room: Room, code: str, says: str) -> None:
         """End a room."""
         self.closed += 1
-        self._rooms.pop(room.id, None)
-        self._metrics.rooms.set(len(self._rooms))
+        self._remove(room)
         if not room.is_over:
             room.close(Error(code=code, says=says))
         self._log.info("room closed", extra={"room": room.id, "code": code})
@@ -248,19 +286,36 @@ class Rooms:
                 return
             await asyncio.sleep(LOOK_S)
 
-    def _make_way(self) -> bool:
-        idle = [
-            room
-            for room in self._rooms.values()
-            if not room.viewers
-            and monotonic() - room.seen_at > EVICTABLE_S
-            # A class's room that is kept comes back when it is wanted.
-            and (self._store is not None or not _is_kept(room))
-        ]
-        if not idle:
+    def _make_space(self) -> bool:
+        """Unload rooms until another one fits, least recently watched first. Return whether it fits."""
+        excess = len(self._rooms) + 1 - self._settings.max_rooms
+        if excess <= 0:
+            return True
+        candidates = sorted(filter(self._can_unload, self._rooms.values()), key=self._unload_order)
+        for room in candidates[:excess]:
+            self.close(room, "evicted", "The room made way for another.")
+        return len(candidates) >= excess
+
+    def _can_unload(self, room: Room) -> bool:
+        if room.is_over:
+            return True
+        if room.viewers or room.is_busy or (self._is_presented(room.id) and _is_kept(room)):
             return False
-        self.close(min(idle, key=lambda room: room.seen_at), "evicted", "The room made way for another.")
-        return True
+        if self._store is not None and room.processes is None:
+            # Closing a room writes how far its time has run.
+            return self._store.journal.trouble is None
+        return monotonic() - room.seen_at > UNSAVED_IDLE_S and not _is_kept(room)
+
+    def _unload_order(self, room: Room) -> tuple[bool, bool, float]:
+        """Return a sort key that puts ended rooms first, and rooms that are about to be used last."""
+        was_never_watched = room.seen_at == self._loaded_at[room.id]
+        expects_viewer = was_never_watched and monotonic() - room.seen_at < FIRST_VIEWER_S
+        is_searching = room.search is not None and room.search.runs
+        return not room.is_over, expects_viewer or is_searching, room.seen_at
+
+    def _is_presented(self, identity: str) -> bool:
+        host = self.hosts.get(identity)
+        return isinstance(host, Lecture) and host.is_presenting_in(identity)
 
 
 def _is_kept(room: Room) -> bool:

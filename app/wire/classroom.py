@@ -98,6 +98,8 @@ class Head(Document):
     exploring: int
     ended: bool
     hands: int = 0
+    refused: int = Field(0, description="students who could not get a room in this scenario, because of `max_rooms`")
+    low_limits: dict[str, int] = Field(default_factory=dict, description="settings that are too low for this class")
     asks: Asked | None = None
     closing: Closing | None = None
     rounds: list[str] = Field(default_factory=list, description="what the class has done, the newest last")

@@ -217,6 +217,7 @@ def test_an_ended_class_and_one_that_never_was_answer_in_the_same_words(serve: S
 
 def test_guessing_codes_is_slowed_down_and_then_the_right_one_is_not_told_either(serve: Serve) -> None:
     owner = presenter(serve())
+    owner.served.context.classes.guesses = Guesses(lambda: 0.0)
     guesser = person(owner.served)
     told = [
         guesser.client.post("/api/classes/look", json={"code": f"AAA-A{n:02}"}).status_code for n in range(FREE + 1)

@@ -100,8 +100,10 @@ def test_who_sends_too_many_logs_is_told_when_to_come_back(make_settings: MakeSe
 
 
 def test_a_server_that_is_full_says_when_to_come_back(make_settings: MakeSettings) -> None:
-    client = Browser(create_app(make_settings(max_rooms=1)))
-    client.post("/api/rooms", json={})
+    app = create_app(make_settings(max_rooms=1))
+    client = Browser(app)
+    room = client.post("/api/rooms", json={}).json()["room"]
+    app.state.context.rooms.find(room).enter("watch")
     answer = client.post("/api/rooms", json={})
     assert (answer.status_code, answer.json()["code"], answer.headers["Retry-After"]) == (503, "rooms_limit", "60")
 

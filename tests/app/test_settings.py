@@ -127,7 +127,7 @@ def test_the_settings_are_shown_with_where_they_are_from(tmp_path: Path) -> None
     assert shown["port = 9002"] == "--port"
     assert shown['log_level = "debug"'] == "ORBITAL_LOG_LEVEL"
     assert shown["max_rooms = 7"] == f"{file}: max_rooms"
-    assert shown["max_viewers = 400"] == "default"
+    assert shown["max_viewers = 500"] == "default"
 
 
 def test_what_is_shown_can_be_read_as_a_file(tmp_path: Path) -> None:

@@ -265,19 +265,16 @@ def test_a_full_room_is_to_be_tried_later(serve: Serve) -> None:
 
 def test_the_limit_of_rooms_is_told(serve: Serve) -> None:
     served = serve(max_rooms=1)
-    served.open_room()
+    served.join(served.open_room()).until("welcome")
     with pytest.raises(AssertionError, match="rooms_limit"):
         served.open_room()
 
 
-def test_a_room_that_nobody_watched_for_long_makes_way_and_comes_back(serve: Serve) -> None:
+def test_an_unwatched_room_is_unloaded_for_another_and_loads_again(serve: Serve) -> None:
     served = serve(max_rooms=1)
-    first = served.open_room()
-    served.context.rooms.find(first["room"]).seen_at -= 3_600
-    second = served.open_room()
-    assert served.join(first).receive()["code"] == "rooms_limit"
-    served.context.rooms.find(second["room"]).seen_at -= 3_600
+    first, second = served.open_room(), served.open_room()
     assert served.join(first).receive()["type"] == "welcome"
+    assert served.join(second).receive()["code"] == "rooms_limit"
 
 
 def stop_reading(served: Served, seat: dict[str, str]) -> Line:

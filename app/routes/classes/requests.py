@@ -217,8 +217,7 @@ class Asking:
 
 
 async def new_room(context: Context, request: Request, wish: Opening | Moving) -> Room:
-    """The presenter's room, not yet to be found."""
-    context.rooms.check_space()
+    """Create a presenter's room without registering it. The room limit does not apply to it."""
     wanted = OpenRoomRequest(lesson=wish.lesson, scenario=wish.scenario)
     words = context.words(request)
     return await open_room(wanted, context.catalogue, context.settings, context.metrics, context.workers, words)

@@ -25,6 +25,8 @@
  * @property {number} exploring
  * @property {boolean} ended
  * @property {number} hands that are up
+ * @property {number} [refused] students who could not get a room in this scenario
+ * @property {Record<string, number>} [low_limits] server settings that are too low for this class
  * @property {Asked|null} asks
  * @property {string[]} rounds what the class did, the newest last
  * @property {{question: string, until_ms: number}|null} closing a vote that closes by itself, by the server's clock

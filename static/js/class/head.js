@@ -43,10 +43,13 @@ function createBroadcast(ask) {
 function strips(dash, ask) {
   const line = (/** @type {string} */ title, /** @type {string} */ says, /** @type {string} */ undo, /** @type {() => void} */ does, fault = false) =>
     el("p", { class: fault ? "strip err" : "strip" }, el("b", {}, title), el("span", {}, says), el("button", { class: "btn sm", type: "button", on: { click: does } }, undo));
+  const warning = (/** @type {string} */ title, /** @type {string} */ says) => el("p", { class: "strip err" }, el("b", {}, title), el("span", {}, says));
   const holder = dash.students.find(({ control }) => control);
   if (dash.over) return [el("p", { class: "strip" }, el("b", {}, words.ended), el("span", {}, words.endedSays))];
   return [
-    dash.line === "lost" && el("p", { class: "strip err" }, el("b", {}, words.lost), el("span", {}, words.lostSays)),
+    dash.line === "lost" && warning(words.lost, words.lostSays),
+    dash.refused > 0 && warning(words.refused(dash.refused), words.refusedSays),
+    dash.lowLimits.length > 0 && warning(words.lowLimits, words.lowLimitsSays(dash.lowLimits)),
     dash.frozen && line(words.frozen, words.frozenSays, words.thaw, () => ask({ type: "freeze", on: false })),
     dash.locked && line(words.locked, words.lockedSays, words.unlock, () => ask({ type: "lock", on: false })),
     holder && line(words.controlOf(holder.name), words.controlSays, words.takeBack, () => ask({ type: "control", member: null })),
@@ -109,7 +112,7 @@ export function createHead(root, ask, { lab, projector: wall, traces, gradebook 
       erase.hidden = !dash.over || !dash.owner;
       desk.hidden = move.hidden = projector.hidden = dash.over;
       const holder = dash.students.find(({ control }) => control)?.name;
-      const look = JSON.stringify([dash.frozen, dash.locked, dash.over, dash.line, holder]);
+      const look = JSON.stringify([dash.frozen, dash.locked, dash.over, dash.line, holder, dash.refused, dash.lowLimits]);
       if (look !== drawn) lines.replaceChildren(...strips(dash, ask));
       drawn = look;
     },

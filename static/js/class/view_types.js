@@ -75,6 +75,8 @@
  * @property {string} notes HTML for the presenter, of the step on show
  * @property {number} reading that step, from 1
  * @property {number} hands that are up
+ * @property {number} refused students who could not get a room in this scenario
+ * @property {string[]} lowLimits server settings that are too low for this class, such as "max_rooms = 200"
  * @property {string[]} rounds what the class did, the newest last
  * @property {Student[]} [everybody] where `students` are only some of them
  */

@@ -22,6 +22,7 @@ COMMANDS: Final = {
     "bench": "measure the simulator, and print a table",
     "bench-lab": "measure the lab in a real browser, and print a table",
     "bench-load": "measure the server with hundreds of viewers, and print a table",
+    "frame-types": "generate the browser's frame types from app/wire",
     "translations": "list the sentences that a language lacks, and those whose English has changed",
     "screenshot": "take the README's screenshot again",
     "lock": "write the lock files after a change of pyproject.toml",
@@ -34,7 +35,7 @@ REMOVED: Final = (".venv", "build", "dist", *(f".{tool}" for tool in TOOLS))
 
 def main(arguments: list[str]) -> int:
     """Do one command. The arguments after it go to the program that it starts."""
-    listing = "\n".join(f"  {name:11}{says}" for name, says in COMMANDS.items())
+    listing = "\n".join(f"  {name:14}{says}" for name, says in COMMANDS.items())
     parser = argparse.ArgumentParser(
         "python3 -m tools", epilog=f"commands:\n{listing}", formatter_class=argparse.RawDescriptionHelpFormatter
     )
@@ -64,6 +65,8 @@ def main(arguments: list[str]) -> int:
             return start(environment.python, "-m", "tools.bench_lab", *rest)
         case "bench-load":
             return start(environment.python, "-m", "tools.bench_load", *rest)
+        case "frame-types":
+            return start(environment.python, "-m", "tools.frame_types", *rest)
         case "translations":
             return translations(environment)
         case "screenshot":

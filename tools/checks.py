@@ -27,6 +27,7 @@ CHECKS: Final[Mapping[str, tuple[str, ...]]] = {
     "format": ("ruff", "format", "--check", "."),
     "types": ("mypy",),
     "layers": ("lint-imports",),
+    "frame types": ("python", "-m", "tools.frame_types", "--check"),
     "javascript lint": ("deno", "lint", *JAVASCRIPT),
     "javascript types": ("deno", "check", *OFFLINE, *JAVASCRIPT),
     "javascript bundles": ("python", "-m", "tools.bundles"),

@@ -7,7 +7,8 @@ from typing import Annotated, Any, Final, Literal, TypeAlias, get_args
 import orjson
 from pydantic import BaseModel, ConfigDict, Field, TypeAdapter
 
-from app.wire.state import Document, State
+from app.wire.fields import OPTIONAL, Shape
+from app.wire.state import Document, Said, State
 from app.wire.step import Step
 from raft_core import ENGINE_VERSION
 from raft_core.sim.settings import EDITION
@@ -61,6 +62,15 @@ class Replay(Document):
     created: int
 
 
+class Lesson(Document):
+    """The room's lesson. `scenario` contains the steps that the lesson panel shows."""
+
+    id: str
+    title: str
+    languages: list[str]
+    scenario: Any = OPTIONAL
+
+
 class Welcome(ServerFrame):
     """The first frame: the room and its contents. `language` is that of its lesson.
 
@@ -76,7 +86,7 @@ class Welcome(ServerFrame):
     room: str
     role: Literal["control", "watch"]
     engine: str
-    lesson: dict[str, Any] | None
+    lesson: Annotated[dict[str, Any], Shape(Lesson)] | None
     title: str
     language: str
     script: str
@@ -359,7 +369,7 @@ class Search(ServerFrame):
     of: int
     seconds: float
     says: str | None
-    said: dict[str, Any] | None = None
+    said: Annotated[dict[str, Any], Shape(Said)] | None = None
     property: str | None
     interventions: int | None
     branch: str | None

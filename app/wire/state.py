@@ -1,40 +1,89 @@
-"""The documents inside frames: the state of the cluster, as a schema for those who read the wire.
+"""Models of the cluster's state, for the published schema and the browser's types.
 
-The server does not build these models to send: it encodes what `raft_core.trace` writes. Tests hold the two together.
+The server never instantiates them: it encodes the dictionaries from `raft_core.trace`. Tests check that both agree.
 """
 
 from __future__ import annotations
 
-from typing import Annotated, Any, Literal
+from typing import Annotated, Literal
 
 from pydantic import BaseModel, ConfigDict, Field
+
+from app.wire.fields import OPTIONAL, Shape
 
 ServerName = Annotated[str, Field(pattern=r"^S[1-9]$")]
 ClientName = Annotated[str, Field(pattern=r"^c[0-9]+$")]
 TimeUs = Annotated[int, Field(ge=0, description="simulated microseconds")]
-Range = Annotated[list[int], Field(min_length=2, max_length=2, description="lowest and highest, in microseconds")]
+Range = Annotated[
+    list[int],
+    Field(min_length=2, max_length=2, description="lowest and highest, in microseconds"),
+    Shape(tuple[int, int]),
+]
 Percent = Annotated[float, Field(ge=0, le=100)]
+Role = Literal["follower", "pre_candidate", "candidate", "leader"]
 
 
 class Document(BaseModel):
-    """A part of a state. Unknown fields are an error here, so that tests find what the schema forgot."""
+    """A part of a frame. Unknown fields are rejected, so that tests notice a field that the model lacks."""
 
     model_config = ConfigDict(extra="forbid")
 
 
+class Said(Document):
+    """The key of a text and the values of its fields, from which a client can translate it."""
+
+    key: str
+    values: dict[str, str | int | float | Spoken]
+
+
+class Spoken(Document):
+    """A text in English, with its translatable form."""
+
+    says: str
+    said: Said | None = OPTIONAL
+
+
+class Settings(Document):
+    """The cluster's settings. Times are in microseconds, and probabilities in percent."""
+
+    seed: int
+    timing: str
+    election_timeout: Range
+    heartbeat: int
+    latency: Range
+    loss: float
+    duplicate: float
+    fsync: Range
+    pre_vote: bool = OPTIONAL
+    check_quorum: bool = OPTIONAL
+    leader_stickiness: bool = OPTIONAL
+    noop: bool
+    max_append_entries: int
+    max_inflight: int
+    parallel_disk: bool = OPTIONAL
+    snapshot_every: int = OPTIONAL
+    snapshot_trailing: int = OPTIONAL
+    snapshot_chunk: int = OPTIONAL
+    clock_drift_bound: float = OPTIONAL
+    network: Literal["auto", "manual"]
+    timers: Literal["auto", "manual"]
+    variant: list[str]
+
+
 class Command(Document):
-    """A client's operation as it stands in a log entry."""
+    """A client's operation in a log entry. In an imported log, `text` is the original and `op` may be `other`."""
 
     op: Literal["put", "append", "delete", "cas", "get"]
     key: str
-    value: str | None = None
-    expected: str | None = None
-    client: str | None = None
-    serial: int | None = None
+    value: str | None = OPTIONAL
+    expected: str | None = OPTIONAL
+    text: str = OPTIONAL
+    client: str = OPTIONAL
+    serial: int = OPTIONAL
 
 
 class Configuration(Document):
-    """Who votes, who is leaving, who learns."""
+    """The voters, the voters of the old configuration during joint consensus, and the learners."""
 
     voters: list[ServerName]
     outgoing_voters: list[ServerName]
@@ -84,7 +133,7 @@ class DiskWrite(Document):
 
 
 class Progress(Document):
-    """What a leader knows about one follower (Figure 2: nextIndex, matchIndex)."""
+    """A leader's record of one follower (Figure 2: nextIndex, matchIndex)."""
 
     next_index: int
     match_index: int
@@ -122,7 +171,7 @@ class Transfer(Document):
 
 
 class Read(Document):
-    """A read that is waiting: for its index, for a round of heartbeats, or for a follower to apply up to its index."""
+    """A read that is waiting for its index, for a round of heartbeats, or for a follower to apply that index."""
 
     client: str
     index: int | None
@@ -131,14 +180,14 @@ class Read(Document):
 
 
 class Votes(Document):
-    """The answers that a candidate counted, or those that elected a leader."""
+    """The votes that a candidate counted, or those that elected a leader."""
 
     granted: list[ServerName]
     refused: list[ServerName]
 
 
 class WaitingReply(Document):
-    """A message that waits until a write is durable. `accepted` is whether a reply says yes, and null for a request."""
+    """A message that waits until a write is durable. `accepted` is the result of a reply, and null for a request."""
 
     type: str
     to: ServerName
@@ -148,12 +197,12 @@ class WaitingReply(Document):
 
 
 class Server(Document):
-    """One server: Figure 2's state, its disk, its clock, its process."""
+    """One server: the state of Figure 2, and its disk, clock and process."""
 
     up: bool
     paused: bool
     wiped: bool
-    role: Literal["follower", "pre_candidate", "candidate", "leader"]
+    role: Role
     term: int
     voted_for: ServerName | None
     leader_id: ServerName | None
@@ -194,7 +243,7 @@ class Link(Document):
 
 
 class MessageRef(Document):
-    """What identifies a message."""
+    """The identity of a message."""
 
     id: int
     type: str
@@ -211,6 +260,30 @@ class Message(MessageRef):
     sent_at_us: TimeUs
     deliver_at_us: int | None
     sent_at_position: int
+    last_log_index: int = OPTIONAL
+    last_log_term: int = OPTIONAL
+    disrupts: bool = OPTIONAL
+    vote_granted: bool = OPTIONAL
+    prev_log_index: int = OPTIONAL
+    prev_log_term: int = OPTIONAL
+    entries: list[Entry] = OPTIONAL
+    leader_commit: int = OPTIONAL
+    round: int = OPTIONAL
+    success: bool = OPTIONAL
+    match_index: int = OPTIONAL
+    conflict_term: int = OPTIONAL
+    conflict_index: int = OPTIONAL
+    last_included_index: int = OPTIONAL
+    last_included_term: int = OPTIONAL
+    offset: int = OPTIONAL
+    pairs: list[list[str]] = OPTIONAL
+    configuration: Configuration = OPTIONAL
+    done: bool = OPTIONAL
+    next_offset: int = OPTIONAL
+    installed: bool = OPTIONAL
+    client_id: str = OPTIONAL
+    serial_number: int = OPTIONAL
+    read_index: int = OPTIONAL
 
 
 class Operation(Document):
@@ -244,14 +317,14 @@ class Client(Document):
 
 
 class Violation(Document):
-    """A broken property of Raft. `said` has the key of the text in `says`, and its values."""
+    """A violated property of Raft. `said` has the key of the text in `says`, and its values."""
 
     property: str
     position: int
     time_us: TimeUs
     servers: list[ServerName]
     says: str
-    said: dict[str, Any] | None = None
+    said: Said | None = OPTIONAL
 
 
 Linearizable = Literal["yes", "no", "unknown"]
@@ -264,7 +337,7 @@ class State(Document):
     version: Literal[1]
     position: int
     time_us: TimeUs
-    settings: dict[str, int | float | bool | str | list[int] | list[str] | None]
+    settings: Settings
     servers: dict[ServerName, Server]
     links: list[Link]
     messages: list[Message]

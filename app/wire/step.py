@@ -1,4 +1,4 @@
-"""The documents inside frames: one step, with its cause, its events and what it changed."""
+"""Models of one step: its cause, its events and its changes to the state."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ from typing import Literal, get_args
 
 from pydantic import ConfigDict, Field
 
+from app.wire.fields import OPTIONAL
 from app.wire.state import (
     Client,
     Configuration,
@@ -14,12 +15,14 @@ from app.wire.state import (
     Entry,
     Linearizable,
     Link,
+    Log,
     Message,
     MessageRef,
     Progress,
     Range,
     Read,
     Receiving,
+    Role,
     ServerName,
     Snapshot,
     Timer,
@@ -33,7 +36,7 @@ from raft_core.event import Event as EngineEvent
 
 
 class Cause(Document):
-    """Why a step happened. `position` is the step that sent, armed or issued what became due."""
+    """The cause of a step. `position` is the step that sent the message, armed the timer or issued the write."""
 
     kind: Literal["message", "timer", "write", "client", "intervention", "start"]
     server: ServerName | None
@@ -45,7 +48,7 @@ class Cause(Document):
 
 
 class Event(Document):
-    """Something that happened, in the past tense; the other fields depend on the kind."""
+    """An event, named in the past tense. Its other fields depend on the kind."""
 
     model_config = ConfigDict(extra="allow")
 
@@ -53,7 +56,7 @@ class Event(Document):
 
 
 class LogChange(Document):
-    """Keep the entries after index `base` and before index `from`, then append these."""
+    """A change to a log: keep the entries after index `base` and before index `from`, then append these."""
 
     snapshot: Snapshot
     base: int
@@ -64,54 +67,54 @@ class LogChange(Document):
 class ServerChange(Document):
     """The changed fields of a server. A new server comes with all fields."""
 
-    up: bool | None = None
-    paused: bool | None = None
-    wiped: bool | None = None
-    role: Literal["follower", "pre_candidate", "candidate", "leader"] | None = None
-    term: int | None = None
-    voted_for: ServerName | None = None
-    leader_id: ServerName | None = None
-    log: LogChange | None = None
-    durable_index: int | None = None
-    durable_term: int | None = None
-    durable_voted_for: ServerName | None = None
-    commit_index: int | None = None
-    last_applied: int | None = None
-    configuration: Configuration | None = None
-    kv: dict[str, str] | None = None
-    progress: dict[ServerName, Progress] | None = None
-    votes: Votes | None = None
-    timer: Timer | None = None
-    clock_rate_percent: int | None = None
-    disk: Literal["works", "hangs", "full"] | None = None
-    fsync_us: Range | None = None
-    writes: list[DiskWrite] | None = None
-    waiting: list[WaitingReply] | None = None
-    receiving: Receiving | None = None
-    leader_heard_at_us: int | None = None
-    lease_until_us: int | None = None
-    transfer: Transfer | None = None
-    reads: list[Read] | None = None
+    up: bool = OPTIONAL
+    paused: bool = OPTIONAL
+    wiped: bool = OPTIONAL
+    role: Role = OPTIONAL
+    term: int = OPTIONAL
+    voted_for: ServerName | None = OPTIONAL
+    leader_id: ServerName | None = OPTIONAL
+    log: Log | LogChange = OPTIONAL
+    durable_index: int = OPTIONAL
+    durable_term: int = OPTIONAL
+    durable_voted_for: ServerName | None = OPTIONAL
+    commit_index: int = OPTIONAL
+    last_applied: int = OPTIONAL
+    configuration: Configuration = OPTIONAL
+    kv: dict[str, str] = OPTIONAL
+    progress: dict[ServerName, Progress] = OPTIONAL
+    votes: Votes = OPTIONAL
+    timer: Timer | None = OPTIONAL
+    clock_rate_percent: int = OPTIONAL
+    disk: Literal["works", "hangs", "full"] = OPTIONAL
+    fsync_us: Range | None = OPTIONAL
+    writes: list[DiskWrite] = OPTIONAL
+    waiting: list[WaitingReply] = OPTIONAL
+    receiving: Receiving | None = OPTIONAL
+    leader_heard_at_us: int | None = OPTIONAL
+    lease_until_us: int | None = OPTIONAL
+    transfer: Transfer | None = OPTIONAL
+    reads: list[Read] = OPTIONAL
 
 
 class MessageChange(Document):
-    """Messages that are new in flight or have a new delivery time, and those that are gone."""
+    """The messages that are new or rescheduled, and the IDs of those no longer in flight."""
 
-    add: list[Message] | None = None
-    remove: list[int] | None = None
+    add: list[Message] = OPTIONAL
+    remove: list[int] = OPTIONAL
 
 
 class Delta(Document):
-    """What changed since the previous position. A missing key did not change."""
+    """The changes since the previous position. Unchanged keys are omitted."""
 
     time_us: TimeUs
-    settings: dict[str, int | float | bool | str | list[int] | list[str] | None] | None = None
-    servers: dict[ServerName, ServerChange] | None = None
-    links: list[Link] | None = None
-    messages: MessageChange | None = None
-    clients: dict[str, Client] | None = None
-    violations: list[Violation] | None = None
-    linearizable: Linearizable | None = None
+    settings: dict[str, int | float | bool | str | list[int] | list[str] | None] = OPTIONAL
+    servers: dict[ServerName, ServerChange] = OPTIONAL
+    links: list[Link] = OPTIONAL
+    messages: MessageChange = OPTIONAL
+    clients: dict[str, Client] = OPTIONAL
+    violations: list[Violation] = OPTIONAL
+    linearizable: Linearizable = OPTIONAL
 
 
 class Step(Document):

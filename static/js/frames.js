@@ -1,12 +1,11 @@
-// Types of what crosses the wire between the server and the browser. Nothing here runs.
+// Generated from app/wire/server.py by `make frame-types`. Do not edit.
+
+/** @import { Said, State, Step } from "./state_types.js" */
 
 /**
- * @import { Said, State, Step } from "./state_types.js"
- */
-
-/**
+ * One line of history.
  * @typedef {object} Branch
- * @property {string} id "main", "A", "B", ...
+ * @property {string} id
  * @property {string} name
  * @property {string|null} parent
  * @property {number} fork_position
@@ -14,22 +13,207 @@
  * @property {number} time_us
  */
 
-/** @typedef {{id: string, title: string, languages: string[], [key: string]: unknown}} Lesson what the room says of its lesson */
-
-/** @typedef {{id: string, question: string, says: string, holds: boolean, section: string, left_out: boolean, operands: Record<string, unknown>}} Clause */
-
-/** @typedef {{rule: string, title: string, holds: boolean, value: unknown, clauses: Clause[]}} Verdict */
-
-/** @typedef {{position: number, time_us: number, kind: string, says: string}} ChainLink */
-
-/** @typedef {{what: string, yours: string, reference: string}} Compared what a student's program decided, and Figure 2 in its place */
-
 /**
- * What a student's program was told in a step, what it said, and what it printed. `waits`: the answer takes effect when the disk has what was written.
- * @typedef {{told: string, said: string, stderr: string, waits: boolean, compared: Compared[], verdicts: Verdict[]}} Played
+ * Whether simulated time runs, and how fast.
+ * @typedef {object} PaceNow
+ * @property {boolean} playing
+ * @property {number} speed
  */
 
 /**
+ * The limits of the room.
+ * @typedef {object} RoomLimits
+ * @property {number} steps
+ */
+
+/**
+ * The trace a room was opened from, and the first `position` that differs from its replay.
+ * @typedef {object} Replay
+ * @property {boolean} verified
+ * @property {string} says
+ * @property {number|null} position
+ * @property {number} steps
+ * @property {number} interventions
+ * @property {number} answers
+ * @property {number} findings
+ * @property {string} participant
+ * @property {number} created
+ */
+
+/**
+ * The room's lesson. `scenario` contains the steps that the lesson panel shows.
+ * @typedef {object} Lesson
+ * @property {string} id
+ * @property {string} title
+ * @property {string[]} languages
+ * @property {unknown} [scenario]
+ */
+
+/**
+ * The first frame: the room and its contents. `language` is that of its lesson.
+ *
+ * `phrases` has findings and reasons in the viewer's language, by key and by English text; none in English.
+ * `sentences` tells what happens in events, in the viewer's language, by key: the fields in braces are the events'.
+ * A room gets a new `life` when it is loaded again from the disk. A browser that returns from an earlier life finds in
+ * `kept` the last position of each branch that is still valid; null means all of them. A run that an earlier version
+ * saved keeps its `edition` of the rules; new runs have the `newest_edition`. `is_played`: the servers are a student's
+ * program, so there is no trace to save.
+ * @typedef {object} Welcome
+ * @property {string} room
+ * @property {"control"|"watch"} role
+ * @property {string} engine
+ * @property {Lesson|null} lesson
+ * @property {string} title
+ * @property {string} language
+ * @property {string} script
+ * @property {{[key: string]: string}} stage_names
+ * @property {Branch[]} branches
+ * @property {string} branch
+ * @property {PaceNow} pace
+ * @property {RoomLimits} limits
+ * @property {{[key: string]: string}} phrases
+ * @property {{[key: string]: string}} sentences
+ * @property {Replay|null} replay
+ * @property {string} life
+ * @property {{[key: string]: number}|null} kept
+ * @property {number} edition
+ * @property {number} newest_edition
+ * @property {boolean} is_played
+ */
+
+/**
+ * The full state at a position: on joining, on request, and for a viewer that fell behind.
+ * @typedef {object} Keyframe
+ * @property {string} branch
+ * @property {number} position
+ * @property {number} time_us
+ * @property {State} state
+ */
+
+/**
+ * Steps in order. `time_us` is the simulated time reached, which may be later than the last step's.
+ *
+ * Before `quiet_us` nothing happens unless somebody acts, so a browser can let time run on by itself; null: unknown.
+ * @typedef {object} Steps
+ * @property {string} branch
+ * @property {Step[]} steps
+ * @property {number} time_us
+ * @property {number|null} quiet_us
+ */
+
+/**
+ * All branches, and the active one.
+ * @typedef {object} Branches
+ * @property {Branch[]} branches
+ * @property {string} branch
+ * @property {string|null} because
+ */
+
+/**
+ * Whether simulated time runs, how fast, and why it stopped by itself.
+ *
+ * `rests` is true when an action of the lesson paused it at a chosen moment.
+ * @typedef {object} Pace
+ * @property {boolean} playing
+ * @property {number} speed
+ * @property {"question"|"violation"|"limit"|"in_vain"|null} because
+ * @property {boolean} rests
+ */
+
+/**
+ * Why the room is read-only; `reason` is null when it no longer is.
+ *
+ * The disk is full or cannot be written; or the room was saved by another engine (`kept_engine`), or by this one, and
+ * its replay differs: then it is shown up to `position`.
+ * @typedef {object} Standing
+ * @property {"disk_full"|"journal"|"other_engine"|"differs"|null} reason
+ * @property {string} engine
+ * @property {string|null} kept_engine
+ * @property {number|null} position
+ */
+
+/**
+ * A request succeeded; the branch and its last position afterwards.
+ * @typedef {object} Accepted
+ * @property {number} request
+ * @property {string} branch
+ * @property {number} position
+ */
+
+/**
+ * The cluster refused an action: the rule, the reason, and the section of the paper.
+ * @typedef {object} Refused
+ * @property {number} request
+ * @property {string} rule
+ * @property {string} says
+ * @property {string|null} section
+ */
+
+/**
+ * A frame was invalid, or the room has ended. After a bug in the program, `script` reproduces it.
+ * @typedef {object} Error
+ * @property {number|null} request
+ * @property {string} code
+ * @property {string} says
+ * @property {string|null} where
+ * @property {string|string[]|null} legal
+ * @property {string|null} script
+ */
+
+/**
+ * One condition of a rule, and whether it held.
+ * @typedef {object} Clause
+ * @property {string} id
+ * @property {string} question
+ * @property {string} says
+ * @property {boolean} holds
+ * @property {string} section
+ * @property {boolean} left_out
+ * @property {{[key: string]: number|string|boolean}} operands
+ */
+
+/**
+ * What a rule decided; `value` is what it chose, null for a rule that says yes or no.
+ * @typedef {object} Verdict
+ * @property {string} rule
+ * @property {string} title
+ * @property {boolean} holds
+ * @property {string|null} value
+ * @property {Clause[]} clauses
+ */
+
+/**
+ * One step of the causal chain.
+ * @typedef {object} ChainLink
+ * @property {number} position
+ * @property {number} time_us
+ * @property {string} kind
+ * @property {string} says
+ */
+
+/**
+ * One thing that a student's program decided, and what Figure 2 makes of the same input in the same state.
+ * @typedef {object} Compared
+ * @property {string} what
+ * @property {string} yours
+ * @property {string} reference
+ */
+
+/**
+ * What a student's program was told in a step, and what it said and printed.
+ *
+ * `waits`: the answer takes effect in a later step, when the disk has what was written. `verdicts` are Figure 2's.
+ * @typedef {object} Played
+ * @property {string} told
+ * @property {string} said
+ * @property {string} stderr
+ * @property {boolean} waits
+ * @property {Compared[]} compared
+ * @property {Verdict[]} verdicts
+ */
+
+/**
+ * Why a step happened as it did, or why a server did nothing. `played` where a student's program decided.
  * @typedef {object} Why
  * @property {number} request
  * @property {string} branch
@@ -40,66 +224,101 @@
  * @property {string} text
  * @property {string|null} source
  * @property {Verdict[]} verdicts
- * @property {ChainLink[]} chain oldest first; the last one is the event itself
- * @property {Played|null} [played] where a student's program decided
- * @property {boolean} [bare] the verdicts are left out: a long recording holds those of some events only
+ * @property {ChainLink[]} chain
+ * @property {Played|null} [played]
+ * @property {boolean} [bare] the verdicts are omitted, as for most events of a long recording
  */
 
-/** @typedef {{id: string, title: string, required: boolean, met: boolean, partial: string|null, met_at_position: number|null, met_at_us: number|null, lost: boolean, late?: string|null, missed_at_position?: number|null, missed_at_us?: number|null}} Goal */
-
-/** @typedef {{branch: string, position: number, headline: string, verdict: Verdict|null}} Decided the step that decided a question */
+/**
+ * A goal of the lesson and its progress. A step needs only its `required` goals.
+ *
+ * `late` says why the branch cannot reach it any more, since the position at which it was missed.
+ * @typedef {object} Goal
+ * @property {string} id
+ * @property {string} title
+ * @property {boolean} required
+ * @property {boolean} met
+ * @property {string|null} partial
+ * @property {number|null} met_at_position
+ * @property {number|null} met_at_us
+ * @property {boolean} lost
+ * @property {string|null} [late]
+ * @property {number|null} [missed_at_position]
+ * @property {number|null} [missed_at_us]
+ */
 
 /**
- * A question; what is answered and what came true are lines of text, whatever the kind.
+ * All goals of the scenario, sent when one changes. `step` is the current one, or the number of steps at the end.
+ *
+ * `points` are for met goals and right answers, out of `possible_points`. `began` has the
+ * position at which each step of the lesson began on the branch, as far as the run has got.
+ * @typedef {object} Goals
+ * @property {string} branch
+ * @property {Goal[]} goals
+ * @property {number} step
+ * @property {number} points
+ * @property {number} possible_points
+ * @property {number[]} began
+ */
+
+/**
+ * One answer to choose, or one item to put in order.
+ * @typedef {object} Option
+ * @property {string} id
+ * @property {string} says
+ */
+
+/**
+ * The step that decided a question: what happened, and the rule behind it with its numbers.
+ * @typedef {object} Decided
+ * @property {string} branch
+ * @property {number} position
+ * @property {string} headline
+ * @property {Verdict|null} verdict
+ */
+
+/**
+ * A question that holds playback until it is answered or skipped.
+ *
+ * An answer is a line of text: the id of an option; a server or an entry such as S1:4, one of the `candidates`; the
+ * ids of the options in order, with commas; or a number. `came_true` is the right answer in the same form;
+ * for a design, it is stands or falls. With `again`, another design can be tried. A design belongs to a `branch`;
+ * an open question names one while it waits there and the run goes on elsewhere. The run decided at `position` on the
+ * branch `decided_on`.
  * @typedef {object} Question
  * @property {string} id
  * @property {"predict"|"pick"|"order"|"number"|"design"} kind
- * @property {string|null} branch the one that a design belongs to
+ * @property {string|null} branch
  * @property {number} stage
  * @property {string} prompt
- * @property {{id: string, says: string}[]} options to choose from, or to be put in order
+ * @property {Option[]} options
  * @property {"servers"|"entries"|null} picks
- * @property {string[]} candidates what may be picked: S1, or S1:4
+ * @property {string[]} candidates
  * @property {string} unit
  * @property {string} tolerance
  * @property {"open"|"locked"|"right"|"wrong"} state
  * @property {string|null} chosen
  * @property {string|null} came_true
- * @property {boolean} [missed] a class went on before this member answered
- * @property {boolean} [polled] it is the class that answers
  * @property {string|null} feedback
  * @property {number|null} position
- * @property {boolean} again another design may be tried
+ * @property {boolean} again
  * @property {Decided|null} decided
- * @property {string|null} [decided_on] the branch whose run decided it
+ * @property {string|null} [decided_on]
+ * @property {boolean} [missed] the class continued before this member answered
+ * @property {boolean} [polled] the class answers by voting
  */
 
 /**
- * @typedef {object} Welcome
- * @property {string} room
- * @property {"control"|"watch"} role
- * @property {string} engine
- * @property {Lesson|null} lesson
- * @property {string} title
- * @property {string} language the one that its lesson is in
- * @property {Record<string, string>} phrases what is said in steps, in the language of the page, by key
- * @property {Record<string, string>} [sentences] for what happens in events, in the language of the page, by key
- * @property {string} script
- * @property {Record<string, string>} stage_names
- * @property {Branch[]} branches
- * @property {string} branch
- * @property {{playing: boolean, speed: number}} pace
- * @property {{steps: number}} limits
- * @property {number} edition of the rules that the run follows
- * @property {number} newest_edition that of new runs
- * @property {boolean} [is_played] a student's program plays the servers
- * @property {Replay|null} replay
- * @property {string} life of the room: another one begins when the server loads it again
- * @property {Record<string, number>|null} kept up to where what was received in an earlier life holds; null: all of it
+ * The number of viewers.
+ * @typedef {object} Viewers
+ * @property {number} count
  */
 
 /**
- * How far the search for a break is.
+ * Progress of the search for a schedule that breaks a changed rule; `branch` shows what it found.
+ *
+ * `says` is in English; `said` has the key of the same text and its values. `position` is the step that breaks the
+ * property, and `interventions` is the number of interventions it took.
  * @typedef {object} Search
  * @property {"running"|"found"|"not_found"|"cancelled"|"failed"} state
  * @property {string} variant
@@ -108,70 +327,57 @@
  * @property {number} of
  * @property {number} seconds
  * @property {string|null} says
- * @property {import("./state/phrases.js").Said|null} [said]
+ * @property {Said|null} said
  * @property {string|null} property
  * @property {number|null} interventions
- * @property {string|null} branch shows what was found
- * @property {number|null} position of the step that breaks the property
+ * @property {string|null} branch
+ * @property {number|null} position
  */
 
 /**
- * Why a room is read-only; without a reason, it no longer is.
- * @typedef {object} Standing
- * @property {"disk_full"|"journal"|"other_engine"|"differs"|null} reason
- * @property {string} engine
- * @property {string|null} kept_engine
- * @property {number|null} position up to which it could be replayed
- */
-
-/**
- * What a room that was opened from a trace says of it.
- * @typedef {object} Replay
- * @property {boolean} verified
- * @property {string} says
- * @property {number|null} position the first that differs
- * @property {number} steps
- * @property {number} interventions
- * @property {number} answers
- * @property {number} findings
- * @property {string} participant
- * @property {number} created
- */
-
-/**
- * Frames the server sends.
+ * A frame from the server.
  * @typedef {(
  *   ({type: "welcome"} & Welcome) |
- *   {type: "keyframe", branch: string, position: number, time_us: number, state: State} |
- *   {type: "steps", branch: string, steps: Step[], time_us: number, quiet_us?: number|null} |
- *   {type: "branches", branches: Branch[], branch: string, because: string|null} |
- *   {type: "pace", playing: boolean, speed: number, because: null|"question"|"violation"|"limit"|"in_vain", rests?: boolean} |
+ *   ({type: "keyframe"} & Keyframe) |
+ *   ({type: "steps"} & Steps) |
+ *   ({type: "branches"} & Branches) |
+ *   ({type: "pace"} & Pace) |
  *   ({type: "standing"} & Standing) |
- *   {type: "accepted", request: number, branch: string, position: number} |
- *   {type: "refused", request: number, rule: string, says: string, section: string|null} |
- *   {type: "error", request: number|null, code: string, says: string, where: string|null, legal: string|string[]|null, script?: string|null} |
+ *   ({type: "accepted"} & Accepted) |
+ *   ({type: "refused"} & Refused) |
+ *   ({type: "error"} & Error) |
  *   ({type: "why"} & Why) |
- *   {type: "goals", branch: string, goals: Goal[], step: number, points: number, possible_points: number, began?: number[]} |
+ *   ({type: "goals"} & Goals) |
  *   ({type: "question"} & Question) |
- *   {type: "viewers", count: number} |
+ *   ({type: "viewers"} & Viewers) |
  *   ({type: "search"} & Search)
  * )} ServerFrame
  */
 
+/** The types of the frames that the server sends. */
+export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace", "standing", "accepted", "refused", "error", "why", "goals", "question", "viewers", "search"]);
+
 /**
- * Frames the browser sends; `request` is filled in by the socket.
+ * A frame from the browser, before the socket adds `request`.
  * @typedef {(
  *   {type: "intervene", directive: string, branch: string, position: number|null} |
  *   {type: "act", text: string, speed: number, branch: string, position: number|null} |
- *   {type: "play", speed: number} | {type: "pause"} |
- *   {type: "step", count: number} | {type: "next_interesting"} |
- *   {type: "select_branch", branch: string} | {type: "rename_branch", branch: string, name: string} |
- *   {type: "seek", branch: string, position: number} | {type: "resume", branch: string, position: number} |
+ *   {type: "play", speed: number} |
+ *   {type: "pause"} |
+ *   {type: "step", count: number} |
+ *   {type: "next_interesting"} |
+ *   {type: "select_branch", branch: string} |
+ *   {type: "fork", branch: string, position: number} |
+ *   {type: "rename_branch", branch: string, name: string} |
+ *   {type: "seek", branch: string, position: number} |
+ *   {type: "resume", branch: string, position: number} |
  *   {type: "explain", branch: string, position: number, server: string|null} |
  *   {type: "answer", question: string, choice: string|null} |
- *   {type: "find_break", variant: string, seed: number} | {type: "cancel_search"} | {type: "sync"} |
- *   {type: "fork", branch: string, position: number}
+ *   {type: "find_break", variant: string, seed: number} |
+ *   {type: "cancel_search"} |
+ *   {type: "sync"}
  * )} BrowserFrame
  */
 
-export {};
+/** The types of the frames that need a `request` number, which the reply repeats. */
+export const NUMBERED = new Set(["intervene", "act", "step", "next_interesting", "fork", "seek", "explain", "answer", "find_break", "sync"]);

@@ -1,23 +1,69 @@
-// Types of a run: the cluster at a position, and the steps and events that lead from one to the next. Nothing here runs.
+// Generated from app/wire/state.py and app/wire/step.py by `make frame-types`. Do not edit.
+
+/** @typedef {"follower"|"pre_candidate"|"candidate"|"leader"} Role */
+
+/** @typedef {[number, number]} Range */
 
 /**
- * @typedef {"follower"|"pre_candidate"|"candidate"|"leader"} Role
- * @typedef {[number, number]} Range microseconds, lowest and highest
+ * A part of a frame. Unknown fields are rejected, so that tests notice a field that the model lacks.
+ * @typedef {object} Document
  */
 
 /**
- * A client's operation as it stands in a log entry.
+ * The key of a text and the values of its fields, from which a client can translate it.
+ * @typedef {object} Said
+ * @property {string} key
+ * @property {{[key: string]: string|number|Spoken}} values
+ */
+
+/**
+ * A text in English, with its translatable form.
+ * @typedef {object} Spoken
+ * @property {string} says
+ * @property {Said|null} [said]
+ */
+
+/**
+ * The cluster's settings. Times are in microseconds, and probabilities in percent.
+ * @typedef {object} Settings
+ * @property {number} seed
+ * @property {string} timing
+ * @property {[number, number]} election_timeout
+ * @property {number} heartbeat
+ * @property {[number, number]} latency
+ * @property {number} loss
+ * @property {number} duplicate
+ * @property {[number, number]} fsync
+ * @property {boolean} [pre_vote]
+ * @property {boolean} [check_quorum]
+ * @property {boolean} [leader_stickiness]
+ * @property {boolean} noop
+ * @property {number} max_append_entries
+ * @property {number} max_inflight
+ * @property {boolean} [parallel_disk]
+ * @property {number} [snapshot_every]
+ * @property {number} [snapshot_trailing]
+ * @property {number} [snapshot_chunk]
+ * @property {number} [clock_drift_bound]
+ * @property {"auto"|"manual"} network
+ * @property {"auto"|"manual"} timers
+ * @property {string[]} variant
+ */
+
+/**
+ * A client's operation in a log entry. In an imported log, `text` is the original and `op` may be `other`.
  * @typedef {object} Command
- * @property {"put"|"append"|"delete"|"cas"|"get"} op another implementation's log has "other" ones as well, with their text
+ * @property {"put"|"append"|"delete"|"cas"|"get"} op
  * @property {string} key
  * @property {string|null} [value]
  * @property {string|null} [expected]
- * @property {string} [text] how another implementation's log wrote it
- * @property {string} client
- * @property {number} serial
+ * @property {string} [text]
+ * @property {string} [client]
+ * @property {number} [serial]
  */
 
 /**
+ * The voters, the voters of the old configuration during joint consensus, and the learners.
  * @typedef {object} Configuration
  * @property {string[]} voters
  * @property {string[]} outgoing_voters
@@ -25,6 +71,7 @@
  */
 
 /**
+ * One log entry.
  * @typedef {object} Entry
  * @property {number} index
  * @property {number} term
@@ -33,53 +80,107 @@
  */
 
 /**
+ * The last index and term in a snapshot; 0 and 0 without one.
+ * @typedef {object} Snapshot
+ * @property {number} index
+ * @property {number} term
+ */
+
+/**
+ * The entries after the snapshot.
  * @typedef {object} Log
- * @property {{index: number, term: number}} snapshot
+ * @property {Snapshot} snapshot
  * @property {Entry[]} entries
  */
 
 /**
+ * A running timer. `fires_at_us` is null if timers only fire by hand.
  * @typedef {object} Timer
  * @property {"election"|"heartbeat"} kind
  * @property {number} armed_at_us
- * @property {number|null} fires_at_us null when timers only fire by hand
+ * @property {number|null} fires_at_us
  */
 
 /**
- * A write to disk that is not durable yet.
+ * A write that is not durable yet.
  * @typedef {object} DiskWrite
  * @property {number} id
  * @property {number} started_at_us
- * @property {number|null} done_at_us null while the disk takes no writes
+ * @property {number|null} done_at_us
  * @property {number} term
  * @property {string|null} voted_for
  * @property {number} last_index
  */
 
 /**
- * @typedef {object} Progress what a leader believes of one follower
+ * A leader's record of one follower (Figure 2: nextIndex, matchIndex).
+ * @typedef {object} Progress
  * @property {number} next_index
  * @property {number} match_index
  * @property {"probe"|"replicate"|"snapshot"} mode
  * @property {number|null} heard_at_us
  * @property {number} inflight
- * @property {{index: number, offset: number, total: number}|null} snapshot one that is being sent, pair by pair
+ * @property {SnapshotTransfer|null} snapshot
  */
 
 /**
- * @typedef {object} WaitingRead a read that waits for its index, for a round of heartbeats, or to be applied so far
+ * A snapshot that is being sent to a follower. `offset` is the number of pairs sent before the current chunk.
+ * @typedef {object} SnapshotTransfer
+ * @property {number} index
+ * @property {number} offset
+ * @property {number} total
+ */
+
+/**
+ * A snapshot that is arriving in chunks: its sender, its index and term, and the pairs received so far.
+ * @typedef {object} Receiving
+ * @property {string} from
+ * @property {number} index
+ * @property {number} term
+ * @property {number} offset
+ */
+
+/**
+ * A leadership transfer in progress. `ordered`: TimeoutNow was sent.
+ * @typedef {object} Transfer
+ * @property {string} target
+ * @property {number|null} deadline_us
+ * @property {boolean} ordered
+ */
+
+/**
+ * A read that is waiting for its index, for a round of heartbeats, or for a follower to apply that index.
+ * @typedef {object} WaitingRead
  * @property {string} client
  * @property {number|null} index
  * @property {number|null} round
- * @property {string|null} follower who asked on behalf of its client
+ * @property {string|null} follower
  */
 
 /**
+ * The votes that a candidate counted, or those that elected a leader.
+ * @typedef {object} Votes
+ * @property {string[]} granted
+ * @property {string[]} refused
+ */
+
+/**
+ * A message that waits until a write is durable. `accepted` is the result of a reply, and null for a request.
+ * @typedef {object} WaitingReply
+ * @property {string} type
+ * @property {string} to
+ * @property {number} term
+ * @property {number} write
+ * @property {boolean|null} accepted
+ */
+
+/**
+ * One server: the state of Figure 2, and its disk, clock and process.
  * @typedef {object} Server
  * @property {boolean} up
  * @property {boolean} paused
  * @property {boolean} wiped
- * @property {Role} role
+ * @property {"follower"|"pre_candidate"|"candidate"|"leader"} role
  * @property {number} term
  * @property {string|null} voted_for
  * @property {string|null} leader_id
@@ -90,156 +191,139 @@
  * @property {number} commit_index
  * @property {number} last_applied
  * @property {Configuration} configuration
- * @property {Record<string, string>} kv
- * @property {Record<string, Progress>} progress
- * @property {{granted: string[], refused: string[]}} votes
+ * @property {{[key: string]: string}} kv
+ * @property {{[key: string]: Progress}} progress
+ * @property {Votes} votes
  * @property {Timer|null} timer
  * @property {number} clock_rate_percent
  * @property {"works"|"hangs"|"full"} [disk]
- * @property {Range|null} fsync_us null means the cluster's setting
+ * @property {[number, number]|null} fsync_us
  * @property {DiskWrite[]} writes
- * @property {{type: string, to: string, term: number, write: number, accepted: boolean|null}[]} waiting replies held until a write is durable
- * @property {{from: string, index: number, term: number, offset: number}|null} receiving a snapshot that arrives in chunks
+ * @property {WaitingReply[]} waiting
+ * @property {Receiving|null} receiving
  * @property {number|null} leader_heard_at_us
  * @property {number|null} lease_until_us
- * @property {{target: string, deadline_us: number|null, ordered: boolean}|null} transfer
+ * @property {Transfer|null} transfer
  * @property {WaitingRead[]} reads
  */
 
 /**
- * @typedef {object} Link one direction between two servers; null means the cluster's setting
+ * One direction between two servers. Null means the cluster's setting.
+ * @typedef {object} Link
  * @property {string} from
  * @property {string} to
  * @property {boolean} up
- * @property {Range|null} latency
+ * @property {[number, number]|null} latency
  * @property {number|null} loss
  * @property {number|null} duplicate
  */
 
 /**
+ * The identity of a message.
+ * @typedef {object} MessageRef
+ * @property {number} id
+ * @property {string} type
+ * @property {string} from
+ * @property {string} to
+ * @property {number} term
+ */
+
+/**
+ * A message in flight, with the fields of its type in the paper's names; `deliver_at_us` is null while held.
  * @typedef {object} Message
  * @property {number} id
  * @property {string} type
  * @property {string} from
  * @property {string} to
- * @property {number} sent_at_us
- * @property {number|null} deliver_at_us null while the network is moved by hand
- * @property {number} sent_at_position
  * @property {number} term
- * @property {Entry[]} [entries]
- * @property {boolean} [success]
+ * @property {number} sent_at_us
+ * @property {number|null} deliver_at_us
+ * @property {number} sent_at_position
+ * @property {number} [last_log_index]
+ * @property {number} [last_log_term]
+ * @property {boolean} [disrupts]
  * @property {boolean} [vote_granted]
  * @property {number} [prev_log_index]
  * @property {number} [prev_log_term]
+ * @property {Entry[]} [entries]
  * @property {number} [leader_commit]
- * @property {number} [last_log_index]
- * @property {number} [last_log_term]
+ * @property {number} [round]
+ * @property {boolean} [success]
  * @property {number} [match_index]
+ * @property {number} [conflict_term]
+ * @property {number} [conflict_index]
  * @property {number} [last_included_index]
+ * @property {number} [last_included_term]
  * @property {number} [offset]
+ * @property {string[][]} [pairs]
+ * @property {Configuration} [configuration]
  * @property {boolean} [done]
+ * @property {number} [next_offset]
  * @property {boolean} [installed]
+ * @property {string} [client_id]
+ * @property {number} [serial_number]
  * @property {number} [read_index]
  */
 
 /**
+ * One operation of a client, with its outcome if it has ended.
  * @typedef {object} Operation
  * @property {number} serial
- * @property {"put"|"append"|"delete"|"cas"|"get"} op another implementation's log has "other" ones as well, with their text
+ * @property {"put"|"append"|"delete"|"cas"|"get"} op
  * @property {string} key
  * @property {string|null} value
  * @property {string|null} expected
- * @property {null|"log"|"local"|"index"|"lease"} read
+ * @property {"log"|"local"|"index"|"lease"|null} read
  * @property {string|null} to
  * @property {number} invoked_at_us
  * @property {number|null} completed_at_us
  * @property {"ok"|"refused"|"pending"|"timeout"} outcome
  * @property {string|boolean|null} result
  * @property {number|null} index
- * @property {string|null} server who it asks, or who answered
+ * @property {string|null} server
  * @property {number} redirects
  * @property {number} retries
  */
 
 /**
+ * A client and its last operations, newest first.
  * @typedef {object} Client
  * @property {"ok"|"refused"|"pending"|"timeout"|"none"} last
- * @property {string|null} value
+ * @property {string|boolean|null} value
  * @property {Operation|null} operation
  * @property {string|null} leader
- * @property {Operation[]} recent finished operations, newest first
+ * @property {Operation[]} recent
  */
 
 /**
+ * A violated property of Raft. `said` has the key of the text in `says`, and its values.
  * @typedef {object} Violation
  * @property {string} property
  * @property {number} position
  * @property {number} time_us
  * @property {string[]} servers
  * @property {string} says
- * @property {Said} [said] the same as the key of its text and the values
- */
-
-/**
- * @typedef {object} Settings
- * @property {number} seed
- * @property {string} timing
- * @property {Range} election_timeout
- * @property {number} heartbeat
- * @property {Range} latency
- * @property {number} loss
- * @property {number} duplicate
- * @property {Range} fsync
- * @property {boolean} [pre_vote] absent where the engine does not have it
- * @property {boolean} [check_quorum]
- * @property {boolean} [leader_stickiness]
- * @property {boolean} noop
- * @property {number} max_append_entries
- * @property {number} max_inflight
- * @property {"auto"|"manual"} network
- * @property {"auto"|"manual"} timers
- * @property {string[]} variant
+ * @property {Said|null} [said]
  */
 
 /**
  * The whole cluster at one position.
  * @typedef {object} State
- * @property {string} format
- * @property {number} version
+ * @property {"orbital-raft-state"} format
+ * @property {1} version
  * @property {number} position
  * @property {number} time_us
  * @property {Settings} settings
- * @property {Record<string, Server>} servers
+ * @property {{[key: string]: Server}} servers
  * @property {Link[]} links
  * @property {Message[]} messages
- * @property {Record<string, Client>} clients
+ * @property {{[key: string]: Client}} clients
  * @property {Violation[]} violations
  * @property {"yes"|"no"|"unknown"} linearizable
  */
 
 /**
- * @typedef {{snapshot: {index: number, term: number}, base: number, from: number, entries: Entry[]}} LogChange
- * @typedef {Partial<Omit<Server, "log">> & {log?: Log|LogChange}} ServerChange
- */
-
-/**
- * What changed between a position and the one before it. An absent key did not change.
- * @typedef {object} Delta
- * @property {number} [time_us]
- * @property {Partial<Settings>} [settings]
- * @property {Record<string, ServerChange>} [servers]
- * @property {Link[]} [links]
- * @property {{add?: Message[], remove?: number[]}} [messages]
- * @property {Record<string, Client>} [clients]
- * @property {Violation[]} [violations]
- * @property {"yes"|"no"|"unknown"} [linearizable]
- */
-
-/** @typedef {import("./state/phrases.js").Said} Said */
-
-/** @typedef {{id: number, type: string, from: string, to: string, term: number}} MessageRef */
-
-/**
+ * The cause of a step. `position` is the step that sent the message, armed the timer or issued the write.
  * @typedef {object} Cause
  * @property {"message"|"timer"|"write"|"client"|"intervention"|"start"} kind
  * @property {string|null} server
@@ -251,39 +335,27 @@
  */
 
 /**
+ * An event, named in the past tense. Its other fields depend on the kind.
  * @typedef {(
  *   {kind: "ElectionStarted", server: string, term: number} |
  *   {kind: "TermChanged", server: string, old: number, new: number} |
- *   {kind: "RoleChanged", server: string, old: Role, new: Role, term: number} |
+ *   {kind: "RoleChanged", server: string, old: "follower"|"pre_candidate"|"candidate"|"leader", new: "follower"|"pre_candidate"|"candidate"|"leader", term: number} |
  *   {kind: "BecameLeader", server: string, term: number, votes: string[]} |
  *   {kind: "SteppedDown", server: string, term: number, reason: string, said?: Said} |
  *   {kind: "VoteGranted", server: string, candidate: string, term: number} |
- *   {kind: "VoteRefused", server: string, candidate: string, term: number, says?: string} |
+ *   {kind: "VoteRefused", server: string, candidate: string, term: number} |
  *   {kind: "VoteCounted", server: string, voter: string, term: number, granted: boolean, votes: number, needed: number} |
  *   {kind: "EntriesAppended", server: string, first_index: number, last_index: number, term: number} |
- *   {kind: "EntriesRejected", server: string, leader: string, prev_log_index: number, prev_log_term: number, says?: string} |
+ *   {kind: "EntriesRejected", server: string, leader: string, prev_log_index: number, prev_log_term: number} |
  *   {kind: "EntriesTruncated", server: string, first_index: number, last_index: number} |
  *   {kind: "MatchAdvanced", server: string, follower: string, match_index: number} |
  *   {kind: "CommitAdvanced", server: string, old: number, new: number} |
- *   {kind: "EntriesApplied", server: string, first_index: number, last_index: number} |
- *   {kind: "WriteStarted", server: string, write: number} |
- *   {kind: "WriteCompleted", server: string, write: number, durable_index: number} |
- *   {kind: "MessageSent"|"MessageDelivered"|"MessageWaiting", message: MessageRef} |
- *   {kind: "MessageDropped", message: MessageRef, reason: "loss"|"cut"|"down"|"dropped"} |
- *   {kind: "MessageDuplicated", message: MessageRef, copy: number} |
- *   {kind: "MessageDelayed", message: MessageRef, by_us: number} |
- *   {kind: "ClientInvoked", client: string, serial?: number, words?: string, operation?: Operation} |
- *   {kind: "ClientRedirected", client: string, server: string, leader: string|null} |
- *   {kind: "ClientRetried", client: string, server: string|null} |
- *   {kind: "ClientCompleted", client: string, outcome: "ok"|"refused"|"timeout", result: string|boolean|null} |
- *   {kind: "ServerCrashed", server: string, lost_entries: number} |
- *   {kind: "ServerRestarted"|"ServerPaused"|"ServerResumed"|"DiskWiped"|"DiskChanged", server: string} |
- *   {kind: "DiskStopped", server: string, how: "hang"|"full"} |
- *   {kind: "LinkCut"|"LinkHealed"|"LinkChanged", from: string, to: string} |
+ *   {kind: "EntriesApplied", server: string, first_index: number, last_index: number, repeated?: number[]} |
  *   {kind: "PreVoteStarted", server: string, term: number} |
  *   {kind: "PreVoteAnswered", server: string, candidate: string, term: number, granted: boolean} |
  *   {kind: "CandidateIgnored", server: string, candidate: string, term: number} |
- *   {kind: "ConfigurationAppended"|"ConfigurationRestored", server: string, index: number} & Configuration |
+ *   {kind: "ConfigurationAppended", server: string, index: number, voters: string[], outgoing_voters: string[], learners: string[]} |
+ *   {kind: "ConfigurationRestored", server: string, index: number, voters: string[], outgoing_voters: string[], learners: string[]} |
  *   {kind: "SnapshotTaken", server: string, index: number, term: number} |
  *   {kind: "SnapshotStarted", server: string, follower: string, index: number} |
  *   {kind: "SnapshotChunkStored", server: string, leader: string, index: number, offset: number} |
@@ -293,12 +365,97 @@
  *   {kind: "ReadRegistered", server: string, client: string, serial: number, index: number, round: number} |
  *   {kind: "ReadServed", server: string, client: string, serial: number, index: number, how: "index"|"lease"|"follower"|"local"} |
  *   {kind: "ServerAdded", server: string} |
+ *   {kind: "WriteStarted", server: string, write: number} |
+ *   {kind: "WriteCompleted", server: string, write: number, durable_index: number} |
+ *   {kind: "MessageSent", message: MessageRef} |
+ *   {kind: "MessageDelivered", message: MessageRef} |
+ *   {kind: "MessageWaiting", message: MessageRef} |
+ *   {kind: "MessageDropped", message: MessageRef, reason: "loss"|"cut"|"down"|"dropped"} |
+ *   {kind: "MessageDuplicated", message: MessageRef, copy: number} |
+ *   {kind: "MessageDelayed", message: MessageRef, by_us: number} |
+ *   {kind: "ClientInvoked", client: string, serial: number, words: string} |
+ *   {kind: "ClientRedirected", client: string, server: string, leader: string|null} |
+ *   {kind: "ClientRetried", client: string, server: string|null} |
+ *   {kind: "ClientCompleted", client: string, outcome: "ok"|"refused"|"timeout", result: string|boolean|null, server?: string|null} |
+ *   {kind: "ServerCrashed", server: string, lost_entries: number} |
+ *   {kind: "ServerRestarted", server: string} |
+ *   {kind: "ServerPaused", server: string} |
+ *   {kind: "ServerResumed", server: string} |
+ *   {kind: "DiskWiped", server: string} |
+ *   {kind: "LinkCut", from: string, to: string} |
+ *   {kind: "LinkHealed", from: string, to: string} |
+ *   {kind: "LinkChanged", from: string, to: string} |
+ *   {kind: "DiskChanged", server: string} |
+ *   {kind: "DiskStopped", server: string, how: "hang"|"full"} |
  *   {kind: "ClockChanged", server: string, percent: number} |
- *   {kind: "SettingChanged", key: string, value: unknown}
+ *   {kind: "SettingChanged", key: string, value: string}
  * )} Event
  */
 
 /**
+ * A change to a log: keep the entries after index `base` and before index `from`, then append these.
+ * @typedef {object} LogChange
+ * @property {Snapshot} snapshot
+ * @property {number} base
+ * @property {number} from
+ * @property {Entry[]} entries
+ */
+
+/**
+ * The changed fields of a server. A new server comes with all fields.
+ * @typedef {object} ServerChange
+ * @property {boolean} [up]
+ * @property {boolean} [paused]
+ * @property {boolean} [wiped]
+ * @property {"follower"|"pre_candidate"|"candidate"|"leader"} [role]
+ * @property {number} [term]
+ * @property {string|null} [voted_for]
+ * @property {string|null} [leader_id]
+ * @property {Log|LogChange} [log]
+ * @property {number} [durable_index]
+ * @property {number} [durable_term]
+ * @property {string|null} [durable_voted_for]
+ * @property {number} [commit_index]
+ * @property {number} [last_applied]
+ * @property {Configuration} [configuration]
+ * @property {{[key: string]: string}} [kv]
+ * @property {{[key: string]: Progress}} [progress]
+ * @property {Votes} [votes]
+ * @property {Timer|null} [timer]
+ * @property {number} [clock_rate_percent]
+ * @property {"works"|"hangs"|"full"} [disk]
+ * @property {[number, number]|null} [fsync_us]
+ * @property {DiskWrite[]} [writes]
+ * @property {WaitingReply[]} [waiting]
+ * @property {Receiving|null} [receiving]
+ * @property {number|null} [leader_heard_at_us]
+ * @property {number|null} [lease_until_us]
+ * @property {Transfer|null} [transfer]
+ * @property {WaitingRead[]} [reads]
+ */
+
+/**
+ * The messages that are new or rescheduled, and the IDs of those no longer in flight.
+ * @typedef {object} MessageChange
+ * @property {Message[]} [add]
+ * @property {number[]} [remove]
+ */
+
+/**
+ * The changes since the previous position. Unchanged keys are omitted.
+ * @typedef {object} Delta
+ * @property {number} [time_us]
+ * @property {{[key: string]: number|boolean|string|number[]|string[]|null}} [settings]
+ * @property {{[key: string]: ServerChange}} [servers]
+ * @property {Link[]} [links]
+ * @property {MessageChange} [messages]
+ * @property {{[key: string]: Client}} [clients]
+ * @property {Violation[]} [violations]
+ * @property {"yes"|"no"|"unknown"} [linearizable]
+ */
+
+/**
+ * One step.
  * @typedef {object} Step
  * @property {number} position
  * @property {number} time_us

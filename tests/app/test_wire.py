@@ -3,16 +3,22 @@
 from __future__ import annotations
 
 import json
-import re
+from pathlib import Path
 from typing import Any
 
 import pytest
 
-from app.data import data_folder
 from app.errors import RequestError
 from app.wire.browser import BROWSER_FRAMES, Intervene, Play, read_frame
+from app.wire.events import EVENT_MODELS
 from app.wire.schema import frame_type
-from app.wire.server import SERVER_FRAMES, Accepted, Error
+from app.wire.server import Accepted, Error
+from app.wire.state import State
+from app.wire.step import Step
+from raft_core.script import parse, run
+from raft_core.trace.delta import DeltaWriter
+from raft_core.trace.document import state_document
+from raft_core.trace.events import step_document
 
 LIMIT = 4_096
 
@@ -49,16 +55,21 @@ def test_every_type_of_frame_is_among_the_examples() -> None:
     assert {frame["type"] for frame in LEGAL} == {frame_type(frame) for frame in BROWSER_FRAMES}
 
 
-def test_the_browser_knows_every_frame_and_numbers_those_that_are_answered() -> None:
-    source = (data_folder("static") / "js" / "room" / "socket.js").read_text(encoding="utf-8")
-
-    def listed(name: str) -> set[str]:
-        found = re.search(rf"const {name} = new Set\(\[(.*?)\]\)", source, re.DOTALL)
-        assert found is not None
-        return set(re.findall(r'"(\w+)"', found[1]))
-
-    assert listed("KNOWN") == {frame_type(frame) for frame in SERVER_FRAMES}
-    assert listed("NUMBERED") == {frame_type(frame) for frame in BROWSER_FRAMES if "request" in frame.model_fields}
+@pytest.mark.slow
+def test_models_accept_every_step_and_state_of_the_scenarios() -> None:
+    seen = set()
+    for path in sorted((Path(__file__).parents[1] / "scenarios").rglob("*.raft")):
+        outcome = run(parse(path.read_text(encoding="utf-8")))
+        timeline, branch = outcome.session.timeline, outcome.branch
+        writer = DeltaWriter(timeline.start)
+        for position in range(1, min(branch.last_position, 300) + 1):
+            document = step_document(timeline.step(branch, position))
+            Step.model_validate({**document, "delta": writer.delta(timeline.world(branch, position), [], None)})
+            for event in document["events"]:
+                EVENT_MODELS[event["kind"]].model_validate(event)
+                seen.add(event["kind"])
+        State.model_validate(state_document(writer.world, [], "yes"))
+    assert len(seen) > 0.75 * len(EVENT_MODELS)
 
 
 @pytest.mark.parametrize(

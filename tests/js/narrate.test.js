@@ -36,7 +36,7 @@ const TOLD = [
   ],
   [
     "a refusal",
-    [{ kind: "VoteRefused", server: "S3", candidate: "S5", term: 5, says: "S5's last entry is term 2, S3's is term 3." }],
+    [{ kind: "VoteRefused", server: "S3", candidate: "S5", term: 5, ...{ says: "S5's last entry is term 2, S3's is term 3." } }],
     {},
     ["S3 refused to vote for S5 in term 5. S5's last entry is term 2, S3's is term 3."],
   ],

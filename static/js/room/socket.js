@@ -3,6 +3,8 @@
 /** @import { BrowserFrame, ServerFrame } from "../frames.js" */
 /** @import { Connection } from "../view_types.js" */
 
+import { KNOWN, NUMBERED } from "../frames.js";
+
 const PROTOCOL = "orbital-raft.v1";
 const RETRY_S = [1, 2, 4, 8, 15];
 /** Close codes after which a new try is pointless: the room is gone or the key is wrong. */
@@ -13,25 +15,7 @@ const RESTARTS = 1012;
 const SPREAD_MS = 1000;
 /** While the server restarts, the pauses between two tries do not grow beyond this one. */
 const RESTARTING_AT_MOST = 2;
-/** Frames that the server answers by their number. */
-const NUMBERED = new Set(["intervene", "act", "step", "next_interesting", "seek", "explain", "answer", "find_break", "fork", "sync"]);
 const ASKED_AT_MOST = 200;
-const KNOWN = new Set([
-  "welcome",
-  "keyframe",
-  "steps",
-  "branches",
-  "pace",
-  "standing",
-  "accepted",
-  "refused",
-  "error",
-  "why",
-  "goals",
-  "question",
-  "viewers",
-  "search",
-]);
 
 /**
  * @typedef {object} Listeners

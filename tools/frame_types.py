@@ -1,0 +1,201 @@
+"""The generator of the browser's frame types, as JSDoc, from the models in `app/wire`.
+
+`make frame-types` rewrites the files. With `--check`, it fails if they are out of date.
+"""
+
+from __future__ import annotations
+
+import argparse
+import inspect
+import sys
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from json import dumps
+from pathlib import Path
+from posixpath import dirname, relpath
+from types import ModuleType, NoneType, UnionType
+from typing import Annotated, Any, Final, Literal, Union, get_args, get_origin, get_type_hints, is_typeddict
+
+from pydantic import BaseModel
+
+from app.wire import browser, server, state, step
+from app.wire.events import EVENT_MODELS
+from app.wire.fields import Shape
+from app.wire.schema import frame_type
+from tools.environment import ROOT
+
+FOLDER: Final = ROOT / "static" / "js"
+SOURCES: Final[Mapping[str, Sequence[ModuleType]]] = {
+    "state_types.js": (state, step),
+    "frames.js": (server,),
+}
+"""The modules whose models each generated file contains."""
+ALIASES: Final[Mapping[str, Mapping[str, Any]]] = {
+    "state_types.js": {"Role": state.Role, "Range": tuple[int, int]},
+}
+RENAMED: Final[Mapping[type, str]] = {state.Read: "WaitingRead"}
+BROWSER_FIELDS: Final[Mapping[type, Sequence[str]]] = {
+    server.Why: ("{boolean} [bare] the verdicts are omitted, as for most events of a long recording",),
+    server.Question: (
+        "{boolean} [missed] the class continued before this member answered",
+        "{boolean} [polled] the class answers by voting",
+    ),
+}
+"""Properties that the browser adds to a frame after it has received it."""
+NOT_RELIED_ON: Final[Mapping[type, Sequence[str]]] = {
+    state.Server: ("disk",),
+    step.Delta: ("time_us",),
+    server.Why: ("played",),
+    server.Goal: ("late", "missed_at_position", "missed_at_us"),
+    server.Question: ("decided_on",),
+    EVENT_MODELS["EntriesApplied"]: ("repeated",),
+    EVENT_MODELS["ClientCompleted"]: ("server",),
+}
+"""Keys that the server always sends, but that are optional in the browser, whose code works without them."""
+PRIMITIVES: Final[Mapping[object, str]] = {
+    str: "string",
+    int: "number",
+    float: "number",
+    bool: "boolean",
+    NoneType: "null",
+    Any: "unknown",
+}
+
+
+class TypeFile:
+    """One generated file."""
+
+    def __init__(self, path: str) -> None:
+        self.path = path
+        self._imports: dict[str, set[str]] = {}
+        self._blocks = [
+            f"/** @typedef {{{self.translate(each)}}} {name} */" for name, each in ALIASES.get(path, {}).items()
+        ]
+        for module in SOURCES[path]:
+            for model in _models(module):
+                self._add_model(model)
+
+    def add_union(self, name: str, description: str, members: Iterable[str]) -> None:
+        union = " |\n *   ".join(members)
+        self._blocks.append(f"/**\n * {description}\n * @typedef {{(\n *   {union}\n * )}} {name}\n */")
+
+    def add_frames(self, name: str, description: str, frames: Sequence[type]) -> None:
+        """Add the union of received frames, and `KNOWN`, the set of their types."""
+        self.add_union(name, description, (f'({{type: "{frame_type(f)}"}} & {self.translate(f)})' for f in frames))
+        self.add_set("KNOWN", "The types of the frames that the server sends.", frames)
+
+    def add_set(self, name: str, description: str, frames: Iterable[type]) -> None:
+        members = dumps([*map(frame_type, frames)])
+        self._blocks.append(f"/** {description} */\nexport const {name} = new Set({members});")
+
+    def inline(self, model: type, *omitted: str) -> str:
+        """Return a model as an object type on one line."""
+        fields = [
+            f"{key}{'?' * optional}: {self.translate(t)}" for key, t, optional in _fields(model) if key not in omitted
+        ]
+        return f"{{{', '.join(fields)}}}"
+
+    def translate(self, annotation: object) -> str:
+        """Translate a Python annotation. Raise KeyError for one that has no translation."""
+        origin, arguments = get_origin(annotation), get_args(annotation)
+        if origin is Annotated:
+            return self.translate(next((each.type for each in arguments if isinstance(each, Shape)), arguments[0]))
+        if origin is Literal:
+            return "|".join(map(dumps, arguments))
+        if origin in (Union, UnionType):
+            return "|".join(dict.fromkeys(map(self.translate, arguments)))
+        if origin is list:
+            item = self.translate(arguments[0])
+            return f"({item})[]" if "|" in item else f"{item}[]"
+        if origin is tuple:
+            return f"[{', '.join(map(self.translate, arguments))}]"
+        if origin is dict:
+            record = f"Record<{self.translate(arguments[0])}, {self.translate(arguments[1])}>"
+            if get_origin(arguments[0]) is Literal:
+                return f"Partial<{record}>"
+            # Unlike Record, an index signature may be recursive.
+            return f"{{[key: string]: {self.translate(arguments[1])}}}"
+        if isinstance(annotation, type) and annotation not in PRIMITIVES:
+            return self._reference(annotation)
+        return PRIMITIVES[annotation]
+
+    def text(self) -> str:
+        sources = " and ".join(f"{module.__name__.replace('.', '/')}.py" for module in SOURCES[self.path])
+        header = f"// Generated from {sources} by `make frame-types`. Do not edit."
+        imports = [
+            f'/** @import {{ {", ".join(sorted(names))} }} from "{path}" */' for path, names in self._imports.items()
+        ]
+        footer = [] if "export" in self._blocks[-1] else ["export {};"]
+        return "\n\n".join([header, *imports, *self._blocks, *footer]) + "\n"
+
+    def _reference(self, model: type[Any]) -> str:
+        name: str = RENAMED.get(model, model.__name__)
+        home = {module.__name__: path for path, modules in SOURCES.items() for module in modules}[model.__module__]
+        if home != self.path:
+            relative = relpath(home, dirname(self.path) or ".").replace("\\", "/")
+            self._imports.setdefault(relative if relative.startswith("../") else f"./{relative}", set()).add(name)
+        return name
+
+    def _add_model(self, model: type[Any]) -> None:
+        name, description = self._reference(model), inspect.cleandoc(model.__doc__ or "")
+        if model is step.Event:
+            self.add_union(name, description, map(self.inline, EVENT_MODELS.values()))
+            return
+        # A frame's `type` is added in the union, so that views can use the content alone.
+        omitted = "type" if issubclass(model, server.ServerFrame) else None
+        properties = [
+            f"{{{self.translate(annotation)}}} {f'[{key}]' if optional else key}"
+            for key, annotation, optional in _fields(model)
+            if key != omitted
+        ]
+        lines = [*description.splitlines(), f"@typedef {{object}} {name}"]
+        lines += [f"@property {each}" for each in (*properties, *BROWSER_FIELDS.get(model, ()))]
+        self._blocks.append("\n".join(["/**", *(f" * {line}".rstrip() for line in lines), " */"]))
+
+
+def _models(module: ModuleType) -> Iterator[type]:
+    """Yield the models that a module defines for the server to send."""
+    for value in vars(module).values():
+        if not isinstance(value, type) or value.__module__ != module.__name__ or value is server.ServerFrame:
+            continue
+        if is_typeddict(value) or (issubclass(value, BaseModel) and not issubclass(value, browser.BrowserFrame)):
+            yield value
+
+
+def _fields(model: type[Any]) -> Iterator[tuple[str, Any, bool]]:
+    """Yield each key of a model with its annotation and whether it may be absent."""
+    if is_typeddict(model):
+        for key, annotation in get_type_hints(model, include_extras=True).items():
+            yield key, annotation, key in model.__optional_keys__
+        return
+    model.model_rebuild()
+    for name, field in model.model_fields.items():
+        key = field.alias or name
+        optional = field.default_factory is NoneType or key in NOT_RELIED_ON.get(model, ())
+        yield key, field.rebuild_annotation(), optional
+
+
+def generate() -> dict[Path, str]:
+    """Return the content of every generated file."""
+    files = {path: TypeFile(path) for path in SOURCES}
+    room = files["frames.js"]
+    room.add_frames("ServerFrame", "A frame from the server.", server.SERVER_FRAMES)
+    sent = [room.inline(frame, "request") for frame in browser.BROWSER_FRAMES]
+    room.add_union("BrowserFrame", "A frame from the browser, before the socket adds `request`.", sent)
+    numbered = [frame for frame in browser.BROWSER_FRAMES if "request" in frame.model_fields]
+    room.add_set("NUMBERED", "The types of the frames that need a `request` number, which the reply repeats.", numbered)
+    return {FOLDER / path: file.text() for path, file in files.items()}
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(prog="make frame-types", description=__doc__)
+    parser.add_argument("--check", action="store_true", help="write nothing, and fail if a file is out of date")
+    check = parser.parse_args().check
+    outdated = {path: text for path, text in generate().items() if path.read_text(encoding="utf-8") != text}
+    if check and outdated:
+        sys.exit(f"out of date: {', '.join(str(path.relative_to(ROOT)) for path in outdated)}; run `make frame-types`")
+    for path, text in outdated.items():
+        path.write_text(text, encoding="utf-8", newline="\n")
+
+
+if __name__ == "__main__":
+    main()

@@ -39,7 +39,7 @@ LANGUAGES: Final = {
     "java": Toolchain(
         "javac -d build *.java",
         "java -Xshare:auto -XX:TieredStopAtLevel=1 -XX:-UsePerfData -cp build Main",
-        "default-jdk-headless",
+        "openjdk-17-jdk-headless",
     ),
     "python": Toolchain("true", "python3 my_raft.py", ""),
     "rust": Toolchain("cargo build --release --offline", "target/release/my-raft", "cargo"),

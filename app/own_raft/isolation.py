@@ -8,7 +8,6 @@ a user. A command that cannot be locked in is not started.
 import ctypes
 import os
 import platform
-import resource
 import signal
 import sys
 
@@ -84,6 +83,9 @@ def become(user: int) -> None:
 
 def main(arguments: list[str]) -> None:
     """Become the program."""
+    # Imported here, because `grade-package` loads this module on Windows too.
+    import resource
+
     mode, user, folder, *command = arguments
     os.chdir(folder)
     os.umask(0o022)

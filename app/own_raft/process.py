@@ -2,22 +2,24 @@
 
 from __future__ import annotations
 
-import fcntl
 import os
 import select
 import signal
 import subprocess
-import termios
+import sys
 import time
 from dataclasses import dataclass
+from functools import partial
+from inspect import signature
 from pathlib import Path
-from typing import Final
+from typing import Any, Final
 
 from raft_core.outside.moment import Silence, Trouble
 
 MOST_BYTES: Final = 4 * 1024 * 1024
 MOST_REMARKS: Final = 4_096
 """How much is kept of what a program prints to stderr for one input: the end."""
+NEEDS_WSL: Final = "running your own Raft needs Linux or macOS; on Windows, use WSL"
 CHUNK: Final = 65_536
 TICK_S: Final = 0.5
 IDLE_S: Final = 0.02
@@ -40,10 +42,12 @@ class Ward:
     """
 
     def __init__(self) -> None:
+        if sys.platform == "win32":
+            raise OSError(NEEDS_WSL)
         self._leader = subprocess.Popen(
             ["/bin/sh", "-c", "read -r _; kill -KILL 0"],
             stdin=subprocess.PIPE,
-            process_group=0,
+            **_in_group(0),
         )
 
     @property
@@ -68,7 +72,7 @@ class Process:
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
             stderr=subprocess.PIPE,
-            process_group=ward.group,
+            **_in_group(ward.group),
         )
         self._patience = patience
         pipes = (self._process.stdin, self._process.stdout, self._process.stderr)
@@ -197,6 +201,10 @@ class _Wait:
 
     def _is_waiting(self) -> bool:
         """Whether it has read all of the line, and one of its threads reads on."""
+        # Imported here, because the server loads this module on Windows too.
+        import fcntl
+        import termios
+
         unread = int.from_bytes(fcntl.ioctl(self._pipe, termios.FIONREAD, b"\0\0\0\0"), "little")
         if unread:
             return False
@@ -205,6 +213,14 @@ class _Wait:
         except OSError:
             return False
         return any("pipe_read" in where for where in threads)
+
+
+def _in_group(group: int) -> dict[str, Any]:
+    """Return the arguments that make `Popen` start a process in a group, or in a new one if `group` is 0."""
+    if "process_group" in signature(subprocess.Popen).parameters:
+        return {"process_group": group}
+    # Autograders run on Python 3.10, which lacks that argument.
+    return {"preexec_fn": partial(os.setpgid, 0, group)}
 
 
 def processor_s(process: int) -> float:

@@ -84,11 +84,10 @@ def of_3_11(source: bytes) -> set[str]:
     ids=["lesson", "program"],
 )
 def test_python_3_10_is_enough(content: Callable[[], bytes]) -> None:
-    # What the core has beside this, such as reading other formats, no autograder imports.
     with zipfile.ZipFile(io.BytesIO(content())) as archive:
         modules = [name for name in archive.namelist() if name.endswith(".py")]
         needed = {name for name in modules if of_3_11(archive.read(name))}
-    assert needed <= {"raft_core/observe/values.py"}
+    assert needed == set()
 
 
 def test_every_lesson_survives_being_written_as_json() -> None:

@@ -1,4 +1,4 @@
-// From the class as the server tells it to what the dashboard shows. Pure.
+// Computes the dashboard's view model from the class document. Pure functions.
 
 /** @import { Cell, ClassDocument, ClassLesson, Given, Head, Look, Row, Split } from "./frames.js" */
 /** @import { Dash, GoalMark, Poll, Student, Verdict } from "./view_types.js" */
@@ -72,12 +72,12 @@ function pollOf(split, lesson, { closing }) {
 /**
  * @param {ClassDocument} known
  * @param {"open"|"lost"} line
- * @param {string} origin of the page, for the link
+ * @param {string} origin the base URL for the join link
  * @returns {Dash}
  */
 export function dashOf({ head, lesson, me, rows, splits, view }, line, origin) {
   const all = rows ?? [];
-  // who follows is where the presenter is
+  // Any following student is at the presenter's step.
   const follower = all.find(({ where }) => where === "following");
   const reading = Math.max(0, lesson.notes.findIndex(({ step }) => step === view?.step));
   const name = new Intl.Collator(undefined, { numeric: true });

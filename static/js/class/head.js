@@ -1,4 +1,4 @@
-// The head of the dashboard: what is taught to whom, who follows, and what the presenter can do to the whole class.
+// The dashboard's header: the scenario, the broadcast status, and the presenter's actions for the whole class.
 
 /** @import { Ask, Dash, DashView } from "./view_types.js" */
 
@@ -13,7 +13,7 @@ function seeing({ students, follow }) {
   return words.seeing(many("following"), students.length, many("exploring"), many("away"));
 }
 
-/** The switch that takes the class along. @param {Ask} ask */
+/** Create the switch that makes the class follow the presenter. @param {Ask} ask */
 function createBroadcast(ask) {
   const title = el("b");
   const says = el("span");
@@ -39,7 +39,7 @@ function createBroadcast(ask) {
   };
 }
 
-/** One line each: frozen, locked, who has the control. @param {Dash} dash @param {Ask} ask */
+/** Create a banner for each unusual state of the class, such as frozen or locked. @param {Dash} dash @param {Ask} ask */
 function strips(dash, ask) {
   const line = (/** @type {string} */ title, /** @type {string} */ says, /** @type {string} */ undo, /** @type {() => void} */ does, fault = false) =>
     el("p", { class: fault ? "strip err" : "strip" }, el("b", {}, title), el("span", {}, says), el("button", { class: "btn sm", type: "button", on: { click: does } }, undo));
@@ -59,7 +59,7 @@ function strips(dash, ask) {
 /**
  * @param {HTMLElement} root
  * @param {Ask} ask
- * @param {{lab: string, projector: string, traces: string, gradebook: string}} ways where its links lead
+ * @param {{lab: string, projector: string, traces: string, gradebook: string}} ways the URLs of its links
  * @returns {DashView}
  */
 export function createHead(root, ask, { lab, projector: wall, traces, gradebook }) {

@@ -1,11 +1,11 @@
-// What the views of the dashboard are given.
+// Types of the dashboard's view model and actions.
 
 /** @typedef {"following"|"exploring"|"away"} Place */
 
 /**
- * @typedef {object} GoalMark how a student stands with a goal
- * @property {"met"|"partial"|"lost"|"open"|"given"} state given: the class had met it before they went off alone
- * @property {number} part 0 to 1, of one that is met in part
+ * @typedef {object} GoalMark a student's progress on a goal
+ * @property {"met"|"partial"|"lost"|"open"|"given"} state "given" means that the class had met it before the student began exploring alone
+ * @property {number} part the completed fraction of a partly met goal
  * @property {string} says
  */
 
@@ -14,22 +14,22 @@
 /**
  * @typedef {object} Student
  * @property {string} id
- * @property {string} name or the pseudonym while names are hidden
+ * @property {string} name the name, or the pseudonym while names are hidden
  * @property {Place} place
  * @property {boolean} control the class follows what this student does
- * @property {boolean} earlier they are still in a room of what the class did before
- * @property {boolean} presents they help the presenter
- * @property {number} step 0 before the first, and in an earlier room
+ * @property {boolean} earlier the student is still in the room of an earlier scenario
+ * @property {boolean} presents the student is a co-presenter
+ * @property {number} step the lesson step; 0 before the first step and in an earlier room
  * @property {Record<string, GoalMark>} goals
  * @property {Record<string, Verdict>} answers
- * @property {string} at where in the run
- * @property {string|null} look the address of their private room, to be watched
- * @property {string[]} needs why to have a look
- * @property {boolean} hand it is up
+ * @property {string} at the time in the student's run, formatted
+ * @property {string|null} look the URL for watching the student's private room
+ * @property {string[]} needs the reasons why the student may need help
+ * @property {boolean} hand the student's hand is raised
  */
 
 /**
- * @typedef {object} Bar one answer, and how many gave it
+ * @typedef {object} Bar an answer and the number of students who gave it
  * @property {string} says
  * @property {number} count
  * @property {boolean} right
@@ -38,29 +38,29 @@
 /**
  * @typedef {object} Poll the answers to one question
  * @property {string} id
- * @property {number} number of the question in the lesson
- * @property {number} step that asks it
+ * @property {number} number the question's number in the lesson
+ * @property {number} step the lesson step that asks it
  * @property {string} prompt
  * @property {Bar[]} bars
  * @property {number} answered
  * @property {number} of
- * @property {boolean} judged the run has said what is right
+ * @property {boolean} judged the correct answer is known
  * @property {boolean} revealed
- * @property {boolean} closed it takes no more answers
- * @property {boolean} own the presenter made it up
- * @property {number|null} until_ms when it closes by itself
- * @property {string} missed who gave no answer, in words
+ * @property {boolean} closed it accepts no more answers
+ * @property {boolean} own it is a custom question from the presenter
+ * @property {number|null} until_ms the time at which it closes automatically
+ * @property {string} missed a summary of the students who did not answer
  */
 
 /**
  * @typedef {object} Dash
  * @property {string} id
- * @property {string} title of what is taught
- * @property {string} group what the class is called
+ * @property {string} title the title of the current scenario
+ * @property {string} group the name of the class
  * @property {string} code such as "K7F-2QX"
  * @property {string} link
- * @property {number} steps of the lesson; 0: a sandbox
- * @property {number} step of the presenter
+ * @property {number} steps the number of lesson steps; 0 for the sandbox
+ * @property {number} step the presenter's lesson step
  * @property {{id: string, title: string}[]} goals
  * @property {{id: string, number: number}[]} questions
  * @property {boolean} follow
@@ -68,21 +68,21 @@
  * @property {boolean} locked
  * @property {boolean} hidden names are hidden
  * @property {boolean} over
- * @property {boolean} owner this user may end the class, and make others presenters
+ * @property {boolean} owner this user may end the class and appoint presenters
  * @property {"open"|"lost"} line
  * @property {Student[]} students
- * @property {Poll[]} polls asked so far, oldest first
- * @property {string} notes HTML for the presenter, of the step on show
- * @property {number} reading that step, from 1
- * @property {number} hands that are up
+ * @property {Poll[]} polls the questions asked so far, oldest first
+ * @property {string} notes the presenter's notes for the current step, as HTML
+ * @property {number} reading the number of that step, from 1
+ * @property {number} hands the number of raised hands
  * @property {number} refused students who could not get a room in this scenario
  * @property {string[]} lowLimits server settings that are too low for this class, such as "max_rooms = 200"
- * @property {string[]} rounds what the class did, the newest last
- * @property {Student[]} [everybody] where `students` are only some of them
+ * @property {string[]} rounds the titles of the class's scenarios, oldest first
+ * @property {Student[]} [everybody] all students, if `students` is filtered
  */
 
 /**
- * What a view may ask for.
+ * An action that a dashboard view can send.
  * @typedef {(
  *   {type: "follow", on: boolean} | {type: "freeze", on: boolean} | {type: "lock", on: boolean} | {type: "hide_names", on: boolean} |
  *   {type: "control", member: string|null} | {type: "reveal", question: string, on: boolean} | {type: "end"} | {type: "close", question: string, seconds: number|null} | {type: "invent"} | {type: "hand", member: string} | {type: "move"} | {type: "grades"} | {type: "call"} |

@@ -1,7 +1,7 @@
 // The first script of an offline page. It unpacks the linked script and opens the recording with it.
 // It is inlined as a classic script, so it has no static imports.
 (async () => {
-  /** What the page carries packed: gzip, written as text. @param {string} id */
+  /** Decode the base64 and gzip content of an element. @param {string} id */
   const unpacked = async (id) => {
     const letters = atob(document.getElementById(id)?.textContent ?? "");
     const bytes = new Uint8Array(letters.length);
@@ -11,7 +11,7 @@
   };
 
   try {
-    // Without it the page has no colours: servers would be black discs.
+    // The colours depend on light-dark(). Without it, servers would be black discs.
     if (!CSS.supports("color", "light-dark(red, red)")) throw new Error("This browser does not know light-dark().");
     const script = URL.createObjectURL(new Blob([await unpacked("modules")], { type: "text/javascript" }));
     (await import(script)).open(await unpacked("recording"));

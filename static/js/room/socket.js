@@ -1,4 +1,4 @@
-// The line to the room: frames in, frames out, and a new try when it breaks.
+// The WebSocket of a room. It reconnects with backoff.
 
 /** @import { BrowserFrame, ServerFrame } from "../frames.js" */
 /** @import { Connection } from "../view_types.js" */
@@ -7,13 +7,13 @@ import { KNOWN, NUMBERED } from "../frames.js";
 
 const PROTOCOL = "orbital-raft.v1";
 const RETRY_S = [1, 2, 4, 8, 15];
-/** Close codes after which a new try is pointless: the room is gone or the key is wrong. */
+/** Close codes that are not retried: the room no longer exists, or the key is wrong. */
 const FINAL = new Set([1008, 4401, 4404, 4410]);
-/** The server's last word when it is stopped: it will be back, and so will everybody who was there. */
+/** The close code for a server restart. */
 const RESTARTS = 1012;
-/** After a restart everybody comes back at once; some wait a little longer than others. */
+/** Maximum random delay after a restart, so that clients do not all reconnect at once. */
 const SPREAD_MS = 1000;
-/** While the server restarts, the pauses between two tries do not grow beyond this one. */
+/** The highest index into `RETRY_S` that is used while the server restarts. */
 const RESTARTING_AT_MOST = 2;
 const ASKED_AT_MOST = 200;
 
@@ -21,7 +21,7 @@ const ASKED_AT_MOST = 200;
  * @typedef {object} Listeners
  * @property {(frame: ServerFrame) => void} frame
  * @property {(connection: Connection) => void} connection
- * @property {(asked: {request: number, frame: BrowserFrame}) => void} [lost] a request that no answer will come to
+ * @property {(asked: {request: number, frame: BrowserFrame}) => void} [lost] called for a request that will never get a reply
  */
 
 export class Socket {
@@ -36,7 +36,7 @@ export class Socket {
   #asked = new Map();
 
   /**
-   * @param {() => string} url called at every try, because it may say where to continue
+   * @param {() => string} url called for each attempt, because the URL contains the position to resume from
    * @param {Listeners} listeners
    */
   constructor(url, listeners) {
@@ -90,7 +90,7 @@ export class Socket {
   }
 
   /**
-   * What was asked with a request number, while it has no answer.
+   * Return the frame that was sent with a request number, if it has no reply yet.
    * @param {number|null} request
    */
   asked(request) {
@@ -99,7 +99,7 @@ export class Socket {
 
   /**
    * @param {BrowserFrame} frame
-   * @returns {number|null} the request's number, 0 for a frame that has none, null when the line is down
+   * @returns {number|null} the request number, 0 for an unnumbered frame, or null while disconnected
    */
   send(frame) {
     if (this.#socket?.readyState !== WebSocket.OPEN) return null;

@@ -17,7 +17,7 @@ from raft_core.variant import Variant
 
 CHECKPOINT_EVERY: Final = 1_024
 """The number of positions between checkpoints of the checkers. A fork rechecks the steps after the nearest one."""
-MAX_CHECKPOINTS: Final = 24
+MOST_CHECKPOINTS: Final = 24
 """The limit above which every second checkpoint is dropped, since each grows with the history."""
 
 
@@ -143,6 +143,6 @@ class Session:
         if step.position % CHECKPOINT_EVERY == 0:
             kept = self._checkpoints[branch.id]
             kept[step.position] = checks.copy()
-            if len(kept) > MAX_CHECKPOINTS:
+            if len(kept) > MOST_CHECKPOINTS:
                 for position in sorted(kept)[1::2]:
                     del kept[position]

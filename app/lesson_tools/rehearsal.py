@@ -27,7 +27,7 @@ PATIENCE_US: Final = 120_000_000
 _SECOND: Final = 1_000_000
 
 
-class _Stuck(Exception):  # noqa: N818 - not an error but the end of a rehearsal
+class _Stuck(Exception):  # noqa: N818 - control flow, not an error
     """The signal that following the text makes no further progress."""
 
 
@@ -144,7 +144,7 @@ def rehearse(scenario: Scenario, seeds: int = SEEDS, ahead_us: int = 0) -> Itera
     for seed in range(1, seeds + 1):
         trial = beginning(scenario)
         trial.observe("", right)
-        learner = _Learner(trial, Random(seed))  # noqa: S311 - how long somebody reads is no secret
+        learner = _Learner(trial, Random(seed))  # noqa: S311 - not used for security
         learner.advance(ahead_us, lambda: False)
         try:
             learner.take(scenario)

@@ -78,7 +78,7 @@ class Outcome:
         return self.failure is None
 
 
-class _Failed(Exception):  # noqa: N818 - not an error but the end of a run
+class _Failed(Exception):  # noqa: N818 - control flow, not an error
     """The signal that ends a run at the first failed expectation."""
 
     def __init__(self, failure: Failure) -> None:

@@ -1,4 +1,4 @@
-"""What `make` does, in the standard library alone: `python3 -m tools COMMAND` works where there is no make."""
+"""The code behind `make`. The runner needs only the standard library: `python3 -m tools COMMAND` works without make."""
 
 import sys
 

@@ -34,7 +34,7 @@ REMOVED: Final = (".venv", "build", "dist", *(f".{tool}" for tool in TOOLS))
 
 
 def main(arguments: list[str]) -> int:
-    """Do one command. The arguments after it go to the program that it starts."""
+    """Run one command. The remaining arguments are passed to the program that it starts."""
     listing = "\n".join(f"  {name:14}{says}" for name, says in COMMANDS.items())
     parser = argparse.ArgumentParser(
         "python3 -m tools", epilog=f"commands:\n{listing}", formatter_class=argparse.RawDescriptionHelpFormatter
@@ -52,7 +52,7 @@ def main(arguments: list[str]) -> int:
         case "test":
             if "--quick" not in rest:
                 browser.need(environment, windowless=True)
-            # What comes later holds: `-n 0` runs them one after the other.
+            # Later options take precedence, so `-n 0` runs the tests serially.
             return start(environment.python, "-m", "pytest", "-n", "auto", "--dist", "worksteal", *rest)
         case "check":
             return min(1, checks.run_all(environment))
@@ -78,7 +78,7 @@ def main(arguments: list[str]) -> int:
 
 
 def start(program: Path, *arguments: str) -> int:
-    """Replace this program by another one, which then gets the signals and sets the exit code."""
+    """Replace this process with another program, which then receives signals and sets the exit code."""
     command = [str(program), *arguments]
     if os.name == "posix":
         os.execv(program, command)
@@ -86,7 +86,7 @@ def start(program: Path, *arguments: str) -> int:
 
 
 def translations(environment: Environment) -> int:
-    """List what each language lacks: of the server, of the scripts, of the lessons."""
+    """List the missing translations of the server, the scripts and the lessons."""
     commands = (
         (environment.python, "-m", "tools.translations"),
         (executable(environment.venv, "deno"), "run", "--no-check", "-R", "tests/js/words.js"),
@@ -95,7 +95,7 @@ def translations(environment: Environment) -> int:
 
 
 def clean() -> int:
-    """Remove what git does not keep and any command makes again."""
+    """Remove the environment, build results and caches."""
     for name in REMOVED:
         shutil.rmtree(ROOT / name, ignore_errors=True)
     for cache in ROOT.rglob("__pycache__"):

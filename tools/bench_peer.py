@@ -1,12 +1,11 @@
-"""PySyncObj doing the work of `orbital-raft bench`: the same cluster, latency and heartbeat, in virtual time.
+"""The commit workload on PySyncObj, with the same cluster size, latency and heartbeat, in virtual time.
 
-Each line of the input names a work: how many entries, how many clients, and how messages go, by value or by reference.
-The answer is how many processor seconds it took.
+Each input line gives the number of entries, the number of clients, and `value` or `reference`. The program prints the
+CPU seconds.
 
-Its nodes talk through an in-memory transport instead of TCP: either every message is pickled and compressed as its own
-transport does it, so that the nodes share nothing, or messages are handed over by reference. Each node is woken when a
-message arrives, as its own poller would, and at its default tick of 50 ms. Messages keep their order on a link, which
-PySyncObj relies on.
+Nodes use an in-memory transport instead of TCP. By value, each message is pickled and compressed as in PySyncObj's own
+transport. A node wakes when a message arrives, as with its own poller, and at its default tick of 50 ms. Links preserve
+message order, which PySyncObj relies on.
 """
 
 import gc

@@ -1,6 +1,6 @@
-"""The checks beside pytest: lint, format, types and layers of the Python; lint, types and tests of the JavaScript.
+"""The checks of `make check`: lint, format, types and layers for Python, and lint, types and tests for JavaScript.
 
-`make check` runs them; so does the test suite, each as a test of its own, so that one closing line tells of everything.
+The test suite also runs each check as a test, so that pytest's summary covers everything.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ from typing import Final
 
 from tools.environment import ROOT, Environment, executable
 
-# deno neither downloads nor looks for updates; what it remembers stays in the checkout.
+# Keep deno offline, with its cache inside the checkout.
 OFFLINE: Final = ("--no-remote", "--no-npm", "--no-lock")
 DENO: Final[Mapping[str, str]] = {
     "DENO_DIR": str(ROOT / ".cache" / "deno"),
@@ -36,7 +36,7 @@ CHECKS: Final[Mapping[str, tuple[str, ...]]] = {
 
 
 def check(name: str, environment: Environment) -> subprocess.CompletedProcess[str]:
-    """Run one check from the checkout and give its exit code and everything it printed."""
+    """Run one check in the checkout, and return its exit code and output."""
     program, *arguments = CHECKS[name]
     return subprocess.run(
         [executable(environment.venv, program), *arguments],
@@ -51,7 +51,7 @@ def check(name: str, environment: Environment) -> subprocess.CompletedProcess[st
 
 
 def run_all(environment: Environment) -> int:
-    """Run every check, print what the failing ones say, and give how many failed."""
+    """Run every check, print the output of those that fail, and return their number."""
     failed = 0
     for name in CHECKS:
         result = check(name, environment)

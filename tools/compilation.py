@@ -1,7 +1,7 @@
-"""`raft_core` compiled with mypyc: the same modules and the same runs, several times as fast.
+"""Compilation of `raft_core` with mypyc, which makes the same runs several times as fast.
 
-`python -m tools.compilation FOLDER` makes a copy of the package there, with the compiled modules beside their source.
-Python takes the compiled one where there are both.
+`python -m tools.compilation FOLDER` copies the package there and puts the compiled modules beside their sources. Python
+prefers the compiled ones.
 """
 
 from __future__ import annotations
@@ -43,14 +43,15 @@ LEFT_OUT: Final = (
     "units.py",
     "variant/",
 )
-"""What stays as it is: texts, which mypyc does not understand, what reads files, and what no simulation waits for.
+"""The modules that are not compiled: texts, which mypyc cannot handle, file readers, and code that is not
+time-critical.
 
-Compiled code stops where a value from a file has another type than expected; ours says what is wrong with the file.
+Compiled code raises TypeError for a wrongly typed value from a file, instead of our explanatory error.
 """
 
 
 def compile_core(target: Path, optimization: str = "3", modules: tuple[str, ...] = ()) -> None:
-    """Put the package into a folder, compiled, or only some of its modules. Ends the program where that fails."""
+    """Compile the package, or only `modules`, into a folder. Exit on failure."""
     try:
         from mypyc.build import mypycify
         from setuptools import Distribution  # type: ignore[import-untyped]
@@ -61,7 +62,7 @@ def compile_core(target: Path, optimization: str = "3", modules: tuple[str, ...]
     shutil.copytree(ROOT / PACKAGE, target / PACKAGE, ignore=shutil.ignore_patterns("__pycache__", "*.so", "*.pyd"))
     with TemporaryDirectory() as folder:
         chosen = _write_out(Path(folder), modules)
-        # mypyc names modules by their path from here.
+        # mypyc derives module names from paths relative to the working directory.
         os.chdir(folder)
         extensions = mypycify(
             chosen, opt_level=optimization, debug_level="0", multi_file=True, target_dir="c", group_name=PACKAGE
@@ -75,7 +76,7 @@ def compile_core(target: Path, optimization: str = "3", modules: tuple[str, ...]
 
 
 def _build(command: build_ext) -> None:
-    """Compile on all processors: setuptools would take one file of an extension after the other."""
+    """Compile on all processors. setuptools would compile the files of an extension serially."""
     compiler = command.compiler
 
     def compile_all(sources: list[str], **options: object) -> list[str]:
@@ -84,9 +85,9 @@ def _build(command: build_ext) -> None:
             of("output_dir"), of("macros"), of("include_dirs"), sources, of("depends"), of("extra_postargs")
         )
         before = compiler._get_cc_args(defined, of("debug"), of("extra_preargs"))
-        # mypyc stops at every warning, and each compiler warns of other things. This one alone means a wrong program.
+        # mypyc treats warnings as errors, and they vary between compilers. Only this one indicates a bug.
         after = [*after, "-Wno-error", "-Werror=int-conversion"]
-        # Machine words must wrap around (native_chance.py). Hidden functions call each other without a detour.
+        # Integers must wrap around (native_chance.py). Hidden symbols let functions call each other directly.
         after += ["-fwrapv", "-fvisibility=hidden"]
         with ThreadPool() as pool:
             pool.map(lambda made: compiler._compile(made, *build[made], before, after, defined), objects)
@@ -98,7 +99,7 @@ def _build(command: build_ext) -> None:
 
 
 def _write_out(folder: Path, modules: tuple[str, ...] = ()) -> list[str]:
-    """Write the sources for mypyc; the paths of those to compile."""
+    """Write the sources for mypyc, and return the paths to compile."""
     sources = {path.relative_to(ROOT): path.read_text(encoding="utf-8") for path in (ROOT / PACKAGE).rglob("*.py")}
     chance = Path(native_chance.MODULE)
     sources[chance] = native_chance.in_machine_words(sources[chance])

@@ -1,6 +1,6 @@
-"""The project's own environment: `.venv`, filled from a lock file in which every archive is pinned by its hash.
+"""The project's virtual environment, `.venv`, installed from a lock file with hashes.
 
-`uv` installs where there is one or where pip can bring it, plain pip otherwise; ORBITAL_INSTALLER forces one.
+The installer is `uv` if it exists or pip can install it, and pip otherwise. ORBITAL_INSTALLER overrides the choice.
 """
 
 from __future__ import annotations
@@ -23,22 +23,22 @@ PIP_OPTIONS: Final = ("--quiet", "--disable-pip-version-check", "--no-input")
 
 
 def stop(says: str) -> NoReturn:
-    """End with a message for the person at the terminal."""
+    """Exit with an error message."""
     sys.exit(f"orbital-raft: {says}")
 
 
 def tell(says: str) -> None:
-    """A line of progress; results alone go to standard output."""
+    """Print a progress message to stderr, keeping stdout for results."""
     print(f"orbital-raft: {says}", file=sys.stderr, flush=True)
 
 
 def executable(venv: Path, name: str) -> Path:
-    """Where the program `name` of an environment is."""
+    """Return the path of a program in an environment."""
     return venv / "Scripts" / f"{name}.exe" if os.name == "nt" else venv / "bin" / name
 
 
 def succeeds(command: Sequence[str | Path]) -> bool:
-    """Whether a command can be started and exits with 0; what it prints is nobody's business."""
+    """Run a command silently, and return whether it exits with 0."""
     try:
         return subprocess.run(command, capture_output=True, check=False, stdin=subprocess.DEVNULL).returncode == 0
     except OSError:
@@ -46,24 +46,24 @@ def succeeds(command: Sequence[str | Path]) -> bool:
 
 
 def runs(command: Sequence[str | Path], **variables: str) -> bool:
-    """Run a command from the checkout, with more variables in its environment; whether it went well."""
+    """Run a command in the checkout with extra environment variables, and return whether it succeeds."""
     environment = {**os.environ, **variables}
-    # What it prints is progress: standard output is for results.
+    # Its output is progress, and stdout is reserved for results.
     ended = subprocess.run(command, check=False, cwd=ROOT, env=environment, stdin=subprocess.DEVNULL, stdout=sys.stderr)
     return ended.returncode == 0
 
 
 def certificates() -> dict[str, str]:
-    """What makes uv trust whom the machine trusts, a company's own authority included, as pip does.
+    """Return the variables that make uv use the system's certificates, including a company's own CA, as pip does.
 
-    Empty where the machine has no store of certificates; uv then trusts those that it brings.
+    The result is empty if the system has no certificate store. uv then uses its bundled certificates.
     """
     known = ssl.create_default_context().cert_store_stats()["x509_ca"]
     return {"UV_SYSTEM_CERTS": "1"} if known and "UV_SYSTEM_CERTS" not in os.environ else {}
 
 
 def pinned(package: str, lock: str) -> str:
-    """The lines of a lock file that pin one package: its requirement and its hashes."""
+    """Return a package's requirement and hashes from a lock file."""
     lines = lock.splitlines()
     starts = [number for number, line in enumerate(lines) if line.startswith(f"{package}==")]
     if not starts:
@@ -77,7 +77,7 @@ def pinned(package: str, lock: str) -> str:
 
 
 class Environment:
-    """A virtual environment of the project; a stamp in it notes what is installed, so that nothing is done twice."""
+    """The project's virtual environment. A stamp file records what is installed, to skip repeated installations."""
 
     def __init__(self, venv: Path = ROOT / ".venv", installer: str | None = None) -> None:
         if installer is not None and installer not in INSTALLERS:
@@ -88,7 +88,7 @@ class Environment:
         self.stamp = venv / "orbital-raft.stamp"
 
     def prepare(self, wanted: str) -> None:
-        """Install the project with what the lock `wanted` pins; `development` holds all of `runtime`."""
+        """Install the project with the lock file `wanted`. `development` includes `runtime`."""
         if not succeeds([self.python, "-c", ""]):
             self._create()
         if self._holds(wanted) or self._holds("development"):
@@ -103,7 +103,7 @@ class Environment:
         stop("nothing is left that could install; what was tried says above why it failed")
 
     def _fill(self, command: list[str | Path], wanted: str) -> bool:
-        """Install with one installer and note it; whether that went well."""
+        """Install with one installer and write the stamp. Return whether it succeeded."""
         pinned_archives = [*command, "--require-hashes", "--requirement", ROOT / LOCKS[wanted]]
         project = [*command, "--no-deps", "--no-build-isolation", "--editable", ROOT]
         if not (runs(pinned_archives, PIP_USE_PEP517="1", **certificates()) and runs(project)):
@@ -113,7 +113,7 @@ class Environment:
         return True
 
     def _create(self) -> None:
-        """Make the environment without pip: Debian leaves out what the standard library would install pip with."""
+        """Create the environment without pip, because Debian's Python lacks ensurepip."""
         tell(f"making an environment in {self.venv.name} with Python {sys.version.split()[0]}")
         shutil.rmtree(self.venv, ignore_errors=True)
         if not succeeds([sys.executable, "-m", "venv", "--without-pip", self.venv]):
@@ -123,7 +123,7 @@ class Environment:
         return self._fingerprint(wanted) in self._noted()
 
     def _fingerprint(self, wanted: str) -> str:
-        """The line that notes an installation: it changes with lock file, package description, Python and place."""
+        """Return the stamp of an installation, which depends on the lock file, pyproject.toml, Python and the path."""
         digest = hashlib.sha256()
         for file in (ROOT / LOCKS[wanted], ROOT / "pyproject.toml", self.venv / "pyvenv.cfg"):
             digest.update(file.read_bytes())
@@ -134,11 +134,11 @@ class Environment:
         return self.stamp.read_text(encoding="utf-8").splitlines() if self.stamp.is_file() else []
 
     def _pip(self) -> list[str | Path] | None:
-        """The command by which pip installs into this environment."""
+        """Return the pip command that installs into this environment."""
         return [self.python, "-m", "pip", "install", *PIP_OPTIONS] if self._has_pip() else None
 
     def _uv(self) -> list[str | Path] | None:
-        """The command by which uv does: the person's own uv, or the pinned one that pip brings into the environment."""
+        """Return the install command for the user's uv, or for the pinned uv that pip installs into the environment."""
         own = executable(self.venv, "uv")
         arguments = ("pip", "install", "--quiet", "--python", self.python)
         for uv in (shutil.which("uv"), own):
@@ -151,12 +151,12 @@ class Environment:
             requirement = Path(folder) / "uv.lock"
             locked = (ROOT / LOCKS["development"]).read_text(encoding="utf-8")
             requirement.write_text(pinned("uv", locked), encoding="utf-8")
-            # Only as a program that is ready: building uv takes longer than uv saves.
+            # Accept only a wheel, because building uv takes longer than uv saves.
             installed = succeeds([*pip, "--only-binary", ":all:", "--require-hashes", "--requirement", requirement])
         return [own, *arguments] if installed and succeeds([own, "--version"]) else None
 
     def _has_pip(self) -> bool:
-        """Whether the environment has pip, after trying to get it: from the standard library or by this pip."""
+        """Install pip with ensurepip or the outer pip if necessary, and return whether the environment has it."""
         outer: list[str | Path] = [sys.executable, "-m", "pip", "--python", self.python, "install", "--quiet", "pip"]
         return (
             succeeds([self.python, "-m", "pip", "--version"])

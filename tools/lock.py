@@ -1,6 +1,6 @@
-"""The lock files: every archive that may be installed, by its hash, for all platforms and supported Pythons.
+"""The lock files, which pin every archive by hash for all platforms and supported Python versions.
 
-They say nothing of where an archive comes from: that is for the installer's own settings.
+They contain no index URLs, which are left to the installer's configuration.
 """
 
 from __future__ import annotations
@@ -19,12 +19,12 @@ OPTIONS: Final = (
 
 
 def write(environment: Environment, *, upgrade: bool) -> None:
-    """Write both lock files; a pinned version stays unless `upgrade` or pyproject.toml asks for another."""
+    """Write both lock files. Keep pinned versions unless `upgrade` is set or pyproject.toml requires others."""
     backend = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["build-system"]["requires"]
     chosen = ("--upgrade",) if upgrade else ()
     more = {"runtime": (), "development": ("--all-extras", "--constraint", LOCKS["runtime"])}
     with tempfile.TemporaryDirectory() as folder:
-        # `make` installs without build isolation, so what builds the project is pinned with the rest.
+        # `make` installs without build isolation, so the build backend is pinned too.
         build = Path(folder) / "build.in"
         build.write_text("\n".join(backend), encoding="utf-8")
         for wanted, file in LOCKS.items():

@@ -1,14 +1,14 @@
-"""`below` of `raft_core/sim/chance.py` in machine words, for the compiled package only.
+"""A version of `below` from `raft_core/sim/chance.py` with native integers, for the compiled package only.
 
-Python multiplies 64-bit numbers as long integers, which would take a sixth of a compiled schedule. An `i64` wraps
-around as the mask does in the source. `tests/trace/test_compiled.py` compares the two.
+Python's arbitrary-precision multiplication would take a sixth of a compiled schedule. An `i64` wraps around like the
+masked arithmetic in the source. `tests/trace/test_compiled.py` compares the two.
 """
 
 from typing import Final
 
 MODULE: Final = "raft_core/sim/chance.py"
 
-# An i64 has a sign. So the constants are the source's, less 2**64, and each shift is followed by a mask.
+# An i64 is signed, so the constants are the source's minus 2**64, and each shift is followed by a mask.
 _NATIVE: Final = f"""
 if TYPE_CHECKING: from mypy_extensions import i64
 
@@ -30,5 +30,5 @@ def below(limit: int, seed: int, purpose: int, who: int, count: int) -> int:
 
 
 def in_machine_words(source: str) -> str:
-    """The module with the fast `below`. Its own still takes the numbers that fit no word."""
+    """Return the module's source with the fast `below`. The original still handles numbers that do not fit an i64."""
     return source.replace("def below(", "def _in_long_integers(") + _NATIVE

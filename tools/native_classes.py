@@ -1,8 +1,8 @@
-"""The sources of `raft_core` as mypyc compiles them well: what it does for an ordinary class, it does for ours.
+"""Source rewriting that lets mypyc compile the dataclasses of `raft_core` as efficiently as ordinary classes.
 
-mypyc makes an object of a dataclass by calling Python code, which costs more than all else that a step of the
-simulator does. So the copy that it compiles has the constructor of each dataclass written out. Everything is added on
-lines that are empty, or at the end: every line keeps its number, and a traceback fits the source.
+mypyc instantiates a dataclass by calling interpreted code, which costs more than the rest of a simulator step. So the
+compiled copy gets an explicit constructor for each dataclass. Code is added only on blank lines or at the end, which
+keeps the line numbers in tracebacks valid.
 """
 
 from __future__ import annotations
@@ -16,8 +16,9 @@ IMPORTS: Final = (
 )
 FOR_MYPYC: Final = "if TYPE_CHECKING: from mypy_extensions import mypyc_attr"
 
-# A compiled class cannot be pickled by itself. And mypyc takes the class variables of a dataclass for fields: so
-# messages and events, which nobody compares, are plain classes to it, and learn here what `dataclasses.fields` reads.
+# Compiled classes need help to be pickled. mypyc also mistakes a dataclass's class variables for fields, so messages
+# and events, which are never compared, become plain classes. This code gives them the metadata for
+# `dataclasses.fields`.
 EPILOGUE: Final = """
 def _let_pickle(kind: Any) -> None:
     names = kind.__match_args__
@@ -38,20 +39,22 @@ def _complete_class(kind: Any, fields: list[tuple[str, Any]]) -> None:
 
 
 UNIONS: Final = {"Event": "Any", "Message": "Carrier", "Value": "Any"}
-"""What mypyc takes unions for: it would compare an object with each type of a long one, and make a number of a bool."""
+"""Replacements for unions. mypyc would check an object against every member of a long union, and convert bool to
+int.
+"""
 
 
 Field: TypeAlias = tuple[str, str, str]
-"""Its name, its type, and its default with an equals sign."""
+"""A field's name, type, and default including the equals sign."""
 
 
 def dataclasses_in(module: str) -> set[str]:
-    """The names of the dataclasses of a module."""
+    """Return the names of a module's dataclasses."""
     return {node.name for node in ast.parse(module).body if isinstance(node, ast.ClassDef) and _decorator(node)}
 
 
 def plain_classes_in(modules: Iterable[str]) -> set[str]:
-    """The names of the classes with a handwritten constructor, their own or that of a base among them."""
+    """Return the names of the classes that define or inherit an explicit constructor."""
     classes = [node for module in modules for node in ast.parse(module).body if isinstance(node, ast.ClassDef)]
     found: set[str] = set()
     while more := {node.name for node in classes if _is_plain(node, found)} - found:
@@ -60,10 +63,10 @@ def plain_classes_in(modules: Iterable[str]) -> set[str]:
 
 
 def written_out(module: str, dataclasses: Collection[str], plain: Collection[str]) -> str:
-    """The module with a constructor in each dataclass.
+    """Return the module's source with a constructor in each dataclass.
 
-    `dataclasses` and `plain` name the classes of the package. Raises ValueError for a dataclass that inherits from one
-    of another module.
+    `dataclasses` and `plain` name the classes of the package. Raise ValueError for a dataclass that inherits from a
+    dataclass in another module.
     """
     body, lines, completed = ast.parse(module).body, module.splitlines(), []
     if len(body) < 2:
@@ -89,10 +92,10 @@ def written_out(module: str, dataclasses: Collection[str], plain: Collection[str
             own = None
         row = decorator.lineno - 1 if decorator is not None else 0
         if decorator is not None:
-            # A compiled class has slots as it is.
+            # A compiled class already has slots.
             lines[row] = lines[row].replace("slots=True, ", "").replace("slots=True", "")
         if own is None:
-            # Its constructor stays the one that the decorator makes.
+            # Keep the constructor that the decorator generates.
             completed.append(f"_let_pickle({node.name})")
         if own is None or (decorator is None and not set(bases) & set(known)):
             continue
@@ -110,11 +113,11 @@ def written_out(module: str, dataclasses: Collection[str], plain: Collection[str
 
 
 def _open_to_subclasses(node: ast.ClassDef, bases: list[str], lines: list[str], plain: Collection[str]) -> None:
-    """Let a class have subclasses that are not compiled, if it is abstract or has a constructor of its own.
+    """Allow interpreted subclasses of a class that is abstract or has its own constructor.
 
-    `__new__` of any other compiled class calls the constructor, so neither pickle nor our copies could make an empty
-    object. (mypyc's `serializable` is meant for that, but then Python code can no longer call the constructor.) A
-    subclass of ABC has a dictionary in each object, so that base goes.
+    For any other compiled class, `__new__` calls the constructor, so neither pickle nor our copy functions could create
+    an empty object. (mypyc's `serializable` allows that, but then Python code cannot call the constructor.) The base
+    ABC is removed because it gives each object a dictionary.
     """
     if "ABC" in bases:
         lines[node.lineno - 1] = lines[node.lineno - 1].replace("(ABC)", "")
@@ -123,7 +126,7 @@ def _open_to_subclasses(node: ast.ClassDef, bases: list[str], lines: list[str], 
 
 
 def _slots(node: ast.ClassDef) -> list[str]:
-    """The statement that gives a class its `__slots__` back, if it reads them. mypyc drops them."""
+    """Return the statement that restores `__slots__`, which mypyc drops, if the class reads it."""
     if "self.__slots__" not in ast.unparse(node):
         return []
     values = [part.value for part in node.body if isinstance(part, ast.Assign) and "__slots__" in ast.unparse(part)]
@@ -131,7 +134,7 @@ def _slots(node: ast.ClassDef) -> list[str]:
 
 
 def _is_plain(node: ast.ClassDef, plain: Collection[str]) -> bool:
-    """Whether a class has a handwritten constructor, or inherits from one of the `plain` ones."""
+    """Return whether a class has an explicit constructor, or inherits from one of the `plain` classes."""
     bases = {ast.unparse(base).partition("[")[0] for base in node.bases} - {"ABC", "Generic"}
     if node.decorator_list:
         return False
@@ -154,7 +157,7 @@ def _decorator(node: ast.stmt) -> ast.expr | None:
 
 
 def _fields(node: ast.ClassDef) -> list[Field] | None:
-    """Its own fields; None where the constructor does more than to set them."""
+    """Return the class's own fields, or None if its constructor does more than assign them."""
     fields = []
     for field in node.body:
         if isinstance(field, ast.FunctionDef) and field.name in ("__init__", "__post_init__"):
@@ -176,5 +179,5 @@ def _fields(node: ast.ClassDef) -> list[Field] | None:
 def _constructor(fields: list[Field]) -> str:
     parameters = ", ".join([f"{name}: {annotation}{default}" for name, annotation, default in fields])
     values = "; ".join([f"self.{name} = {name}" for name, _, _ in fields])
-    # A frozen dataclass lets nobody set its fields, in the eyes of mypy not even its constructor.
+    # mypy rejects assignments to the fields of a frozen dataclass, even in its constructor.
     return f"def __init__(self, {parameters}) -> None: {values}  # type: ignore"

@@ -1,4 +1,4 @@
-"""The picture of the README: the lab at one moment of one seed, taken by a real browser. Run by `make screenshot`."""
+"""`make screenshot`: the README's screenshot of the lab, taken by a real browser at a fixed seed and position."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from tools.environment import ROOT
 PICTURE: Final = ROOT / "docs" / "lab.png"
 SIZE: Final = (1440, 900)
 SCRIPT: Final = "cluster S1 S2 S3 S4 S5 seed=7 timing=classroom\n"
-# S2 leads and commits a few writes; S5, cut off meanwhile, comes back and asks for votes with a log that is behind.
+# S2 leads and commits a few writes. S5 is cut off meanwhile, then rejoins and requests votes with an outdated log.
 STORY: Final = (
     "timeout S2",
     "run 3s",
@@ -41,7 +41,7 @@ STORY: Final = (
 
 
 def main() -> int:
-    """Take the picture again; the exit code."""
+    """Take the screenshot and return the exit code."""
     chromium = browser.find()
     if chromium is None:
         sys.stderr.write("there is no Chromium to take the picture with\n")
@@ -61,7 +61,7 @@ def main() -> int:
 
 
 def take(chromium: Path, url: str) -> None:
-    """Open the lab on the story, show why a vote was refused, and take the picture."""
+    """Run the script in the lab, show why a vote was refused, and save the screenshot."""
     body = json.dumps({"script": SCRIPT}).encode()
     request = Request(f"{url}/api/rooms", body, {"Content-Type": "application/json", "Origin": url})
     with urlopen(request, timeout=10) as answer:

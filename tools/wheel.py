@@ -1,6 +1,6 @@
-"""What hatchling runs when it builds the package. With ORBITAL_COMPILE=1 the wheel contains `raft_core` compiled.
+"""The hatchling build hook. With ORBITAL_COMPILE=1, the wheel contains a compiled `raft_core`.
 
-Without it the wheel is plain Python, the same for every machine, and needs no compiler.
+Otherwise the wheel is pure Python, works on every platform, and needs no compiler.
 """
 
 from __future__ import annotations
@@ -15,14 +15,14 @@ from hatchling.builders.hooks.plugin.interface import BuildHookInterface
 
 
 class CompiledModules(BuildHookInterface[Any]):
-    """Puts the compiled modules beside their source."""
+    """A build hook that adds the compiled modules beside their sources."""
 
     def dependencies(self) -> list[str]:
-        """What has to be installed for the build."""
+        """Return the additional build dependencies."""
         return ["mypy[mypyc]>=2.4"] if _is_wanted() else []
 
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:
-        """Compile, unless the wheel only points to a checkout."""
+        """Compile, except for an editable install."""
         if not _is_wanted() or version == "editable":
             return
         folder = Path(self.root, "build", "compiled")

@@ -1,7 +1,7 @@
-"""`orbital-raft bench --against REVISION`: the engine as it is now beside an earlier version, by the same workloads.
+"""`orbital-raft bench --against REVISION`: a comparison of the current engine with an earlier version.
 
-Both versions work by turns, and only processor time counts. Whatever else the machine does can only slow them, so the
-quickest of several turns is what a version needs. Each round gives one ratio: how many times as fast the engine is now.
+The versions run the same workloads alternately, and only CPU time counts. Other load can only slow them down, so the
+fastest of several turns is used. Each round yields one speed-up ratio.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ from app.bench.measurer import HERE, CannotRunError, Measurer
 from app.bench.workloads import WORKLOADS
 
 TURNS: Final = 8
-"""How often each version does each workload in a round."""
+"""The number of times that each version runs each workload per round."""
 MOVED: Final = {
     "app/live/broadcast.py": "from app.broadcast import Broadcast",
     "app/live/directives.py": "from app.execution import carry_out as run_directive",
@@ -29,15 +29,15 @@ MOVED: Final = {
     "app/live/room_store.py": "from app.keeping.house import House as RoomStore",
     "app/monitoring/metrics.py": "from app.metrics import Metrics",
 }
-"""The modules that the workloads import, and where the first release has the same."""
+"""Shims for the modules that the workloads import and that the first release has under other names."""
 
 
 class NoRevisionError(Exception):
-    """Why there is nothing to compare with, as a sentence."""
+    """The revision cannot be checked out."""
 
 
 def main(revision: str, rounds: int, workloads: Sequence[str] = tuple(WORKLOADS)) -> int:
-    """Measure and print. Returns the exit code. Raises NoRevisionError."""
+    """Print the comparison and return the exit code. Raise NoRevisionError if the checkout fails."""
     with TemporaryDirectory() as folder:
         commit = check_out(revision, Path(folder))
         print(f"Now, and {commit}: CPU seconds, median of {rounds} rounds.\n")
@@ -45,7 +45,7 @@ def main(revision: str, rounds: int, workloads: Sequence[str] = tuple(WORKLOADS)
         measured: dict[str, list[tuple[float, float]]] = {name: [] for name in workloads}
         failed: dict[str, str] = {}
         for _ in range(rounds):
-            # New processes for each round: how one happens to lie in memory is worth some percent.
+            # Use new processes for each round, because memory layout changes timings by a few percent.
             with ExitStack() as stack:
                 then, now = (
                     stack.enter_context(Measurer("app.bench.workloads", path)) for path in (Path(folder), HERE)
@@ -61,9 +61,9 @@ def main(revision: str, rounds: int, workloads: Sequence[str] = tuple(WORKLOADS)
 
 
 def check_out(revision: str, folder: Path) -> str:
-    """Put the files of a revision into a folder, with the workloads of today. Returns its short name.
+    """Extract a revision into a folder, add the current workloads, and return the short commit ID.
 
-    What the workloads use is the revision's own, where it has it.
+    The workloads use the revision's own supporting modules where they exist.
     """
     commit = _git("rev-parse", "--short", "--verify", "--quiet", "--end-of-options", f"{revision}^{{commit}}")
     name = commit.decode().strip()

@@ -1,4 +1,4 @@
-"""How many adversarial schedules a second: one worker and two, every checker on, each schedule healed at its end."""
+"""The throughput of the explorer with one and two workers, with all checkers and with healing after each schedule."""
 
 from statistics import median
 
@@ -8,7 +8,7 @@ SCHEDULES = 400
 
 
 def main(rounds: int) -> None:
-    """Measure in turn and print a table; wall-clock seconds, since workers run side by side."""
+    """Print a table of wall-clock times, since the workers run in parallel."""
     print(f"\nExplore {SCHEDULES:,} schedules of the correct protocol, 2 to 7 servers; median of {rounds} rounds.")
     print(f"{'':<36}{'s':>8}{'schedules/s':>13}{'events/s':>10}{'  times as fast as one worker'}")
     seconds: dict[int, list[float]] = {1: [], 2: []}

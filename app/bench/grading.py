@@ -1,4 +1,4 @@
-"""How long it takes to verify and grade the recorded sessions of a large class: one worker, and all processors."""
+"""The time to verify and grade the sessions of a large class, with one worker and with all processors."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ KEY = bytes(32)
 
 
 def main(sessions: int) -> int:
-    """Make the sessions, grade them with one worker and with all, and print a table. Returns the exit code."""
+    """Record and grade the sessions, print a table, and return the exit code."""
     workers = processors()
     with TemporaryDirectory() as folder:
         began = monotonic()

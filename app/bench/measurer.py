@@ -1,4 +1,4 @@
-"""Measuring in a process of its own, by the name of the workload."""
+"""Measurement of named workloads in a subprocess."""
 
 from __future__ import annotations
 
@@ -14,11 +14,11 @@ HERE: Final = Path(app.__file__).parents[1]
 
 
 class CannotRunError(Exception):
-    """Why a process cannot do a workload."""
+    """The subprocess cannot run a workload."""
 
 
 class Measurer:
-    """A process that runs a module of a folder: for each workload on its input it prints the processor seconds."""
+    """A subprocess that reads workload names from stdin and prints the CPU seconds of each."""
 
     def __init__(self, module: str, folder: Path) -> None:
         command = [sys.executable, "-m", module]
@@ -33,7 +33,7 @@ class Measurer:
         self._process.communicate()
 
     def measure(self, workload: str) -> float:
-        """The processor seconds of a workload. Raises CannotRunError for one that it cannot do."""
+        """Return the CPU seconds of a workload. Raise CannotRunError if it fails."""
         asked, answers = self._process.stdin, self._process.stdout
         if asked is None or answers is None or self._process.poll() is not None:
             raise CannotRunError("its process ended")

@@ -1,4 +1,4 @@
-"""The same work by this project: the bare simulator, and everything that a live room does."""
+"""The commit benchmark for this project's engine, as a bare simulator and as a live session."""
 
 from collections.abc import Callable
 from time import process_time
@@ -19,7 +19,7 @@ FOREVER_US = 10**15
 
 
 def simulate(work: Work, checked: bool = True) -> tuple[float, int]:
-    """CPU seconds and events of the simulator in place: checkers on, explanations off, nothing kept."""
+    """Run the simulator without history or explanations. Return the CPU seconds and the number of events."""
     began = process_time()
     world = first_world(work.scenario)
     world.is_recorded = False
@@ -41,9 +41,9 @@ def simulate(work: Work, checked: bool = True) -> tuple[float, int]:
 
 
 def live(work: Work, streamed: bool) -> tuple[float, int]:
-    """CPU seconds and events of a session as a room runs it: every world kept, checkers on, every step explainable.
+    """Run a session as a room does, with history and checkers. Return the CPU seconds and the number of events.
 
-    `streamed` adds a viewer: the delta of every step, encoded.
+    With `streamed`, also encode the delta of every step, as for a viewer.
     """
     began = process_time()
     session = Session(work.scenario)

@@ -1,4 +1,4 @@
-"""PySyncObj beside the engine. What lets it do the work is `tools/bench_peer.py`, which only a checkout has."""
+"""The comparison with PySyncObj, which runs in a subprocess."""
 
 from __future__ import annotations
 
@@ -12,11 +12,11 @@ MODULE: Final = "tools.bench_peer"
 
 
 class NoPeerError(Exception):
-    """Why PySyncObj cannot be measured, as a sentence."""
+    """PySyncObj cannot be measured."""
 
 
 def peer_version() -> str:
-    """The version of PySyncObj. Raises NoPeerError when it cannot be measured here."""
+    """Return the version of PySyncObj. Raise NoPeerError if it is not installed."""
     if not (HERE / "tools" / "bench_peer.py").is_file():
         raise NoPeerError("PySyncObj is measured only in a checkout")
     try:
@@ -26,5 +26,5 @@ def peer_version() -> str:
 
 
 def measure_peer(peer: Measurer, work: Work, by_value: bool) -> float:
-    """The processor seconds that PySyncObj takes to elect a leader and commit the entries."""
+    """Return the CPU seconds that PySyncObj needs to elect a leader and commit the entries."""
     return peer.measure(f"{work.entries} {work.clients} {'value' if by_value else 'reference'}")

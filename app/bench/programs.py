@@ -1,4 +1,4 @@
-"""Schedules of faults on a student's program, beside the same number on the built-in servers."""
+"""A comparison of fault schedules on a student's program and on the built-in servers."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ SEED: Final = 1
 
 
 class Row:
-    """A line of the table: seconds on the clock, seconds of all processors, and steps."""
+    """A table row with wall-clock seconds, CPU seconds and steps."""
 
     def __init__(self, name: str) -> None:
         self.name = name
@@ -32,19 +32,18 @@ class Row:
         self.steps = 0
 
     def add(self, work: Callable[[], int]) -> None:
-        """Measure some work, which returns its steps. The processes that it starts have to end with it."""
+        """Measure a function that returns its step count. Its subprocesses must exit before it returns."""
         began, worked = perf_counter(), _worked()
         self.steps += work()
         self.seconds += perf_counter() - began
         self.worked += _worked() - worked
 
     def print(self) -> None:
-        """Print it."""
         print(f"{self.name:<34}{self.seconds:>9.1f}{self.worked:>12.1f}{self.steps / self.worked:>26,.0f}")
 
 
 def main(text: str) -> int:
-    """Measure and print; the exit code. Raises OSError when the program cannot be started."""
+    """Print the comparison and return the exit code. Raise OSError if the program cannot be started."""
     command, workers = tuple(shlex.split(text)), os.cpu_count() or 1
     built_in, alone, together = Row("built-in servers"), Row("your program"), Row(f"your program, {workers} workers")
 
@@ -52,7 +51,7 @@ def main(text: str) -> int:
         with ProgramProcesses(command, remembers=False) as processes:
             return _steps(processes, numbers)
 
-    # By turns, so that both see the same weather.
+    # Alternate, so that other load on the machine affects both equally.
     for first in range(0, SCHEDULES, BATCH):
         numbers = range(first, first + BATCH)
         built_in.add(partial(_steps, None, numbers))
@@ -72,7 +71,7 @@ def _worked() -> float:
 
 
 def _steps(players: Players | None, numbers: range) -> int:
-    """Run some schedules; how many steps they took."""
+    """Run the schedules and return their total number of steps."""
     return sum(
         run_schedule(schedule_seed(SEED, number), largest=5, converge=True, players=players).steps for number in numbers
     )

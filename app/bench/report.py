@@ -1,4 +1,4 @@
-"""`orbital-raft bench`: every measurement several times in turn, and the medians as a table."""
+"""The default benchmark of `orbital-raft bench`, which prints the medians of several rounds."""
 
 import gc
 import sys
@@ -23,7 +23,7 @@ WORKS = (
 
 @dataclass(slots=True, frozen=True)
 class Row:
-    """One line of the table: CPU seconds of each round, and how many events each took (0 where it has none)."""
+    """A table row with the CPU seconds of each round, and the events per round (0 if unknown)."""
 
     name: str
     seconds: list[float]
@@ -31,7 +31,7 @@ class Row:
 
 
 def main(rounds: int = ROUNDS) -> int:
-    """Measure and print. Returns the exit code."""
+    """Print all tables and return the exit code."""
     tune_garbage_collector()
     print("Elect a leader and commit entries on 5 servers in process; CPU seconds, median of", rounds, "rounds.")
     with ExitStack() as stack:
@@ -49,7 +49,7 @@ def main(rounds: int = ROUNDS) -> int:
 
 
 def measure(work: Work, rounds: int, peer: tuple[str, Measurer] | None) -> list[Row]:
-    """Run every contestant once a round, so that all see the same weather. A peer comes with its version."""
+    """Run each contestant once per round, so that other load affects all equally. `peer` includes its version."""
     contestants: list[tuple[str, Callable[[], tuple[float, int]]]] = [
         ("simulator, unchecked", lambda: simulate(work, checked=False)),
         ("simulator, checkers on", lambda: simulate(work)),
@@ -76,7 +76,7 @@ def measure(work: Work, rounds: int, peer: tuple[str, Measurer] | None) -> list[
 
 
 def print_table(rows: list[Row], entries: int, peer: Row | None) -> None:
-    """One line a row; the ratio says how many times as fast as the peer, round by round."""
+    """Print the rows, each with the median of its per-round speed-ups over the peer."""
     against = "  times as fast as PySyncObj" if peer is not None else ""
     print(f"{'':<36}{'CPU s':>8}{'commits/s':>11}{'events/s':>10}{against}")
     for row in rows:

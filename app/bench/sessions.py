@@ -1,4 +1,4 @@
-"""Recorded sessions like those of a class, made up from a seed: a scenario's solution, and then much trying out."""
+"""Synthetic student sessions, generated from a seed: a scenario's solution followed by random interventions."""
 
 from __future__ import annotations
 
@@ -31,10 +31,10 @@ WHAT = (
 
 
 def recorded_session(lesson: Lesson, number: int, interventions: int) -> str:
-    """The trace of a session of so many interventions."""
+    """Return the trace of a session with the given number of interventions."""
     scenario = lesson.scenarios[number % len(lesson.scenarios)]
     draw = Random(number)  # noqa: S311 - no secret
-    # Some answer right, some nothing.
+    # Most students answer correctly, and the rest skip.
     trial = solve(scenario, right if draw.random() < 0.8 else skip)
     for line in _doings(scenario, draw):
         if len(trial.session.timeline.recorded(trial.branch)) >= interventions:
@@ -50,7 +50,7 @@ def recorded_session(lesson: Lesson, number: int, interventions: int) -> str:
 
 
 def extras_of(trial: Trial) -> Extras:
-    """What the lesson adds to the trace of a trial, as a room's guide does."""
+    """Return the lesson's additions to a trial's trace, as a room's guide would write them."""
     answers = tuple(
         Answered(answer.question.id, answer.choice or "", answer.position, answer.correct)
         for answer in trial.progress.given
@@ -65,7 +65,7 @@ def extras_of(trial: Trial) -> Extras:
 
 
 def _doings(scenario: Scenario, draw: Random) -> Iterator[Intervention]:
-    """Things to do, without end."""
+    """Yield random interventions forever."""
     names = [word for word in scenario.setup.split() if word in {server_name(number) for number in range(1, 10)}]
     servers = sorted(set(names)) or ["S1"]
     count = 0

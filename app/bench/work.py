@@ -1,4 +1,4 @@
-"""The work that is measured: elect a leader, then commit entries for some clients, each waiting for its answer."""
+"""The commit workload: elect a leader, then commit entries for clients that each wait for their reply."""
 
 from dataclasses import dataclass
 
@@ -11,7 +11,7 @@ from raft_core.sim.step import Step
 
 @dataclass(slots=True, frozen=True)
 class Work:
-    """How much of what. Nothing is written to disk (fsync=0us), as PySyncObj by default writes nothing."""
+    """The parameters of the workload. Writes take no time (fsync=0us), because PySyncObj writes nothing by default."""
 
     entries: int
     clients: int
@@ -23,7 +23,6 @@ class Work:
 
     @property
     def scenario(self) -> Scenario:
-        """The cluster that does the work."""
         settings = Settings(
             seed=7,
             latency=(self.latency_us, self.latency_us),
@@ -35,7 +34,7 @@ class Work:
 
 
 class Driver:
-    """Keeps every client busy until the entries are committed."""
+    """A source of client operations that keeps every client busy until all entries are committed."""
 
     def __init__(self, work: Work) -> None:
         self.work = work
@@ -43,7 +42,7 @@ class Driver:
         self.done = 0
 
     def after(self, step: Step) -> list[InvokeClient]:
-        """What to do after a step: start once there is a leader, then keep every client busy that got its answer."""
+        """Return the operations to invoke after a step: one per client after the election, then one per reply."""
         if self.issued == 0:
             if any(isinstance(event, BecameLeader) for event in step.events):
                 return [self._next(f"c{number}") for number in range(1, self.work.clients + 1)]

@@ -1,8 +1,7 @@
-"""What the engine is measured by from one version to the next: `python -m app.bench.workloads`.
+"""Workloads for comparing versions of the engine: `python -m app.bench.workloads`.
 
-It reads the names of workloads from its input, a line each, and answers each with the processor seconds that it took,
-or with what went wrong. `app.bench.against` runs it in two versions by turns, so it imports at the top only what every
-released version has.
+The program reads one workload name per line, and prints its CPU seconds or an error. `app.bench.against` also runs it
+in old versions, so top-level imports must exist in every release.
 """
 
 from __future__ import annotations
@@ -35,16 +34,16 @@ CLUSTER: Final = "cluster S1 S2 S3 S4 S5 seed=7"
 SECOND_US: Final = 1_000_000
 
 Run: TypeAlias = Callable[[], object]
-"""What is measured."""
+"""The timed part of a workload."""
 
 
 def commits() -> Run:
-    """300 entries of 10 clients, with all checkers."""
+    """Commit 300 entries from 10 clients, with all checkers."""
     return lambda: simulate(Work(entries=300, clients=10))
 
 
 def idle() -> Run:
-    """A leader that sends heartbeats for half a minute, with all checkers."""
+    """Send heartbeats for half a minute, with all checkers."""
 
     def run() -> None:
         world = _first_world()
@@ -54,7 +53,7 @@ def idle() -> Run:
 
 
 def partitions() -> Run:
-    """30 random partitions, one each half second, while three clients write."""
+    """Apply 30 random partitions, two per second, while three clients write."""
 
     def run() -> None:
         world, draw = _first_world(), Random(7)  # noqa: S311 - no secret
@@ -71,7 +70,7 @@ def partitions() -> Run:
 
 
 def schedules() -> Run:
-    """16 schedules of faults as `explore` runs them for the correct protocol."""
+    """Run 16 fault schedules on the correct protocol, as `explore` does."""
     return lambda: [run_schedule(schedule_seed(5, number), converge=True) for number in range(16)]
 
 
@@ -90,7 +89,7 @@ def grading() -> Run:
 
 
 def seek() -> Run:
-    """The state at 50 random positions of 4,000, encoded for a browser."""
+    """Encode the state at 50 random positions out of 4,000."""
     from app.live.broadcast import Broadcast
 
     session = Session(parse(CLUSTER).scenario, keep=1_000)
@@ -106,7 +105,7 @@ def seek() -> Run:
 
 
 def reopen() -> Run:
-    """A saved room of 1,000 actions, opened as after a restart of the server."""
+    """Reopen a saved room with 1,000 actions, as after a server restart."""
     from app.data import data_folder
     from app.journal import MemoryJournal
     from app.languages import Languages
@@ -142,7 +141,7 @@ def reopen() -> Run:
 
 
 def stream() -> Run:
-    """1,000 steps of a live session, each with its delta, in frames for a browser."""
+    """Encode 1,000 steps of a live session as frames, with their deltas."""
     from app.live.broadcast import Broadcast
 
     def run() -> None:
@@ -156,7 +155,7 @@ def stream() -> Run:
             while (step := session.advance(branch, until_us)) is not None:
                 broadcast.add(step)
             if broadcast.active.flush():
-                # A viewer gets it.
+                # Read the text, as a viewer would.
                 _ = broadcast.active.frames[-1].text
 
     return run
@@ -197,8 +196,8 @@ def _let_time_pass(world: World, checks: Checks, until_us: int) -> None:
 
 
 def main() -> None:
-    """Measure what the input names, until it ends."""
-    # As the server does it (app.memory).
+    """Measure each workload named on stdin."""
+    # The same thresholds as the server (app.memory).
     gc.set_threshold(1_000_000, 50, 100)
     ready: dict[str, Run] = {}
     for line in sys.stdin:
@@ -206,7 +205,7 @@ def main() -> None:
         try:
             if name not in ready:
                 ready[name] = WORKLOADS[name]()
-                # The first run also fills what is computed once.
+                # Warm up the caches.
                 ready[name]()
             gc.collect()
             began = process_time()

@@ -1,4 +1,4 @@
-"""Behind a proxy: who really asks, over what, and under which path."""
+"""Support for reverse proxies: the client's address, the scheme and the root path."""
 
 from __future__ import annotations
 
@@ -9,16 +9,16 @@ from app.settings import Settings
 
 
 def path_of(scope: Scope) -> str:
-    """What was asked for, without the path under which we are served."""
+    """Return the request's path without the root path."""
     path: str = scope["path"]
     return path.removeprefix(scope.get("root_path", ""))
 
 
 class Proxied:
-    """Puts the scope right before anybody looks at it.
+    """ASGI middleware that corrects the scope for a reverse proxy.
 
-    A proxy that we trust tells the address and the scheme of the browser; what anybody else tells is not believed. The
-    path under which we are served may have been taken off by the proxy or not: either is understood.
+    The client's address and the scheme come from forwarding headers, but only if the proxy is trusted. Requests work
+    whether or not the proxy strips the root path.
     """
 
     def __init__(self, app: ASGIApp, settings: Settings) -> None:

@@ -1,4 +1,4 @@
-"""The addresses by which other devices on the same network reach this machine. Nothing is sent to find them out."""
+"""Discovery of this machine's addresses on the local network, without sending any packets."""
 
 from __future__ import annotations
 
@@ -25,22 +25,22 @@ VIRTUAL: Final = (
     "tailscale",
     "zt",
 )
-"""How interfaces are called that lead to containers, virtual machines and distant networks."""
+"""The names of interfaces that belong to containers, virtual machines and VPNs."""
 GET_ADDRESS: Final = 0xC0206921 if sys.platform == "darwin" else 0x8915
-"""SIOCGIFADDR, which asks the system for the address of an interface."""
+"""SIOCGIFADDR, the ioctl that returns the address of an interface."""
 REQUEST: Final = "256s"
 ADDRESS: Final = slice(20, 24)
-"""Where it stands in the answer."""
+"""The position of the address in the ioctl's result."""
 
 
 def addresses() -> list[str]:
-    """The IPv4 addresses of this machine in networks, those of home and office networks first."""
+    """Return this machine's IPv4 addresses, those of home and office networks first."""
     found = _of_host() if sys.platform == "win32" else _of_interfaces()
     return best_first(found)
 
 
 def best_first(found: Iterable[str]) -> list[str]:
-    """The addresses that others can use: 192.168.1.20 before 130.60.1.2, and none of this machine alone."""
+    """Filter out addresses that other devices cannot use, and sort 192.168.1.20 before 130.60.1.2."""
     known = [IPv4Address(address) for address in dict.fromkeys(found)]
     usable = [each for each in known if not (each.is_loopback or each.is_link_local or each.is_unspecified)]
     return [str(each) for each in sorted(usable, key=lambda each: not each.is_private)]
@@ -53,14 +53,14 @@ def _of_interfaces() -> Iterator[str]:
         for _, name in socket.if_nameindex():
             if name.startswith(VIRTUAL):
                 continue
-            # One that is not connected has no address.
+            # A disconnected interface has no address.
             with contextlib.suppress(OSError):
                 answer = fcntl.ioctl(asking.fileno(), GET_ADDRESS, struct.pack(REQUEST, name.encode()[:15]))
                 yield socket.inet_ntoa(answer[ADDRESS])
 
 
 def _of_host() -> list[str]:
-    """Windows knows the addresses of its own name."""
+    """Return the addresses of the host name, which works on Windows."""
     with contextlib.suppress(OSError):
         return socket.gethostbyname_ex(socket.gethostname())[2]
     return []

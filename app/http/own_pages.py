@@ -1,4 +1,4 @@
-"""What only our own pages may ask for: other sites are not to use what a browser may do here."""
+"""Protection against cross-site requests."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ JSON = "application/json"
 
 
 def foreign(connection: HTTPConnection, settings: Settings, refused: Text) -> RequestError | None:
-    """The error for a page of another site; None for ours. `refused` says what the other site cannot do."""
+    """Return the error for a cross-origin request, or None. `refused` describes the forbidden action."""
     origin = connection.headers.get("origin")
     if is_own_origin(origin, connection.headers.get("host"), settings.origins):
         return None
@@ -22,14 +22,17 @@ def foreign(connection: HTTPConnection, settings: Settings, refused: Text) -> Re
 
 
 def check_origin(request: Request, settings: Settings, refused: Text) -> None:
-    """Raises RequestError for a page of another site."""
+    """Raise RequestError for a cross-origin request."""
     error = foreign(request, settings, refused)
     if error is not None:
         raise error
 
 
 def check_type(request: Request, wanted: str = JSON, refused: Phrase | None = None) -> None:
-    """Raises RequestError for another type. No form has ours, so another page cannot send it without asking first."""
+    """Raise RequestError unless the request has the wanted content type.
+
+    Forms cannot send this content type, so cross-site requests need a preflight.
+    """
     if request.headers.get("content-type", "").partition(";")[0].strip().lower() != wanted:
         says = refused if refused is not None else Errors.body_not_json()
         raise RequestError("bad_type", says, where="Content-Type", legal=wanted, status=415)

@@ -1,4 +1,4 @@
-"""Limits for each address: how many requests a minute, and how many connections at a time."""
+"""Limits per client address: requests per minute and concurrent connections."""
 
 from __future__ import annotations
 
@@ -15,19 +15,19 @@ from app.errors import RequestError
 
 MINUTE_S: Final = 60.0
 FORGET_AT: Final = 4_096
-"""With so many addresses known, those are forgotten that have their whole allowance again."""
+"""The number of tracked addresses at which those with a full bucket are evicted."""
 RETRY_S: Final = 10
 TOO_MANY: Final = 429
 _V6_HOST_BITS: Final = 64
 
 
 def address_of(connection: HTTPConnection) -> str:
-    """Who asks: the network of the client."""
+    """Return the client's address for rate limiting."""
     return network_of(connection.client.host if connection.client is not None else "")
 
 
 def network_of(host: str) -> str:
-    """One household or campus has a whole /64 of IPv6, so that is one address; IPv4 inside IPv6 is IPv4."""
+    """Normalize an address: IPv6 to its /64, which one household or campus shares, and mapped IPv4 to IPv4."""
     try:
         found = ip_address(host.partition("%")[0])
     except ValueError:
@@ -40,7 +40,7 @@ def network_of(host: str) -> str:
 
 
 class Allowance:
-    """A bucket for each address: it holds a minute's worth and fills evenly."""
+    """A token bucket for each address. It holds one minute's tokens and refills at a constant rate."""
 
     def __init__(self, a_minute: int, clock: Callable[[], float] = monotonic) -> None:
         self.most = a_minute
@@ -51,7 +51,7 @@ class Allowance:
         return len(self._left)
 
     def take(self, address: str) -> int:
-        """Take one out; 0 when there was one, else the seconds until there will be."""
+        """Take a token. Return 0 on success, otherwise the seconds until one is available."""
         now = self._clock()
         left = self._now_left(address, now)
         if left < 1:
@@ -69,26 +69,26 @@ class Allowance:
 
 
 class Presence:
-    """How many connections each address has."""
+    """The number of open connections for each address."""
 
     def __init__(self, most: int) -> None:
         self._most = most
         self._here: Counter[str] = Counter()
 
     def enter(self, address: str) -> bool:
-        """Whether there is room for another one, which then counts."""
+        """Count a new connection and return True, or return False if the address is at its limit."""
         if self._here[address] >= self._most:
             return False
         self._here[address] += 1
         return True
 
     def leave(self, address: str) -> None:
-        """One is gone."""
+        """Count a closed connection."""
         self._here[address] -= 1
         if self._here[address] <= 0:
             del self._here[address]
 
 
 def too_many(code: str, says: str, legal: str, retry_after_s: int = RETRY_S) -> RequestError:
-    """The answer to too many requests: 429, and when to try again."""
+    """Return a 429 error with a retry delay."""
     return RequestError(code, says, legal=legal, status=TOO_MANY, retry_after_s=retry_after_s)

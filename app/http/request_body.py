@@ -1,4 +1,4 @@
-"""Bodies of requests: never more of one in memory than may be, and never waited for without end."""
+"""Reading of request bodies, with limits on size and time."""
 
 from __future__ import annotations
 
@@ -11,11 +11,11 @@ from app.errors import RequestError
 from app.texts import Errors, Legal
 
 BODY_S: Final = 60.0
-"""How long a body may take to arrive."""
+"""The timeout for receiving a body."""
 
 
 async def read_body(request: Request, largest: int) -> bytes:
-    """The body. Raises RequestError: 413 as soon as it is known to be too large, 408 when it takes too long."""
+    """Read the body. Raise RequestError with 413 as soon as it is too large, or with 408 on a timeout."""
     too_large = RequestError(
         "too_large", Errors.body_too_large(), where="body", legal=Legal.most_bytes(f"{largest:,}"), status=413
     )

@@ -1,4 +1,4 @@
-"""Connections that are opened and then hardly used, so that there are none left for others."""
+"""A timeout for request headers, so that slow clients cannot use up all connections."""
 
 from __future__ import annotations
 
@@ -10,11 +10,11 @@ import h11
 from uvicorn.protocols.http.h11_impl import H11Protocol
 
 HEAD_S: Final = 15.0
-"""How long the head of a request may take to arrive. uvicorn's own limit starts over with every byte."""
+"""The timeout for receiving the request headers. uvicorn's own timeout restarts with every byte."""
 
 
 class HttpConnection(H11Protocol):
-    """An HTTP connection that is closed when it does not ask for anything in time."""
+    """An HTTP connection that closes if no complete request header arrives in time."""
 
     _waiting: asyncio.TimerHandle | None = None
 
@@ -29,19 +29,19 @@ class HttpConnection(H11Protocol):
         super().connection_lost(exc)
 
     def data_received(self, data: bytes) -> None:
-        """Stop the timeout once the whole head has arrived, which makes a new cycle."""
+        """Stop the timeout once the headers are complete, which starts a new request cycle."""
         before = self.cycle
         super().data_received(data)
         if self.cycle is not before:
             self._stop_waiting()
 
     def handle_websocket_upgrade(self, event: h11.Request) -> None:
-        """The connection becomes a websocket, which has its own limits."""
+        """Stop the timeout, because a websocket has its own limits."""
         self._stop_waiting()
         super().handle_websocket_upgrade(event)
 
     def on_response_complete(self) -> None:
-        """The answer is sent; the next request may follow, or is already there."""
+        """Restart the timeout, unless the next request has already arrived."""
         answered = self.cycle
         self._wait()
         super().on_response_complete()

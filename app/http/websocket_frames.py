@@ -1,4 +1,4 @@
-"""Websocket frames as bytes, made once for everybody who gets the same text."""
+"""Websocket framing that encodes a text once for all its recipients."""
 
 from __future__ import annotations
 
@@ -7,10 +7,10 @@ from functools import lru_cache
 from typing import Final
 
 Write = Callable[[str], bool]
-"""Hands a text over at once; False when the other side has to take first what it has got, or is gone."""
+"""A function that sends a text without waiting. It returns False if the send buffer is full or the client is gone."""
 
 DIRECT: Final = "orbital.write"
-"""The extension of the ASGI scope in which the server offers a `Write`. Without it texts go the common way."""
+"""The ASGI scope extension that provides a `Write`. Without it, texts are sent through ASGI."""
 
 _FINAL_TEXT: Final = 0x81
 _SHORT: Final = 126
@@ -20,7 +20,7 @@ _KEPT: Final = 128
 
 @lru_cache(maxsize=_KEPT)
 def framed(text: str) -> bytes:
-    """The text as one unmasked frame (RFC 6455, 5.2). A text is hashed once in its life: asking again is free."""
+    """Encode a text as one unmasked frame (RFC 6455, 5.2). Strings cache their hash, so a cache hit is cheap."""
     payload = text.encode()
     size = len(payload)
     if size < _SHORT:

@@ -1,4 +1,4 @@
-"""Frames from a browser, and what is said of one that is not legal."""
+"""Frames from the browser, and their validation."""
 
 from __future__ import annotations
 
@@ -19,13 +19,13 @@ Position = Annotated[int, Field(ge=0, description="number of a step, 0 for the i
 
 
 class BrowserFrame(BaseModel):
-    """What a browser sends."""
+    """The base class of frames from the browser."""
 
     model_config = ConfigDict(extra="forbid", strict=True, frozen=True)
 
 
 class Intervene(BrowserFrame):
-    """Do something to the cluster: one line of Raft script. Acting on a past position starts a branch there."""
+    """Apply one line of Raft script to the cluster. Acting on a past position starts a branch there."""
 
     type: Literal["intervene"]
     request: Request
@@ -35,7 +35,7 @@ class Intervene(BrowserFrame):
 
 
 class Act(BrowserFrame):
-    """Do an action from the text of the lesson; in the past this starts a branch. Time may run afterwards."""
+    """Run an action from the lesson's text, which may start playback. Acting on a past position starts a branch."""
 
     type: Literal["act"]
     request: Request
@@ -74,7 +74,7 @@ class NextInteresting(BrowserFrame):
 
 
 class SelectBranch(BrowserFrame):
-    """Make a branch the active one, for everybody in the room."""
+    """Make a branch the active one for all viewers of the room."""
 
     type: Literal["select_branch"]
     branch: BranchId
@@ -98,7 +98,7 @@ class RenameBranch(BrowserFrame):
 
 
 class Seek(BrowserFrame):
-    """Ask for the full state at a position; the answer is a keyframe."""
+    """Request the full state at a position. The reply is a keyframe."""
 
     type: Literal["seek"]
     request: Request
@@ -107,7 +107,7 @@ class Seek(BrowserFrame):
 
 
 class Resume(BrowserFrame):
-    """Reconnect: the browser has the branch up to this position and needs what follows."""
+    """Resume after reconnecting: request the steps of the branch after this position."""
 
     type: Literal["resume"]
     branch: BranchId
@@ -185,7 +185,7 @@ _BY_TYPE: Final = {get_args(frame.model_fields["type"].annotation)[0]: frame for
 
 
 def read_frame(text: str | bytes, max_bytes: int) -> AnyBrowserFrame:
-    """The frame that was sent. Raises RequestError that says what is wrong, where, and what would be legal there."""
+    """Parse and validate a frame. Raise RequestError with the problem, its location and the allowed values."""
     size = len(text.encode("utf-8", "surrogatepass")) if isinstance(text, str) else len(text)
     if size > max_bytes:
         raise RequestError("too_large", f"The frame has {size} bytes.", legal=f"at most {max_bytes} bytes")
@@ -211,7 +211,7 @@ def read_frame(text: str | bytes, max_bytes: int) -> AnyBrowserFrame:
 
 
 def _field_error(kind: str, error: ValidationError, request: int | None) -> RequestError:
-    """What is wrong with the first field that is wrong."""
+    """Return the error for the first invalid field."""
     found = error.errors(include_url=False)[0]
     path = [str(part) for part in found["loc"][1:]]
     fields = _BY_TYPE[kind].model_fields

@@ -1,4 +1,4 @@
-"""The frames and what they carry, as JSON Schema and as AsyncAPI: made from the models, never written by hand."""
+"""JSON Schema and AsyncAPI descriptions of the frames, generated from the models."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ SOCKET: Final = "/ws/rooms/{room}"
 
 @cache
 def frames_schema() -> dict[str, Any]:
-    """JSON Schema: `$defs` holds every frame and document; a document that is valid is a frame of either side."""
+    """Return the JSON Schema of a frame in either direction. `$defs` contains every frame and document."""
     schema = _definitions("#/$defs/{model}")
     return {
         "$schema": DIALECT,
@@ -36,7 +36,7 @@ def frames_schema() -> dict[str, Any]:
 
 @cache
 def asyncapi() -> dict[str, Any]:
-    """AsyncAPI 3 description of the socket."""
+    """Return the AsyncAPI 3 description of the socket."""
     sent, received = [frame.__name__ for frame in SERVER_FRAMES], [frame.__name__ for frame in BROWSER_FRAMES]
     return {
         "asyncapi": "3.0.0",
@@ -82,12 +82,12 @@ def asyncapi() -> dict[str, Any]:
 
 
 def frame_type(frame: type[Any]) -> str:
-    """The `type` of a frame."""
+    """Return the `type` value of a frame class."""
     return str(get_args(frame.model_fields["type"].annotation)[0])
 
 
 def summary(model: type[Any]) -> str:
-    """The docstring of a model, in one line."""
+    """Return a model's docstring on one line."""
     return " ".join((model.__doc__ or "").split())
 
 

@@ -1,4 +1,4 @@
-"""Frames to a browser."""
+"""Frames from the server."""
 
 from __future__ import annotations
 
@@ -15,17 +15,17 @@ from raft_core.sim.settings import EDITION
 
 
 class ServerFrame(BaseModel):
-    """What the server sends."""
+    """The base class of frames from the server."""
 
     model_config = ConfigDict(extra="forbid", frozen=True)
 
     def encode(self) -> str:
-        """The frame as JSON text."""
+        """Return the frame as JSON text."""
         return orjson.dumps(self.model_dump(mode="json", by_alias=True)).decode()
 
 
 class Branch(Document):
-    """One line of history."""
+    """A branch of the run's history."""
 
     id: str
     name: str
@@ -116,9 +116,9 @@ class Keyframe(ServerFrame):
 
 
 class Steps(ServerFrame):
-    """Steps in order. `time_us` is the simulated time reached, which may be later than the last step's.
+    """Consecutive steps. `time_us` is the simulated time reached, which may be later than the last step's.
 
-    Before `quiet_us` nothing happens unless somebody acts, so a browser can let time run on by itself; null: unknown.
+    No step is due before `quiet_us` unless a user acts, so the browser can advance its own clock. Null means unknown.
     """
 
     type: Literal["steps"] = "steps"
@@ -165,7 +165,7 @@ class Standing(ServerFrame):
 
 
 class Accepted(ServerFrame):
-    """A request succeeded; the branch and its last position afterwards."""
+    """The reply to a successful request, with the branch and its last position afterwards."""
 
     type: Literal["accepted"] = "accepted"
     request: int
@@ -208,7 +208,7 @@ class Clause(Document):
 
 
 class Verdict(Document):
-    """What a rule decided; `value` is what it chose, null for a rule that says yes or no."""
+    """A rule's decision. `value` is its choice, or null for a yes-or-no rule."""
 
     rule: str
     title: str
@@ -227,7 +227,7 @@ class ChainLink(Document):
 
 
 class Compared(Document):
-    """One thing that a student's program decided, and what Figure 2 makes of the same input in the same state."""
+    """A decision of a student's program, compared with Figure 2's for the same input and state."""
 
     what: str
     yours: str
@@ -235,9 +235,9 @@ class Compared(Document):
 
 
 class Played(Document):
-    """What a student's program was told in a step, and what it said and printed.
+    """The input, response and stderr of a student's program in one step.
 
-    `waits`: the answer takes effect in a later step, when the disk has what was written. `verdicts` are Figure 2's.
+    If `waits` is true, the response takes effect in a later step, once the write is durable. `verdicts` are Figure 2's.
     """
 
     told: str
@@ -249,7 +249,7 @@ class Played(Document):
 
 
 class Why(ServerFrame):
-    """Why a step happened as it did, or why a server did nothing. `played` where a student's program decided."""
+    """The explanation of a step, or of why a server did nothing. `played` is set if a student's program decided."""
 
     type: Literal["why"] = "why"
     request: int
@@ -287,8 +287,8 @@ class Goal(Document):
 class Goals(ServerFrame):
     """All goals of the scenario, sent when one changes. `step` is the current one, or the number of steps at the end.
 
-    `points` are for met goals and right answers, out of `possible_points`. `began` has the
-    position at which each step of the lesson began on the branch, as far as the run has got.
+    `points` are for met goals and right answers, out of `possible_points`. `began` lists the position at which each
+    step of the lesson has begun on the branch.
     """
 
     type: Literal["goals"] = "goals"

@@ -3,7 +3,7 @@
 /** @import { Said, State, Step } from "./state_types.js" */
 
 /**
- * One line of history.
+ * A branch of the run's history.
  * @typedef {object} Branch
  * @property {string} id
  * @property {string} name
@@ -91,9 +91,9 @@
  */
 
 /**
- * Steps in order. `time_us` is the simulated time reached, which may be later than the last step's.
+ * Consecutive steps. `time_us` is the simulated time reached, which may be later than the last step's.
  *
- * Before `quiet_us` nothing happens unless somebody acts, so a browser can let time run on by itself; null: unknown.
+ * No step is due before `quiet_us` unless a user acts, so the browser can advance its own clock. Null means unknown.
  * @typedef {object} Steps
  * @property {string} branch
  * @property {Step[]} steps
@@ -133,7 +133,7 @@
  */
 
 /**
- * A request succeeded; the branch and its last position afterwards.
+ * The reply to a successful request, with the branch and its last position afterwards.
  * @typedef {object} Accepted
  * @property {number} request
  * @property {string} branch
@@ -173,7 +173,7 @@
  */
 
 /**
- * What a rule decided; `value` is what it chose, null for a rule that says yes or no.
+ * A rule's decision. `value` is its choice, or null for a yes-or-no rule.
  * @typedef {object} Verdict
  * @property {string} rule
  * @property {string} title
@@ -192,7 +192,7 @@
  */
 
 /**
- * One thing that a student's program decided, and what Figure 2 makes of the same input in the same state.
+ * A decision of a student's program, compared with Figure 2's for the same input and state.
  * @typedef {object} Compared
  * @property {string} what
  * @property {string} yours
@@ -200,9 +200,9 @@
  */
 
 /**
- * What a student's program was told in a step, and what it said and printed.
+ * The input, response and stderr of a student's program in one step.
  *
- * `waits`: the answer takes effect in a later step, when the disk has what was written. `verdicts` are Figure 2's.
+ * If `waits` is true, the response takes effect in a later step, once the write is durable. `verdicts` are Figure 2's.
  * @typedef {object} Played
  * @property {string} told
  * @property {string} said
@@ -213,7 +213,7 @@
  */
 
 /**
- * Why a step happened as it did, or why a server did nothing. `played` where a student's program decided.
+ * The explanation of a step, or of why a server did nothing. `played` is set if a student's program decided.
  * @typedef {object} Why
  * @property {number} request
  * @property {string} branch
@@ -250,8 +250,8 @@
 /**
  * All goals of the scenario, sent when one changes. `step` is the current one, or the number of steps at the end.
  *
- * `points` are for met goals and right answers, out of `possible_points`. `began` has the
- * position at which each step of the lesson began on the branch, as far as the run has got.
+ * `points` are for met goals and right answers, out of `possible_points`. `began` lists the position at which each
+ * step of the lesson has begun on the branch.
  * @typedef {object} Goals
  * @property {string} branch
  * @property {Goal[]} goals

@@ -31,7 +31,7 @@ def test_each_workload_has_a_ratio(monkeypatch: pytest.MonkeyPatch, capsys: pyte
 
 @pytest.mark.slow
 @needs_git
-def test_the_first_release_does_every_workload(tmp_path: Path) -> None:
+def test_first_release_runs_every_workload(tmp_path: Path) -> None:
     try:
         check_out("695e81e", tmp_path)
     except NoRevisionError:
@@ -42,12 +42,12 @@ def test_the_first_release_does_every_workload(tmp_path: Path) -> None:
 
 @needs_git
 @pytest.mark.parametrize("revision", ["no-such-branch", "--all", ""])
-def test_what_is_no_revision_is_refused(revision: str, tmp_path: Path) -> None:
+def test_unknown_revision_is_rejected(revision: str, tmp_path: Path) -> None:
     with pytest.raises(NoRevisionError, match="there is no such revision"):
         check_out(revision, tmp_path)
     assert list(tmp_path.iterdir()) == []
 
 
-def test_only_one_thing_is_measured_at_a_time(capsys: pytest.CaptureFixture[str]) -> None:
+def test_benchmark_modes_are_mutually_exclusive(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["bench", "--against", "HEAD", "--grading", "3"]) == 2
     assert "--against goes with neither --grading nor --program" in capsys.readouterr().err

@@ -1,4 +1,4 @@
-"""PySyncObj beside the engine."""
+"""The comparison with PySyncObj."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from app.bench.work import Work
 
 
 @pytest.mark.slow
-def test_both_do_the_same_work(capsys: pytest.CaptureFixture[str]) -> None:
+def test_both_implementations_run_the_workload(capsys: pytest.CaptureFixture[str]) -> None:
     with Measurer(peer.MODULE, HERE) as measurer:
         rows = report.measure(Work(entries=30, clients=3), 1, (peer.peer_version(), measurer))
     report.print_table(rows, 30, rows[-1])

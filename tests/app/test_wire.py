@@ -1,4 +1,4 @@
-"""Frames: what is legal, and what is said of what is not."""
+"""Frame validation and its error messages."""
 
 from __future__ import annotations
 
@@ -47,11 +47,11 @@ LEGAL: list[dict[str, Any]] = [
 
 
 @pytest.mark.parametrize("frame", LEGAL, ids=lambda frame: str(frame["type"]))
-def test_a_legal_frame_is_read(frame: dict[str, Any]) -> None:
+def test_valid_frame_is_parsed(frame: dict[str, Any]) -> None:
     assert read_frame(json.dumps(frame), LIMIT).model_dump() == frame
 
 
-def test_every_type_of_frame_is_among_the_examples() -> None:
+def test_every_frame_type_has_an_example() -> None:
     assert {frame["type"] for frame in LEGAL} == {frame_type(frame) for frame in BROWSER_FRAMES}
 
 
@@ -106,7 +106,7 @@ def test_models_accept_every_step_and_state_of_the_scenarios() -> None:
         ("ä" * LIMIT, "too_large", None, "4096 bytes"),
     ],
 )
-def test_a_bad_frame_is_told_what_where_and_what_is_legal(
+def test_invalid_frame_error_gives_location_and_allowed_values(
     text: str, code: str, where: str | None, legal: str | None
 ) -> None:
     with pytest.raises(RequestError) as raised:
@@ -118,13 +118,13 @@ def test_a_bad_frame_is_told_what_where_and_what_is_legal(
     assert legal is None or legal in " ".join(error.legal or ()) or legal in str(error.legal)
 
 
-def test_bytes_are_read_as_text_is() -> None:
+def test_bytes_are_parsed_like_text() -> None:
     assert read_frame(b'{"type": "play", "speed": 2}', LIMIT) == Play(type="play", speed=2)
     with pytest.raises(RequestError, match="not JSON"):
         read_frame(b"\xff\xfe", LIMIT)
 
 
-def test_an_error_repeats_the_number_of_the_request() -> None:
+def test_error_repeats_the_request_number() -> None:
     with pytest.raises(RequestError) as raised:
         read_frame('{"type": "intervene", "request": 17, "branch": "main"}', LIMIT)
     assert raised.value.request == 17
@@ -133,14 +133,14 @@ def test_an_error_repeats_the_number_of_the_request() -> None:
     assert raised.value.request is None
 
 
-def test_a_directive_has_an_end() -> None:
+def test_directive_length_is_limited() -> None:
     frame = {"type": "intervene", "request": 1, "directive": "x" * 2_001, "branch": "main", "position": None}
     with pytest.raises(RequestError, match=r"intervene\.directive"):
         read_frame(json.dumps(frame), LIMIT)
     assert isinstance(read_frame(json.dumps({**frame, "directive": "x" * 2_000}), LIMIT), Intervene)
 
 
-def test_a_frame_of_the_server_is_json_with_its_type() -> None:
+def test_server_frame_is_encoded_with_its_type() -> None:
     accepted = Accepted(request=1, branch="main", position=7)
     assert json.loads(accepted.encode()) == {"type": "accepted", "request": 1, "branch": "main", "position": 7}
     error = json.loads(Error(code="x", says="No.").encode())

@@ -1,4 +1,4 @@
-"""How colours are told apart: contrast as WCAG 2 counts it, distance in OKLab, and what the colour blind see.
+"""Colour arithmetic: WCAG 2 contrast, OKLab distance, and simulated colour blindness.
 
 Dichromacy is the simulation of Machado, Oliveira and Fernandes (2009) at severity 1.0, in linear light.
 """
@@ -45,7 +45,7 @@ TO_OKLAB: Final[Matrix] = (
 
 
 class Colour(NamedTuple):
-    """A colour in linear light, each part from 0 to 1."""
+    """A colour in linear light, with components from 0 to 1."""
 
     red: float
     green: float
@@ -53,41 +53,40 @@ class Colour(NamedTuple):
 
     @classmethod
     def parse(cls, written: str) -> Colour:
-        """Read `#rrggbb`."""
+        """Parse `#rrggbb`."""
         return cls(*(_linear(int(written[at : at + 2], 16) / 255) for at in (1, 3, 5)))
 
     @property
     def luminance(self) -> float:
-        """Relative luminance, from 0 (black) to 1 (white)."""
         return _dot(GREY_WEIGHTS, self)
 
     def grey(self) -> Colour:
-        """What is left of it on a washed-out projector."""
+        """Return the grey of the same luminance, as on a washed-out projector."""
         return Colour(self.luminance, self.luminance, self.luminance)
 
     def seen_with(self, vision: str) -> Colour:
-        """What it looks like to somebody with this vision."""
+        """Simulate a kind of colour vision."""
         return Colour(*(min(1.0, max(0.0, part)) for part in _apply(VISIONS[vision], self)))
 
     def oklab(self) -> Triple:
-        """Its place in OKLab: lightness, green to red, blue to yellow."""
+        """Return the OKLab coordinates: lightness, green to red, and blue to yellow."""
         long, medium, short = _apply(TO_CONES, self)
         return _apply(TO_OKLAB, (math.cbrt(long), math.cbrt(medium), math.cbrt(short)))
 
 
 def contrast(one: Colour, other: Colour) -> float:
-    """The contrast ratio of WCAG 2, from 1 to 21."""
+    """Return the WCAG 2 contrast ratio, from 1 to 21."""
     dark, light = sorted((one.luminance, other.luminance))
     return (light + 0.05) / (dark + 0.05)
 
 
 def distance(one: Colour, other: Colour) -> float:
-    """How far two colours are apart in OKLab, times 100."""
+    """Return the OKLab distance times 100."""
     return 100 * math.dist(one.oklab(), other.oklab())
 
 
 def tokens(css: str, theme: str) -> dict[str, Colour]:
-    """The opaque colours that a style sheet gives names to with `light-dark()`."""
+    """Return the opaque colours that a style sheet defines with `light-dark()`, by name."""
     found: Iterable[tuple[str, str, str]] = re.findall(r"--([\w-]+): light-dark\((#\w{6}), (#\w{6})\)", css)
     return {name: Colour.parse(light if theme == "light" else dark) for name, light, dark in found}
 

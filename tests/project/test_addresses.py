@@ -1,4 +1,4 @@
-"""The lab may lie under a path of a proxy: pages begin their addresses with {{ base }}, scripts ask `at` of base.js."""
+"""URLs respect the root path of a proxy: templates use {{ base }}, and scripts use `at` from base.js."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ IN_PAGES = re.compile(rf"""(?:href|src|action)=["']/|["']{OURS}""")
 IN_SCRIPTS = re.compile(rf"""(?<!\bat\()["'`]{OURS}|(?:href|src|action): "/"|assign\("/"|path=/""")
 IN_SHEETS = re.compile(r"""url\(["']?/""")
 UNDER = re.compile(r"""\$\{document\.documentElement\.dataset\.base \?\? ""\}/lab`""")
-"""How theme.js says it, which runs before there are modules."""
+"""The form in theme.js, which runs before any module is loaded."""
 
 
 def astray(folder: str, ending: str, pattern: re.Pattern[str]) -> list[str]:
-    """Where an address is that forgets the path."""
+    """Return the locations of URLs that omit the root path."""
     found = []
     for path in sorted((ROOT / folder).rglob(f"*.{ending}")):
         for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1):
@@ -31,9 +31,7 @@ def astray(folder: str, ending: str, pattern: re.Pattern[str]) -> list[str]:
     ("folder", "ending", "pattern"),
     [("templates", "html", IN_PAGES), ("static/js", "js", IN_SCRIPTS), ("static/css", "css", IN_SHEETS)],
 )
-def test_no_address_forgets_the_path_under_which_the_lab_lies(
-    folder: str, ending: str, pattern: re.Pattern[str]
-) -> None:
+def test_all_urls_include_the_root_path(folder: str, ending: str, pattern: re.Pattern[str]) -> None:
     wrong = astray(folder, ending, pattern)
     assert not wrong, "begin with {{ base }} in a page, with at(..) of base.js in a script:\n" + "\n".join(wrong)
 
@@ -48,10 +46,10 @@ def test_no_address_forgets_the_path_under_which_the_lab_lies(
         (IN_SHEETS, "src: url(/static/x.woff)"),
     ],
 )
-def test_such_an_address_is_found(pattern: re.Pattern[str], line: str) -> None:
+def test_url_without_root_path_is_detected(pattern: re.Pattern[str], line: str) -> None:
     assert pattern.search(line)
 
 
 @pytest.mark.parametrize("line", ["fetch(at(`/api/rooms`))", 'at("/")', "path=${at('/')}"])
-def test_one_that_asks_for_the_path_is_not(line: str) -> None:
+def test_url_with_root_path_is_accepted(line: str) -> None:
     assert not IN_SCRIPTS.search(line)

@@ -1,4 +1,4 @@
-"""`make check` holds, check by check."""
+"""Each check of `make check` as a test."""
 
 from __future__ import annotations
 

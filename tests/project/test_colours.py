@@ -1,4 +1,6 @@
-"""The colours of tokens.css can be read, and those of the six terms told apart, by everybody and in both themes."""
+"""The colours in tokens.css are legible and the six term colours are distinct, in both themes and with colour
+blindness.
+"""
 
 from __future__ import annotations
 
@@ -34,7 +36,7 @@ WRITTEN_ON: Final = (
 
 
 class Figures(NamedTuple):
-    """The least distances of a theme's six terms, by which they were chosen."""
+    """The minimum distances between a theme's six term colours."""
 
     neighbours: float
     any_pair: float
@@ -53,7 +55,7 @@ DESIGN: Final = {
 
 
 def unreadable(palette: dict[str, Colour]) -> Iterator[str]:
-    """What cannot be read or seen on what it stands on."""
+    """Yield the colours with too little contrast against their background."""
     pairs = [
         *((ink, paper, TEXT) for ink in INKS for paper in PAPERS),
         *((ink, paper, TEXT) for ink, paper in WRITTEN_ON),
@@ -70,13 +72,13 @@ def unreadable(palette: dict[str, Colour]) -> Iterator[str]:
 
 
 def alike(palette: dict[str, Colour]) -> Iterator[str]:
-    """Terms that somebody could take for one another. The sixth is followed by the first."""
+    """Yield the term colours that are too similar. The first follows the sixth."""
     for vision in VISIONS:
         for kind in ("", "-cell"):
             seen = [palette[term + kind].seen_with(vision) for term in TERMS]
             for one, other in pairs_of_terms():
                 near = abs(one - other) in (1, len(TERMS) - 1)
-                # Cells that are not neighbours may look alike: the number is printed in each.
+                # Cells that are not adjacent may look alike, because each shows its number.
                 least = NEIGHBOURS if near else 0 if kind else ANY_PAIR
                 found = distance(seen[one], seen[other])
                 if found < least:
@@ -85,7 +87,7 @@ def alike(palette: dict[str, Colour]) -> Iterator[str]:
 
 
 def alike_in_grey(palette: dict[str, Colour]) -> Iterator[str]:
-    """Neighbouring terms that a print without colour does not tell apart."""
+    """Yield the adjacent term colours that are too similar in greyscale."""
     for kind in ("", "-cell"):
         lightness = [palette[term + kind].grey().oklab()[0] for term in TERMS]
         for one, term in enumerate(TERMS):
@@ -105,12 +107,12 @@ def trouble(css: str, theme: str) -> list[str]:
 
 
 @pytest.mark.parametrize("theme", THEMES)
-def test_everything_can_be_read_and_every_term_told_from_the_next(theme: str) -> None:
+def test_colours_are_legible_and_adjacent_terms_are_distinct(theme: str) -> None:
     assert trouble(CSS, theme) == []
 
 
 @pytest.mark.parametrize(("theme", "vision"), DESIGN)
-def test_the_distances_of_the_terms_are_those_they_were_chosen_by(theme: str, vision: str) -> None:
+def test_term_distances_match_the_design_values(theme: str, vision: str) -> None:
     seen = [tokens(CSS, theme)[term].seen_with(vision) for term in TERMS]
     apart = {(one, other): distance(seen[one], seen[other]) for one, other in pairs_of_terms()}
     neighbours = [found for (one, other), found in apart.items() if other - one in (1, len(TERMS) - 1)]
@@ -133,7 +135,7 @@ def test_the_distances_of_the_terms_are_those_they_were_chosen_by(theme: str, vi
         ("light", "t1-cell", "#cccccc", "--t1-cell and --t2-cell in greyscale"),
     ],
 )
-def test_a_colour_changed_for_the_worse_is_named(theme: str, token: str, worse: str, says: str) -> None:
+def test_degraded_colour_is_reported(theme: str, token: str, worse: str, says: str) -> None:
     light, dark = (worse, r"\2") if theme == "light" else (r"\1", worse)
     tampered, count = re.subn(
         rf"--{token}: light-dark\((#\w+), (#\w+)\)", rf"--{token}: light-dark({light}, {dark})", CSS
@@ -145,7 +147,7 @@ def test_a_colour_changed_for_the_worse_is_named(theme: str, token: str, worse: 
 
 
 @pytest.mark.parametrize("theme", THEMES)
-def test_with_more_contrast_hairlines_and_small_text_are_strong(theme: str) -> None:
+def test_high_contrast_mode_strengthens_hairlines_and_small_text(theme: str) -> None:
     block = re.search(r"@media \(prefers-contrast: more\) \{\s*:root \{(.*?)\}", CSS, re.DOTALL)
     assert block is not None
     promoted = dict(re.findall(r"--([\w-]+): var\(--([\w-]+)\)", block[1]))
@@ -158,7 +160,7 @@ def test_with_more_contrast_hairlines_and_small_text_are_strong(theme: str) -> N
 
 
 class TestTheArithmetic:
-    """Against what others published."""
+    """Comparisons with published values."""
 
     def test_black_on_white_is_21_to_1(self) -> None:
         assert contrast(Colour.parse("#000000"), Colour.parse("#ffffff")) == pytest.approx(21)

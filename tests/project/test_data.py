@@ -11,26 +11,26 @@ from tools.environment import ROOT
 
 
 @pytest.mark.parametrize("name", FOLDERS)
-def test_in_a_checkout_the_folder_stands_beside_the_package(name: str) -> None:
+def test_checkout_has_data_beside_the_package(name: str) -> None:
     assert data_folder(name) == ROOT / name
 
 
 @pytest.mark.parametrize("name", FOLDERS)
-def test_in_a_wheel_the_folder_lies_inside_the_package(name: str, tmp_path: Path) -> None:
-    # What another distribution left beside the package is not ours.
+def test_wheel_has_data_inside_the_package(name: str, tmp_path: Path) -> None:
+    # A folder beside the package may belong to another distribution.
     (tmp_path / name).mkdir()
     own = tmp_path / "app" / "_data" / name
     own.mkdir(parents=True)
     assert data_folder(name, tmp_path / "app") == own
 
 
-def test_a_name_that_is_no_data_folder_is_refused_with_those_that_are() -> None:
+def test_unknown_folder_error_lists_the_valid_names() -> None:
     with pytest.raises(
         ValueError, match="'tests' is not a data folder; the data folders are static, templates, lessons, own_raft"
     ):
         data_folder("tests")
 
 
-def test_a_folder_that_is_lost_is_named(tmp_path: Path) -> None:
+def test_missing_folder_error_names_the_folder(tmp_path: Path) -> None:
     with pytest.raises(FileNotFoundError, match=r"static is missing.*install orbital-raft again"):
         data_folder("static", tmp_path / "app")

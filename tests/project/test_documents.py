@@ -1,4 +1,4 @@
-"""What the documents promise is there: commands, dependencies with their reasons, files, versions."""
+"""The commands, files, dependencies and versions in the documentation match the project."""
 
 from __future__ import annotations
 
@@ -19,19 +19,19 @@ def text(document: str) -> str:
     return (ROOT / document).read_text(encoding="utf-8")
 
 
-def test_make_has_the_commands_of_the_tools() -> None:
+def test_makefile_targets_match_the_commands() -> None:
     targets = re.search(r"^TARGETS := (.*)$", text("Makefile"), re.MULTILINE)
     assert targets is not None
     assert set(targets[1].split()) == set(COMMANDS)
 
 
 @pytest.mark.parametrize("document", DOCUMENTS)
-def test_a_document_names_commands_that_are_there(document: str) -> None:
+def test_documented_commands_exist(document: str) -> None:
     assert set(re.findall(r"(?:^|`)make ([a-z][a-z-]*)", text(document), re.MULTILINE)) <= set(COMMANDS)
 
 
 @pytest.mark.parametrize("document", DOCUMENTS)
-def test_a_document_refers_to_files_that_are_there(document: str) -> None:
+def test_documented_files_exist(document: str) -> None:
     for target in re.findall(r"\]\(([^)#]+)[^)]*\)", text(document)):
         assert "://" in target or (ROOT / document).parent.joinpath(target).exists(), f"{document} refers to {target}"
 
@@ -40,16 +40,16 @@ def test_a_document_refers_to_files_that_are_there(document: str) -> None:
     "requirement",
     [*PROJECT["dependencies"], *(one for extra in PROJECT["optional-dependencies"].values() for one in extra)],
 )
-def test_every_dependency_has_its_reason(requirement: str) -> None:
+def test_every_dependency_is_documented(requirement: str) -> None:
     name = re.split(r"[^\w-]", requirement)[0]
     reason = re.search(rf"^\| `{name}` \| \S", text("CONTRIBUTING.md"), re.MULTILINE)
     assert reason is not None, f"CONTRIBUTING.md does not say why {name}"
 
 
-def test_the_changelog_knows_this_version() -> None:
+def test_changelog_lists_the_current_version() -> None:
     assert re.search(rf"^## \[{re.escape(PROJECT['version'])}\]", text("CHANGELOG.md"), re.MULTILINE)
 
 
-def test_ci_runs_what_a_person_runs() -> None:
+def test_ci_uses_the_developer_commands() -> None:
     assert "make test" in text(".ci/run")
     assert (ROOT / ".ci/run").stat().st_mode & 0o111

@@ -1,4 +1,4 @@
-"""The set-up that `make` does: with uv and with pip, once and not twice."""
+"""Setting up the environment with uv and with pip."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ PREPARE: Final = "from tools.environment import Environment; Environment(install
 
 @pytest.fixture
 def clone(tmp_path: Path) -> Path:
-    """A copy of the checkout, without an environment."""
+    """Copy the checkout without its environment."""
     for name in (*CHECKOUT, *LOCKS.values()):
         copy = shutil.copytree if (ROOT / name).is_dir() else shutil.copy2
         copy(ROOT / name, tmp_path / name)
@@ -41,11 +41,11 @@ def clone(tmp_path: Path) -> Path:
 @pytest.mark.slow
 @pytest.mark.skipif("ORBITAL_OFFLINE" in os.environ, reason="ORBITAL_OFFLINE is set: no packages can be had")
 @pytest.mark.parametrize("installer", INSTALLERS)
-def test_an_empty_checkout_gets_an_environment_once(clone: Path, installer: str) -> None:
-    # A search path without uv: the pinned one comes through pip.
+def test_environment_is_installed_only_once(clone: Path, installer: str) -> None:
+    # Remove uv from the search path, so that pip installs the pinned version.
     bare = {name: value for name, value in os.environ.items() if not name.startswith("UV_")} | {"PATH": os.defpath}
     if installer == "pip":
-        # Both get the same archives, and pip takes its time: here it installs the project, and what builds it.
+        # Both installers get the same archives and pip is slow, so it installs only the project and its build backend.
         lock = (clone / LOCKS["runtime"]).read_text(encoding="utf-8")
         builders = "".join(environment.pinned(name, lock) for name in BUILDERS)
         (clone / LOCKS["runtime"]).write_text(builders, encoding="utf-8")
@@ -63,12 +63,12 @@ def test_an_empty_checkout_gets_an_environment_once(clone: Path, installer: str)
     assert subprocess.check_output(where, cwd="/", env=bare, text=True).strip() == str(clone / "static")
 
 
-def test_an_unknown_installer_is_refused_with_the_known_ones() -> None:
+def test_unknown_installer_error_lists_the_valid_ones() -> None:
     with pytest.raises(SystemExit, match=r"conda.*uv or pip"):
         Environment(installer="conda")
 
 
-def test_the_pin_of_one_package_is_its_block_of_the_lock_file() -> None:
+def test_pinned_returns_the_block_of_one_package() -> None:
     block = "uv==2 ; python_version > '3' \\\n    --hash=sha256:2 \\\n    --hash=sha256:3\n"
     lock = f"# made by\nuvicorn==1 \\\n    --hash=sha256:1\n{block}x==3\n"
     assert environment.pinned("uv", lock) == block
@@ -76,7 +76,7 @@ def test_the_pin_of_one_package_is_its_block_of_the_lock_file() -> None:
         environment.pinned("deno", lock)
 
 
-def test_a_chromium_named_by_the_person_is_the_only_one_tried(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+def test_configured_chromium_is_the_only_candidate(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     monkeypatch.setenv("ORBITAL_CHROMIUM", str(tmp_path / "none"))
     assert browser.find() is None
     monkeypatch.setenv("ORBITAL_CHROMIUM", sys.executable)

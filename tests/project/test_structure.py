@@ -1,4 +1,4 @@
-"""The shape of the code: what imports what, and what no file of the repository may say."""
+"""Rules for imports, lock files and the contents of the repository."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from tools.environment import LOCKS, ROOT
 FOLDERS: Final = ("app", "raft_core", "static", "templates", "lessons", "own_raft", "docs", "tests", "tools", ".ci")
 TEXT: Final = {".py", ".js", ".css", ".html", ".md", ".toml", ".json", ".yaml", ".raft", ".jsonl", ".lock", ".svg", ""}
 
-# Addresses of package registries and folders of one person's machine; written so that this file does not match itself.
+# Package registry hosts and machine-specific paths. The patterns are written so that they do not match this file.
 MACHINE_PATH: Final = re.compile(r"(?<![\w.])/(?:root|(?:home|work|Users)/\w+|tmp/\w+)/")
 REGISTRY: Final = re.compile(r"pypi[.]org|pythonhosted[.]org|registry[.]npmjs|/simpl[e]/|index-ur[l]")
 ADDRESS: Final = re.compile(r"(?:https?:)?//[a-z][\w-]*\.[\w./-]+")
@@ -25,7 +25,7 @@ JAVASCRIPT_IMPORT: Final = re.compile(r"""^(?:import|export|\}).*?\bfrom ["']([^
 
 
 def files(*folders: str, suffix: str = "") -> Iterator[Path]:
-    """The files of some folders of the checkout, without what was cached there."""
+    """Yield the files in the given folders of the checkout, except caches."""
     for folder in folders:
         for path in sorted((ROOT / folder).rglob(f"*{suffix}")):
             if path.is_file() and "__pycache__" not in path.parts:
@@ -36,13 +36,13 @@ def name(path: Path) -> str:
     return path.relative_to(ROOT).as_posix()
 
 
-def test_the_core_imports_the_standard_library_and_itself() -> None:
+def test_core_imports_only_the_standard_library() -> None:
     legal = {"raft_core", *sys.stdlib_module_names}
     foreign = [found for found in imports("raft_core") if found.module.partition(".")[0] not in legal]
     assert not foreign
 
 
-def test_the_application_imports_public_names_of_the_core() -> None:
+def test_app_imports_only_public_names_of_the_core() -> None:
     core = [found for found in imports("app") if found.module.partition(".")[0] == "raft_core"]
     private = [
         found for found in core if any(part.startswith("_") for part in (*found.module.split("."), *found.names))
@@ -51,7 +51,7 @@ def test_the_application_imports_public_names_of_the_core() -> None:
 
 
 class Import(NamedTuple):
-    """One import statement, wherever in a file it stands."""
+    """An import statement at any depth of a file."""
 
     place: str
     module: str
@@ -68,7 +68,7 @@ def imports(folder: str) -> Iterator[Import]:
                 yield Import(f"{name(path)}:{node.lineno}", node.module or "", taken)
 
 
-def test_the_browser_gets_nothing_from_another_host() -> None:
+def test_pages_load_nothing_from_other_hosts() -> None:
     elsewhere = [
         f"{name(path)}: {address}"
         for path in files("static", "templates")
@@ -79,7 +79,7 @@ def test_the_browser_gets_nothing_from_another_host() -> None:
     assert not elsewhere
 
 
-def test_a_script_of_the_browser_imports_only_files_of_the_project() -> None:
+def test_scripts_use_only_relative_imports() -> None:
     foreign = [
         f"{name(path)}: {specifier}"
         for path in files("static/js", suffix=".js")
@@ -89,12 +89,12 @@ def test_a_script_of_the_browser_imports_only_files_of_the_project() -> None:
     assert not foreign
 
 
-def test_no_file_tells_of_the_machine_it_was_written_on() -> None:
+def test_no_file_contains_machine_paths_or_registry_hosts() -> None:
     at_the_top = [path for path in sorted(ROOT.iterdir()) if path.is_file() and path.name != ".git"]
     telling = [
         f"{name(path)}: {found.group()}"
         for path in [*at_the_top, *files(*FOLDERS)]
-        # What is built from own_raft/etcd is no text.
+        # Skip binaries built from own_raft/etcd.
         if path.suffix in TEXT and b"\0" not in path.read_bytes()
         for pattern in (MACHINE_PATH, REGISTRY)
         if (found := pattern.search(path.read_text(encoding="utf-8"))) is not None
@@ -103,7 +103,7 @@ def test_no_file_tells_of_the_machine_it_was_written_on() -> None:
 
 
 @pytest.mark.parametrize("lock", LOCKS.values())
-def test_a_lock_file_pins_by_hash_and_names_no_place(lock: str) -> None:
+def test_lock_file_has_hashes_and_no_urls(lock: str) -> None:
     text = (ROOT / lock).read_text(encoding="utf-8")
     requirements = re.split(r"\n(?=[a-z])", text.partition("make lock\n")[2])
     assert len(requirements) > 20

@@ -1,4 +1,4 @@
-"""An installed wheel works as the checkout does: it brings the data folders, and it serves."""
+"""An installed wheel contains the data folders and runs the server."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ START_SECONDS: Final = 120
 
 @pytest.fixture(scope="module")
 def installed(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """An environment with the wheel of this checkout; that of the tests lends it what the project depends on."""
+    """Install this checkout's wheel into an environment that borrows its dependencies from the test environment."""
     folder = tmp_path_factory.mktemp("wheel")
     uv = str(executable(Environment().venv, "uv"))
     build = [
@@ -47,13 +47,14 @@ def installed(tmp_path_factory: pytest.TempPathFactory) -> Path:
     said = subprocess.run([uv, *install], check=False, capture_output=True, text=True)
     assert said.returncode == 0, said.stderr
     site = subprocess.check_output([python, "-c", "import sysconfig; print(sysconfig.get_path('purelib'))"], text=True)
-    # A folder that a .pth file names is searched, but its own .pth files, the checkout's among them, are not read.
+    # Python searches a folder listed in a .pth file, but ignores that folder's own .pth files, including the
+    # checkout's.
     (Path(site.strip()) / "lent.pth").write_text(sysconfig.get_path("purelib"), encoding="utf-8")
     return fresh
 
 
 @pytest.mark.slow
-def test_the_wheel_brings_every_data_file(installed: Path) -> None:
+def test_wheel_contains_every_data_file(installed: Path) -> None:
     code = "import app.data as d; print(*[d.data_folder(n) for n in d.FOLDERS], sep='\\n')"
     said = subprocess.check_output([executable(installed, "python"), "-c", code], cwd=installed, text=True)
     for name, place in zip(FOLDERS, map(Path, said.splitlines()), strict=True):
@@ -72,7 +73,7 @@ def test_the_wheel_declares_the_types_of_the_core(installed: Path) -> None:
 
 
 @pytest.mark.slow
-def test_an_installed_wheel_serves(installed: Path, tmp_path: Path) -> None:
+def test_installed_wheel_serves_the_lab(installed: Path, tmp_path: Path) -> None:
     with serving(installed, tmp_path) as address:
         for path in ("/", "/lab", "/static/js/main.js"):
             assert httpx.get(address + path, timeout=120).status_code == 200, path
@@ -80,7 +81,7 @@ def test_an_installed_wheel_serves(installed: Path, tmp_path: Path) -> None:
 
 @contextmanager
 def serving(installed: Path, folder: Path) -> Iterator[str]:
-    """A server of the installed wheel, from a folder that knows nothing of the checkout; its address."""
+    """Run the installed wheel's server outside the checkout, and yield its URL."""
     with socket.socket() as probe:
         probe.bind(("127.0.0.1", 0))
         port = probe.getsockname()[1]

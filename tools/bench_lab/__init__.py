@@ -1,1 +1,1 @@
-"""How fast the lab is in a real browser: `make bench-lab` measures, and prints a table beside the bounds."""
+"""`make bench-lab`: the performance of the lab in a real browser."""

@@ -1,4 +1,4 @@
-"""What is measured, each beside its bound."""
+"""The measurements of the lab and their bounds."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ LONG: Final = 10_000
 LONG_RUN: Final = f"cluster S1 S2 S3 S4 S5 seed=7 timing=classroom\nstep {LONG}\n"
 MESSAGES: Final = 80
 MISSED: Final = 34
-"""A frame that comes later than this, in milliseconds, left out more than one other."""
+"""The frame interval, in milliseconds, above which more than one frame was dropped."""
 LOADS: Final = 7
 PRESSES: Final = 10
 SEEKS: Final = 60
@@ -31,7 +31,7 @@ SAMPLES: Final = 5
 
 @dataclass(frozen=True)
 class Wishes:
-    """How long is measured."""
+    """The durations of the measurements."""
 
     idle_s: int
     frames_s: int
@@ -40,7 +40,7 @@ class Wishes:
 
 
 def idle(bench: Bench, wishes: Wishes) -> list[Row]:
-    """What a cluster costs that does nothing but send heartbeats, and one that is paused."""
+    """Measure the cost of a cluster that only sends heartbeats, and of a paused one."""
     rows = []
     for name, key, plays, bound in (
         ("idle, State open", "Alt+1", True, 0.6),
@@ -63,7 +63,7 @@ def idle(bench: Bench, wishes: Wishes) -> list[Row]:
 
 
 def frames(bench: Bench, wishes: Wishes) -> list[Row]:
-    """How evenly a crowd moves."""
+    """Measure the frame rate with many messages in flight."""
     with bench.page() as lab:
         lab.open(bench.room(CROWD))
         lab.play()
@@ -83,11 +83,11 @@ def frames(bench: Bench, wishes: Wishes) -> list[Row]:
 
 
 def long_run(bench: Bench, _: Wishes) -> list[Row]:
-    """A history of ten thousand events: one step on, one back, and anywhere."""
+    """Measure stepping and seeking in a history of ten thousand events."""
     with bench.page() as lab:
         lab.open(bench.room(LONG_RUN))
         stepping = _stepping(lab)
-        # Who joins gets the latest part of a run; going to its beginning brings the rest.
+        # A new viewer gets only the end of a run. Seeking to the start loads the rest.
         lab.page.keyboard.press("Home")
         lab.page.wait_for_timeout(SETTLE_MS)
         seeking = _seeking(lab)
@@ -103,7 +103,7 @@ def _waits(name: str, waits: list[float]) -> Row:
 
 
 def _stepping(lab: LabPage) -> list[float]:
-    """Steps back from the edge, steps forward to it, and steps that the cluster has yet to take."""
+    """Time steps backward, steps forward, and new steps at the live edge."""
     back = lab.page.get_by_role("button", name="Back one event")
     forward = lab.page.get_by_role("button", name="Forward one event")
     lab.waits()
@@ -125,7 +125,7 @@ def _seeking(lab: LabPage) -> list[float]:
 
 
 def memory(bench: Bench, wishes: Wishes) -> list[Row]:
-    """What is held after a long time of play, beside the history itself."""
+    """Measure memory growth, apart from the history, during long playback."""
     samples: list[tuple[int, Mapping[str, float]]] = []
     with bench.page() as lab:
         lab.open(bench.room(IDLE))
@@ -135,7 +135,7 @@ def memory(bench: Bench, wishes: Wishes) -> list[Row]:
         for _ in range(SAMPLES + 1):
             lab.page.wait_for_timeout(1000 * wishes.play_s // SAMPLES)
             samples.append((lab.position(), lab.collected()))
-    # The first stretch warms up: caches fill, code is compiled.
+    # Warm up the caches and the JIT compiler.
     (first, before), (last, after) = samples[0], samples[-1]
     kib = (after["JSHeapUsedSize"] - before["JSHeapUsedSize"]) / 1024
     times = max(after[name] / before[name] for name in ("Nodes", "JSEventListeners"))
@@ -148,7 +148,7 @@ def memory(bench: Bench, wishes: Wishes) -> list[Row]:
 
 
 def load(bench: Bench, _: Wishes) -> list[Row]:
-    """The first visit: nothing is in any cache."""
+    """Measure the first visit, with empty caches."""
     paints, shown = [], []
     kib = requests = 0.0
     for _visit in range(LOADS):

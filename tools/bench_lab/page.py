@@ -1,4 +1,4 @@
-"""A server of its own, a Chromium without a GPU, and pages of the lab that tell what they cost."""
+"""Instrumented pages of the lab in a Chromium without a GPU."""
 
 from __future__ import annotations
 
@@ -59,11 +59,11 @@ bench.count = (for_ms) => new Promise((done) => {
   requestAnimationFrame(frame);
 });
 """
-"""What a page notes of itself."""
+"""The script that records timings inside the page."""
 
 
 class LabPage:
-    """One page with a room in it."""
+    """A browser page that shows a room."""
 
     def __init__(self, page: Page) -> None:
         self.page = page
@@ -71,52 +71,52 @@ class LabPage:
         self.cdp.send("Performance.enable")
 
     def open(self, address: str) -> LabPage:
-        """Go to a room and wait until it is on show and everything is fetched."""
+        """Open a room, and wait until it is visible and fully loaded."""
         self.page.goto(address, wait_until="load")
         self.page.locator("[data-server] .body").first.wait_for()
         self.page.wait_for_timeout(500)
         return self
 
     def figures(self) -> dict[str, float]:
-        """What the browser has counted so far: seconds of the main thread, nodes, listeners, bytes."""
+        """Return the browser's metrics: main-thread seconds, nodes, listeners and bytes."""
         return {each["name"]: each["value"] for each in self.cdp.send("Performance.getMetrics")["metrics"]}
 
     def collected(self) -> dict[str, float]:
-        """The same after a garbage collection."""
+        """Return the metrics after a garbage collection."""
         for _ in range(2):
             self.cdp.send("HeapProfiler.collectGarbage")
         return self.figures()
 
     def play(self) -> None:
-        """Let time run."""
+        """Start playback."""
         self.page.keyboard.press("Space")
         self.page.get_by_role("button", name="Pause", exact=True).wait_for()
 
     def position(self) -> int:
-        """The number of the event on show."""
+        """Return the position of the displayed event."""
         said = self.page.locator(".clock .ev").text_content() or ""
         return int("".join(filter(str.isdigit, said)))
 
     def speed(self) -> float:
-        """How fast time runs."""
+        """Return the playback speed."""
         said = self.page.get_by_role("slider", name="Speed").get_attribute("aria-valuetext") or ""
         return float("".join(each for each in said if each.isdigit() or each == "."))
 
     def waits(self) -> list[float]:
-        """How long each press took until its effect was visible, in milliseconds. Each is returned once."""
+        """Return and clear the latencies from each press to its visible effect, in milliseconds."""
         taken: list[float] = self.page.evaluate("bench.waits.splice(0)")
         return taken
 
 
 class Bench:
-    """A server and a browser, to open rooms in."""
+    """A running server and browser."""
 
     def __init__(self, url: str, browser: Browser) -> None:
         self.url = url
         self._browser = browser
 
     def room(self, script: str) -> str:
-        """The address of a new room in which a script was carried out."""
+        """Create a room from a script and return its URL."""
         body = json.dumps({"script": script}).encode()
         request = Request(f"{self.url}/api/rooms", body, {"Content-Type": "application/json", "Origin": self.url})
         with urlopen(request, timeout=PATIENCE_MS / 1000) as answer:
@@ -125,7 +125,7 @@ class Bench:
 
     @contextmanager
     def page(self, **options: Any) -> Iterator[LabPage]:  # noqa: ANN401 - Playwright's own
-        """A page of a profile that has never been here."""
+        """Open a page in a fresh browser profile."""
         context = self._browser.new_context(viewport=SIZE, **options)
         context.set_default_timeout(PATIENCE_MS)
         context.add_init_script(WATCH)
@@ -137,7 +137,7 @@ class Bench:
 
 @contextmanager
 def bench(chromium: Path) -> Iterator[Bench]:
-    """Start both, and end both."""
+    """Run a server and a browser for the duration of the block."""
     with tempfile.TemporaryDirectory() as folder, sync_playwright() as playwright:
         program = Path(sys.executable).with_name("orbital-raft")
         command: list[str | Path] = [program, "serve", "--port", "0", "--no-open", "--data-dir", folder]

@@ -1,1 +1,1 @@
-"""`make bench-load`: many viewers on raw sockets, and how long it takes until each of them has seen what was done."""
+"""`make bench-load`: the latency from an action until many viewers, on raw sockets, have received its effect."""

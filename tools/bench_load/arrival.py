@@ -1,4 +1,4 @@
-"""A class that opens the lab all at once: everybody asks for the page, and then for each of its files."""
+"""A class that opens the lab at the same time. Each student requests the page and then its files."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ OK: Final = b"HTTP/1.1 200"
 
 
 def arrive(server: Server, students: int) -> list[Row]:
-    """Let so many come, each on a connection of its own that stays open."""
+    """Measure the arrival of the students, each on one keep-alive connection."""
     before, began = server.figures(), monotonic()
     files = asyncio.run(_all(server.port, students))
     passed_s = monotonic() - began
@@ -34,7 +34,7 @@ async def _all(port: int, students: int) -> int:
 
 
 async def _one(port: int) -> int:
-    """Fetch the page and what it names; how many files those are."""
+    """Fetch the page and its files, and return the number of files."""
     reader, writer = await asyncio.open_connection("127.0.0.1", port)
     page = (await _get(reader, writer, "/lab")).decode()
     addresses = list(dict.fromkeys(FILES.findall(page)))
@@ -46,8 +46,8 @@ async def _one(port: int) -> int:
 
 
 async def _get(reader: asyncio.StreamReader, writer: asyncio.StreamWriter, path: str) -> bytes:
-    """The body of the answer. Raises ConnectionError for any answer but 200."""
-    # Pages are not packed, files are: one asks for what a browser asks for.
+    """Return the body of a response. Raise ConnectionError unless its status is 200."""
+    # Accept gzip, as a browser does. Only the files are compressed, not the pages.
     accept = "gzip" if path.startswith("/static/") else "identity"
     writer.write(f"GET {path} HTTP/1.1\r\nHost: 127.0.0.1\r\nAccept-Encoding: {accept}\r\n\r\n".encode())
     head = await reader.readuntil(b"\r\n\r\n")

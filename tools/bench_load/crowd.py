@@ -1,4 +1,4 @@
-"""Many viewers in one loop: what each has seen, and when."""
+"""Many viewers in one event loop, with the arrival times of their frames."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ SETTLE_S: Final = 10.0
 
 @dataclass(slots=True)
 class Viewer:
-    """A connection, when each position arrived, and whether any step was missing."""
+    """A connection that records when each position arrived, and whether a step was missing."""
 
     line: Line
     reached: list[int] = field(default_factory=list)
@@ -37,11 +37,11 @@ class Viewer:
 
     @property
     def last(self) -> int:
-        """The position up to which everything came."""
+        """The last position received."""
         return self.reached[-1] if self.reached else 0
 
     def take(self, text: bytes, now: float) -> None:
-        """Take in a frame."""
+        """Record a frame."""
         if text.startswith(STEPS):
             first, last, count = _span(text)
             if count:
@@ -65,38 +65,38 @@ class Viewer:
             self.errors.append(json.loads(text)["says"])
 
     def seen_at(self, position: int) -> float | None:
-        """When the step at a position had come."""
+        """Return the arrival time of the step at a position."""
         place = bisect_left(self.reached, position)
         return self.at[place] if place < len(self.at) else None
 
 
 @lru_cache(maxsize=1_024)
 def _span(text: bytes) -> tuple[int, int, int]:
-    """First and last position of a frame of steps, and how many there are; all viewers get the same."""
+    """Return the first position, last position and step count of a `steps` frame, which all viewers share."""
     positions = [step["position"] for step in json.loads(text)["steps"]]
     return (positions[0], positions[-1], len(set(positions))) if positions else (0, 0, 0)
 
 
 class Crowd:
-    """Viewers that are read from whenever something comes."""
+    """A set of viewers whose sockets are read as data arrives."""
 
     def __init__(self) -> None:
         self.viewers: list[Viewer] = []
         self._selector = selectors.DefaultSelector()
 
     def join(self, port: int, seat: dict[str, str], role: str = "watch") -> Viewer:
-        """Another viewer enters."""
+        """Connect a new viewer."""
         return self.add(Viewer(Line(port, room_path(seat["room"], seat[role]))))
 
     def add(self, viewer: Viewer) -> Viewer:
-        """Read from this viewer as well."""
+        """Add a connected viewer."""
         self.viewers.append(viewer)
         self._selector.register(viewer.line.socket, selectors.EVENT_READ, viewer)
         self._read(viewer)
         return viewer
 
     def run(self, until: float, acts: Iterable[tuple[float, Callable[[], None]]] = ()) -> None:
-        """Read until a time on the monotonic clock, and act at the times given, which are in order."""
+        """Read until a monotonic time, and run the actions, which are sorted by time."""
         waiting = list(acts)[::-1]
         while (now := monotonic()) < until:
             while waiting and waiting[-1][0] <= now:
@@ -106,7 +106,7 @@ class Crowd:
                 self._read(key.data)
 
     def settle(self, viewers: Iterable[Viewer]) -> bool:
-        """Wait, not forever, until these have come as far as each other; whether they have."""
+        """Wait until the viewers have reached the same position. Return False on a timeout."""
         watched = list(viewers)
         deadline = monotonic() + SETTLE_S
         while monotonic() < deadline:
@@ -116,7 +116,7 @@ class Crowd:
         return False
 
     def close(self) -> None:
-        """Everybody leaves."""
+        """Close all connections."""
         for viewer in self.viewers:
             viewer.line.close()
         self._selector.close()

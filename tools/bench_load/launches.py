@@ -1,4 +1,4 @@
-"""A lecture that follows a link of its course at once: each student logs in, launches, and opens the scenario."""
+"""A class that follows an LTI link at the same time. Each student logs in, launches and opens the scenario."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from tools.bench_load.server import Server
 from tools.table import Row
 
 AT_ONCE: Final = 10
-"""Students whose browsers wait for an answer at the same time."""
+"""The number of concurrent launches."""
 MINUTE_S: Final = 60
 SCENARIO: Final = {"lesson": "the-raft-algorithm", "scenario": "an-election"}
 CLAIM: Final = "https://purl.imsglobal.org/spec/lti/claim/"
@@ -27,7 +27,7 @@ FORM: Final = {"Content-Type": "application/x-www-form-urlencoded"}
 
 
 def launch_all(server: Server, students: int) -> list[Row]:
-    """Let so many launch; how long it takes all of them."""
+    """Measure the launches of all students."""
     key = private_key()
     with _school(key) as url:
         platform = Platform(
@@ -57,7 +57,7 @@ def launch_all(server: Server, students: int) -> list[Row]:
 
 
 def _launch(port: int, issuer: str, key: str, student: str) -> float:
-    """Follow the link as one student; the seconds that the lab needed."""
+    """Launch as one student, and return the seconds spent waiting for the lab."""
     lab = f"http://127.0.0.1:{port}"
     target = f"{lab}/lti/launch"
     began = monotonic()
@@ -107,7 +107,7 @@ def _cookie(answer: HTTPResponse) -> str:
 
 @contextmanager
 def _school(key: str) -> Iterator[str]:
-    """A platform that has keys and nothing else; its address."""
+    """Run a mock platform that only serves its keys, and yield its URL."""
     content = json.dumps({"keys": [{**public_key(key), "kid": "1"}]}).encode()
 
     class Handler(BaseHTTPRequestHandler):

@@ -1,4 +1,4 @@
-"""A class whose members all follow the presenter, and a dashboard that notes when their answers arrive."""
+"""A class that follows the presenter, with a dashboard that records when answers arrive."""
 
 from __future__ import annotations
 
@@ -17,16 +17,16 @@ NEWS: Final = b'{"type":"changes"'
 
 
 class Browser:
-    """Asks the server, and keeps its cookies."""
+    """An HTTP client with cookies."""
 
     def __init__(self, port: int) -> None:
         self._port = port
         self._cookies: dict[str, str] = {}
 
     def ask(self, path: str, body: dict[str, object]) -> dict[str, Any]:
-        """The answer to a request. Raises ConnectionError if the server refuses it."""
+        """Send a request and return the JSON response. Raise ConnectionError for an error status."""
         headers = {"Content-Type": "application/json", "Cookie": self._cookie}
-        # The server closes connections that are idle for some seconds, as most are here.
+        # The server closes connections after a few idle seconds, and most of these are idle.
         with closing(HTTPConnection("127.0.0.1", self._port, timeout=PATIENCE_S)) as connection:
             connection.request("POST", path, json.dumps(body), headers)
             answer = connection.getresponse()
@@ -40,7 +40,7 @@ class Browser:
         return document
 
     def open_line(self, path: str) -> Line:
-        """A websocket of this browser."""
+        """Open a websocket with this client's cookies."""
         return Line(self._port, path, cookies=self._cookie)
 
     @property
@@ -50,19 +50,19 @@ class Browser:
 
 @dataclass(slots=True)
 class Dashboard(Viewer):
-    """The presenter's view of the class: when it showed how many answers."""
+    """The presenter's dashboard, with the time at which it reached each answer count."""
 
     answered: list[tuple[int, float]] = field(default_factory=list)
 
     def take(self, text: bytes, now: float) -> None:
-        """Take in a frame."""
+        """Record a frame."""
         if text.startswith(NEWS):
             splits = json.loads(text)["splits"]
             if splits:
                 self.answered.append((splits[0]["answered"], now))
 
     def shown_at(self, count: int) -> float | None:
-        """When it showed this many answers."""
+        """Return the time at which the dashboard showed this answer count."""
         return next((at for answered, at in self.answered if answered >= count), None)
 
 
@@ -91,5 +91,5 @@ class Lecture:
         self._question = desk.ask(f"{self._path}/questions", question)["question"]
 
     def answer(self, number: int) -> None:
-        """Let a student answer."""
+        """Submit a student's answer."""
         self._students[number].ask(f"{self._path}/answer", {"question": self._question, "choice": "1"})

@@ -1,4 +1,4 @@
-"""A viewer's end of a websocket: a plain socket of the loopback, and as little work a frame as can be."""
+"""A minimal websocket client on a plain loopback socket, with little overhead per frame."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ CONNECT_S: Final = 30.0
 
 
 class Refused(Exception):  # noqa: N818 - the server's answer, told as it is
-    """The server did not let the viewer in; `head` is what it answered."""
+    """The server rejected the handshake. `head` is its response."""
 
     def __init__(self, head: str) -> None:
         super().__init__(head.partition("\r\n")[0])
@@ -29,15 +29,15 @@ class Refused(Exception):  # noqa: N818 - the server's answer, told as it is
 
 
 def room_path(room: str, key: str) -> str:
-    """Where the websocket of a room is."""
+    """Return the path of a room's websocket."""
     return f"/ws/rooms/{quote(room)}?key={quote(key)}"
 
 
 class Line:
-    """One connection to a room or a class. `code` is what it was closed with, None as long as it is open."""
+    """A connection to a room or a class. `code` is the close code, or None while it is open."""
 
     def __init__(self, port: int, path: str, receive_buffer: int = 0, cookies: str = "") -> None:
-        """Connects. Raises Refused, with the first line of the answer, and OSError."""
+        """Connect. Raise Refused if the server rejects the handshake, or OSError."""
         self.code: int | None = None
         self._rest = bytearray()
         self.socket = socket.socket(socket.AF_INET, socket.SOCK_STREAM)
@@ -62,11 +62,11 @@ class Line:
         self.socket.setblocking(False)
 
     def send(self, **frame: object) -> None:
-        """Send a frame, masked as a browser must."""
+        """Send a frame, masked as RFC 6455 requires of clients."""
         self._send(TEXT, json.dumps(frame).encode())
 
     def receive(self) -> Iterator[bytes]:
-        """The texts that have arrived since. It ends with `code` set when the connection is closed."""
+        """Yield the texts received since the last call. Set `code` if the connection has closed."""
         try:
             data = self.socket.recv(CHUNK)
         except BlockingIOError:
@@ -90,7 +90,6 @@ class Line:
         del rest[:at]
 
     def close(self) -> None:
-        """Be gone."""
         self.socket.close()
 
     def _send(self, kind: int, payload: bytes) -> None:
@@ -100,13 +99,13 @@ class Line:
             head = bytes((FIN | kind, MASKED | SHORT)) + len(payload).to_bytes(2, "big")
         mask = os.urandom(4)
         masked = bytes(byte ^ mask[at % 4] for at, byte in enumerate(payload))
-        # Frames to the server are small, so that the socket takes them at once. `receive` notes that a line is dead.
+        # Outgoing frames are small enough to fit in the send buffer. `receive` detects a dead connection.
         with contextlib.suppress(ConnectionError):
             self.socket.sendall(head + mask + masked)
 
 
 def _frame(data: bytearray, at: int) -> tuple[int, int, int] | None:
-    """Kind, start and end of the frame at a place in what came; None when it is not whole."""
+    """Return the opcode, start and end of the frame at an offset, or None if it is incomplete."""
     if len(data) < at + 2:
         return None
     size, start = data[at + 1], at + 2

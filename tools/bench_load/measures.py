@@ -1,4 +1,4 @@
-"""What is measured, each beside its bound."""
+"""The measurements under load and their bounds."""
 
 from __future__ import annotations
 
@@ -26,15 +26,15 @@ SANDBOX_EVERY_S: Final = 2.0
 STALL_BUFFER: Final = 4_096
 STALL_ASKS: Final = 1_000
 ANSWERING: Final = 30
-"""Students whose answers may be on their way at the same time."""
+"""The maximum number of concurrent answer requests."""
 
 Act: TypeAlias = tuple[float, Callable[[], None]]
-"""A time on the monotonic clock, and what is done then."""
+"""A monotonic time and the action to run then."""
 
 
 @dataclass(frozen=True)
 class Wishes:
-    """How many, and for how long."""
+    """The size and duration of the load."""
 
     viewers: int = 300
     sandboxes: int = 100
@@ -43,7 +43,7 @@ class Wishes:
 
 
 class Presenter:
-    """The person in control of a room: lets time run and does one thing after the other."""
+    """The viewer who controls a room, starts playback and sends interventions."""
 
     def __init__(self, viewer: Viewer) -> None:
         self.viewer = viewer
@@ -52,14 +52,14 @@ class Presenter:
         viewer.line.send(type="play", speed=1.0)
 
     def act(self) -> None:
-        """Do the next thing."""
+        """Send the next intervention."""
         number = next(self._numbers)
         directive = ACTS[number % len(ACTS)].format(n=number)
         self.sent[number] = monotonic()
         self.viewer.line.send(type="intervene", request=number, directive=directive, branch="main", position=None)
 
     def waits_ms(self, viewers: list[Viewer]) -> Iterator[float]:
-        """From each intervention that was accepted to the frame that shows it, for each who watches."""
+        """Yield the latency from each accepted intervention to its frame, for each viewer."""
         for number, position in self.viewer.accepted.items():
             for viewer in viewers:
                 seen = viewer.seen_at(position)
@@ -68,7 +68,7 @@ class Presenter:
 
 
 def stall(server: Server, seat: dict[str, str]) -> Line:
-    """A viewer that asks for more than the buffers of two sockets hold, and never reads."""
+    """Connect a viewer that requests more than the socket buffers hold, and never reads."""
     line = Line(server.port, room_path(seat["room"], seat["watch"]), STALL_BUFFER)
     for request in range(STALL_ASKS):
         line.send(type="seek", request=request, branch="main", position=1)
@@ -76,7 +76,7 @@ def stall(server: Server, seat: dict[str, str]) -> Line:
 
 
 class Session:
-    """Everybody watches one room in which somebody acts; one viewer stops reading."""
+    """A load in which all viewers watch one room with a presenter, and one viewer stops reading."""
 
     def __init__(self, server: Server, crowd: Crowd, wishes: Wishes) -> None:
         self._name = f"{wishes.viewers} viewers of one session"
@@ -90,12 +90,12 @@ class Session:
         self._stalled = stall(server, seat)
 
     def acts(self, began: float) -> Iterator[Act]:
-        """What is done, and when."""
+        """Yield the scheduled actions."""
         for turn in range(int(self._seconds / SESSION_EVERY_S)):
             yield began + turn * SESSION_EVERY_S, self._presenter.act
 
     def rows(self) -> list[Row]:
-        """What came of it."""
+        """Return the results."""
         self._presenter.viewer.line.send(type="pause")
         level = self._crowd.settle(self._viewers)
         self._stalled.close()
@@ -104,7 +104,7 @@ class Session:
 
 
 class Sandboxes:
-    """Everybody has a room of their own, in which time runs at 1x and something is done now and then."""
+    """A load in which each viewer has a room that plays at 1x, with occasional interventions."""
 
     def __init__(self, server: Server, crowd: Crowd, wishes: Wishes) -> None:
         self._name = f"{wishes.sandboxes} sandboxes at 1x"
@@ -112,18 +112,18 @@ class Sandboxes:
         self._seconds = wishes.seconds
         seats = [server.open_room(CLUSTER.format(seed=seed)) for seed in range(1, wishes.sandboxes + 1)]
         viewers = [crowd.join(server.port, seat, "control") for seat in seats]
-        # Time begins to run when all are there: nobody reads while rooms are opened.
+        # Start playback only now, because no socket is read while rooms are being opened.
         self._presenters = [Presenter(viewer) for viewer in viewers]
 
     def acts(self, began: float) -> Iterator[Act]:
-        """What is done, and when: each in turn."""
+        """Yield the scheduled actions, for one room after another."""
         shift_s = SANDBOX_EVERY_S / len(self._presenters)
         for turn in range(int(self._seconds / SANDBOX_EVERY_S)):
             for place, presenter in enumerate(self._presenters):
                 yield began + turn * SANDBOX_EVERY_S + place * shift_s, presenter.act
 
     def rows(self) -> list[Row]:
-        """What came of it."""
+        """Return the results."""
         for presenter in self._presenters:
             presenter.viewer.line.send(type="pause")
         self._crowd.run(monotonic() + 1)
@@ -132,7 +132,7 @@ class Sandboxes:
 
 
 class Following:
-    """A class follows the presenter, who acts. Meanwhile each student answers a question."""
+    """A load in which a class follows the presenter while each student answers a question."""
 
     def __init__(self, server: Server, crowd: Crowd, wishes: Wishes) -> None:
         self._name = f"a class of {wishes.viewers}"
@@ -145,14 +145,14 @@ class Following:
         self._answered: list[float] = []
 
     def acts(self, began: float) -> Iterator[Act]:
-        """What is done, and when."""
+        """Yield the scheduled actions."""
         for turn in range(int(self._seconds / SESSION_EVERY_S)):
             yield began + turn * SESSION_EVERY_S, self._presenter.act
         for number in range(self._members):
             yield began + number * self._seconds / self._members, partial(self._answer, number)
 
     def rows(self) -> list[Row]:
-        """What came of it."""
+        """Return the results."""
         self._presenter.viewer.line.send(type="pause")
         self._pool.shutdown()
         viewers = [self._presenter.viewer, *self._lecture.followers]
@@ -172,7 +172,7 @@ class Following:
 
 
 def measure(server: Server, wishes: Wishes, *loads: type[Session | Sandboxes | Following]) -> list[Row]:
-    """Put these on the server at the same time."""
+    """Run the loads on the server concurrently."""
     crowd = Crowd()
     running = [load(server, crowd, wishes) for load in loads]
     crowd.run(monotonic() + 1)
@@ -186,7 +186,7 @@ def measure(server: Server, wishes: Wishes, *loads: type[Session | Sandboxes | F
 
 
 class Cost:
-    """What the server spends between two moments."""
+    """The server's resource usage during an interval."""
 
     def __init__(self, server: Server) -> None:
         self._server = server
@@ -196,14 +196,14 @@ class Cost:
         self._memory_mb = 0.0
 
     def stop(self) -> None:
-        """Up to here."""
+        """End the interval."""
         self._passed_s = monotonic() - self._began
         now = self._server.figures()
         self._memory_mb = now.get("process_resident_memory_bytes", 0) / 1e6
         self._spent = {name: value - self._before.get(name, 0) for name, value in now.items()}
 
     def rows(self) -> list[Row]:
-        """As lines of the table."""
+        """Return the results."""
         spent = self._spent
         frames, cpu_s = spent["orbital_frames_sent_total"], spent["process_cpu_seconds_total"]
         turns = spent.get("orbital_loop_lag_seconds_count", 0)

@@ -1,4 +1,4 @@
-"""A server of its own on the loopback, its rooms and its figures."""
+"""A temporary server on the loopback interface."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ PATIENCE_S: Final = 30
 
 
 class Server:
-    """`orbital-raft serve` that runs on a port."""
+    """A client for a running `orbital-raft serve`."""
 
     def __init__(self, port: int, instructor_key: str = "", folder: Path = Path()) -> None:
         self.port = port
@@ -26,7 +26,7 @@ class Server:
         self.folder = folder
 
     def open_room(self, script: str = "") -> dict[str, str]:
-        """A new room and its keys."""
+        """Create a room and return its ID and keys."""
         body = json.dumps({"script": script} if script else {}).encode()
         address = f"http://127.0.0.1:{self.port}/api/rooms"
         request = Request(address, body, {"content-type": "application/json"})
@@ -35,7 +35,7 @@ class Server:
         return seat
 
     def figures(self) -> dict[str, float]:
-        """What /metrics says, without the comments."""
+        """Return the values of /metrics by name."""
         with urlopen(f"http://127.0.0.1:{self.port}/metrics", timeout=PATIENCE_S) as answer:
             text = answer.read().decode()
         lines = [line.rsplit(" ", 1) for line in text.splitlines() if not line.startswith("#")]
@@ -44,7 +44,7 @@ class Server:
 
 @contextmanager
 def server(*options: str) -> Iterator[Server]:
-    """Start one; it ends with the block."""
+    """Run a server for the duration of the block."""
     with tempfile.TemporaryDirectory() as folder:
         program = executable(Path(sys.executable).parent.parent, "orbital-raft")
         settings = ("--port", "0", "--no-open", "--data-dir", folder, "--log-level", "warning", *options)

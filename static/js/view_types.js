@@ -64,7 +64,7 @@
  * @property {number} speed
  * @property {ReadonlySet<string>|null} [shown] the parts of the lab that the lesson has introduced; null for all
  * @property {string|null} [paused] the lesson action that was paused before it finished
- * @property {boolean} [pending] the effects of the last lesson action or answer have not all arrived yet
+ * @property {boolean} [pending] the effects of the last lesson action, answer or pause have not all arrived yet
  * @property {boolean} [rests] playback will stop automatically at a point set by the lesson
  * @property {ReadonlySet<string>} [acted] the completed lesson actions, as "step/number"
  * @property {string|null} [showing] the lesson action that is being replayed

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import re
+import zipfile
 from dataclasses import dataclass
+from pathlib import Path
 
 from playwright.sync_api import Locator, Page, expect
 
@@ -13,6 +15,8 @@ from tests.browser.lab import Lab
 LESSON = "An election"
 PRESENTER = "Dr. Okafor"
 CODE = re.compile(r"[A-Z0-9]{3}-[A-Z0-9]{3}")
+STANDS = re.compile("^Stand for election")
+ASKS = re.compile("^Ask the others")
 
 
 class Dashboard:
@@ -105,3 +109,33 @@ def present(page: Page) -> Person:
     person = Person(lab, Lab(lab), PRESENTER)
     person.lab.ready()
     return person
+
+
+def answer(person: Person, says: re.Pattern[str]) -> None:
+    """Choose an option, and lock it in."""
+    person.lab.lesson.get_by_role("radio", name=says).check()
+    person.lab.lesson.get_by_role("button", name="Lock in answer").click()
+
+
+def lets_s4_stand(presenter: Person) -> None:
+    """S4's election timer runs out, and it stands in term 1."""
+    presenter.page.keyboard.press("4")
+    expect(presenter.lab.server("S4")).to_have_attribute("aria-pressed", "true")
+    presenter.page.keyboard.press("e")
+    expect_role(presenter, "S4", "candidate")
+
+
+def expect_role(person: Person, server: str, role: str) -> None:
+    expect(person.lab.server(server)).to_have_attribute("aria-label", re.compile(rf"^{server}\b[^,]*, {role}, "))
+
+
+def traces_of(dashboard: Dashboard, folder: Path) -> list[Path]:
+    """Export the class, and unpack what came."""
+    with dashboard.page.expect_download() as started:
+        dashboard.page.get_by_role("link", name="All traces").click()
+    folder.mkdir()
+    archive = folder.with_suffix(".zip")
+    started.value.save_as(archive)
+    with zipfile.ZipFile(archive) as unpacked:
+        unpacked.extractall(folder)
+    return sorted(folder.rglob("*.jsonl"))

@@ -10,18 +10,14 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
-from weakref import WeakKeyDictionary
 
 import pytest
-from playwright._impl.frame import Frame
-from playwright._impl.locator import Locator as Expected
-from playwright.sync_api import Browser, BrowserContext, Error, Page, expect, sync_playwright
+from playwright.sync_api import Browser, BrowserContext, Page, expect, sync_playwright
 
 from tests.lessons.samples import KINDS
 
 PATIENCE_MS = 60_000
 """Nothing takes a tenth of it on a busy machine. What has not come by then will not come."""
-IN_VAIN_MS = 1_000
 LIMIT_S = 600
 FLAGS = (
     "--no-sandbox",
@@ -34,44 +30,14 @@ FLAGS = (
     "--process-per-site",
 )
 HERE = Path(__file__).parent
-ABSENT = ("to.have.count", "to.be.hidden", "to.be.detached")
-"""What is expected of something that may not be there."""
-look = Expected._expect
-found: WeakKeyDictionary[Frame, set[str]] = WeakKeyDictionary()
-"""What was on each page before, and is probably still there."""
-
-
-async def wait_and_look(self: Expected, expression: str, options: Any, title: str | None) -> Any:
-    """Wait for what is expected of something until it is there.
-
-    Playwright would describe the whole page each time that it looks in vain: a sixth of the time of all browser tests.
-    """
-    known = found.setdefault(self._frame, set())
-    absent = options.get("isNot") or expression in ABSENT or expression.endswith(".array")
-    if self._selector not in known and not absent:
-        try:
-            await self.first.wait_for(state="attached", timeout=PATIENCE_MS)
-            known.add(self._selector)
-        except Error:
-            # the expectation says what is wrong
-            options = {**options, "timeout": IN_VAIN_MS}
-    return await look(self, expression, options, title)
-
-
-Expected._expect = wait_and_look
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Every test in this folder drives a browser, and one that hangs is ended.
-
-    On a busy machine a browser can lose a race that no test means to run. A test that fails is therefore run once more.
-    The summary lists it, so that the race gets found.
-    """
+    """Mark every test in this folder as a browser test with a timeout."""
     for item in items:
         if item.path.is_relative_to(HERE):
             item.add_marker(pytest.mark.browser)
             item.add_marker(pytest.mark.timeout(LIMIT_S))
-            item.add_marker(pytest.mark.flaky(reruns=1))
 
 
 class Server:

@@ -10,13 +10,22 @@ from pathlib import Path
 
 from playwright.sync_api import Download, Locator, Page, expect
 
+from tests.browser.conftest import Server
+
 SPOKEN = re.compile(r"^(S\d)\b.*?, (\w[\w-]*), term (\d+), ")
+DROPPED = re.compile(r"WebSocket connection to .* failed|net::ERR_CONNECTION_REFUSED")
 FASTER_STOP = 5
 """The sixth stop of the slider of speeds, 5x."""
 STOPS = 7
-LOOK_MS = 50
-QUIET_LOOKS = 6
-"""The run stands still when it was seen at the same time so often in a row."""
+SETTLED = """async (panel) => {
+  const look = () => [panel, ...panel.querySelectorAll(".lesson-body")].map((one) => one.scrollTop) + panel.outerHTML;
+  for (let before, since, frames; !(frames > 3 && performance.now() - since > 250); frames++) {
+    await new Promise(requestAnimationFrame);
+    const now = look();
+    if (now !== before || panel.querySelector("[aria-busy]")) [before, since, frames] = [now, performance.now(), 0];
+  }
+}"""
+"""Resolves once a panel has stopped changing for longer than the delay after which the lesson adjusts its scrolling."""
 
 
 @dataclass(frozen=True)
@@ -107,14 +116,19 @@ class Lab:
         """Wait until the run stands still: what was on its way to the eye has arrived."""
         expect(self.play).to_be_visible()
         expect(self.live).to_have_attribute("aria-pressed", "true")
+        self.settle(self.time)
         axis = self.time.get_by_role("slider", name="Time")
-        # The last frames may still be on their way when the button says that the run is paused.
-        stood_at, looks = "", 0
-        while looks < QUIET_LOOKS:
-            now, edge = axis.get_attribute("aria-valuenow"), axis.get_attribute("aria-valuemax")
-            looks = looks + 1 if now == edge == stood_at else 0
-            stood_at = edge or ""
-            self.page.wait_for_timeout(LOOK_MS)
+        self.page.wait_for_function("axis => axis.ariaValueNow === axis.ariaValueMax", arg=axis.element_handle())
+
+    def settle(self, panel: Locator) -> None:
+        """Wait until a panel has no pending request and has stopped changing."""
+        panel.evaluate(SETTLED)
+
+    def expect_time_to_pass(self, seconds: float) -> None:
+        """Wait until the clock has advanced by this much simulated time."""
+        axis = self.time.get_by_role("slider", name="Time").element_handle()
+        until = float(axis.get_attribute("aria-valuenow") or 0) + seconds
+        self.page.wait_for_function("([axis, until]) => axis.ariaValueNow >= until", arg=[axis, until])
 
     def expect_past(self) -> None:
         """Wait until what is on show lies behind the live edge."""
@@ -149,3 +163,15 @@ def verify(trace: Path) -> subprocess.CompletedProcess[str]:
     """`orbital-raft verify` on a file."""
     program = Path(sys.executable).with_name("orbital-raft")
     return subprocess.run([program, "verify", trace], check=False, capture_output=True, text=True, timeout=120)
+
+
+def ran_until_a_leader(page: Page, server: Server) -> Lab:
+    """A lab that stands still after an election."""
+    lab = Lab(page).open(f"{server.url}/lab")
+    page.keyboard.press("=")
+    page.keyboard.press("=")
+    lab.play.click()
+    lab.leader()
+    lab.pause.click()
+    lab.expect_paused()
+    return lab

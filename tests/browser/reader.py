@@ -31,6 +31,9 @@ def read_on(lab: Lab, *, steps: int = 0, twice: bool = False) -> int:
                 lab.lesson.locator(".predict.open input[type=radio]").first.check()
                 lab.lesson.get_by_role("button", name="Lock in answer").click()
             case "action":
+                # Play at 5x, whichever speed the step has set.
+                for key in "0==":
+                    lab.page.keyboard.press(key)
                 button = lab.next_action.element_handle()
                 button.click()
                 if twice:
@@ -39,6 +42,7 @@ def read_on(lab: Lab, *, steps: int = 0, twice: bool = False) -> int:
                 lab.lesson.locator(".btn.next.ready").click()
                 read += 1
             case _:
+                lab.page.keyboard.press("0")
                 return read
 
 

@@ -6,50 +6,29 @@ import json
 import re
 import subprocess
 import sys
-import zipfile
 from pathlib import Path
 from typing import Any
 
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.classes import Dashboard, Person, close_vote, join, open_class, present, student
+from tests.browser.classes import (
+    ASKS,
+    STANDS,
+    Dashboard,
+    Person,
+    answer,
+    close_vote,
+    expect_role,
+    join,
+    lets_s4_stand,
+    open_class,
+    present,
+    student,
+    traces_of,
+)
 from tests.browser.conftest import LIMIT_S, NewContext, Restarted, Server, Watch
-from tests.browser.lab import Lab, verify
-from tests.browser.test_the_lab_holds import DROPPED
-
-STANDS = re.compile("^Stand for election")
-ASKS = re.compile("^Ask the others")
-
-
-def answer(person: Person, says: re.Pattern[str]) -> None:
-    """Choose an option, and lock it in."""
-    person.lab.lesson.get_by_role("radio", name=says).check()
-    person.lab.lesson.get_by_role("button", name="Lock in answer").click()
-
-
-def lets_s4_stand(presenter: Person) -> None:
-    """S4's election timer runs out, and it stands in term 1."""
-    presenter.page.keyboard.press("4")
-    expect(presenter.lab.server("S4")).to_have_attribute("aria-pressed", "true")
-    presenter.page.keyboard.press("e")
-    expect_role(presenter, "S4", "candidate")
-
-
-def expect_role(person: Person, server: str, role: str) -> None:
-    expect(person.lab.server(server)).to_have_attribute("aria-label", re.compile(rf"^{server}\b[^,]*, {role}, "))
-
-
-def traces_of(dashboard: Dashboard, folder: Path) -> list[Path]:
-    """Export the class, and unpack what came."""
-    with dashboard.page.expect_download() as started:
-        dashboard.page.get_by_role("link", name="All traces").click()
-    folder.mkdir()
-    archive = folder.with_suffix(".zip")
-    started.value.save_as(archive)
-    with zipfile.ZipFile(archive) as unpacked:
-        unpacked.extractall(folder)
-    return sorted(folder.rglob("*.jsonl"))
+from tests.browser.lab import DROPPED, Lab, verify
 
 
 def grades_of(traces: Path, data: Path) -> list[dict[str, Any]]:

@@ -8,10 +8,20 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from tests.browser.classes import Dashboard, Person, close_vote, open_class, present, student
+from tests.browser.classes import (
+    STANDS,
+    Dashboard,
+    Person,
+    answer,
+    close_vote,
+    lets_s4_stand,
+    open_class,
+    present,
+    student,
+    traces_of,
+)
 from tests.browser.conftest import LIMIT_S, NewContext, Server, Watch
 from tests.browser.lab import verify
-from tests.browser.test_a_class import STANDS, answer, lets_s4_stand, traces_of
 
 NEXT = "Split votes"
 FIRST_GOAL = "S4 stands for election"

@@ -9,10 +9,20 @@ from typing import Final
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from tests.browser.classes import Dashboard, Person, close_vote, open_class, present
+from tests.browser.classes import (
+    ASKS,
+    STANDS,
+    Dashboard,
+    Person,
+    answer,
+    close_vote,
+    expect_role,
+    lets_s4_stand,
+    open_class,
+    present,
+)
 from tests.browser.conftest import LIMIT_S, NewContext, Server
 from tests.browser.lab import Lab
-from tests.browser.test_a_class import ASKS, STANDS, answer, expect_role, lets_s4_stand
 from tests.grading.platforms import into_canvas, into_moodle
 
 CLASS_LIST: Final = """Name,ID,Email

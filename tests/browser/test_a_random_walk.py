@@ -79,7 +79,7 @@ def role_of(server: dict[str, Any]) -> str:
 
 def expect_truth(lab: Lab, server: Server, room: dict[str, str]) -> None:
     """What is drawn agrees with the server's own state of this position."""
-    lab.page.wait_for_timeout(400)
+    lab.settle(lab.time)
     drawn = lab.page.evaluate(DRAWN)
     state = keyframe(server, room, lab.picker.text_content() or "", drawn["event"])
     servers = state["servers"]
@@ -115,7 +115,8 @@ def act(lab: Lab, rnd: random.Random) -> None:
         seek(lab, rnd.random())
     else:
         page.mouse.click(rnd.randint(340, 1050), rnd.randint(130, 600), button=rnd.choice(["left", "right"]))
-    page.wait_for_timeout(rnd.choice([0, 0, 30, 120]))
+    for _ in range(rnd.choice([0, 0, 1, 4])):
+        lab.next_frame()
 
 
 def seek(lab: Lab, part: float) -> None:

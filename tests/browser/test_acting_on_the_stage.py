@@ -9,7 +9,8 @@ from playwright.sync_api import expect
 from tests.browser.conftest import NewContext, Server
 from tests.browser.lab import Lab
 
-LONG_MS = 700
+HOLD_MS = 700
+"""Duration of the gesture after the menu has opened."""
 
 
 def test_a_click_on_a_server_shows_what_can_be_done_to_it(new_context: NewContext, server: Server) -> None:
@@ -50,9 +51,9 @@ def test_lifting_the_finger_after_a_long_press_chooses_nothing(new_context: NewC
         finger.send("Input.dispatchTouchEvent", {"type": "touchStart", "touchPoints": [spot]})
         sheet = lab.page.get_by_role("menu", name=re.compile(f"^{name}"))
         expect(sheet).to_be_visible()
-        lab.page.wait_for_timeout(LONG_MS)
+        lab.page.wait_for_timeout(HOLD_MS)
         finger.send("Input.dispatchTouchEvent", {"type": "touchEnd", "touchPoints": []})
-        lab.page.wait_for_timeout(LONG_MS)
+        lab.settle(lab.page.locator("#overlay"))
         expect(sheet).to_be_visible()
         lab.page.keyboard.press("Escape")
         expect(lab.server(name)).not_to_have_accessible_name(re.compile(", down, "))

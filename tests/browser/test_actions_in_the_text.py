@@ -22,7 +22,7 @@ def test_an_action_is_done_with_a_click_or_its_key_and_then_time_stands_still(pa
     lab.expect_paused()
     assert lab.leader().id == "S1"
     before = lab.event()
-    page.wait_for_timeout(1_500)
+    lab.expect_paused()
     assert lab.event() == before
 
     page.keyboard.press("q")
@@ -68,7 +68,7 @@ def test_who_lets_time_run_in_the_past_and_looks_at_the_old_version_can_go_on(pa
     for action in ("Crash this leader, too", "Go back in time"):
         lab.lesson.locator(".act.next", has_text=action).click()
     lab.play.click()
-    page.wait_for_timeout(1_500)
+    lab.expect_time_to_pass(1.5)
     read_on(lab, steps=1)
     end = lab.lesson.get_by_text("The lab keeps both versions")
     expect(end).to_be_visible()
@@ -116,6 +116,7 @@ def test_on_a_phone_the_reason_for_a_verdict_is_shown_whole_and_nothing_covers_i
     # This reader chooses the first option, which is wrong here.
     read_on(lab, steps=2)
     expect(lab.lesson.locator(".feedback")).to_be_in_viewport(ratio=1)
+    lab.settle(lab.lesson)
     expect(lab.lesson.locator(".opt:visible")).to_have_text([re.compile("As soon as one"), re.compile("Only when")])
     reason, end = (lab.lesson.locator(part).bounding_box() for part in (".feedback", ".reveal"))
     assert end["y"] >= reason["y"] + reason["height"]
@@ -127,7 +128,7 @@ def test_on_a_phone_a_verdict_stays_in_sight_when_the_step_ends_with_it(
     page = new_context(390, 844, has_touch=True).new_page()
     lab = Lab(page).open(f"{server.url}/lab?lesson=capstone&scenario=hold-the-line")
     read_on(lab, steps=1)
-    page.wait_for_timeout(1_000)
+    lab.settle(lab.lesson)
     expect(lab.lesson.get_by_text("It went differently")).to_be_in_viewport(ratio=1)
 
 
@@ -174,7 +175,7 @@ def test_a_step_that_asks_at_once_begins_with_its_first_line(new_context: NewCon
     page = new_context(1280, 560).new_page()
     lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=an-election")
     expect(lab.lesson.get_by_text("Predict before you see it")).to_be_attached()
-    page.wait_for_timeout(500)
+    lab.settle(lab.lesson)
     assert lab.lesson.locator(".lesson-body").evaluate("text => text.scrollTop") == 0
     lab.lesson.get_by_role("button", name="Read on").click()
     expect(lab.lesson.get_by_role("button", name="Lock in answer")).to_be_in_viewport(ratio=1)
@@ -197,7 +198,7 @@ def test_who_begins_a_step_again_and_plays_gets_a_new_run(page: Page, server: Se
     lab.lesson.get_by_role("button", name="Start this step again").click()
     lab.play.click()
     expect(lab.picker).to_contain_text("A")
-    page.wait_for_timeout(2_000)
+    lab.expect_time_to_pass(2)
     expect(lab.server("S1")).not_to_have_accessible_name(re.compile(", down, "))
 
 
@@ -224,7 +225,7 @@ def test_what_a_step_comes_to_is_in_sight_when_next_leads_on(
     end, more = lab.lesson.locator(".reveal"), lab.lesson.get_by_role("button", name="Read on")
     for _ in range(steps):
         read_on(lab, steps=1)
-        page.wait_for_timeout(1_000)
+        lab.settle(lab.lesson)
         expect(more).to_be_hidden()
         assert _hidden_below(end) <= 0, end.inner_text()
         lab.lesson.get_by_role("button", name="Next", exact=True).click()
@@ -234,7 +235,7 @@ def test_where_the_end_of_a_step_has_no_room_a_button_leads_to_it(new_context: N
     page = new_context(1280, 480).new_page()
     lab = Lab(page).open(server.url + RUNBOOK)
     read_on(lab, steps=1)
-    page.wait_for_timeout(1_000)
+    lab.settle(lab.lesson)
     lab.lesson.locator(".lesson-body").evaluate("text => text.scrollTo({ top: 0, behavior: 'instant' })")
     more = lab.lesson.get_by_role("button", name="Read on")
     expect(more).to_be_visible()

@@ -8,9 +8,8 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.classes import close_vote, open_class, present, student
+from tests.browser.classes import STANDS, answer, close_vote, lets_s4_stand, open_class, present, student
 from tests.browser.conftest import LIMIT_S, NewContext, Server
-from tests.browser.test_a_class import STANDS, answer, lets_s4_stand
 
 GRADING_MS = 90_000
 """Another process starts, and runs everything again."""

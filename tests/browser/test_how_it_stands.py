@@ -131,7 +131,7 @@ def test_the_names_of_compared_branches_can_be_read(page: Page, server: Server) 
     page.keyboard.press("c")
     expect(visitor.lab.picker).to_have_text("A")
     visitor.lab.play.click()
-    page.wait_for_timeout(1500)
+    visitor.lab.expect_time_to_pass(1.5)
     visitor.lab.pause.click()
     visitor.lab.expect_paused()
     visitor.lab.time.get_by_role("button", name="Compare").click()
@@ -189,7 +189,7 @@ def test_the_lanes_end_at_the_playhead_while_time_runs_and_where_it_stands(page:
     visitor.enter(CALM)
     visitor.lab.play.click()
     for _ in range(12):
-        page.wait_for_timeout(170)
+        visitor.lab.expect_time_to_pass(0.1)
         now = page.evaluate(EDGES)
         # where the axis makes room just now, half a mark stands beyond the edge
         assert now["playhead"] - 2 <= min(now["edge"], now["branches"])
@@ -197,13 +197,13 @@ def test_the_lanes_end_at_the_playhead_while_time_runs_and_where_it_stands(page:
         assert min(now["band"], now["line"]) >= now["playhead"] - 2, "what the cover uncovers is there already"
     visitor.lab.pause.click()
     visitor.lab.expect_paused()
-    page.wait_for_timeout(500)
     now = page.evaluate(EDGES)
     assert now["band"] == pytest.approx(now["playhead"], abs=2)
     assert now["line"] == pytest.approx(now["playhead"], abs=2)
     assert now["edge"] > now["playhead"], "marks at the edge are whole"
     visitor.press("Home")
-    page.wait_for_timeout(500)
+    visitor.lab.expect_event(0)
+    visitor.lab.settle(visitor.lab.time)
     there = page.evaluate(EDGES)
     assert there["edge"] == pytest.approx(now["edge"], abs=2), "what has happened stays in view from the past"
 

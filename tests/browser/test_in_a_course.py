@@ -5,6 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Iterator
 
+import httpx
 import pytest
 from playwright.sync_api import Browser, Page, Route, expect
 
@@ -15,6 +16,13 @@ from tests.lti.school import School
 Open = Callable[[str], Page]
 
 
+def wait_until(condition: Callable[[], bool]) -> None:
+    deadline = time.monotonic() + PATIENCE_MS / 1000
+    while not condition():
+        assert time.monotonic() < deadline
+        time.sleep(0.1)
+
+
 @pytest.fixture
 def school(kinds: Server) -> Iterator[School]:
     """A school that has registered the lab."""
@@ -22,8 +30,8 @@ def school(kinds: Server) -> Iterator[School]:
     with School() as running:
         running.storage_target = "_parent"
         platforms.write([running.register(kinds.url)])
-        # The server looks at the file once a second.
-        time.sleep(1.1)
+        # The server allows a platform to frame its pages once it has read the file again.
+        wait_until(lambda: running.url in httpx.get(f"{kinds.url}/lab").headers["content-security-policy"])
         yield running
     platforms.write([])
 
@@ -69,10 +77,7 @@ def play(page: Page, *keys: str) -> None:
 
 def score(school: School, user: str, points: float) -> None:
     """Wait until the gradebook has so many points of somebody."""
-    deadline = time.monotonic() + PATIENCE_MS / 1000
-    while not [one for one in school.scores if (one["userId"], one["scoreGiven"]) == (user, points)]:
-        assert time.monotonic() < deadline, school.scores
-        time.sleep(0.1)
+    wait_until(lambda: (user, points) in [(one["userId"], one["scoreGiven"]) for one in school.scores])
 
 
 def test_a_course_links_a_scenario_and_gets_the_scores(course: Open, school: School) -> None:

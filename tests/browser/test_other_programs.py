@@ -12,7 +12,7 @@ from app.cli import main
 from tests.browser.axe import barriers_in_both_themes
 from tests.browser.conftest import NewContext, Server, Watch
 from tests.browser.lab import Lab
-from tests.browser.test_setting_up import SCRIPT, another_room, drop, refused
+from tests.browser.uploads import SCRIPT, another_room, drop, refused
 from tests.importing.logs import GOOD, Line, entry, log, text_of
 
 BROKEN: tuple[Line, ...] = (

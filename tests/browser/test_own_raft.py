@@ -13,7 +13,7 @@ from playwright.sync_api import Locator, Page, expect
 from tests.browser.axe import barriers_in_both_themes
 from tests.browser.conftest import Server
 from tests.browser.lab import Lab
-from tests.browser.test_setting_up import another_room, drop
+from tests.browser.uploads import another_room, drop
 from tests.own_raft.faults import FAULTS, source
 
 SCRIPT = "cluster S1 S2 S3 seed=1 timers=manual\ntimeout S1\ntimeout S2\nsettle\n"
@@ -36,10 +36,12 @@ def find_the_vote(lab: Lab) -> Locator:
     lab.inspector.get_by_role("tab", name="Why").click()
     back = lab.inspector.get_by_role("button", name="Previous event")
     row = lab.inspector.get_by_role("row", name="vote granted yes no")
+    heading = lab.inspector.get_by_text(re.compile(r"^Event \d+$"))
     for _ in range(40):
+        before = heading.text_content()
         back.click()
-        expect(lab.inspector.get_by_text(re.compile(r"^Event \d+$"))).to_be_visible()
-        lab.page.wait_for_timeout(100)
+        expect(heading).not_to_have_text(before)
+        lab.settle(lab.inspector)
         if differs.is_visible() and row.is_visible():
             break
     return row

@@ -219,16 +219,15 @@ def test_a_sentence_stays_long_enough_for_a_room_to_read_it(visitor: Visitor) ->
     project(visitor)
     visitor.page.evaluate(HEADLINES)
     visitor.press("Space")
-    while len(visitor.page.evaluate("window.said")) <= SENTENCES:
-        visitor.page.wait_for_timeout(SLACK_MS)
+    visitor.page.wait_for_function("count => window.said.length > count", arg=SENTENCES)
     visitor.press("Space")
-    at_rest = visitor.page.evaluate("performance.now()")
+    # The sentence that is on screen when playback pauses must stay for the full time too.
+    visitor.page.wait_for_function(
+        "([at, ms]) => performance.now() > window.said[at][1] + ms", arg=[SENTENCES, STAYS_MS]
+    )
     said = visitor.page.evaluate("window.said")
     shown = [moment for _, moment in said[1:]]
     assert all(later - earlier >= STAYS_MS - SLACK_MS for earlier, later in itertools.pairwise(shown)), said
-    # what was on the screen when time stopped is not taken away either
-    visitor.page.wait_for_timeout(max(0, STAYS_MS - 2 * SLACK_MS - (at_rest - shown[-1])))
-    assert len(visitor.page.evaluate("window.said")) == len(said)
 
 
 def test_what_broke_stands_above_the_reason(visitor: Visitor) -> None:

@@ -11,9 +11,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import NewContext, Server, Watch
 from tests.browser.lab import Lab
-
-LINES = "timeout S1\nrun 1s\nclient c1 put x 1\nrun 1s\n"
-SCRIPT = f"cluster S1 S2 S3 seed=7\n{LINES}"
+from tests.browser.uploads import SCRIPT, another_room, drop, refused
 
 
 @pytest.fixture
@@ -26,13 +24,6 @@ def lab(new_context: NewContext, server: Server) -> Lab:
 def set_up(lab: Lab) -> None:
     lab.lesson.get_by_role("button", name="Set up a cluster").click()
     expect(lab.page.get_by_role("heading", name="A cluster of your own")).to_be_focused()
-
-
-def another_room(page: Page, before: str) -> None:
-    """Wait until the page is in another room, and drawn anew."""
-    expect(page).not_to_have_url(before)
-    page.wait_for_load_state()
-    Lab(page).ready()
 
 
 def test_a_cluster_is_chosen_with_a_hint_about_its_times(lab: Lab) -> None:
@@ -59,11 +50,6 @@ def test_a_cluster_is_chosen_with_a_hint_about_its_times(lab: Lab) -> None:
     another_room(page, before)
     expect(lab.server("S6")).to_be_visible()
     expect(lab.stage.get_by_text("PreVote on")).to_be_visible()
-
-
-def refused(watch: Watch) -> None:
-    """The console tells of what the server refused, and of nothing else."""
-    watch.errors[:] = [said for said in watch.errors if "status of 422" not in said]
 
 
 def test_a_script_is_run_and_the_way_back_leads_to_the_cluster_before(lab: Lab, watch: Watch) -> None:
@@ -128,17 +114,6 @@ def test_a_link_that_cannot_be_opened_says_so_politely(page: Page, server: Serve
     expect(page.get_by_text(re.compile(says))).to_be_visible()
     page.get_by_role("link", name="Open a new one").click()
     Lab(page).ready()
-
-
-def drop(page: Page, name: str, text: str) -> None:
-    """Drop a file on the lab."""
-    transfer = page.evaluate_handle(
-        "([name, text]) => { const t = new DataTransfer(); t.items.add(new File([text], name)); return t; }",
-        [name, text],
-    )
-    page.dispatch_event("main", "dragover", {"dataTransfer": transfer})
-    expect(page.get_by_text("Drop a Raft script, a trace or the log of your own Raft to open it")).to_be_visible()
-    page.dispatch_event("main", "drop", {"dataTransfer": transfer})
 
 
 def test_a_trace_that_is_dropped_is_replayed_and_verified(lab: Lab, tmp_path: Path) -> None:

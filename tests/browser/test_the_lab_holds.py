@@ -8,22 +8,9 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import NewContext, Server, Watch
-from tests.browser.lab import Lab
+from tests.browser.lab import DROPPED, Lab, ran_until_a_leader
 
 SIZES = [(1440, 900), (1280, 720), (390, 844)]
-DROPPED = re.compile(r"WebSocket connection to .* failed|net::ERR_CONNECTION_REFUSED")
-
-
-def ran_until_a_leader(page: Page, server: Server) -> Lab:
-    """A lab that stands still after an election."""
-    lab = Lab(page).open(f"{server.url}/lab")
-    page.keyboard.press("=")
-    page.keyboard.press("=")
-    lab.play.click()
-    lab.leader()
-    lab.pause.click()
-    lab.expect_paused()
-    return lab
 
 
 def test_two_tabs_see_the_same_and_a_reload_comes_back(new_context: NewContext, server: Server) -> None:

@@ -9,8 +9,7 @@ from pathlib import Path
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import NewContext, Restarted, Watch
-from tests.browser.lab import Lab
-from tests.browser.test_the_lab_holds import DROPPED, ran_until_a_leader
+from tests.browser.lab import DROPPED, Lab, ran_until_a_leader
 
 
 def reconnected(lab: Lab) -> None:
@@ -22,7 +21,7 @@ def dies_while_time_runs(lab: Lab, restarted: Restarted) -> None:
     """The page shows what the room has: a page that was never there shows the same."""
     before = lab.event()
     lab.play.click()
-    lab.page.wait_for_timeout(1_500)
+    lab.expect_time_to_pass(7.5)
     restarted.kill()
     expect(lab.play).to_be_visible()
     restarted.start()

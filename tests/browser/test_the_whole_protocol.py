@@ -8,8 +8,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import Server
-from tests.browser.lab import Lab, Seen
-from tests.browser.test_the_lab_holds import ran_until_a_leader
+from tests.browser.lab import Lab, Seen, ran_until_a_leader
 
 ALL = ("S1", "S2", "S3", "S4", "S5")
 ELECTED = "cluster S1 S2 S3 S4 S5 seed=7 timing=classroom\ntimeout S2\nrun 4s\n"

@@ -106,6 +106,7 @@ function pause(lab) {
   if (!mayAct(lab)) return;
   lab.desk.pace = { ...lab.desk.pace, playing: false };
   askOrSay(lab, { type: "pause" });
+  sync(lab);
 }
 
 /** @param {Lab} lab @param {1|-1} by */

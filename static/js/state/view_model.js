@@ -16,7 +16,7 @@ import { pickingOf } from "../raft/picking.js";
  * @property {Tab} tab
  * @property {ReadonlySet<string>|null} shown
  * @property {{id: string, branch: string}|null} paused the lesson action that was paused before it finished
- * @property {number|null} syncRequest the `sync` request that follows the last lesson action or answer, until its reply arrives
+ * @property {number|null} syncRequest the `sync` request that follows the last lesson action, answer or pause, until its reply arrives
  * @property {boolean} rests
  * @property {ReadonlySet<string>} acted
  * @property {number} actedAt

@@ -102,6 +102,7 @@ export function createTransport(send) {
       vm = next;
       setText(clock, words.time.clock(next.time_us));
       picker.update(next, forks);
+      setAttribute(node, "aria-busy", next.pending ? "true" : null);
       setHidden(compare, next.branches.length < 2);
       setAttribute(compare, "aria-pressed", String(Boolean(next.compare)));
       // The presenter resumes by closing the vote, not by answering.

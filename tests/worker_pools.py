@@ -1,4 +1,4 @@
-"""Worker processes that go from one test to the next: to start them takes longer than most of what they compute."""
+"""Process pools that are reused between tests, because starting them takes longer than most jobs."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ IDLE: Final[list[ProcessPoolExecutor]] = []
 
 
 class LentPool:
-    """Stands in for a pool of processes. When it is closed, and nothing runs in it, the next one has its processes."""
+    """A replacement for `ProcessPoolExecutor` whose processes are kept for reuse if they are idle at shutdown."""
 
     def __init__(self, count: int, context: BaseContext, initializer: Callable[[], None]) -> None:
         self._given: list[Future[Any]] = []
@@ -29,7 +29,7 @@ class LentPool:
 
 
 def close() -> None:
-    """End all processes that nobody has."""
+    """Shut down all idle pools."""
     while IDLE:
         IDLE.pop().shutdown()
 

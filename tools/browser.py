@@ -1,4 +1,4 @@
-"""A Chromium for the browser tests: the machine's own, the distribution's, or the one that Playwright can download."""
+"""Finding or installing Chromium for the browser tests."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from typing import Final
 from tools.environment import Environment, succeeds, tell
 
 WINDOWLESS: Final = "chromium-headless-shell"
-"""Chromium without windows and all that belongs to them: the same pages for two thirds of the work."""
+"""The headless build of Chromium, which needs about a third less processor time."""
 NAMES: Final = ("chromium", "chromium-browser", "google-chrome-stable", "google-chrome", "chrome")
 MAC: Final = Path("/Applications/Google Chrome.app/Contents/MacOS/Google Chrome")
 ASK_PLAYWRIGHT: Final = """
@@ -20,33 +20,33 @@ from playwright.sync_api import sync_playwright
 with sync_playwright() as playwright:
     print(playwright.chromium.executable_path)
 """
-PATIENCE_SECONDS: Final = 600
+TIMEOUT_SECONDS: Final = 600
 
 
 def find(python: str | Path = sys.executable, *, windowless: bool = False) -> Path | None:
-    """A Chromium that starts; ORBITAL_CHROMIUM names one, and `python` is the one that Playwright is installed for.
+    """Return the path of a working Chromium, or None. ORBITAL_CHROMIUM overrides the search.
 
-    `windowless` asks for the one without windows where there is one.
+    `python` is the interpreter that has Playwright. `windowless` prefers the headless build.
     """
     named = os.environ.get("ORBITAL_CHROMIUM")
     names = (WINDOWLESS, *NAMES) if windowless else NAMES
     candidates = [named] if named else [*map(shutil.which, names), MAC, _playwrights(python)]
     for candidate in candidates:
-        # The name may be there and the browser not: Ubuntu's chromium is a script that asks for a snap.
+        # # Run it, because on Ubuntu `chromium` can be a stub that asks for a snap.
         if candidate is not None and succeeds([candidate, "--version"]):
             return Path(candidate)
     return None
 
 
 def can_drive(python: str | Path = sys.executable) -> bool:
-    """Whether Playwright's driver starts: a program of its own, with libraries that a bare system lacks."""
+    """Return whether Playwright's driver starts. It needs libraries that a minimal system lacks."""
     return _playwrights(python) is not None
 
 
 def need(environment: Environment, *, windowless: bool = False) -> None:
-    """Get a Chromium if there is none; where none can be had, say loudly that the browser tests will be skipped.
+    """Install Chromium if it is missing, or warn that the browser tests will be skipped.
 
-    `windowless` gets the one without windows, where the distribution has it.
+    `windowless` installs the headless build if the distribution has it.
     """
     if windowless and _lacks_windowless():
         _from_distribution(WINDOWLESS)
@@ -64,10 +64,10 @@ def need(environment: Environment, *, windowless: bool = False) -> None:
 
 
 def _lacks_windowless() -> bool:
-    """Whether the Chromium without windows can be had and is not there."""
+    """Return whether the headless build is missing and can be installed."""
     if {"ORBITAL_CHROMIUM", "ORBITAL_OFFLINE"} & os.environ.keys() or shutil.which(WINDOWLESS) is not None:
         return False
-    # Only what the distribution's lists name is asked for: where they do not, every run would ask in vain.
+    # # Check the package lists first, or every run would attempt an install that must fail.
     return _may_install() and succeeds(["apt-cache", "show", WINDOWLESS])
 
 
@@ -82,7 +82,7 @@ def _is_ready(environment: Environment, windowless: bool) -> bool:
 def _from_distribution(chromium: str) -> None:
     tell(f"installing the distribution's {chromium} for the browser tests")
     apt = ("apt-get", "-qq", "-o", "DPkg::Lock::Timeout=300")
-    # A page without a font is a page of boxes; Playwright's driver needs the last one.
+    # # Pages need a font, and Playwright's driver needs libatomic1.
     packages = (chromium, "fonts-liberation", "libatomic1")
     if _attempt(*apt, "update"):
         _attempt(*apt, "install", "-y", "--no-install-recommends", *packages)
@@ -94,7 +94,7 @@ def _from_playwright(environment: Environment) -> None:
 
 
 def _attempt(*command: str | Path) -> bool:
-    """Run a command that may fail; hundreds of lines of progress are kept back, and their end shown if it does."""
+    """Run a command and return whether it succeeded. On failure, print the end of its output."""
     variables = {**os.environ, "DEBIAN_FRONTEND": "noninteractive"}
     try:
         ended = subprocess.run(
@@ -105,10 +105,10 @@ def _attempt(*command: str | Path) -> bool:
             stderr=subprocess.STDOUT,
             text=True,
             env=variables,
-            timeout=PATIENCE_SECONDS,
+            timeout=TIMEOUT_SECONDS,
         )
     except subprocess.TimeoutExpired:
-        tell(f"that took longer than {PATIENCE_SECONDS} s")
+        tell(f"that took longer than {TIMEOUT_SECONDS} s")
         return False
     if ended.returncode != 0:
         for line in ended.stdout.splitlines()[-3:]:
@@ -117,7 +117,7 @@ def _attempt(*command: str | Path) -> bool:
 
 
 def _playwrights(python: str | Path) -> str | None:
-    """Where Playwright would have put its own Chromium; the file need not be there."""
+    """Return the path for Playwright's own Chromium, which may not exist, or None if the driver fails."""
     command = [python, "-c", ASK_PLAYWRIGHT]
     answer = subprocess.run(command, check=False, capture_output=True, text=True, stdin=subprocess.DEVNULL)
     return answer.stdout.strip() or None

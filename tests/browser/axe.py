@@ -1,4 +1,4 @@
-"""axe-core on a page: what it finds wrong, in words that say where."""
+"""Accessibility checks with axe-core."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ LOOKS: Final = """async () => {
   const looks = await Promise.all(panels.map(async (panel) => [panel.id, await look(panel)]));
   return { rest: await digest(document.title, await Promise.all(others.map(look))), panels: Object.fromEntries(looks) };
 }"""
-"""What each part of a page looks like. Most states of the lab change one of them."""
+"""Computes a digest of each panel of the page. Most states of the lab change only one panel."""
 RUN: Final = """async (known) => {
   const where = { include: [['html']], exclude: known.map((id) => [`#${id}`]) };
   const rules = { 'color-contrast': { enabled: false } };
@@ -63,7 +63,7 @@ COLOURS: Final = """async () => {
 }"""
 _known_colours: Final[set[str]] = set()
 _known_parts: Final[set[str]] = set()
-"""Parts of pages in which axe-core found nothing."""
+"""Digests of the panels in which axe-core found no violations."""
 _known_pages: Final[set[tuple[str, ...]]] = set()
 
 
@@ -72,10 +72,10 @@ def _script() -> str:
     return (files("axe_playwright_python") / "axe.min.js").read_text(encoding="utf-8")
 
 
-def barriers(page: Page) -> list[str]:
-    """What axe-core finds on the page as it is now: a rule, an element, and why.
+def violations(page: Page) -> list[str]:
+    """Return the page's accessibility violations, each with its rule, element and reason.
 
-    It takes long, so it looks at each part and at each colour of a text once, on whichever page that comes first.
+    axe-core is slow, so each distinct panel and text colour is checked only once per process.
     """
     looks = page.evaluate(LOOKS)
     whole = (looks["rest"], *sorted(looks["panels"].values()))
@@ -97,31 +97,31 @@ def _bad_colours(page: Page) -> list[str]:
 
 
 def _run(page: Page, script: str, argument: object = None) -> list[str]:
-    """Let a script use axe-core, and put into words what it finds."""
+    """Run a script that calls axe-core, and return its violations as strings."""
     if not page.evaluate("'axe' in window"):
         page.evaluate(_script())
     return [told for violation in page.evaluate(script, argument) for told in _tell(violation)]
 
 
-def barriers_at_rest(page: Page) -> list[str]:
-    """The same, once nothing moves."""
+def violations_at_rest(page: Page) -> list[str]:
+    """Return the page's violations once its animations have finished."""
     _settle(page)
-    return barriers(page)
+    return violations(page)
 
 
-def barriers_in_both_themes(page: Page) -> list[str]:
-    """The same, and what is wrong with the colours once more in the other theme."""
-    found = barriers_at_rest(page)
+def violations_in_both_themes(page: Page) -> list[str]:
+    """Return the page's violations, plus the contrast violations of the other theme."""
+    found = violations_at_rest(page)
     other = page.evaluate("matchMedia('(prefers-color-scheme: dark)').matches ? 'light' : 'dark'")
     page.evaluate("theme => document.documentElement.dataset.theme = theme", other)
     _settle(page)
-    found += [f"{other}: {barrier}" for barrier in _bad_colours(page)]
+    found += [f"{other}: {violation}" for violation in _bad_colours(page)]
     page.evaluate("delete document.documentElement.dataset.theme")
     return found
 
 
 def _settle(page: Page) -> None:
-    """Let transitions end: a colour half way between two themes is in neither. A notice pointed at does not fade."""
+    """Wait for transitions to finish, so that colours are final. Notices are hovered to keep them from fading."""
     page.evaluate(
         "() => document.querySelectorAll('.toast').forEach((each) => each.dispatchEvent(new Event('pointerenter')))"
     )

@@ -1,4 +1,4 @@
-"""The pages of a class and the states of the lab in one, each reached by what a person would press."""
+"""Functions that bring a page into each state of a class or homework, for the accessibility tests."""
 
 from __future__ import annotations
 
@@ -14,20 +14,20 @@ NAMES: Final = ("Amara Diallo", "Ben Kowalski", "Chidi Eze")
 
 
 def ask(request: APIRequestContext, url: str, path: str, body: dict[str, Any], method: str = "POST") -> Any:
-    """What the server answers to one of its own pages."""
+    """Send a same-origin API request and return its JSON response."""
     answer = request.fetch(f"{url}{path}", method=method, data=body, headers={"Origin": url})
     assert answer.ok, f"{path}: {answer.status} {answer.text()}"
     return answer.json()
 
 
 def open_class(request: APIRequestContext, url: str, key: str) -> Any:
-    """A new class, as who knows the key."""
+    """Sign in with the instructor key and create a class."""
     ask(request, url, "/api/instructor", {"key": key})
     return ask(request, url, "/api/classes", {"title": "Tuesday group", "name": "Dr. Okafor", **LESSON})
 
 
-class Elsewhere:
-    """The presenter of a class, or a student in it, at another browser than the visitor's."""
+class OtherUser:
+    """A presenter or student in a separate browser context."""
 
     def __init__(self, visitor: Visitor) -> None:
         browser = visitor.page.context.browser
@@ -38,17 +38,16 @@ class Elsewhere:
         self.id = ""
 
     def open(self, key: str) -> str:
-        """Open a class; the answer is its code."""
+        """Create a class and return its join code."""
         made = open_class(self.request, self.url, key)
         self.id = made["class"]
         return str(made["code"])
 
     def join(self, code: str, name: str) -> None:
-        """Join a class."""
         self.id = ask(self.request, self.url, "/api/classes/join", {"code": code, "name": name})["class"]
 
     def switch(self, **switches: bool) -> None:
-        """Freeze it, lock it."""
+        """Change the class's settings, such as `frozen` or `locked`."""
         ask(self.request, self.url, f"/api/classes/{self.id}", switches, "PATCH")
 
 
@@ -63,7 +62,7 @@ def door(visitor: Visitor) -> None:
 
 
 def teach(visitor: Visitor) -> Dashboard:
-    """The visitor is at the dashboard of a class of their own."""
+    """Create a class and open its dashboard."""
     made = open_class(visitor.page.context.request, visitor.server.url, visitor.server.instructor_key)
     visitor.go(f"/class#{made['class']}")
     dashboard = Dashboard(visitor.page)
@@ -78,11 +77,11 @@ def empty_class(visitor: Visitor) -> None:
 def full_class(visitor: Visitor) -> None:
     dashboard = teach(visitor)
     for name in NAMES:
-        Elsewhere(visitor).join(dashboard.code, name)
+        OtherUser(visitor).join(dashboard.code, name)
         expect(dashboard.row(name)).to_be_visible()
     freeze = visitor.page.get_by_role("button", name="Freeze")
     freeze.click()
-    # its neighbours take its place, and a click on one that moves is lost
+    # # Wait for the neighbouring buttons to move, or the next click could miss.
     expect(freeze).to_be_hidden()
     visitor.page.get_by_role("button", name="Lock").click()
     visitor.see("Nobody new can join")
@@ -106,9 +105,9 @@ def going_on(visitor: Visitor) -> None:
     expect(visitor.page.get_by_role("dialog", name="Take the class to another scenario")).to_be_visible()
 
 
-def attend(visitor: Visitor) -> tuple[Elsewhere, Person]:
-    """The visitor is a student in the class of somebody else."""
-    presenter = Elsewhere(visitor)
+def attend(visitor: Visitor) -> tuple[OtherUser, Person]:
+    """Join another presenter's class as a student."""
+    presenter = OtherUser(visitor)
     code = presenter.open(visitor.server.instructor_key)
     request = visitor.page.context.request
     ask(request, visitor.server.url, "/api/classes/join", {"code": code, "name": "Rosa Jiménez"})
@@ -145,7 +144,7 @@ def presenting(visitor: Visitor) -> None:
 
 
 def asked(visitor: Visitor) -> None:
-    """The presenter asks something of their own, and counts down."""
+    """Show a student an ad hoc question and a countdown."""
     presenter, _ = attend(visitor)
     path = f"/api/classes/{presenter.id}"
     question = {"prompt": "Shall we take a break?", "options": ["Yes", "No"]}
@@ -167,7 +166,7 @@ def setting_homework(visitor: Visitor) -> None:
 
 
 def homework(visitor: Visitor) -> None:
-    """The link of a homework that is new."""
+    """Create homework and open its link."""
     request, url = visitor.page.context.request, visitor.server.url
     ask(request, url, "/api/instructor", {"key": visitor.server.instructor_key})
     wish = {"title": "Week 3", "lesson": LESSON["lesson"], "due": 4_102_444_800}

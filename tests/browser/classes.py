@@ -1,4 +1,4 @@
-"""A class as people meet it: who opens it, who joins it, each with a browser of their own."""
+"""Page objects and actions for the presenter and the students of a class."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ ASKS = re.compile("^Ask the others")
 
 
 class Dashboard:
-    """What the presenter sees of the class."""
+    """The presenter's dashboard."""
 
     def __init__(self, page: Page) -> None:
         self.page = page
@@ -38,11 +38,11 @@ class Dashboard:
         return found[0]
 
     def row(self, name: str) -> Locator:
-        """A student's row."""
+        """Return a student's table row."""
         return self.students.get_by_role("row").filter(has=self.page.get_by_role("rowheader", name=re.compile(name)))
 
     def do(self, name: str, item: str) -> None:
-        """Choose from the menu of a student."""
+        """Choose an item from a student's menu."""
         self.page.get_by_role("button", name=f"Actions for {name}").click()
         self.page.get_by_role("menuitem", name=item).click()
 
@@ -50,7 +50,7 @@ class Dashboard:
 def open_class(
     page: Page, server: Server, title: str = "Tuesday group", lesson: str = LESSON, students: str = ""
 ) -> Dashboard:
-    """Open a class, as who knows the instructor key, and come to its dashboard."""
+    """Create a class with the instructor key and return its dashboard."""
     page.goto(f"{server.url}/classroom")
     page.get_by_role("combobox", name="Lesson").select_option(label=lesson)
     page.get_by_role("textbox", name="Name of the class").fill(title)
@@ -69,19 +69,19 @@ def open_class(
 
 @dataclass
 class Person:
-    """Somebody in the class, at a page of their own."""
+    """A class member and their page."""
 
     page: Page
     lab: Lab
     name: str = ""
 
     def standing(self, says: str) -> Locator:
-        """The line above the stage that tells how one stands in the class."""
+        """Return the status line above the stage, filtered by its text."""
         return self.page.get_by_role("group", name="Your place in the class").filter(has_text=says)
 
 
 def join(page: Page, address: str, name: str) -> Person:
-    """Come in by the link of a class."""
+    """Join a class through its link."""
     page.goto(address)
     page.get_by_role("textbox", name="Your name").fill(name)
     page.get_by_role("button", name="Join").click()
@@ -91,18 +91,17 @@ def join(page: Page, address: str, name: str) -> Person:
 
 
 def student(new_context: NewContext, server: Server, code: str, name: str, *, on_a_phone: bool = False) -> Person:
-    """Somebody with a browser that has never been here, who joins by the code."""
+    """Join a class by its code from a fresh browser context."""
     context = new_context(390, 844, has_touch=True, is_mobile=True) if on_a_phone else new_context()
     return join(context.new_page(), f"{server.url}/join#{code}", name)
 
 
 def close_vote(presenter: Person) -> None:
-    """Whoever presents does not answer: the class does, until the vote is closed."""
     presenter.lab.lesson.get_by_role("button", name="Close the vote").click()
 
 
 def present(page: Page) -> Person:
-    """The presenter goes from the dashboard to the lab, in a tab of its own."""
+    """Open the presenter's lab in a new tab of the dashboard's context."""
     address = page.get_by_role("link", name="Open the lab").get_attribute("href")
     lab = page.context.new_page()
     lab.goto(re.sub(r"/class#.*", "", page.url) + (address or ""))
@@ -117,8 +116,8 @@ def answer(person: Person, says: re.Pattern[str]) -> None:
     person.lab.lesson.get_by_role("button", name="Lock in answer").click()
 
 
-def lets_s4_stand(presenter: Person) -> None:
-    """S4's election timer runs out, and it stands in term 1."""
+def time_out_s4(presenter: Person) -> None:
+    """Expire S4's election timer and wait until it is a candidate."""
     presenter.page.keyboard.press("4")
     expect(presenter.lab.server("S4")).to_have_attribute("aria-pressed", "true")
     presenter.page.keyboard.press("e")
@@ -130,7 +129,7 @@ def expect_role(person: Person, server: str, role: str) -> None:
 
 
 def traces_of(dashboard: Dashboard, folder: Path) -> list[Path]:
-    """Export the class, and unpack what came."""
+    """Download and extract the class's traces, and return their paths."""
     with dashboard.page.expect_download() as started:
         dashboard.page.get_by_role("link", name="All traces").click()
     folder.mkdir()

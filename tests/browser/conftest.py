@@ -1,4 +1,4 @@
-"""A server of its own process, a real Chromium, and pages that are watched for errors and for requests to strangers."""
+"""Fixtures for browser tests: servers, Chromium, and pages that are checked for errors and external requests."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ from playwright.sync_api import Browser, BrowserContext, Page, expect, sync_play
 
 from tests.lessons.samples import KINDS
 
-PATIENCE_MS = 60_000
-"""Nothing takes a tenth of it on a busy machine. What has not come by then will not come."""
+TIMEOUT_MS = 60_000
+"""Default timeout: about ten times the longest wait on a busy machine."""
 LIMIT_S = 600
 FLAGS = (
     "--no-sandbox",
@@ -41,7 +41,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 
 class Server:
-    """`orbital-raft serve` on a free port of the loopback."""
+    """An `orbital-raft serve` process on a free loopback port."""
 
     def __init__(self, folder: Path, *options: str | Path) -> None:
         program = Path(sys.executable).with_name("orbital-raft")
@@ -61,14 +61,14 @@ class Server:
 
     @functools.cached_property
     def instructor_key(self) -> str:
-        """What a server says after its address when it was started for the first time."""
+        """The instructor key, which the server prints on its first start."""
         assert self.process.stdout is not None
         said = self.process.stdout.readline()
         assert said.startswith("The instructor key is "), f"the server said {said!r}"
         return said.split()[4]
 
     def stop(self) -> None:
-        """End this very process."""
+        """Terminate the process."""
         self.process.terminate()
         try:
             self.process.wait(timeout=10)
@@ -81,7 +81,7 @@ class Server:
 
 
 class Restarted:
-    """A server that can be killed, and started again at the same address with the same data."""
+    """A server that can be killed and restarted with the same port and data."""
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
@@ -89,18 +89,16 @@ class Restarted:
         self.port = self.running.url.rpartition(":")[2]
 
     def kill(self) -> None:
-        """End it at once."""
         self.running.process.kill()
         self.running.stop()
 
     def start(self) -> None:
-        """Begin anew."""
         self.running = Server(self.folder, "--port", self.port)
 
 
 @pytest.fixture
 def restarted(chromium: Path, tmp_path: Path) -> Iterator[Restarted]:
-    """A server of the test's own."""
+    """Start a server that the test can kill and restart."""
     assert chromium.exists()
     server = Restarted(tmp_path)
     yield server
@@ -109,7 +107,7 @@ def restarted(chromium: Path, tmp_path: Path) -> Iterator[Restarted]:
 
 @pytest.fixture(scope="session")
 def server(chromium: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
-    """The server that the tests share; where there is no browser none is started."""
+    """Start the shared server. Like all server fixtures, it is skipped without Chromium."""
     assert chromium.exists()
     running = Server(tmp_path_factory.mktemp("server"))
     yield running
@@ -118,7 +116,7 @@ def server(chromium: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator
 
 @pytest.fixture
 def own_server(chromium: Path, tmp_path: Path) -> Iterator[Server]:
-    """A server that a test may end."""
+    """Start a server that the test may stop."""
     assert chromium.exists()
     running = Server(tmp_path)
     yield running
@@ -127,7 +125,7 @@ def own_server(chromium: Path, tmp_path: Path) -> Iterator[Server]:
 
 @pytest.fixture(scope="session")
 def kinds(chromium: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
-    """A server with one small scenario for each kind of question."""
+    """Start a server with one small scenario for each kind of question."""
     assert chromium.exists()
     running = Server(tmp_path_factory.mktemp("kinds"), "--lessons-dir", KINDS, "--replace-course")
     yield running
@@ -136,24 +134,24 @@ def kinds(chromium: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[
 
 @pytest.fixture(scope="package")
 def browser(chromium: Path) -> Iterator[Browser]:
-    """A browser for the tests of this folder: Playwright holds the thread's event loop, which other tests want too."""
+    """Launch Chromium for this package only, because Playwright occupies the thread's event loop."""
     with sync_playwright() as playwright:
         running = playwright.chromium.launch(executable_path=chromium, args=FLAGS)
-        expect.set_options(timeout=PATIENCE_MS)
+        expect.set_options(timeout=TIMEOUT_MS)
         yield running
         running.close()
 
 
 @dataclass
 class Watch:
-    """What went wrong on the pages of a test."""
+    """The console errors and network requests of a test's pages."""
 
     errors: list[str] = field(default_factory=list)
     strangers: list[str] = field(default_factory=list)
     ports: set[int | None] = field(default_factory=set)
 
     def look_at(self, page: Page) -> None:
-        """Listen to one page."""
+        """Record a page's errors and requests."""
         page.on("console", lambda said: self.errors.append(said.text) if said.type in ("error", "warning") else None)
         page.on("pageerror", lambda error: self.errors.append(str(error)))
         page.on("request", lambda request: self._asked(request.url))
@@ -170,7 +168,7 @@ class Watch:
 
 @pytest.fixture
 def watch() -> Iterator[Watch]:
-    """At the end of every test: no error on the console, nobody asked but our own server."""
+    """Fail the test if a page logged an error or contacted another server."""
     watching = Watch()
     yield watching
     assert watching.strangers == []
@@ -179,20 +177,20 @@ def watch() -> Iterator[Watch]:
 
 
 class Profile:
-    """A browser profile that one test after another gets, empty but for the files in its cache.
+    """A browser context that is reused between tests, keeping only its HTTP cache.
 
-    `_resident` is a page that stays open: beside another one of the same site, the lab opens faster by a quarter.
+    `_resident` stays open because the lab loads about 25 % faster when a page of the same site exists.
     """
 
     def __init__(self, browser: Browser, site: str, options: dict[str, Any]) -> None:
         self.context = browser.new_context(accept_downloads=True, **options)
-        self.context.set_default_timeout(PATIENCE_MS)
+        self.context.set_default_timeout(TIMEOUT_MS)
         self._resident = self.context.new_page()
         self._resident.goto(site)
         self._line = self.context.new_cdp_session(self._resident)
 
     def forget(self, ports: Iterable[int | None]) -> None:
-        """Close every page of a test, and remove all that it left with the servers at some ports of the loopback."""
+        """Close the test's pages, and clear cookies, routes and the storage of the given loopback ports."""
         for page in self.context.pages:
             if page is not self._resident:
                 page.close()
@@ -206,7 +204,7 @@ class Profile:
 
 @pytest.fixture(scope="package")
 def profiles(browser: Browser) -> dict[str, Profile]:
-    """Those that are free, by their options."""
+    """Return the idle profiles, keyed by their options."""
     assert browser.is_connected()
     return {}
 
@@ -216,7 +214,7 @@ NewContext = Callable[..., BrowserContext]
 
 @pytest.fixture
 def new_context(browser: Browser, server: Server, profiles: dict[str, Profile], watch: Watch) -> Iterator[NewContext]:
-    """Hands out browser profiles, each as if nobody had been here before; its pages close with the test."""
+    """Provide a factory for clean browser contexts, whose pages close after the test."""
     lent: list[tuple[str, Profile]] = []
 
     def make(width: int = 1440, height: int = 900, **options: Any) -> BrowserContext:
@@ -239,5 +237,5 @@ def new_context(browser: Browser, server: Server, profiles: dict[str, Profile], 
 
 @pytest.fixture
 def page(new_context: NewContext) -> Page:
-    """A page of 1440 by 900."""
+    """Open a page of 1440 by 900 pixels."""
     return new_context().new_page()

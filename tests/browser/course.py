@@ -1,6 +1,6 @@
-"""What a scenario's solution does, line by line, and what the lesson is to make of it: found without a browser.
+"""The expected progress through a scenario's solution, computed without a browser.
 
-The room on the page computes the very same run, so every question and every step comes at the position found here.
+Runs are deterministic, so the page reaches every question and step at the same position.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from raft_core.units import format_duration
 
 @dataclass(frozen=True)
 class Moment:
-    """At a position a question was asked, or a step began (or, with the number of steps, all were done)."""
+    """The position at which a question is asked or a step begins. A `step` past the last one marks the end."""
 
     position: int
     question: Question | None = None
@@ -28,7 +28,7 @@ class Moment:
 
 @dataclass
 class Line:
-    """One line of the solution, what came of it, and where it ended."""
+    """One line of the solution, with its effects and its final position."""
 
     action: Action
     moments: deque[Moment] = field(default_factory=deque)
@@ -39,7 +39,7 @@ class Line:
 
 @dataclass
 class Course:
-    """A scenario with its solution carried out."""
+    """A scenario and the result of running its solution."""
 
     scenario: Scenario
     trial: Trial
@@ -48,15 +48,15 @@ class Course:
     broken: frozenset[int]
 
     def holds_at(self, position: int) -> bool:
-        """Whether the run stops by itself there: a property broke."""
+        """Return whether a violated property stops playback at this position."""
         return position in self.broken
 
     def batches(self) -> Iterator[list[Line]]:
-        """The lines in such parts as can be typed at once: nothing stops before the last one, and nothing is shown."""
+        """Group the lines so that only the last one of each batch pauses the run or changes the lesson."""
         batch: list[Line] = []
         before = 0
         for line in self.lines:
-            # what the author expects has been checked without the page
+            # # Expectations have already been checked without the page.
             if not isinstance(line.action, Expect):
                 batch.append(line)
             holds = any(self.holds_at(position) for position in range(before + 1, line.position + 1))
@@ -68,7 +68,7 @@ class Course:
             yield batch
 
     def rest(self, line: Line, position: int) -> str | None:
-        """What is left of a line when the run stands at a position; None when nothing is."""
+        """Return the directive that completes an interrupted line, or None if it is complete."""
         match line.action:
             case RunFor():
                 step = self.trial.session.timeline.step(self.trial.branch, position)
@@ -79,13 +79,13 @@ class Course:
         return None
 
     def decided_by(self, question: Question, position: int) -> bool:
-        """Whether the run has judged a question when it stands there."""
+        """Return whether a question has been decided by this position."""
         answer = self.trial.progress.answer_to(question.id)
         return answer is not None and answer.decided_at is not None and answer.decided_at <= position
 
 
 def course_of(scenario: Scenario, choose: Chooser) -> Course:
-    """Carry out the solution, and answer everything."""
+    """Run the solution, answering questions with `choose`."""
     lines = [Line(directive.action) for directive in solution_script(scenario).directives]
     begins, waiting = Line(RunFor(0)), deque(lines)
     trials: list[Trial] = []
@@ -99,7 +99,7 @@ def course_of(scenario: Scenario, choose: Chooser) -> Course:
 
     def tell(said: str) -> None:
         nonlocal current
-        # each line is told before it is carried out, and the end of the script is told in the same way
+        # # The runner reports each line before it executes it, and finally the end of the script.
         if said.startswith("["):
             current.position, current.time_us = trials[0].branch.last_position, trials[0].branch.now_us
             current = waiting.popleft() if waiting else current
@@ -113,7 +113,7 @@ def course_of(scenario: Scenario, choose: Chooser) -> Course:
 
 def _observed(trial: Trial, refused_by: str, choose: Chooser) -> Iterator[Moment]:
     step, known = trial.progress.step, set(trial.asked)
-    # An answer may put a design into force, which takes further steps.
+    # # Choosing a design can add steps.
     position = trial.branch.last_position
     trial.observe(refused_by, choose)
     for at in range(step + 1, trial.progress.step + 1):

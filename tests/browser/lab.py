@@ -1,4 +1,4 @@
-"""The lab as a person meets it: everything is found by the names that a screen reader would say."""
+"""The page object for the lab. Controls are located by their accessible names."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from tests.browser.conftest import Server
 SPOKEN = re.compile(r"^(S\d)\b.*?, (\w[\w-]*), term (\d+), ")
 DROPPED = re.compile(r"WebSocket connection to .* failed|net::ERR_CONNECTION_REFUSED")
 FASTER_STOP = 5
-"""The sixth stop of the slider of speeds, 5x."""
+"""Index of the 5x stop on the speed slider."""
 STOPS = 7
 SETTLED = """async (panel) => {
   const look = () => [panel, ...panel.querySelectorAll(".lesson-body")].map((one) => one.scrollTop) + panel.outerHTML;
@@ -30,7 +30,7 @@ SETTLED = """async (panel) => {
 
 @dataclass(frozen=True)
 class Seen:
-    """A server as its name tells it."""
+    """The state of a server, according to its accessible name."""
 
     id: str
     role: str
@@ -38,18 +38,18 @@ class Seen:
 
 
 def read(label: str | None) -> Seen:
-    """What the accessible name of a server says."""
+    """Parse the accessible name of a server."""
     found = SPOKEN.match(label or "")
     assert found is not None, f"{label!r} is no name of a server"
     return Seen(found[1], found[2], int(found[3]))
 
 
 class Lab:
-    """One page with a lab in it."""
+    """A page that shows the lab."""
 
     def __init__(self, page: Page) -> None:
         self.page = page
-        # The panels by their ids: to find a role, Playwright looks at the whole page, and it would do so each time.
+        # # Panels are located by ID, because a query by role scans the whole page each time.
         self.stage = page.locator("#stage")
         self.time = page.locator("#time")
         self.client = page.locator("#client")
@@ -64,18 +64,18 @@ class Lab:
         self.picker = self.time.locator(".branch > button")
 
     def open(self, address: str) -> Lab:
-        """Go there and wait until the cluster stands."""
+        """Navigate to an address and wait for the cluster."""
         self.page.goto(address)
         self.ready()
         return self
 
     def enter(self, url: str, script: str) -> Lab:
-        """Go to a new room of a server, in which a script has been carried out."""
+        """Create a room from a script and open it."""
         asked = self.page.request.post(f"{url}/api/rooms", data={"script": script}, headers={"Origin": url}).json()
         return self.open(f"{url}/lab#room={asked['room']}&key={asked['control']}")
 
     def ready(self) -> None:
-        """Wait until the room is on show. An expectation would describe the whole page each time it looks in vain."""
+        """Wait until the cluster is drawn. Unlike `expect`, `wait_for` takes no page snapshot on each failed poll."""
         self.server("S1").wait_for()
 
     def next_frame(self) -> None:
@@ -83,37 +83,37 @@ class Lab:
         self.page.evaluate("new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))")
 
     def server(self, name: str) -> Locator:
-        """One server on the stage."""
+        """Locate a server on the stage."""
         return self.stage.get_by_role("button", name=re.compile(rf"^{name}\b[^,]*, [a-z-]+, term "))
 
     def right_click(self, name: str) -> None:
-        """Press the right button in the middle of a server, whatever of it is drawn there."""
+        """Right-click the centre of a server, whichever element is on top there."""
         box = self.server(name).bounding_box()
         assert box is not None
         self.page.mouse.click(box["x"] + box["width"] / 2, box["y"] + box["height"] / 2, button="right")
 
     def leaders(self, above: int = 0) -> Locator:
-        """The servers that believe they lead a term above the given one."""
+        """Locate the servers that are leaders in a term greater than `above`."""
         not_yet = "|".join(str(term) for term in range(above + 1))
         return self.stage.get_by_role("button", name=re.compile(rf"^S\d[^,]*, leader, term (?!(?:{not_yet}),)"))
 
     def leader(self, above: int = 0) -> Seen:
-        """Wait until one leads a term above the given one."""
+        """Wait for a leader in a term greater than `above`, and return it."""
         standing = self.leaders(above).first
         expect(standing).to_be_attached()
         return read(standing.get_attribute("aria-label"))
 
     def event(self) -> int:
-        """The position on show."""
+        """Return the displayed position."""
         said = self.time.get_by_text(re.compile(r"^event [\d,]+$")).text_content() or ""
         return int(said.removeprefix("event ").replace(",", ""))
 
     def expect_event(self, position: int) -> None:
-        """Wait until this position is on show."""
+        """Wait until this position is displayed."""
         expect(self.time.get_by_text(f"event {position:,}", exact=True)).to_be_visible()
 
     def expect_paused(self) -> None:
-        """Wait until the run stands still: what was on its way to the eye has arrived."""
+        """Wait until the run is paused and its last step is displayed."""
         expect(self.play).to_be_visible()
         expect(self.live).to_have_attribute("aria-pressed", "true")
         self.settle(self.time)
@@ -131,11 +131,11 @@ class Lab:
         self.page.wait_for_function("([axis, until]) => axis.ariaValueNow >= until", arg=[axis, until])
 
     def expect_past(self) -> None:
-        """Wait until what is on show lies behind the live edge."""
+        """Wait until the playhead is before the live edge."""
         expect(self.live).to_have_attribute("aria-pressed", "false")
 
     def faster(self) -> None:
-        """Drag the slider of speeds to 5x."""
+        """Set the speed slider to 5x."""
         slider = self.time.get_by_role("slider", name="Speed")
         box = slider.bounding_box()
         assert box is not None
@@ -143,30 +143,30 @@ class Lab:
         expect(slider).to_have_attribute("aria-valuetext", re.compile("^5\\D$"))
 
     def cell(self, server: str, entry: str, stage: str) -> Locator:
-        """A cell of a server's row that holds an entry which got as far as this stage."""
+        """Locate the log cell of a server that holds an entry at the given stage, such as "applied"."""
         row = self.logs.get_by_role("row", name=re.compile(rf"^{server}, "))
         return row.get_by_role("gridcell", name=re.compile(rf"^index \d+, term \d+, {entry}, {stage}"))
 
     def outcome(self, says: str) -> Locator:
-        """A finished request in the strip of the clients."""
+        """Locate a completed request in the client strip."""
         done = self.client.get_by_role("list", name="Latest outcomes").get_by_role("listitem")
         return done.filter(has_text=re.compile(says))
 
     def save(self, download: Download, folder: Path) -> Path:
-        """Keep what the browser downloaded."""
+        """Save a download in a folder and return its path."""
         kept = folder / download.suggested_filename
         download.save_as(kept)
         return kept
 
 
 def verify(trace: Path) -> subprocess.CompletedProcess[str]:
-    """`orbital-raft verify` on a file."""
+    """Run `orbital-raft verify` on a trace."""
     program = Path(sys.executable).with_name("orbital-raft")
     return subprocess.run([program, "verify", trace], check=False, capture_output=True, text=True, timeout=120)
 
 
-def ran_until_a_leader(page: Page, server: Server) -> Lab:
-    """A lab that stands still after an election."""
+def open_after_election(page: Page, server: Server) -> Lab:
+    """Open a sandbox, play until a leader is elected, and pause."""
     lab = Lab(page).open(f"{server.url}/lab")
     page.keyboard.press("=")
     page.keyboard.press("=")

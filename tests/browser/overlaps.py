@@ -1,4 +1,4 @@
-"""What is drawn over something else on the stage: the boxes of servers, words and buttons, measured on the page."""
+"""Detection of overlapping servers, labels and buttons on the stage."""
 
 from __future__ import annotations
 
@@ -58,10 +58,10 @@ MEASURE: Final = """async () => {
       .map((b) => `${a.name} lies over ${b.name} by ${depth(a, b).toFixed()}`),
   ]);
 }"""
-"""A server ends at its timer. What belongs to one server may touch itself."""
+"""A server extends to its timer ring. Parts of the same server may overlap."""
 
 
 def overlaps(page: Page) -> list[str]:
-    """A sentence for each two things on the stage that lie over each other."""
+    """Describe each pair of overlapping elements, and each element that leaves the stage."""
     found: list[str] = page.evaluate(MEASURE)
     return found

@@ -1,4 +1,4 @@
-"""The pages and the states of the lab: each a way to get there, by what a person would press."""
+"""Functions that bring a page into each state of the lab through user input."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ State: TypeAlias = Callable[["Visitor"], object]
 
 
 class Visitor:
-    """Somebody who goes through the pages of one server."""
+    """A user who navigates the pages of one server."""
 
     def __init__(self, page: Page, server: Server) -> None:
         self.page = page
@@ -62,12 +62,12 @@ class Visitor:
 
     def go(self, path: str) -> None:
         self.inside = ""
-        # another room differs in the fragment alone, which would be no new page to a browser
+        # # Rooms differ only in the URL fragment, which would not reload the page.
         self.page.goto("about:blank")
         self.page.goto(self.server.url + path)
 
     def enter(self, script: str, select: str = "2") -> None:
-        """A lab in which a script has been carried out, with one server selected; whoever is there already stays."""
+        """Open a room created from a script, unless it is already open, and select a server."""
         if self.inside != script:
             headers = {"Origin": self.server.url}
             asked = self.page.request.post(f"{self.server.url}/api/rooms", data={"script": script}, headers=headers)
@@ -92,7 +92,7 @@ def home(visitor: Visitor) -> None:
 
 
 def reference(visitor: Visitor) -> None:
-    """The first entries of each section and the first rows of each table: all others are laid out alike."""
+    """Open the reference, shortened to the first rows of each section because the rest have the same layout."""
     visitor.go("/reference")
     visitor.page.evaluate(SHORTENED)
 
@@ -274,7 +274,7 @@ def set_up(visitor: Visitor) -> None:
 
 
 def question(visitor: Visitor) -> None:
-    # what was done before is not gone on with
+    # # `#anew` discards saved progress.
     visitor.go(f"{SCENARIO}#anew")
     visitor.lab.ready()
     expect(visitor.lab.lesson.get_by_text("Predict before you see it")).to_be_visible()

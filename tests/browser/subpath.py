@@ -1,4 +1,4 @@
-"""A small reverse proxy on the loopback: it serves another server under a path, websockets too."""
+"""A small loopback reverse proxy that serves another server under a path prefix, including websockets."""
 
 from __future__ import annotations
 
@@ -13,10 +13,9 @@ HEAD = b"\r\n\r\n"
 
 
 class SubPath:
-    """Serves `target` under `path`, and takes it off on the way.
+    """A proxy that serves `target` under `path` and strips the prefix.
 
-    A request outside of the path is answered 418: a page that asks for it has forgotten where it lies. Every
-    connection carries one request, or one websocket.
+    Requests outside the prefix are recorded and get status 418. Each connection carries one request or one websocket.
     """
 
     def __init__(self, target: str, path: str) -> None:
@@ -29,7 +28,7 @@ class SubPath:
 
     @property
     def url(self) -> str:
-        """The address of the lab, as the browser sees it."""
+        """The public URL of the lab."""
         return f"http://127.0.0.1:{self.port}{self._path}"
 
     def __enter__(self) -> Self:

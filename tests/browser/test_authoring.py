@@ -1,4 +1,4 @@
-"""A lesson is written while it is open in the lab: a mistake is seen at once, and so is that it was mended."""
+"""Editing a lesson while it is open in the lab."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def lessons(tmp_path: Path) -> Path:
 
 @pytest.fixture
 def writing(chromium: Path, tmp_path: Path, lessons: Path) -> Iterator[Server]:
-    """A server whose lessons are being written."""
+    """Start a server in authoring mode."""
     assert chromium.exists()
     running = Server(tmp_path, "--lessons-dir", lessons, "--authoring")
     yield running
@@ -39,9 +39,7 @@ def change(lessons: Path, old: str, new: str) -> None:
     file.write_text(text.replace(old, new), encoding="utf-8")
 
 
-def test_a_change_is_offered_and_a_mistake_told_while_the_lesson_is_open(
-    page: Page, writing: Server, lessons: Path
-) -> None:
+def test_changes_and_errors_are_reported_while_the_lesson_is_open(page: Page, writing: Server, lessons: Path) -> None:
     lab = Lab(page).open(f"{writing.url}{ADDRESS}")
     strip = lab.lesson.get_by_role("complementary", name="Authoring")
     expect(strip).to_contain_text("The check found no problems.")
@@ -57,7 +55,7 @@ def test_a_change_is_offered_and_a_mistake_told_while_the_lesson_is_open(
     expect(strip.get_by_role("listitem")).to_contain_text("S2 is marked as the right answer, but S1 comes true")
 
 
-def test_a_broken_lesson_says_why_on_its_page_and_opens_once_it_is_mended(
+def test_a_broken_lesson_shows_its_error_and_opens_once_fixed(
     page: Page, writing: Server, lessons: Path, watch: Watch
 ) -> None:
     change(lessons, "eventually: leader = S3", "eventually: leeder = S3")

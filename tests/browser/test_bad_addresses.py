@@ -1,4 +1,4 @@
-"""An address that leads nowhere says so, and where one could go instead."""
+"""Error pages for unknown lessons, rooms and paths."""
 
 from __future__ import annotations
 
@@ -18,12 +18,12 @@ from tests.browser.conftest import Server, Watch
         ("/lab#room=no-such-room&key=none", "room"),
     ],
 )
-def test_a_lab_that_is_not_there(page: Page, server: Server, watch: Watch, path: str, says: str) -> None:
+def test_an_unknown_lab_shows_an_error(page: Page, server: Server, watch: Watch, path: str, says: str) -> None:
     page.goto(server.url + path)
     stage = page.get_by_role("main", name="Cluster")
     expect(stage.get_by_text("This lab could not be opened")).to_be_visible()
     expect(stage).to_contain_text(says)
-    # The browser itself notes every answer that is no success.
+    # # The browser logs every failed response.
     watch.errors[:] = [said for said in watch.errors if "status of 404" not in said and "WebSocket" not in said]
     expect(stage.get_by_role("link", name="All lessons")).to_be_visible()
     stage.get_by_role("link", name="Open a new one").click()
@@ -31,7 +31,7 @@ def test_a_lab_that_is_not_there(page: Page, server: Server, watch: Watch, path:
         expect(stage.get_by_role("group", name="Cluster of 5 servers")).to_be_visible()
 
 
-def test_a_room_to_which_no_line_comes_about(page: Page, server: Server) -> None:
+def test_a_failed_websocket_offers_a_retry(page: Page, server: Server) -> None:
     page.route_web_socket(re.compile("/ws/rooms/"), lambda line: line.close())
     page.goto(f"{server.url}/lab")
     stage = page.get_by_role("main", name="Cluster")
@@ -39,7 +39,7 @@ def test_a_room_to_which_no_line_comes_about(page: Page, server: Server) -> None
     expect(stage.get_by_role("button", name="Try now")).to_be_visible()
 
 
-def test_a_page_that_is_not_there(page: Page, server: Server, watch: Watch) -> None:
+def test_an_unknown_path_shows_the_404_page(page: Page, server: Server, watch: Watch) -> None:
     answer = page.goto(f"{server.url}/nowhere")
     assert answer is not None
     assert answer.status == 404

@@ -1,4 +1,4 @@
-"""Break a rule: change one on a branch and put it back; have the machine find the harm, and watch it."""
+"""The Rules panel: changing a rule on a branch, and searching for a counterexample."""
 
 from __future__ import annotations
 
@@ -13,13 +13,12 @@ from tests.browser.lab import Lab
 
 @pytest.fixture
 def lab(page: Page, server: Server) -> Lab:
-    """A new sandbox."""
     return Lab(page).open(f"{server.url}/lab")
 
 
 @pytest.fixture
 def rules(lab: Lab) -> Locator:
-    """The panel of rules, opened from the stage."""
+    """Open the Rules panel."""
     lab.stage.get_by_role("button", name="Break a rule").click()
     panel = lab.page.get_by_role("region", name="Rules")
     expect(panel.get_by_role("heading", name="What each rule is for")).to_be_focused()
@@ -27,12 +26,12 @@ def rules(lab: Lab) -> Locator:
 
 
 def way(rules: Locator, title: str, words: str) -> Locator:
-    """A way to break a rule, found by some of its words."""
+    """Search for a variant and return its card."""
     rules.get_by_role("searchbox", name="Find a rule").fill(words)
     return rules.get_by_role("article", name=title)
 
 
-def test_the_rules_stand_in_figure_2s_order_and_can_be_searched(rules: Locator) -> None:
+def test_rules_are_in_figure_2_order_and_searchable(rules: Locator) -> None:
     heads = rules.get_by_role("heading", level=2)
     boxes = ["State", "AppendEntries", "RequestVote", "All servers", "Followers and candidates", "Leaders"]
     expect(heads.filter(has_text="Figure 2")).to_have_text([re.compile(f"^{box}") for box in boxes])
@@ -48,7 +47,7 @@ def test_the_rules_stand_in_figure_2s_order_and_can_be_searched(rules: Locator) 
     expect(rules.get_by_role("article", name="Votes without comparing logs")).to_be_visible()
 
 
-def test_a_rule_is_changed_on_this_branch_and_put_back(lab: Lab, rules: Locator) -> None:
+def test_a_rule_can_be_changed_and_restored(lab: Lab, rules: Locator) -> None:
     change = way(rules, "Votes without comparing logs", "without comparing")
     change.get_by_role("button", name="Change it").click()
     expect(lab.stage.get_by_role("button", name="Votes without comparing logs")).to_be_visible()
@@ -58,7 +57,7 @@ def test_a_rule_is_changed_on_this_branch_and_put_back(lab: Lab, rules: Locator)
     expect(lab.stage.get_by_role("button", name="Votes without comparing logs")).to_have_count(0)
 
 
-def test_the_machine_finds_a_break_and_it_can_be_watched(lab: Lab, rules: Locator) -> None:
+def test_a_counterexample_is_found_and_can_be_played(lab: Lab, rules: Locator) -> None:
     way(rules, "Forgets its vote in a crash", "forgets vote crash").get_by_role("button", name="Find a break").click()
     found = rules.get_by_role("region", name="Find a break")
     expect(found.get_by_text(re.compile(r"^(One vote per term|Election Safety) breaks$"))).to_be_visible()
@@ -66,7 +65,7 @@ def test_the_machine_finds_a_break_and_it_can_be_watched(lab: Lab, rules: Locato
         found.get_by_text(re.compile(r"\d+ interventions?, found in \d+ schedules\. It is branch A\."))
     ).to_be_visible()
     expect(lab.picker).to_have_text(re.compile("A: Forgets its vote in a crash"))
-    # It stands at its beginning, and nothing is spoilt.
+    # # The new branch opens at its start, before the violation.
     lab.expect_event(0)
     expect(lab.inspector.get_by_role("tab", name=re.compile("Safety.*all hold"))).to_be_visible()
     lab.faster()
@@ -89,7 +88,7 @@ def test_a_search_can_be_cancelled(lab: Lab, rules: Locator) -> None:
     expect(lab.stage.get_by_role("button", name="Break a rule")).to_be_focused()
 
 
-def test_who_looks_elsewhere_is_told_of_the_find(lab: Lab, rules: Locator) -> None:
+def test_a_notice_reports_a_counterexample_when_the_panel_is_closed(lab: Lab, rules: Locator) -> None:
     way(rules, "Forgets its vote in a crash", "forgets vote crash").get_by_role("button", name="Find a break").click()
     rules.get_by_role("button", name="Close this panel").click()
     expect(lab.notices.get_by_text(re.compile("A break was found"))).to_be_visible()

@@ -1,4 +1,4 @@
-"""An instructor gets the grades of a class from its dashboard: totals, a class list, files for learning platforms."""
+"""Viewing and exporting grades from the class dashboard."""
 
 from __future__ import annotations
 
@@ -8,21 +8,23 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.classes import STANDS, answer, close_vote, lets_s4_stand, open_class, present, student
+from tests.browser.classes import STANDS, answer, close_vote, open_class, present, student, time_out_s4
 from tests.browser.conftest import LIMIT_S, NewContext, Server
 
 GRADING_MS = 90_000
-"""Another process starts, and runs everything again."""
+"""Grading starts a worker process and replays every run."""
 
 
 @pytest.mark.timeout(4 * LIMIT_S)
-def test_the_dashboard_hands_out_grades(page: Page, new_context: NewContext, server: Server, tmp_path: Path) -> None:
+def test_the_dashboard_shows_and_exports_grades(
+    page: Page, new_context: NewContext, server: Server, tmp_path: Path
+) -> None:
     dashboard = open_class(page, server)
     amara = student(new_context, server, dashboard.code, "Amara")
     presenter = present(page)
     answer(amara, STANDS)
     close_vote(presenter)
-    lets_s4_stand(presenter)
+    time_out_s4(presenter)
     expect(amara.lab.lesson.get_by_text("You were right")).to_be_attached()
     page.bring_to_front()
 

@@ -1,9 +1,7 @@
-"""Every scenario of the course on the real page, by its solution, with a right and a wrong answer by turns.
+"""Every scenario is played in the browser by its solution, alternating right and wrong answers.
 
-It also counts how much each step asks of a learner at once, and prints a table of it (pytest -s shows it).
-
-What every single wrong answer is told, and that it keeps nobody from going on, tests/lessons/test_the_course.py proves
-without a browser.
+The walk also checks each step's word and control counts, which `pytest -s` prints. tests/lessons/test_the_course.py
+covers every wrong answer without a browser.
 """
 
 from __future__ import annotations
@@ -19,9 +17,9 @@ from playwright.sync_api import Page, expect
 
 from app.lesson_tools.trial import Chooser, right
 from app.lessons import Lesson, Scenario
-from tests.browser.burden import table
 from tests.browser.conftest import NewContext, Server
 from tests.browser.course import course_of
+from tests.browser.step_limits import table
 from tests.browser.walk import Walk
 from tests.course import course
 from tests.lessons.wrong import wrong
@@ -36,7 +34,7 @@ EVERY = [
 
 @pytest.fixture(scope="module")
 def course_server(chromium: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
-    """A server that lets one type as fast as the page takes it."""
+    """Start a server with a rate limit high enough for scripted input."""
     assert chromium.exists()
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("ORBITAL_MAX_RATE", "1000")
@@ -47,25 +45,25 @@ def course_server(chromium: Path, tmp_path_factory: pytest.TempPathFactory) -> I
 
 @pytest.fixture
 def calm_page(new_context: NewContext) -> Page:
-    """A page that jumps instead of gliding: what is shown in the end is the same."""
+    """Open a page with reduced motion."""
     return new_context(width=1280, height=720, reduced_motion="reduce").new_page()
 
 
 def by_turns(scenario: Scenario) -> Chooser:
-    """Answers every other question wrong; of two scenarios in a row, one begins with a right answer."""
+    """Return a chooser that alternates right and wrong answers, starting differently in consecutive scenarios."""
     wrongly = wrong(scenario, scenario.number)
     turns = {question.id: number for number, question in enumerate(scenario.questions, scenario.number)}
     return lambda question: (wrongly if turns[question.id] % 2 == 0 else right)(question)
 
 
 @pytest.mark.parametrize(("lesson", "scenario"), EVERY)
-def test_a_learner_gets_from_the_first_step_to_the_last_and_on_to_the_next_scenario(
+def test_a_scenario_can_be_completed_and_links_to_the_next(
     calm_page: Page, course_server: Server, lesson: Lesson, scenario: Scenario
 ) -> None:
     with closing(Walk(calm_page, course_server.url, lesson.id, course_of(scenario, by_turns(scenario)))) as walk:
         walk.take()
-    sys.stdout.write(f"{table(walk.burdens)}\n")
-    assert [excess for each in walk.burdens for excess in each.excess()] == []
+    sys.stdout.write(f"{table(walk.counts)}\n")
+    assert [excess for each in walk.counts for excess in each.excess()] == []
     walk.expect_the_end()
     verdicts = {answer.correct for answer in walk.course.trial.progress.given}
     assert verdicts == {True, False} or len(scenario.questions) < 2
@@ -73,13 +71,13 @@ def test_a_learner_gets_from_the_first_step_to_the_last_and_on_to_the_next_scena
     course = [each for every, each in (param.values for param in EVERY)]
     following = course[course.index(scenario) + 1 :]
     expect(walk.next).to_have_accessible_name("Next scenario" if following else "All lessons")
-    # It is the address that counts: the scenario itself has a test of its own.
+    # # Only the URL matters here, since the next scenario has its own test.
     calm_page.route("**/lab?*", lambda route: route.fulfill(body="<!doctype html><title>next</title>"))
     walk.next.click()
     expect(calm_page).to_have_url(re.compile(rf"scenario={following[0].id}\b" if following else "/$"))
 
 
-def test_who_comes_back_after_the_last_step_is_still_there(calm_page: Page, course_server: Server) -> None:
+def test_a_reload_stays_on_the_last_step(calm_page: Page, course_server: Server) -> None:
     lesson = LESSONS[-1]
     scenario = next(each for each in lesson.scenarios if each.id == "the-hasty-disk")
     with closing(Walk(calm_page, course_server.url, lesson.id, course_of(scenario, right))) as walk:

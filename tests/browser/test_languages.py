@@ -1,4 +1,4 @@
-"""The interface and a lesson in Simplified Chinese: wished for by the browser, or picked and remembered."""
+"""The interface and lessons in Simplified Chinese, chosen by the browser's locale or the language picker."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from tests.browser.lab import Lab
 from tools.environment import ROOT
 
 SMALLEST_TARGET = 24
-"""Pixels, as WCAG 2.5.8 has it."""
+"""Minimum target size in pixels (WCAG 2.5.8)."""
 ELECTION = "/lab?lesson=the-raft-algorithm&scenario=an-election"
 
 
@@ -22,7 +22,7 @@ def chinese(new_context: NewContext) -> Page:
     return new_context(locale="zh-CN").new_page()
 
 
-def test_a_browser_that_wishes_for_chinese_gets_it(new_context: NewContext, server: Server) -> None:
+def test_a_chinese_locale_gets_chinese_pages(new_context: NewContext, server: Server) -> None:
     page = chinese(new_context)
     page.goto(server.url)
     expect(page.locator("html")).to_have_attribute("lang", "zh-CN")
@@ -33,7 +33,7 @@ def test_a_browser_that_wishes_for_chinese_gets_it(new_context: NewContext, serv
     expect(page.get_by_role("region", name="课程").get_by_role("heading", name="一次选举")).to_be_visible()
 
 
-def test_an_election_is_taken_in_chinese(new_context: NewContext, server: Server) -> None:
+def test_a_lesson_can_be_played_in_chinese(new_context: NewContext, server: Server) -> None:
     page = chinese(new_context)
     page.goto(f"{server.url}{ELECTION}")
     lesson = page.get_by_role("region", name="课程")
@@ -53,9 +53,7 @@ def test_an_election_is_taken_in_chinese(new_context: NewContext, server: Server
     expect(lesson.get_by_text("S4 需要五票中的三票才能领导")).to_be_visible()
 
 
-def test_what_is_picked_is_remembered_and_goes_before_what_the_browser_wishes(
-    new_context: NewContext, server: Server
-) -> None:
+def test_the_picked_language_is_remembered_and_overrides_the_locale(new_context: NewContext, server: Server) -> None:
     page = chinese(new_context)
     page.goto(server.url)
     page.get_by_role("combobox", name="语言").select_option("English")
@@ -66,7 +64,7 @@ def test_what_is_picked_is_remembered_and_goes_before_what_the_browser_wishes(
     expect(page.get_by_role("region", name="课程")).to_contain_text("你自己的集群")
 
 
-def test_a_lesson_goes_on_in_the_language_that_was_picked_meanwhile(page: Page, server: Server) -> None:
+def test_a_lesson_can_be_reopened_in_a_newly_picked_language(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}{ELECTION}")
     lab.lesson.get_by_role("button", name="Skip").click()
     page.keyboard.press("4")
@@ -82,7 +80,7 @@ def test_a_lesson_goes_on_in_the_language_that_was_picked_meanwhile(page: Page, 
     expect(server_four).to_have_accessible_name(re.compile("候选人, 任期 1"))
 
 
-def test_what_is_not_translated_is_in_english(new_context: NewContext, kinds: Server) -> None:
+def test_untranslated_text_falls_back_to_english(new_context: NewContext, kinds: Server) -> None:
     page = chinese(new_context)
     page.goto(f"{kinds.url}/lab?lesson=every-kind&scenario=a-number")
     lesson = page.get_by_role("region", name="课程")
@@ -90,7 +88,7 @@ def test_what_is_not_translated_is_in_english(new_context: NewContext, kinds: Se
     expect(lesson.get_by_role("heading", name="A number", exact=True)).to_be_visible()
 
 
-def test_why_and_what_is_refused_are_told_in_chinese(new_context: NewContext, server: Server) -> None:
+def test_explanations_and_refusals_are_translated(new_context: NewContext, server: Server) -> None:
     page = chinese(new_context)
     page.goto(f"{server.url}/lab")
     expect(page.get_by_role("region", name="课程")).to_contain_text("你自己的集群")
@@ -105,7 +103,7 @@ def test_why_and_what_is_refused_are_told_in_chinese(new_context: NewContext, se
     expect(inspector).not_to_contain_text(re.compile("[a-z]{3} (?:the|is|of) [a-z]{2}"))
 
 
-def test_what_a_checker_found_and_the_rules_are_told_in_chinese(new_context: NewContext, server: Server) -> None:
+def test_findings_and_rules_are_translated(new_context: NewContext, server: Server) -> None:
     page = chinese(new_context)
     script = (ROOT / "tests/scenarios/variants/votes_twice.raft").read_text(encoding="utf-8")
     address, headers = f"{server.url}/api/rooms", {"Origin": server.url}
@@ -140,7 +138,7 @@ def test_a_class_is_taught_and_joined_in_chinese(new_context: NewContext, server
 
 
 def type_line(page: Page, palette: str, line: str) -> None:
-    """One line of script, typed as the palette takes it."""
+    """Run one script line through the command palette."""
     page.keyboard.press("Control+k")
     field = page.get_by_role("dialog", name=palette).get_by_role("combobox")
     field.fill(line)
@@ -149,7 +147,7 @@ def type_line(page: Page, palette: str, line: str) -> None:
 
 
 @pytest.mark.parametrize("address", ["/", "/lab", "/classroom", "/join", "/nowhere"])
-def test_the_picker_is_on_every_page_for_keys_and_on_a_phone(
+def test_the_picker_works_by_keyboard_on_every_phone_page(
     new_context: NewContext, server: Server, address: str, watch: Watch
 ) -> None:
     page = new_context(width=390, height=844, has_touch=True).new_page()
@@ -165,11 +163,11 @@ def test_the_picker_is_on_every_page_for_keys_and_on_a_phone(
     page.keyboard.press("Enter")
     expect(page.locator("html")).to_have_attribute("lang", "zh-CN")
     expect(page.get_by_role("combobox", name="语言")).to_have_value("zh-CN")
-    # the browser itself says so of an address that is not there
+    # # The browser logs the 404 response.
     watch.errors[:] = [error for error in watch.errors if "404" not in error]
 
 
-def test_a_page_in_english_asks_for_no_other_language(page: Page, server: Server) -> None:
+def test_an_english_page_loads_no_translations(page: Page, server: Server) -> None:
     asked: list[str] = []
     page.on("request", lambda request: asked.append(request.url))
     Lab(page).open(f"{server.url}/lab")
@@ -177,7 +175,7 @@ def test_a_page_in_english_asks_for_no_other_language(page: Page, server: Server
     assert [url for url in asked if url.endswith("/scripts/live.js")] != []
 
 
-def test_an_offline_page_is_in_the_language_it_was_made_in(
+def test_an_offline_page_keeps_the_language_of_its_export(
     new_context: NewContext, server: Server, tmp_path: Path
 ) -> None:
     page = chinese(new_context)

@@ -1,4 +1,4 @@
-"""The scenario An election, with an answer that is right and one that is wrong."""
+"""The scenario "An election", with one right and one wrong answer."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from tests.browser.conftest import Server
 from tests.browser.lab import Lab
 
 
-def test_an_election_is_predicted_seen_and_gone_on_from(page: Page, server: Server) -> None:
+def test_predictions_are_locked_and_then_judged(page: Page, server: Server) -> None:
     page.goto(server.url)
     page.get_by_role("link", name=re.compile("^An election")).click()
     lab = Lab(page)

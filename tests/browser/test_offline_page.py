@@ -1,4 +1,4 @@
-"""The offline page: a session in one file, opened from a disk without a network, and looked at from all sides."""
+"""The offline page: a session exported as one HTML file and opened without a network."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ def orbital_raft(*arguments: str | Path) -> subprocess.CompletedProcess[str]:
 
 @pytest.fixture(scope="module")
 def story(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The page of a story, exported as a person would."""
+    """Export a run as an offline page with the CLI."""
     folder = tmp_path_factory.mktemp("story")
     script, trace, page = folder / "story.raft", folder / "story.trace.jsonl", folder / "story.html"
     script.write_text(STORY, encoding="utf-8")
@@ -46,8 +46,8 @@ def story(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return page
 
 
-class Alone:
-    """A page without a network: whatever it asks for is written down, and nothing but itself can be had."""
+class OfflinePage:
+    """A page without network access that records its requests."""
 
     def __init__(self, page: Page) -> None:
         self.page = page
@@ -64,34 +64,34 @@ class Alone:
         if not request.url.startswith(("blob:", "data:")):
             self.asked.append(request.url.partition("#")[0])
 
-    def open(self, file: Path, place: str = "") -> Alone:
-        """Open the file as a double click does."""
+    def open(self, file: Path, place: str = "") -> OfflinePage:
+        """Open a local file."""
         self.lab.open(file.as_uri() + place)
         return self
 
     def to_the_end(self) -> None:
-        """Go to the last event, and wait until it is on show."""
+        """Go to the last event and wait until it is displayed."""
         self.end.click()
         last = self.slider.get_attribute("aria-valuemax") or ""
         expect(self.slider).to_have_attribute("aria-valuenow", last)
 
     def servers(self) -> list[str | None]:
-        """What a screen reader says of every server."""
+        """Return the accessible names of all servers."""
         return [self.lab.server(f"S{number}").get_attribute("aria-label") for number in range(1, 6)]
 
     def why(self) -> Locator:
-        """The headline of the Why tab."""
+        """Locate the heading of the Why tab."""
         return self.lab.inspector.get_by_role("tabpanel", name="Why").get_by_role("heading", level=2)
 
 
 @pytest.fixture
-def alone(page: Page) -> Alone:
-    return Alone(page)
+def alone(page: Page) -> OfflinePage:
+    return OfflinePage(page)
 
 
 @pytest.mark.parametrize("theme", ["light", "dark"])
 def test_a_session_is_played_from_a_file(story: Path, new_context: NewContext, theme: str) -> None:
-    alone = Alone(new_context(color_scheme=theme).new_page()).open(story)
+    alone = OfflinePage(new_context(color_scheme=theme).new_page()).open(story)
     lab, keys = alone.lab, alone.page.keyboard
     lab.expect_event(0)
     expect(alone.top.get_by_role("group", name="Recording")).to_have_attribute("title", RECORDED)
@@ -144,7 +144,7 @@ def test_a_session_is_played_from_a_file(story: Path, new_context: NewContext, t
     assert set(alone.asked) == {story.as_uri()}
 
 
-def test_why_is_answered_for_every_server_and_every_event(story: Path, alone: Alone) -> None:
+def test_why_explains_servers_and_events(story: Path, alone: OfflinePage) -> None:
     lab, keys = alone.open(story).lab, alone.page.keyboard
     keys.press("Alt+2")
     alone.to_the_end()
@@ -174,8 +174,8 @@ def test_why_is_answered_for_every_server_and_every_event(story: Path, alone: Al
     expect(alone.why()).to_have_text(cause or "")
 
 
-def test_a_long_recording_says_which_reasons_it_leaves_out(
-    story: Path, alone: Alone, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+def test_a_long_recording_reports_omitted_explanations(
+    story: Path, alone: OfflinePage, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(reasons, "EXPLAINED", 10)
     text = story.with_name("story.trace.jsonl").read_text(encoding="utf-8")
@@ -191,7 +191,7 @@ def test_a_long_recording_says_which_reasons_it_leaves_out(
     expect(missing).to_have_count(0)
 
 
-def test_nothing_in_it_can_be_done(story: Path, alone: Alone) -> None:
+def test_a_recording_is_read_only(story: Path, alone: OfflinePage) -> None:
     lab, page = alone.open(story).lab, alone.page
     alone.to_the_end()
     leader = lab.leader()
@@ -220,14 +220,14 @@ def test_nothing_in_it_can_be_done(story: Path, alone: Alone) -> None:
 
     expect(lab.picker).to_have_text("main")
     assert alone.servers() == before
-    # and nothing leads away from it
+    # # The page has no external links.
     addresses = "all => all.map((one) => one.getAttribute('href') ?? one.getAttribute('src'))"
     places = page.eval_on_selector_all("[href], [src]", addresses)
     assert {place[:1] for place in places} <= {"#", "d"}
     assert set(alone.asked) == {story.as_uri()}
 
 
-def test_the_end_of_a_recording_is_its_end(story: Path, alone: Alone) -> None:
+def test_stepping_past_the_end_shows_a_notice(story: Path, alone: OfflinePage) -> None:
     lab, keys = alone.open(story).lab, alone.page.keyboard
     alone.to_the_end()
     position = lab.event()
@@ -239,7 +239,7 @@ def test_the_end_of_a_recording_is_its_end(story: Path, alone: Alone) -> None:
     expect(alone.end).to_have_attribute("aria-pressed", "false")
 
 
-def test_an_address_leads_to_an_event(story: Path, alone: Alone) -> None:
+def test_the_url_fragment_selects_an_event(story: Path, alone: OfflinePage) -> None:
     alone.open(story, "#event=5")
     alone.lab.expect_event(5)
     expect(alone.lab.inspector.get_by_text("Event 5", exact=True)).to_be_visible()
@@ -251,7 +251,7 @@ def test_an_address_leads_to_an_event(story: Path, alone: Alone) -> None:
     expect(alone.end).to_have_attribute("aria-pressed", "true")
 
 
-def test_the_trace_can_be_had_back_from_the_page(story: Path, alone: Alone, tmp_path: Path) -> None:
+def test_the_original_trace_can_be_downloaded(story: Path, alone: OfflinePage, tmp_path: Path) -> None:
     alone.open(story)
     alone.page.get_by_role("button", name="Save or share").click()
     expect(alone.page.get_by_role("menuitem", name=re.compile("^Offline page"))).to_have_count(0)
@@ -261,7 +261,7 @@ def test_the_trace_can_be_had_back_from_the_page(story: Path, alone: Alone, tmp_
     assert saved.read_bytes() == story.with_name("story.trace.jsonl").read_bytes()
 
 
-def test_a_trace_that_was_changed_is_shown_as_not_verified(story: Path, alone: Alone, tmp_path: Path) -> None:
+def test_a_modified_trace_is_shown_as_not_verified(story: Path, alone: OfflinePage, tmp_path: Path) -> None:
     changed, page = tmp_path / "changed.trace.jsonl", tmp_path / "changed.html"
     text = story.with_name("story.trace.jsonl").read_text(encoding="utf-8")
     changed.write_text(text.replace("crash S5", "crash S4"), encoding="utf-8")
@@ -282,7 +282,9 @@ def test_a_trace_that_was_changed_is_shown_as_not_verified(story: Path, alone: A
     expect(alone.top.get_by_text("not verified")).to_be_visible()
 
 
-def test_the_lab_hands_out_a_page_with_its_branches(server: Server, new_context: NewContext, tmp_path: Path) -> None:
+def test_a_page_exported_from_the_lab_includes_its_branches(
+    server: Server, new_context: NewContext, tmp_path: Path
+) -> None:
     page = new_context().new_page()
     room = page.request.post(f"{server.url}/api/rooms", data={"script": STORY}, headers={"Origin": server.url}).json()
     lab = Lab(page).open(f"{server.url}/lab#room={room['room']}&key={room['control']}")
@@ -300,7 +302,7 @@ def test_the_lab_hands_out_a_page_with_its_branches(server: Server, new_context:
     saved = lab.save(coming.value, tmp_path)
     assert saved.name == f"orbital-raft-{room['room'][:6]}-A.html"
 
-    alone = Alone(new_context().new_page()).open(saved)
+    alone = OfflinePage(new_context().new_page()).open(saved)
     expect(alone.lab.picker).to_have_text("A")
     alone.end.click()
     expect(alone.lab.server("S3")).to_have_accessible_name(re.compile("^S3, down, "))
@@ -317,7 +319,9 @@ def test_the_lab_hands_out_a_page_with_its_branches(server: Server, new_context:
     assert set(alone.asked) == {saved.as_uri()}
 
 
-def test_a_lesson_is_read_and_not_answered(server: Server, new_context: NewContext, tmp_path: Path) -> None:
+def test_a_recorded_lesson_can_be_read_but_not_answered(
+    server: Server, new_context: NewContext, tmp_path: Path
+) -> None:
     page = new_context().new_page()
     Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=log-repair")
     page.get_by_role("button", name="Save or share").click()
@@ -326,13 +330,13 @@ def test_a_lesson_is_read_and_not_answered(server: Server, new_context: NewConte
     saved = tmp_path / "lesson.html"
     coming.value.save_as(saved)
 
-    lesson = Alone(new_context().new_page()).open(saved).lab.lesson
+    lesson = OfflinePage(new_context().new_page()).open(saved).lab.lesson
     expect(lesson.get_by_text("Nobody had answered when this was recorded.")).to_be_visible()
     for answer in lesson.get_by_role("radio").all():
         expect(answer).to_be_disabled()
     for name in ("Lock in answer", "Skip"):
         expect(lesson.get_by_role("button", name=name)).to_have_count(0)
-    # it is a book: its pages turn, up to the last
+    # # Next works on every step, whether or not it is complete.
     turned = 0
     while lesson.get_by_role("button", name="Next").is_visible():
         lesson.get_by_role("button", name="Next").click()
@@ -341,8 +345,8 @@ def test_a_lesson_is_read_and_not_answered(server: Server, new_context: NewConte
     expect(lesson.get_by_role("button", name="All lessons")).to_have_count(0)
 
 
-def test_a_phone_shows_that_it_is_a_recording(story: Path, new_context: NewContext) -> None:
-    alone = Alone(new_context(390, 844, has_touch=True).new_page()).open(story)
+def test_the_recording_header_fits_on_a_phone(story: Path, new_context: NewContext) -> None:
+    alone = OfflinePage(new_context(390, 844, has_touch=True).new_page()).open(story)
     width = alone.page.evaluate("document.documentElement.scrollWidth")
     assert width <= 390
     expect(alone.top.get_by_text("Recording")).to_be_visible()

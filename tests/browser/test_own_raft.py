@@ -1,4 +1,4 @@
-"""A student's program in the lab: driven by hand, explained beside Figure 2, and saved as a log that opens again."""
+"""A student's program in the lab: compared with Figure 2 live and in its saved log."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from tests.browser.axe import barriers_in_both_themes
+from tests.browser.axe import violations_in_both_themes
 from tests.browser.conftest import Server
 from tests.browser.lab import Lab
 from tests.browser.uploads import another_room, drop
@@ -21,7 +21,7 @@ SCRIPT = "cluster S1 S2 S3 seed=1 timers=manual\ntimeout S1\ntimeout S2\nsettle\
 
 @pytest.fixture
 def program(chromium: Path, tmp_path: Path) -> Iterator[Server]:
-    """A server in whose sandboxes a program plays that votes twice."""
+    """Start a server whose sandboxes run a program that votes twice."""
     assert chromium.exists()
     faulty = tmp_path / "my_raft.py"
     faulty.write_text(source(next(fault for fault in FAULTS if fault.name == "votes_twice")), encoding="utf-8")
@@ -31,7 +31,7 @@ def program(chromium: Path, tmp_path: Path) -> Iterator[Server]:
 
 
 def find_the_vote(lab: Lab) -> Locator:
-    """Go back to the step at which S3 votes for the second time; returns the row that tells of it."""
+    """Step back to S3's second vote and return the table row that reports it."""
     differs = lab.inspector.get_by_role("heading", name="Your program and the paper differ")
     lab.inspector.get_by_role("tab", name="Why").click()
     back = lab.inspector.get_by_role("button", name="Previous event")
@@ -47,7 +47,7 @@ def find_the_vote(lab: Lab) -> Locator:
     return row
 
 
-def test_why_shows_what_the_program_did_beside_figure_2_live_and_in_its_log(
+def test_why_compares_the_program_with_figure_2_live_and_in_its_log(
     page: Page, program: Server, tmp_path: Path
 ) -> None:
     lab = Lab(page).open(f"{program.url}/lab")
@@ -57,7 +57,7 @@ def test_why_shows_what_the_program_did_beside_figure_2_live_and_in_its_log(
     lab.expect_paused()
     expect(find_the_vote(lab)).to_be_visible()
     expect(lab.inspector.get_by_text("voted for S1 in term 1 already")).to_be_visible()
-    assert barriers_in_both_themes(page) == []
+    assert violations_in_both_themes(page) == []
     page.get_by_role("button", name="Save or share").click()
     with page.expect_download() as download:
         page.get_by_role("menuitem", name=re.compile("^Log of your program")).click()

@@ -1,4 +1,4 @@
-"""Partitions are drawn round servers, and healed or merged where they stand; the stage comes nearer and goes back."""
+"""Drawing, healing and merging partitions, and zooming the stage."""
 
 from __future__ import annotations
 
@@ -13,17 +13,16 @@ from tests.browser.lab import Lab
 
 @pytest.fixture
 def lab(page: Page, server: Server) -> Lab:
-    """A new sandbox."""
     return Lab(page).open(f"{server.url}/lab")
 
 
 def region(lab: Lab, says: str) -> Locator:
-    """The name that a region bears on the stage."""
+    """Locate a region's label on the stage."""
     return lab.stage.locator(".region-label").filter(has_text=re.compile(f"^{says}$"))
 
 
 def draw_round(lab: Lab, *names: str) -> None:
-    """Draw a line round servers: a box round all of their middles."""
+    """Drag a rectangle around the centres of the given servers."""
     boxes = [lab.server(name).bounding_box() for name in names]
     middles = [(box["x"] + box["width"] / 2, box["y"] + box["height"] / 2) for box in boxes if box is not None]
     left, right = min(x for x, _ in middles) - 45, max(x for x, _ in middles) + 45
@@ -36,7 +35,7 @@ def draw_round(lab: Lab, *names: str) -> None:
     mouse.up()
 
 
-def test_a_line_round_servers_parts_them_and_a_click_heals(lab: Lab) -> None:
+def test_a_lasso_creates_a_partition_and_its_menu_heals_it(lab: Lab) -> None:
     lab.page.keyboard.press("b")
     expect(lab.stage.get_by_role("button", name="Partition")).to_have_attribute("aria-pressed", "true")
     draw_round(lab, "S3", "S4")
@@ -51,7 +50,7 @@ def test_a_line_round_servers_parts_them_and_a_click_heals(lab: Lab) -> None:
     expect(label).to_have_count(0)
 
 
-def test_shift_makes_one_more_group_and_groups_are_merged(lab: Lab) -> None:
+def test_shift_adds_a_group_and_groups_can_be_merged(lab: Lab) -> None:
     lab.stage.get_by_role("button", name="Partition").click()
     draw_round(lab, "S3", "S4")
     expect(region(lab, "Partition: S3, S4")).to_be_visible()
@@ -67,7 +66,7 @@ def test_shift_makes_one_more_group_and_groups_are_merged(lab: Lab) -> None:
     expect(region(lab, "Partition: S3, S4")).to_be_visible()
 
 
-def test_escape_takes_a_line_back_and_nobody_inside_is_said(lab: Lab) -> None:
+def test_escape_cancels_a_lasso_and_an_empty_one_shows_a_notice(lab: Lab) -> None:
     lab.page.keyboard.press("b")
     box = lab.stage.bounding_box()
     assert box is not None
@@ -88,7 +87,7 @@ def test_escape_takes_a_line_back_and_nobody_inside_is_said(lab: Lab) -> None:
     assert lab.event() == 0
 
 
-def test_the_stage_comes_nearer_and_goes_back(lab: Lab) -> None:
+def test_the_stage_can_be_zoomed_and_reset(lab: Lab) -> None:
     before = lab.server("S2").bounding_box()
     lab.server("S2").hover()
     lab.page.keyboard.down("Control")

@@ -1,4 +1,4 @@
-"""What a learner does is kept in the browser: the catalogue shows it, and one goes on where one left."""
+"""Progress is stored in the browser, shown in the catalogue, and can be resumed."""
 
 from __future__ import annotations
 
@@ -15,14 +15,14 @@ ELECTION = "/lab?lesson=the-raft-algorithm&scenario=an-election"
 
 
 def take_first_step(lab: Lab) -> None:
-    """Let S4 stand, as the first step of An election wants."""
+    """Complete the first step of "An election"."""
     lab.lesson.get_by_role("button", name="Skip").click()
     lab.page.keyboard.press("4")
     lab.page.keyboard.press("e")
     expect(lab.lesson.get_by_text("S4 is a candidate now")).to_be_visible()
 
 
-def test_a_lesson_is_gone_on_with_where_it_was_left(page: Page, server: Server) -> None:
+def test_a_lesson_resumes_where_it_was_left(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}{ELECTION}")
     take_first_step(lab)
     page.goto(server.url)
@@ -35,13 +35,13 @@ def test_a_lesson_is_gone_on_with_where_it_was_left(page: Page, server: Server) 
     expect(lab.notices).to_contain_text("You are back where you left off.")
 
 
-def test_a_lesson_is_gone_on_with_after_the_server_was_started_anew(page: Page, tmp_path: Path, watch: Watch) -> None:
+def test_a_lesson_resumes_after_a_server_restart(page: Page, tmp_path: Path, watch: Watch) -> None:
     first = Server(tmp_path)
     lab = Lab(page).open(f"{first.url}{ELECTION}")
     with page.expect_response(re.compile("/trace")):
         take_first_step(lab)
     page.wait_for_function("Object.keys(localStorage).some((key) => key.startsWith('orbital-raft.run.'))")
-    # a page that is still fetching when its server goes down complains of that
+    # # Requests that are in flight when the server stops would log errors.
     page.goto(first.url, wait_until="networkidle")
     first.stop()
     second = Server(tmp_path, "--port", str(urlsplit(first.url).port))
@@ -51,14 +51,14 @@ def test_a_lesson_is_gone_on_with_after_the_server_was_started_anew(page: Page, 
         lab.ready()
         expect(lab.lesson.get_by_text("S4 needs three of the five votes")).to_be_visible()
         expect(lab.server("S4")).to_have_accessible_name(re.compile(", candidate, term 1, "))
-        # That the old room is gone is asked with an answer of 404.
+        # # The request for the old room may return 404.
         assert all("404" in error for error in watch.errors)
         watch.errors.clear()
     finally:
         second.stop()
 
 
-def test_who_starts_over_begins_anew_and_can_go_back(page: Page, server: Server) -> None:
+def test_starting_over_can_be_undone(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}{ELECTION}")
     take_first_step(lab)
     lab.lesson.get_by_role("button", name="Start over").click()
@@ -68,7 +68,7 @@ def test_who_starts_over_begins_anew_and_can_go_back(page: Page, server: Server)
     expect(lab.server("S4")).to_have_accessible_name(re.compile(", candidate, term 1, "))
 
 
-def test_what_is_done_is_ticked_off_and_the_next_scenario_comes_next(page: Page, kinds: Server) -> None:
+def test_a_completed_scenario_is_ticked_and_the_next_is_offered(page: Page, kinds: Server) -> None:
     lab = Lab(page).open(f"{kinds.url}/lab?lesson=every-kind&scenario=pick-a-server")
     page.keyboard.press("1")
     lab.lesson.get_by_role("button", name="Lock in answer").click()
@@ -86,7 +86,7 @@ def test_what_is_done_is_ticked_off_and_the_next_scenario_comes_next(page: Page,
     expect(page.get_by_role("link", name="Begin “Pick an entry”")).to_be_visible()
 
 
-def test_two_tabs_agree_and_the_browser_can_forget(new_context: NewContext, kinds: Server) -> None:
+def test_progress_is_shared_between_tabs_and_can_be_cleared(new_context: NewContext, kinds: Server) -> None:
     context = new_context()
     catalogue, other = context.new_page(), context.new_page()
     catalogue.goto(kinds.url)
@@ -106,7 +106,7 @@ def test_two_tabs_agree_and_the_browser_can_forget(new_context: NewContext, kind
     expect(catalogue.get_by_role("link", name="Begin “Pick a server”")).to_be_visible()
 
 
-def test_who_watches_makes_no_progress(new_context: NewContext, kinds: Server) -> None:
+def test_watching_stores_no_progress(new_context: NewContext, kinds: Server) -> None:
     owner = new_context().new_page()
     opened = owner.request.post(f"{kinds.url}/api/rooms", data={"lesson": "every-kind", "scenario": "a-number"}).json()
     watcher = new_context().new_page()
@@ -115,7 +115,7 @@ def test_who_watches_makes_no_progress(new_context: NewContext, kinds: Server) -
     assert watcher.evaluate("localStorage.getItem('orbital-raft.progress')") is None
 
 
-def test_a_browser_that_keeps_nonsense_takes_lessons_all_the_same(page: Page, server: Server) -> None:
+def test_invalid_stored_progress_is_ignored(page: Page, server: Server) -> None:
     page.goto(server.url)
     page.evaluate('localStorage.setItem(\'orbital-raft.progress\', \'{"version":1,"scenarios":{"x/y":{}},"last":7}\')')
     page.reload()

@@ -1,4 +1,4 @@
-"""Projector mode: laid out for 1280 by 720, scaled up from there, remembered by its tab, left with two keys."""
+"""Projector mode, which is laid out for 1280 by 720 pixels and scaled up."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ SIZE_OF_THE_LASER: Final = 28
 
 @pytest.fixture
 def visitor(new_context: NewContext, server: Server) -> Visitor:
-    """Somebody at a screen of 1280 by 720."""
+    """Return a visitor with a screen of 1280 by 720 pixels."""
     return at(new_context, server, 1280, 720)
 
 
@@ -58,7 +58,7 @@ def expect_desk(visitor: Visitor) -> None:
     assert visitor.page.evaluate(SCALE) == 1
 
 
-def test_the_stage_is_left_and_the_logs_are_over_one_sentence(visitor: Visitor) -> None:
+def test_the_stage_is_on_the_left_and_the_logs_are_above_the_explanation(visitor: Visitor) -> None:
     answered(visitor)
     project(visitor)
     lab = visitor.lab
@@ -75,7 +75,7 @@ def test_the_stage_is_left_and_the_logs_are_over_one_sentence(visitor: Visitor) 
     assert visitor.page.evaluate(OVERFLOW) == []
 
 
-def test_what_a_room_needs_is_shown_and_nothing_else(visitor: Visitor) -> None:
+def test_only_the_essential_elements_are_shown(visitor: Visitor) -> None:
     answered(visitor)
     project(visitor)
     page, lab = visitor.page, visitor.lab
@@ -99,7 +99,7 @@ def test_what_a_room_needs_is_shown_and_nothing_else(visitor: Visitor) -> None:
         expect(hidden.filter(visible=True)).to_have_count(0)
 
 
-def test_commands_leave_the_cells(new_context: NewContext, server: Server) -> None:
+def test_log_cells_hide_their_commands(new_context: NewContext, server: Server) -> None:
     visitor = at(new_context, server, 1440, 900)
     visitor.enter(TROUBLE)
     cell = visitor.lab.cell("S1", "x equals 1", "applied")
@@ -109,7 +109,7 @@ def test_commands_leave_the_cells(new_context: NewContext, server: Server) -> No
     expect(cell).to_be_visible()
 
 
-def test_words_grow_and_so_do_messages(visitor: Visitor) -> None:
+def test_text_and_messages_are_enlarged(visitor: Visitor) -> None:
     visitor.enter(ELECTION)
     names = (".sid", ".lrole", ".hubbig", ".clock b", ".log h2", ".mx-row b")
     size = "(node) => Number.parseFloat(getComputedStyle(node).fontSize)"
@@ -121,7 +121,7 @@ def test_words_grow_and_so_do_messages(visitor: Visitor) -> None:
     assert box(visitor.page.locator(".msg .shape").first)["width"] >= 1.2 * silhouette
 
 
-def test_it_fills_any_screen(visitor: Visitor) -> None:
+def test_the_layout_fills_every_screen_size(visitor: Visitor) -> None:
     visitor.enter(FIGURE_7, select="7")
     project(visitor)
     for width, height, scale in SCREENS:
@@ -138,7 +138,7 @@ def test_it_fills_any_screen(visitor: Visitor) -> None:
             assert seen["right"] <= stage["right"], width
 
 
-def test_a_window_that_changes_is_filled_again(visitor: Visitor) -> None:
+def test_the_layout_follows_a_resized_window(visitor: Visitor) -> None:
     visitor.enter(ELECTION)
     project(visitor)
     visitor.page.set_viewport_size({"width": 1920, "height": 1080})
@@ -151,7 +151,7 @@ def test_a_window_that_changes_is_filled_again(visitor: Visitor) -> None:
     expect(visitor.lab.client).to_be_hidden()
 
 
-def test_what_is_too_narrow_says_so(new_context: NewContext, server: Server) -> None:
+def test_a_narrow_window_shows_a_notice(new_context: NewContext, server: Server) -> None:
     visitor = at(new_context, server, 800, 1000)
     visitor.enter(ELECTION)
     visitor.press("Shift+P")
@@ -159,7 +159,7 @@ def test_what_is_too_narrow_says_so(new_context: NewContext, server: Server) -> 
     expect(visitor.lab.client).to_be_visible()
 
 
-def test_two_keys_a_button_and_a_word_lead_in_and_out(visitor: Visitor) -> None:
+def test_the_mode_is_toggled_by_keys_button_and_palette(visitor: Visitor) -> None:
     visitor.enter(ELECTION)
     button = visitor.page.get_by_role("button", name="Projector mode")
     project(visitor)
@@ -181,7 +181,7 @@ def test_two_keys_a_button_and_a_word_lead_in_and_out(visitor: Visitor) -> None:
     expect_desk(visitor)
 
 
-def test_a_reload_keeps_it_and_another_tab_does_not_have_it(visitor: Visitor) -> None:
+def test_the_mode_survives_a_reload_and_applies_to_one_tab(visitor: Visitor) -> None:
     visitor.enter(ELECTION)
     project(visitor)
     visitor.page.reload()
@@ -213,7 +213,7 @@ def test_a_question_is_asked_in_the_caption(visitor: Visitor) -> None:
     expect(visitor.lab.lesson.get_by_text("S4 needs three of the five votes")).to_be_visible()
 
 
-def test_a_sentence_stays_long_enough_for_a_room_to_read_it(visitor: Visitor) -> None:
+def test_each_explanation_stays_long_enough_to_be_read(visitor: Visitor) -> None:
     visitor.enter(UNREST)
     visitor.press("Escape")
     project(visitor)
@@ -230,7 +230,7 @@ def test_a_sentence_stays_long_enough_for_a_room_to_read_it(visitor: Visitor) ->
     assert all(later - earlier >= STAYS_MS - SLACK_MS for earlier, later in itertools.pairwise(shown)), said
 
 
-def test_what_broke_stands_above_the_reason(visitor: Visitor) -> None:
+def test_a_violation_is_shown_above_the_explanation(visitor: Visitor) -> None:
     visitor.enter(UNSAFE)
     visitor.press("Escape")
     project(visitor)
@@ -265,7 +265,7 @@ def test_the_laser_is_a_ring_at_the_pointer(new_context: NewContext, server: Ser
     expect(laser).to_be_hidden()
 
 
-def test_the_mouse_hits_what_it_points_at(new_context: NewContext, server: Server) -> None:
+def test_pointer_coordinates_account_for_the_zoom(new_context: NewContext, server: Server) -> None:
     visitor = at(new_context, server, 1920, 1080)
     visitor.enter(TROUBLE)
     project(visitor)

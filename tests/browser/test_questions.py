@@ -1,4 +1,4 @@
-"""Each kind of question in the lab: with the mouse, with keys alone, and what is told when the run has decided."""
+"""Answering each kind of question with the mouse and the keyboard, and the feedback that follows."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def expire(lab: Lab, key: str) -> None:
     lab.page.keyboard.press("e")
 
 
-def test_a_server_is_picked_on_the_stage_and_the_deciding_rule_is_told(page: Page, kinds: Server) -> None:
+def test_a_server_is_picked_on_the_stage_and_the_deciding_rule_is_shown(page: Page, kinds: Server) -> None:
     lab = open_scenario(page, kinds, "pick-a-server")
     expect(lab.lesson.get_by_text("Make your choice before you see it")).to_be_visible()
     expect(lab.server("S2")).to_have_accessible_name(re.compile("may be picked$"))
@@ -84,7 +84,7 @@ def test_an_entry_is_picked_in_the_logs(page: Page, kinds: Server) -> None:
     expect(other.get_by_role("gridcell", name=re.compile("^index 2"))).not_to_have_accessible_name(re.compile("picked"))
     row.get_by_role("gridcell", name=re.compile("^index 3")).click()
     expect(lab.lesson.get_by_text("index 3 of S1")).to_be_visible()
-    # With keys: one to the left, and back again.
+    # # Move one entry left with the keyboard, and back.
     lab.logs.focus()
     page.keyboard.press("ArrowLeft")
     page.keyboard.press("Enter")
@@ -102,7 +102,7 @@ def expire_and_crash(lab: Lab) -> None:
     lab.page.keyboard.press("c")
 
 
-def test_an_entry_is_picked_on_a_phone_without_the_lesson_in_sight(new_context: NewContext, kinds: Server) -> None:
+def test_an_entry_is_picked_on_a_phone_with_the_lesson_hidden(new_context: NewContext, kinds: Server) -> None:
     page = new_context(**PHONE, has_touch=True).new_page()
     lab = open_scenario(page, kinds, "pick-an-entry")
     expire(lab, "1")
@@ -146,7 +146,7 @@ def test_steps_are_put_in_order(page: Page, kinds: Server, with_keys: bool) -> N
     expect(lab.lesson.get_by_text("You were right")).to_be_visible()
 
 
-def test_an_order_that_is_wrong_is_shown_beside_what_happened(page: Page, kinds: Server) -> None:
+def test_a_wrong_order_is_shown_with_the_actual_order(page: Page, kinds: Server) -> None:
     lab = open_scenario(page, kinds, "order-the-steps")
     expire(lab, "1")
     lab.play.click()
@@ -182,7 +182,7 @@ def test_a_number_is_typed(page: Page, kinds: Server) -> None:
     expect(lab.lesson.get_by_text("On 3: a majority of all five")).to_be_visible()
 
 
-def test_a_design_falls_and_another_stands_on_a_branch_of_its_own(page: Page, kinds: Server) -> None:
+def test_a_failed_design_can_be_replaced_on_a_new_branch(page: Page, kinds: Server) -> None:
     lab = open_scenario(page, kinds, "a-design")
     expire(lab, "1")
     for _ in range(4):
@@ -195,7 +195,7 @@ def test_a_design_falls_and_another_stands_on_a_branch_of_its_own(page: Page, ki
     expect(lab.lesson.get_by_text("Choose, and see what happens")).to_be_visible()
     lab.lesson.get_by_role("radio", name="CheckQuorum").check()
     lab.lesson.get_by_role("button", name="Choose this design").click()
-    # The actions of the selected server stand where the facts of the cluster are.
+    # # The selected server's actions cover the cluster's settings.
     page.keyboard.press("Escape")
     expect(lab.stage.get_by_text("CheckQuorum on")).to_be_visible()
     expect(lab.stage.get_by_text("Partition: S3 alone")).to_be_visible()
@@ -214,7 +214,7 @@ def test_a_design_falls_and_another_stands_on_a_branch_of_its_own(page: Page, ki
     expect(goal).to_contain_text("Met: ")
 
 
-def test_every_kind_can_be_skipped(page: Page, kinds: Server) -> None:
+def test_a_skipped_question_still_shows_the_outcome(page: Page, kinds: Server) -> None:
     lab = open_scenario(page, kinds, "pick-a-server")
     lab.lesson.get_by_role("button", name="Skip").click()
     expect(lab.lesson.get_by_text("You skipped this one")).to_be_visible()
@@ -224,7 +224,7 @@ def test_every_kind_can_be_skipped(page: Page, kinds: Server) -> None:
     expect(lab.lesson.get_by_text("Only S1 has a log that is more up to date")).to_be_visible()
 
 
-def test_who_tries_another_design_does_the_step_again(page: Page, server: Server) -> None:
+def test_trying_another_design_resets_the_step(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}/lab?lesson=capstone&scenario=etcd-beside-the-paper")
     button = partial(lab.lesson.get_by_role, "button")
     read_on(lab, steps=1)
@@ -240,9 +240,9 @@ def test_who_tries_another_design_does_the_step_again(page: Page, server: Server
     button(name="Choose this design").click()
     button(name="Cut the leader off here", exact=True).click()
     expect(lab.lesson.get_by_text("You were right")).to_be_visible()
-    # Next does not lead back to the design that failed
+    # # Next must not return to the failed design.
     expect(button(name="Next")).to_have_attribute("aria-disabled", "true")
-    # the run with the first design still has what was done in it
+    # # The first design's branch keeps its completed actions.
     lab.picker.click()
     page.get_by_role("group", name="Branches").get_by_role("button", name=re.compile("^main")).click()
     expect(button(name="Done: Switch the rules off, and reconnect it")).to_be_visible()

@@ -1,4 +1,4 @@
-"""The space-time view by clicks and keys: opened when wanted, folds, heartbeats, causes, the table, the file."""
+"""The space-time view: folds, heartbeats, causality, the table, SVG export and comparison."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ SELECTED = re.compile(r"Event [\d,]+, \d+\.\d{3} s$")
 
 
 class SpaceTime:
-    """The view, found by what a screen reader would say."""
+    """The page object for the space-time view."""
 
     def __init__(self, lab: Lab) -> None:
         self.lab = lab
@@ -35,17 +35,17 @@ class SpaceTime:
         self.folds = lab.stage.get_by_role("button", name=re.compile("^Open .* folded, "))
 
     def marks(self, look: str) -> Locator:
-        """Marks of the drawing, which a screen reader is not told of one by one."""
+        """Locate marks of the drawing by CSS, since they have no accessible names."""
         return self.drawing.locator(f".st-svg {look}")
 
     def selected(self) -> str:
-        """What is said of the selected event."""
+        """Return the description of the selected event."""
         expect(self.drawing).to_have_attribute("aria-valuetext", SELECTED)
         return self.drawing.get_attribute("aria-valuetext") or ""
 
 
 def opened(page: Page, server: Server) -> SpaceTime:
-    """A lab in which the story has been told, and the view is open at its beginning."""
+    """Create a room from `STORY` and open the space-time view at its start."""
     room = page.request.post(f"{server.url}/api/rooms", data={"script": STORY}, headers={"Origin": server.url}).json()
     lab = Lab(page)
     page.goto(f"{server.url}/lab#room={room['room']}&key={room['control']}")
@@ -58,7 +58,7 @@ def opened(page: Page, server: Server) -> SpaceTime:
     return view
 
 
-def test_the_key_and_the_button_change_the_stage(page: Page, server: Server) -> None:
+def test_the_view_loads_lazily_and_toggles_by_button_and_key(page: Page, server: Server) -> None:
     asked: list[str] = []
     page.on("request", lambda request: asked.append(request.url))
     lab = Lab(page).open(f"{server.url}/lab")
@@ -75,7 +75,7 @@ def test_the_key_and_the_button_change_the_stage(page: Page, server: Server) -> 
     expect(view.drawing).to_be_hidden()
 
 
-def test_lives_are_drawn_with_their_terms_and_crashes(page: Page, server: Server) -> None:
+def test_lifelines_show_terms_and_crashes(page: Page, server: Server) -> None:
     view = opened(page, server)
     expect(view.marks(".lifelabel")).to_have_text(["S1", "S2", "S3", "S4", "S5"])
     expect(view.marks(".disc")).to_have_count(5)
@@ -86,7 +86,7 @@ def test_lives_are_drawn_with_their_terms_and_crashes(page: Page, server: Server
     expect(view.marks(".life.down").first).to_be_attached()
 
 
-def test_a_fold_opens_where_it_is_pressed_and_all_with_the_box(page: Page, server: Server) -> None:
+def test_folds_open_individually_or_all_at_once(page: Page, server: Server) -> None:
     view = opened(page, server)
     expect(view.folds.first).to_be_visible()
     name = view.folds.first.get_attribute("aria-label") or ""
@@ -98,7 +98,7 @@ def test_a_fold_opens_where_it_is_pressed_and_all_with_the_box(page: Page, serve
     expect(box).not_to_be_checked()
 
 
-def test_heartbeats_are_counted_and_shown_when_asked_for(page: Page, server: Server) -> None:
+def test_heartbeats_are_counted_and_can_be_shown(page: Page, server: Server) -> None:
     view = opened(page, server)
     box = view.tools.get_by_role("checkbox", name=re.compile(r"^Heartbeats \(\d+ hidden\)$"))
     expect(box).not_to_be_checked()
@@ -109,7 +109,7 @@ def test_heartbeats_are_counted_and_shown_when_asked_for(page: Page, server: Ser
     expect(view.marks(".arr.hb").first).to_be_attached()
 
 
-def test_a_message_that_is_clicked_is_explained_and_its_causes_are_lit(page: Page, server: Server) -> None:
+def test_clicking_a_message_explains_it_and_highlights_its_causes(page: Page, server: Server) -> None:
     view = opened(page, server)
     reply = view.marks(".arr.rv-ok .gg").first
     box = reply.bounding_box()
@@ -132,7 +132,7 @@ def test_a_message_that_is_clicked_is_explained_and_its_causes_are_lit(page: Pag
     expect(view.marks(".dim")).to_have_count(0)
 
 
-def test_keys_walk_from_event_to_event(page: Page, server: Server) -> None:
+def test_keys_move_between_events(page: Page, server: Server) -> None:
     view = opened(page, server)
     view.drawing.focus()
     page.keyboard.press("ArrowRight")
@@ -149,7 +149,7 @@ def test_keys_walk_from_event_to_event(page: Page, server: Server) -> None:
     assert received != second
 
 
-def test_a_click_on_the_time_leads_there(page: Page, server: Server) -> None:
+def test_clicking_the_time_axis_seeks(page: Page, server: Server) -> None:
     view = opened(page, server)
     box = view.drawing.bounding_box()
     assert box is not None
@@ -159,7 +159,7 @@ def test_a_click_on_the_time_leads_there(page: Page, server: Server) -> None:
     assert view.lab.event() > 0
 
 
-def test_the_table_says_what_the_drawing_shows(page: Page, server: Server) -> None:
+def test_the_table_lists_the_drawn_events(page: Page, server: Server) -> None:
     view = opened(page, server)
     view.stage.get_by_role("button", name="Show as table").click()
     table = view.stage.get_by_role("table", name=re.compile("^Events from 0.0 to "))
@@ -171,7 +171,7 @@ def test_the_table_says_what_the_drawing_shows(page: Page, server: Server) -> No
     expect(view.drawing).to_be_visible()
 
 
-def test_the_file_needs_nothing_else(page: Page, server: Server, tmp_path: Path) -> None:
+def test_the_saved_svg_is_self_contained(page: Page, server: Server, tmp_path: Path) -> None:
     view = opened(page, server)
     with page.expect_download() as coming:
         view.stage.get_by_role("button", name="Save as SVG").click()
@@ -188,7 +188,7 @@ def test_the_file_needs_nothing_else(page: Page, server: Server, tmp_path: Path)
     assert not re.search(r'href="(?!#)', text)
 
 
-def test_a_thumb_scrolls_down_time_on_a_phone(new_context: NewContext, server: Server) -> None:
+def test_time_runs_vertically_on_a_phone(new_context: NewContext, server: Server) -> None:
     page = new_context(390, 844, has_touch=True, is_mobile=True).new_page()
     view = opened(page, server)
     expect(view.drawing).to_have_attribute("aria-orientation", "vertical")
@@ -201,7 +201,7 @@ def test_a_thumb_scrolls_down_time_on_a_phone(new_context: NewContext, server: S
     view.selected()
 
 
-def test_a_paused_eye_sees_no_motion(new_context: NewContext, server: Server) -> None:
+def test_reduced_motion_runs_no_animations(new_context: NewContext, server: Server) -> None:
     page = new_context(reduced_motion="reduce").new_page()
     view = opened(page, server)
     running = "document.getAnimations().filter((each) => each.playState === 'running').length"
@@ -211,7 +211,7 @@ def test_a_paused_eye_sees_no_motion(new_context: NewContext, server: Server) ->
     assert page.evaluate(running) == 0
 
 
-def test_two_branches_stand_beside_each_other(page: Page, server: Server) -> None:
+def test_two_branches_are_compared_side_by_side(page: Page, server: Server) -> None:
     view = opened(page, server)
     page.keyboard.press("m")
     expect(view.lab.notices.get_by_text("There is only one branch.")).to_be_visible()
@@ -248,5 +248,5 @@ def test_two_branches_stand_beside_each_other(page: Page, server: Server) -> Non
     view.drawing.hover()
     for _ in range(20):
         page.mouse.wheel(400, 0)
-    # what this page was never told of the other branch has come too: there S5 restarted
+    # # The other branch's steps were fetched after the reload. S5 restarts there.
     expect(view.marks(".sign.restart")).to_have_count(1)

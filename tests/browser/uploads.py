@@ -11,7 +11,7 @@ SCRIPT = "cluster S1 S2 S3 seed=7\ntimeout S1\nrun 1s\nclient c1 put x 1\nrun 1s
 
 
 def another_room(page: Page, before: str) -> None:
-    """Wait until the page is in another room, and drawn anew."""
+    """Wait until the page has loaded another room."""
     expect(page).not_to_have_url(before)
     # The URL changes just before the page reloads, so the old room may still be on screen.
     page.wait_for_function("performance.getEntriesByType('navigation')[0].name === location.href")
@@ -19,7 +19,7 @@ def another_room(page: Page, before: str) -> None:
 
 
 def refused(watch: Watch) -> None:
-    """The console tells of what the server refused, and of nothing else."""
+    """Ignore the console errors for expected 422 responses."""
     watch.errors[:] = [said for said in watch.errors if "status of 422" not in said]
 
 

@@ -1,4 +1,4 @@
-"""A learner who takes a scenario on the page by its solution, and looks at all that the lesson panel is to show."""
+"""Plays a scenario's solution in the browser and checks the lesson panel along the way."""
 
 from __future__ import annotations
 
@@ -16,16 +16,16 @@ from app.lessons import Question, Scenario
 from app.lessons.document import question_document
 from app.lessons.question import Design
 from app.wire import PROTOCOL
-from tests.browser.burden import Burden, burden
 from tests.browser.course import Course, Line, Moment
 from tests.browser.lab import Lab
+from tests.browser.step_limits import StepCounts, count_step
 
 REPLIES = ("accepted", "refused", "error")
-PATIENCE_S = 120.0
+TIMEOUT_S = 120.0
 
 
 class Walk:
-    """One page with a scenario from its first step to its last. `at` is the step that the learner has gone to."""
+    """A walk through one scenario. `at` is the index of the current step."""
 
     def __init__(self, page: Page, url: str, lesson: str, course: Course) -> None:
         self.page = page
@@ -33,7 +33,7 @@ class Walk:
         self.scenario: Scenario = course.scenario
         self.at = 0
         self.position = 0
-        self.burdens: list[Burden] = []
+        self.counts: list[StepCounts] = []
         self.lab = Lab(page)
         with page.expect_websocket() as opened:
             self.lab.open(f"{url}/lab?lesson={lesson}&scenario={self.scenario.id}")
@@ -46,18 +46,18 @@ class Walk:
         self.next = self.lesson.get_by_role("button", name=re.compile("^(Next|Next scenario|All lessons)$"))
 
     def close(self) -> None:
-        """The assistant leaves the room."""
+        """Close the websocket that sends the solution."""
         self.opened.close()
 
     def take(self) -> None:
-        """From the first step to the last one."""
+        """Play from the first step to the last."""
         self.expect_step()
         self._weigh()
         self._see(self.course.begins)
         for batch in self.course.batches():
             self._carry_out(batch)
 
-    # What the learner does.
+    # # Actions.
 
     def _carry_out(self, batch: list[Line]) -> None:
         line = batch[-1]
@@ -72,19 +72,22 @@ class Walk:
         assert not line.moments
 
     def _type(self, says: str) -> None:
-        """Have the lines carried out by somebody else in the room. The command palette has tests of its own."""
+        """Send script lines over a second connection. The command palette has its own tests."""
         lines = says.split("; ")
         for line in lines:
             asked = {"type": "intervene", "request": 1, "directive": line, "branch": "main", "position": None}
             self.assistant.send(json.dumps(asked))
-            while (reply := _frame(self.assistant.recv(timeout=PATIENCE_S)))["type"] not in REPLIES:
+            while (reply := _frame(self.assistant.recv(timeout=TIMEOUT_S)))["type"] not in REPLIES:
                 pass
             assert reply["type"] != "error", f"{line}: {reply}"
             self.position = max(self.position, reply.get("position", 0))
             assert reply["type"] == "accepted" or line is lines[-1], f"{line}: {reply}"
 
     def _see(self, line: Line) -> bool:
-        """Follow what happened so far of what comes of a line. Whether a question held the run."""
+        """Handle a line's questions and step changes up to the current position.
+
+        Return whether a question paused it.
+        """
         held = False
         while line.moments and line.moments[0].position <= self.position:
             moment = line.moments.popleft()
@@ -96,24 +99,24 @@ class Walk:
         return held
 
     def _answer(self, question: Question) -> None:
-        """Answer a question of the step on show as was decided before, and lock it in."""
+        """Choose the planned answer to a question and lock it in."""
         self.expect_step()
         document = question_document(question, self.course.trial.progress)
         box = self._box(question)
-        # An expectation would describe the whole page each time it looks in vain.
+        # # Unlike `expect`, `wait_for` takes no page snapshot on each failed poll.
         box.wait_for()
         is_design = isinstance(question, Design)
         expect(box).to_contain_text("Choose, and see what happens" if is_design else "before you see it")
         choices = [option["id"] for option in document["options"]] or document["candidates"]
         box.get_by_role("radio").nth(choices.index(document["chosen"])).check()
-        # the answer is told to everybody before it is acknowledged, which waits for the disk
+        # # The answer is broadcast first, and acknowledged only once it is on disk.
         with self.socket.expect_event("framereceived", lambda payload: _frame(payload)["type"] in REPLIES):
             box.get_by_role("button", name="Choose this design" if is_design else "Lock in answer").click()
         locked = "Your design is in force" if is_design else "Your prediction is locked"
         expect(box).to_contain_text(re.compile(f"{locked}|You were right|It went differently"))
 
     def _leave(self, moment: Moment) -> None:
-        """A step is done: look at what it tells in the end, and press Next."""
+        """Check a completed step and press Next."""
         self.expect_step()
         self._expect_done(moment.position)
         expect(self.next).not_to_have_attribute("aria-disabled", "true")
@@ -125,25 +128,25 @@ class Walk:
             self._weigh()
 
     def _weigh(self) -> None:
-        """Count what the learner finds in a new step."""
+        """Record the counts of words and controls for the current step."""
         step = f"{self.scenario.id}, {self.scenario.steps[self.at].id}"
         parts = {part for each in self.scenario.steps[: self.at + 1] for part in each.shows}
-        self.burdens.append(burden(self.page, step, parts, self.scenario.steps[0].shows))
+        self.counts.append(count_step(self.page, step, parts, self.scenario.steps[0].shows))
 
-    # What the lesson shows.
+    # # Assertions.
 
     def expect_step(self) -> None:
-        """The step that the learner has gone to is the one on show."""
+        """Wait until the current step is displayed."""
         steps = len(self.scenario.steps)
         expect(self.lesson.get_by_role("img", name=f"Step {self.at + 1} of {steps}", exact=True)).to_be_visible()
 
     def _shows_goals(self) -> bool:
-        """The first scenario of all brings the goals in only with the tools."""
+        """Return whether goals are visible. Beginner scenarios hide them until the tools appear."""
         steps = self.scenario.steps
         return not steps[0].shows or any("tools" in step.shows for step in steps[: self.at + 1])
 
     def _expect_done(self, position: int) -> None:
-        """Every required goal is ticked, the reveal is told, and the answer is judged if the run has done so by now."""
+        """Check the required goals, the conclusion and, if the question is decided, the verdict."""
         step = self.scenario.steps[self.at]
         goals = self.lesson.get_by_role("listitem")
         for goal in step.goals:
@@ -161,7 +164,7 @@ class Walk:
         expect(box).to_contain_text(document["feedback"], use_inner_text=True)
 
     def expect_the_end(self) -> None:
-        """The last step is done, and the one before it can be read again."""
+        """Check that the last step is complete, then go back and check the previous one."""
         assert self.at == len(self.scenario.steps) - 1
         self.expect_step()
         self._expect_done(self.position)
@@ -172,7 +175,7 @@ class Walk:
             self._expect_done(self.position)
 
     def go_on(self) -> None:
-        """Back to the last step."""
+        """Advance to the last step again."""
         while self.at < len(self.scenario.steps) - 1:
             self.next.click()
             self.at += 1
@@ -184,7 +187,7 @@ class Walk:
 
 
 def plain(rendered: str) -> str:
-    """The words of a rendered text."""
+    """Return the plain text of an HTML fragment."""
     return " ".join(html.unescape(re.sub(r"<[^>]+>", "", rendered)).split())
 
 

@@ -1,4 +1,4 @@
-"""A learner does what the text of a lesson says by pressing its buttons, one after the other, in no hurry."""
+"""The action buttons and the scrolling of the lesson panel."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ RUNBOOK = "/lab?lesson=why-consensus-is-hard&scenario=the-runbook"
 WRITE_IT = "/lab?lesson=capstone&scenario=write-it"
 
 
-def test_an_action_is_done_with_a_click_or_its_key_and_then_time_stands_still(page: Page, server: Server) -> None:
+def test_an_action_runs_by_click_or_key_and_then_pauses(page: Page, server: Server) -> None:
     lab = Lab(page).open(server.url + WRITE_IT)
     lab.lesson.get_by_role("button", name="Make S1 the leader").click()
     expect(lab.lesson.get_by_role("button", name="Done: Make S1 the leader")).to_be_visible()
@@ -31,7 +31,7 @@ def test_an_action_is_done_with_a_click_or_its_key_and_then_time_stands_still(pa
     expect(lab.lesson.get_by_role("button", name="Next")).to_have_class(re.compile("ready"))
 
 
-def test_who_only_reads_and_presses_what_is_offered_knows_a_leader_a_term_and_a_log(page: Page, server: Server) -> None:
+def test_the_first_scenario_can_be_completed_with_its_buttons(page: Page, server: Server) -> None:
     page.goto(server.url)
     page.get_by_role("link", name="Begin “Your first cluster”").click()
     lab = Lab(page)
@@ -43,13 +43,13 @@ def test_who_only_reads_and_presses_what_is_offered_knows_a_leader_a_term_and_a_
     expect(lab.lesson.get_by_role("heading", name="The runbook and the gap")).to_be_visible()
 
 
-def test_who_presses_everything_twice_sees_it_again_and_gets_to_the_end(page: Page, server: Server) -> None:
+def test_pressing_every_action_twice_still_completes_the_scenario(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}/lab?lesson=first-steps&scenario=your-first-cluster")
     assert read_on(lab, twice=True) == page.locator("#lesson .steps i").count()
     expect(lab.picker).to_contain_text("A")
 
 
-def test_a_step_that_was_spoiled_by_hand_can_be_started_again(page: Page, server: Server) -> None:
+def test_a_step_can_be_restarted_after_a_manual_action(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}/lab?lesson=first-steps&scenario=your-first-cluster")
     read_on(lab, steps=5)
     lab.lesson.get_by_role("button", name="Next").click()
@@ -61,7 +61,7 @@ def test_a_step_that_was_spoiled_by_hand_can_be_started_again(page: Page, server
     read_on(lab)
 
 
-def test_who_lets_time_run_in_the_past_and_looks_at_the_old_version_can_go_on(page: Page, server: Server) -> None:
+def test_the_lesson_continues_after_playing_in_the_past_and_switching_branch(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}/lab?lesson=first-steps&scenario=your-first-cluster")
     read_on(lab, steps=5)
     lab.lesson.get_by_role("button", name="Next").click()
@@ -81,7 +81,7 @@ def test_who_lets_time_run_in_the_past_and_looks_at_the_old_version_can_go_on(pa
     expect(lab.picker).to_contain_text("A")
 
 
-def test_the_first_screen_of_a_beginner_is_short(page: Page, server: Server) -> None:
+def test_the_first_screen_has_few_words_and_controls(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}/lab?lesson=first-steps&scenario=your-first-cluster")
     words = page.evaluate("document.body.innerText.split(/\\s+/).filter((word) => /\\w/.test(word)).length")
     controls = page.locator("a, button, input, select, summary, [role=button], [role=slider]").filter(visible=True)
@@ -91,7 +91,7 @@ def test_the_first_screen_of_a_beginner_is_short(page: Page, server: Server) -> 
     expect(lab.logs).to_be_hidden()
 
 
-def test_on_a_phone_the_end_of_a_step_is_shown_whole_and_then_leaves_room_to_read_the_text_again(
+def test_on_a_phone_the_conclusion_is_visible_and_leaves_room_for_the_text(
     new_context: NewContext, server: Server
 ) -> None:
     page = new_context(390, 844, has_touch=True).new_page()
@@ -108,9 +108,7 @@ def test_on_a_phone_the_end_of_a_step_is_shown_whole_and_then_leaves_room_to_rea
     expect(end).to_be_in_viewport()
 
 
-def test_on_a_phone_the_reason_for_a_verdict_is_shown_whole_and_nothing_covers_it(
-    new_context: NewContext, server: Server
-) -> None:
+def test_on_a_phone_feedback_is_fully_visible(new_context: NewContext, server: Server) -> None:
     page = new_context(390, 844, has_touch=True).new_page()
     lab = Lab(page).open(server.url + RUNBOOK)
     # This reader chooses the first option, which is wrong here.
@@ -122,9 +120,7 @@ def test_on_a_phone_the_reason_for_a_verdict_is_shown_whole_and_nothing_covers_i
     assert end["y"] >= reason["y"] + reason["height"]
 
 
-def test_on_a_phone_a_verdict_stays_in_sight_when_the_step_ends_with_it(
-    new_context: NewContext, server: Server
-) -> None:
+def test_on_a_phone_the_verdict_stays_visible_when_the_step_ends(new_context: NewContext, server: Server) -> None:
     page = new_context(390, 844, has_touch=True).new_page()
     lab = Lab(page).open(f"{server.url}/lab?lesson=capstone&scenario=hold-the-line")
     read_on(lab, steps=1)
@@ -132,13 +128,13 @@ def test_on_a_phone_a_verdict_stays_in_sight_when_the_step_ends_with_it(
     expect(lab.lesson.get_by_text("It went differently")).to_be_in_viewport(ratio=1)
 
 
-def test_a_hint_comes_into_sight_when_it_is_opened(new_context: NewContext, server: Server) -> None:
+def test_an_opened_hint_scrolls_into_view(new_context: NewContext, server: Server) -> None:
     lab = Lab(new_context(1280, 600).new_page()).open(server.url + WRITE_IT)
     lab.lesson.get_by_role("button", name="Hint").click()
     expect(lab.lesson.locator(".hint")).to_be_in_viewport(ratio=1)
 
 
-def test_the_logs_follow_their_newest_entries_when_the_tools_come_in(new_context: NewContext, server: Server) -> None:
+def test_logs_show_their_newest_entries_when_the_tools_appear(new_context: NewContext, server: Server) -> None:
     page = new_context(1280, 720).new_page()
     lab = Lab(page).open(f"{server.url}/lab?lesson=why-consensus-is-hard&scenario=one-log-three-views")
     read_on(lab, steps=3)
@@ -146,7 +142,7 @@ def test_the_logs_follow_their_newest_entries_when_the_tools_come_in(new_context
     expect(lab.logs.get_by_role("button", name="Tail")).to_be_hidden()
 
 
-def test_a_reload_stays_on_the_first_step_when_it_is_done(page: Page, server: Server) -> None:
+def test_a_reload_stays_on_the_completed_first_step(page: Page, server: Server) -> None:
     lab = Lab(page).open(server.url + RUNBOOK)
     read_on(lab, steps=1)
     page.reload()
@@ -155,7 +151,7 @@ def test_a_reload_stays_on_the_first_step_when_it_is_done(page: Page, server: Se
     expect(lab.lesson.get_by_role("heading", name="Declared by hand")).to_be_visible()
 
 
-def test_a_side_trip_opens_beside_the_lesson_and_a_recording_is_ticked(page: Page, server: Server) -> None:
+def test_lesson_links_open_in_a_new_tab_and_recordings_are_ticked(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}/lab?lesson=capstone&scenario=etcd-beside-the-paper")
     watch = lab.lesson.get_by_role("link", name="Watch etcd")
     with page.expect_popup() as opened:
@@ -170,8 +166,8 @@ def test_a_side_trip_opens_beside_the_lesson_and_a_recording_is_ticked(page: Pag
     expect(lab.lesson).to_be_visible()
 
 
-def test_a_step_that_asks_at_once_begins_with_its_first_line(new_context: NewContext, server: Server) -> None:
-    # So low that the question does not fit below the text.
+def test_a_step_with_an_immediate_question_starts_scrolled_to_the_top(new_context: NewContext, server: Server) -> None:
+    # # At this height the question does not fit below the text.
     page = new_context(1280, 560).new_page()
     lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=an-election")
     expect(lab.lesson.get_by_text("Predict before you see it")).to_be_attached()
@@ -181,14 +177,14 @@ def test_a_step_that_asks_at_once_begins_with_its_first_line(new_context: NewCon
     expect(lab.lesson.get_by_role("button", name="Lock in answer")).to_be_in_viewport(ratio=1)
 
 
-def test_a_beginner_who_presses_the_second_action_first_is_told_which_comes_before(page: Page, server: Server) -> None:
+def test_an_action_out_of_order_names_the_first_one_for_beginners(page: Page, server: Server) -> None:
     lab = Lab(page).open(server.url + RUNBOOK)
     lab.lesson.get_by_role("button", name="Write x = 1").click(force=True)
     expect(lab.notices).to_contain_text("First: Name S5 the leader")
     assert lab.leaders().count() == 0
 
 
-def test_who_begins_a_step_again_and_plays_gets_a_new_run(page: Page, server: Server) -> None:
+def test_playing_after_restarting_a_step_forks_a_branch(page: Page, server: Server) -> None:
     lab = Lab(page).open(server.url + WRITE_IT)
     for action in ("Make S1 the leader", "Crash it"):
         lab.lesson.get_by_role("button", name=action, exact=True).click()
@@ -202,7 +198,7 @@ def test_who_begins_a_step_again_and_plays_gets_a_new_run(page: Page, server: Se
     expect(lab.server("S1")).not_to_have_accessible_name(re.compile(", down, "))
 
 
-def test_who_leaves_an_action_out_is_told_and_may_insist(page: Page, server: Server) -> None:
+def test_skipping_an_action_warns_once(page: Page, server: Server) -> None:
     lab = Lab(page).open(server.url + WRITE_IT)
     read_on(lab, steps=1)
     lab.lesson.get_by_role("button", name="Next").click()
@@ -217,7 +213,7 @@ def test_who_leaves_an_action_out_is_told_and_may_insist(page: Page, server: Ser
 
 
 @pytest.mark.parametrize(("scenario", "steps"), [("two-generals", 4), ("the-november-storm", 3)])
-def test_what_a_step_comes_to_is_in_sight_when_next_leads_on(
+def test_the_conclusion_is_visible_when_a_step_is_complete(
     new_context: NewContext, server: Server, scenario: str, steps: int
 ) -> None:
     page = new_context(1280, 720).new_page()
@@ -231,7 +227,7 @@ def test_what_a_step_comes_to_is_in_sight_when_next_leads_on(
         lab.lesson.get_by_role("button", name="Next", exact=True).click()
 
 
-def test_where_the_end_of_a_step_has_no_room_a_button_leads_to_it(new_context: NewContext, server: Server) -> None:
+def test_read_on_scrolls_to_a_hidden_conclusion(new_context: NewContext, server: Server) -> None:
     page = new_context(1280, 480).new_page()
     lab = Lab(page).open(server.url + RUNBOOK)
     read_on(lab, steps=1)
@@ -244,7 +240,7 @@ def test_where_the_end_of_a_step_has_no_room_a_button_leads_to_it(new_context: N
     assert _hidden_below(lab.lesson.locator(".reveal")) <= 0
 
 
-def test_who_loads_the_page_again_goes_on_with_the_next_action(page: Page, server: Server) -> None:
+def test_a_reload_continues_with_the_next_action(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}/lab?lesson=first-steps&scenario=your-first-cluster")
     read_on(lab, steps=2)
     lab.lesson.get_by_role("button", name="Next").click()
@@ -264,14 +260,14 @@ def test_who_loads_the_page_again_goes_on_with_the_next_action(page: Page, serve
 
 
 def _hidden_below(end: Locator) -> float:
-    """How much of the end of a text lies below the edge of its panel."""
+    """Return how many pixels of an element are below the lesson panel's edge."""
     found: float = end.evaluate(
         "end => end.getBoundingClientRect().bottom - end.closest('.lesson-body').getBoundingClientRect().bottom"
     )
     return found
 
 
-def test_on_a_phone_a_verdict_is_seen_before_the_next_button(new_context: NewContext, server: Server) -> None:
+def test_on_a_phone_the_verdict_is_shown_before_the_next_action(new_context: NewContext, server: Server) -> None:
     lab = Lab(new_context(390, 700).new_page()).open(server.url + WRITE_IT)
     read_on(lab, steps=1)
     lab.lesson.get_by_role("button", name="Next", exact=True).click()
@@ -288,7 +284,7 @@ def test_on_a_phone_a_verdict_is_seen_before_the_next_button(new_context: NewCon
     expect(more).to_be_hidden()
 
 
-def test_a_button_that_only_lets_time_run_keeps_its_tick_after_a_reload(page: Page, server: Server) -> None:
+def test_a_play_only_action_stays_done_after_a_reload(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}/lab?lesson=capstone&scenario=the-careless-voter")
     read_on(lab, steps=1)
     lab.lesson.get_by_role("button", name="Next", exact=True).click()
@@ -303,7 +299,7 @@ def test_a_button_that_only_lets_time_run_keeps_its_tick_after_a_reload(page: Pa
     expect(following).to_be_visible()
 
 
-def test_the_button_of_a_paused_action_lets_it_go_on_from_wherever_the_reader_looks(page: Page, server: Server) -> None:
+def test_a_paused_action_can_be_resumed_from_the_past(page: Page, server: Server) -> None:
     lab = Lab(page).open(server.url + WRITE_IT)
     read_on(lab, steps=1)
     lab.lesson.get_by_role("button", name="Next", exact=True).click()
@@ -318,14 +314,14 @@ def test_the_button_of_a_paused_action_lets_it_go_on_from_wherever_the_reader_lo
     expect(following).to_contain_text("Restart S1")
 
 
-def test_the_lab_stays_in_place_when_the_browser_scrolls_to_something(new_context: NewContext, server: Server) -> None:
+def test_scrolling_an_element_into_view_does_not_move_the_lab(new_context: NewContext, server: Server) -> None:
     lab = Lab(new_context(390, 600).new_page()).open(server.url + WRITE_IT)
     read_on(lab, steps=2)
     lab.lesson.locator(".lesson-body *").evaluate_all("all => all.forEach(one => one.scrollIntoView())")
     assert lab.page.locator(".topbar").bounding_box()["y"] == 0
 
 
-def test_a_recording_leads_back_to_its_lesson_on_a_phone(new_context: NewContext, server: Server) -> None:
+def test_on_a_phone_a_recording_links_back_to_its_lesson(new_context: NewContext, server: Server) -> None:
     context = new_context(390, 844)
     lab = Lab(context.new_page()).open(f"{server.url}/lab?lesson=capstone&scenario=etcd-beside-the-paper")
     with context.expect_page() as opened:
@@ -333,6 +329,6 @@ def test_a_recording_leads_back_to_its_lesson_on_a_phone(new_context: NewContext
     back = opened.value.get_by_role("button", name="Back to the lesson")
     expect(back).to_be_in_viewport()
     with opened.value.expect_event("close"):
-        # a tab that closes cannot confirm the click
+        # # A closing tab cannot acknowledge Playwright's click.
         back.evaluate("button => setTimeout(() => button.click(), 100)")
     assert context.pages[-1] == lab.page

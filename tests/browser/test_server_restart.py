@@ -1,4 +1,4 @@
-"""A lab that is open while its server is killed goes on when there is one again; one that may not act says why."""
+"""An open lab after its server has been killed and restarted."""
 
 from __future__ import annotations
 
@@ -9,16 +9,16 @@ from pathlib import Path
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import NewContext, Restarted, Watch
-from tests.browser.lab import DROPPED, Lab, ran_until_a_leader
+from tests.browser.lab import DROPPED, Lab, open_after_election
 
 
 def reconnected(lab: Lab) -> None:
-    """Wait until the page has found the server again."""
+    """Wait until the page has reconnected."""
     expect(lab.stage.get_by_text("What has loaded is still here.")).to_be_hidden(timeout=300_000)
 
 
 def dies_while_time_runs(lab: Lab, restarted: Restarted) -> None:
-    """The page shows what the room has: a page that was never there shows the same."""
+    """Kill the server during playback, and check that the page then matches a newly opened one."""
     before = lab.event()
     lab.play.click()
     lab.expect_time_to_pass(7.5)
@@ -39,9 +39,9 @@ def dies_while_time_runs(lab: Lab, restarted: Restarted) -> None:
     assert edges[0] == edges[1]
 
 
-def test_an_open_lab_goes_on(new_context: NewContext, restarted: Restarted, watch: Watch) -> None:
+def test_an_open_lab_continues_after_a_restart(new_context: NewContext, restarted: Restarted, watch: Watch) -> None:
     context = new_context()
-    one = ran_until_a_leader(context.new_page(), restarted.running)
+    one = open_after_election(context.new_page(), restarted.running)
     other = Lab(context.new_page()).open(one.page.url)
     leader = one.leader()
     one.page.keyboard.press(leader.id.removeprefix("S"))
@@ -59,7 +59,7 @@ def test_an_open_lab_goes_on(new_context: NewContext, restarted: Restarted, watc
         lab.expect_event(at)
         expect(lab.server(leader.id)).to_have_accessible_name(down)
 
-    # a page that is hidden draws no motion
+    # # Background tabs do not animate.
     one.page.bring_to_front()
     one.page.keyboard.press("=")
     one.page.keyboard.press("=")
@@ -74,8 +74,8 @@ def test_an_open_lab_goes_on(new_context: NewContext, restarted: Restarted, watc
     watch.errors[:] = [said for said in watch.errors if not DROPPED.search(said)]
 
 
-def test_a_room_of_another_engine_is_only_looked_at(page: Page, restarted: Restarted, watch: Watch) -> None:
-    lab = ran_until_a_leader(page, restarted.running)
+def test_a_room_from_a_diverging_engine_is_read_only(page: Page, restarted: Restarted, watch: Watch) -> None:
+    lab = open_after_election(page, restarted.running)
     page.keyboard.press("1")
     page.keyboard.press("c")
     expect(lab.server("S1")).to_have_accessible_name(re.compile(", down, "))
@@ -85,7 +85,7 @@ def test_a_room_of_another_engine_is_only_looked_at(page: Page, restarted: Resta
     reconnected(lab)
     expect(lab.stage.get_by_text("This room is read-only")).to_be_visible()
     expect(lab.stage.get_by_text("Made by engine 0.0.1; 0.1.0 differs from event")).to_be_visible()
-    # what comes after the place where it parts is not shown, the crash among it
+    # # Steps after the divergence, including the crash, are not shown.
     expect(lab.server("S1")).not_to_have_accessible_name(re.compile(", down, "))
     page.keyboard.press("c")
     expect(lab.notices.get_by_text("This room is read-only.")).to_be_visible()
@@ -93,7 +93,7 @@ def test_a_room_of_another_engine_is_only_looked_at(page: Page, restarted: Resta
 
 
 def rewrite(path: Path) -> None:
-    """Make the journal one that an older engine wrote, which went another way."""
+    """Rewrite the journal as if an older engine with a different history had written it."""
     from app.journal.store import checksum
 
     connection = sqlite3.connect(path)

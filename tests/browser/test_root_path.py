@@ -1,4 +1,4 @@
-"""A proxy serves the lab under /raft: everything is found there, and nothing is asked for elsewhere."""
+"""The lab behind a reverse proxy under /raft."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ ROOT = "/raft"
 
 @pytest.fixture(scope="module")
 def below(chromium: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
-    """A server that knows that it lies under /raft."""
+    """Start a server with the root path /raft."""
     assert chromium.exists()
     running = Server(
         tmp_path_factory.mktemp("below"), "--root-path", ROOT, "--trusted-proxies", "127.0.0.1", "--max-openings", "30"
@@ -30,13 +30,13 @@ def below(chromium: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[
 
 @pytest.fixture
 def proxy(below: Server) -> Iterator[SubPath]:
-    """The proxy; at the end nothing was asked for outside of the path."""
+    """Start the proxy, and fail the test if a request missed the prefix."""
     with SubPath(below.url, ROOT) as running:
         yield running
         assert running.astray == []
 
 
-def test_pages_lead_to_each_other_below_a_path(proxy: SubPath, page: Page) -> None:
+def test_links_keep_the_prefix(proxy: SubPath, page: Page) -> None:
     page.goto(f"{proxy.url}/")
     page.get_by_role("link", name="Frames and script").click()
     expect(page).to_have_url(f"{proxy.url}/reference")
@@ -51,7 +51,7 @@ def test_pages_lead_to_each_other_below_a_path(proxy: SubPath, page: Page) -> No
     expect(page).to_have_url(re.compile(r"/raft/lab#room="))
 
 
-def test_a_room_runs_and_is_shared_and_saved_below_a_path(proxy: SubPath, new_context: NewContext) -> None:
+def test_a_room_can_be_played_shared_and_saved(proxy: SubPath, new_context: NewContext) -> None:
     context = new_context(permissions=["clipboard-read", "clipboard-write"])
     lab = Lab(context.new_page()).open(f"{proxy.url}/lab")
     page = lab.page
@@ -74,7 +74,7 @@ def test_a_room_runs_and_is_shared_and_saved_below_a_path(proxy: SubPath, new_co
     assert coming.value.suggested_filename.endswith(".trace.jsonl")
 
 
-def test_the_views_that_come_later_are_dressed_below_a_path(proxy: SubPath, page: Page) -> None:
+def test_lazily_loaded_views_find_their_stylesheets(proxy: SubPath, page: Page) -> None:
     lab = Lab(page).open(f"{proxy.url}/lab")
     lab.stage.get_by_role("group", name="View").get_by_role("button", name="Space-time").click()
     drawing = lab.stage.get_by_role("slider", name=re.compile("^Space-time diagram"))
@@ -83,17 +83,17 @@ def test_the_views_that_come_later_are_dressed_below_a_path(proxy: SubPath, page
     assert f"{ROOT}/static/v-" in (loaded.get_attribute("href") or "")
 
 
-def test_without_its_last_slash_the_path_leads_to_the_lessons(proxy: SubPath, page: Page) -> None:
+def test_the_prefix_works_without_a_trailing_slash(proxy: SubPath, page: Page) -> None:
     page.goto(proxy.url)
     expect(page.get_by_role("link", name=re.compile("^Begin")).first).to_be_visible()
 
 
-def test_an_address_that_leads_nowhere_leads_back_below_a_path(proxy: SubPath, page: Page, watch: Watch) -> None:
+def test_the_404_page_links_back_under_the_prefix(proxy: SubPath, page: Page, watch: Watch) -> None:
     assert httpx.get(f"{proxy.url}/api/nowhere", headers={"accept": "text/html"}).json()["code"] == "not_found"
     page.goto(f"{proxy.url}/no/where")
     expect(page.get_by_text(f"the lessons ({ROOT}/) or the sandbox ({ROOT}/lab)")).to_be_visible()
     page.get_by_role("link", name="All lessons").click()
     expect(page).to_have_url(f"{proxy.url}/")
-    # a browser says of itself that a page was not found
+    # # The browser logs the 404 response.
     assert all("404" in error for error in watch.errors)
     watch.errors.clear()

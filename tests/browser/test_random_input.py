@@ -1,4 +1,4 @@
-"""Somebody presses anything and clicks anywhere: what is drawn is what the server has for that position, always."""
+"""After random keys and clicks, the page still matches the server's state."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ DRAWN: Final = """() => {
 
 
 def keyframe(server: Server, room: dict[str, str], branch: str, position: int) -> dict[str, Any]:
-    """What the server has at a position, and the branch that is on show there."""
+    """Fetch the server's state at a position of the named branch."""
     address = f"ws{server.url.removeprefix('http')}/ws/rooms/{room['room']}?key={room['control']}"
     with connect(address, subprotocols=[PROTOCOL], max_size=None) as line:  # type: ignore[list-item]
         branches = json.loads(line.recv())["branches"]
@@ -57,7 +57,7 @@ def keyframe(server: Server, room: dict[str, str], branch: str, position: int) -
 
 
 def spoken(name: str, state: dict[str, Any]) -> set[str]:
-    """What the name of a server must say of it."""
+    """Return the parts expected in a server's accessible name."""
     server = state["servers"][name]
     flying = sum(name in (message["from"], message["to"]) for message in state["messages"])
     says = {
@@ -78,7 +78,7 @@ def role_of(server: dict[str, Any]) -> str:
 
 
 def expect_truth(lab: Lab, server: Server, room: dict[str, str]) -> None:
-    """What is drawn agrees with the server's own state of this position."""
+    """Check the stage and the logs against the server's state at the displayed position."""
     lab.settle(lab.time)
     drawn = lab.page.evaluate(DRAWN)
     state = keyframe(server, room, lab.picker.text_content() or "", drawn["event"])
@@ -101,7 +101,7 @@ def expect_truth(lab: Lab, server: Server, room: dict[str, str]) -> None:
 
 
 def act(lab: Lab, rnd: random.Random) -> None:
-    """One thing that somebody may do."""
+    """Perform one random user action."""
     page, chance = lab.page, rnd.random()
     if chance < 0.6:
         page.keyboard.press(rnd.choice(KEYS))
@@ -126,7 +126,7 @@ def seek(lab: Lab, part: float) -> None:
 
 
 @pytest.mark.parametrize("seed", [1, 4, 7])
-def test_what_is_drawn_is_what_the_server_has(page: Page, server: Server, seed: int) -> None:
+def test_the_page_matches_the_server_after_random_input(page: Page, server: Server, seed: int) -> None:
     rnd = random.Random(seed)  # noqa: S311 - a walk, no secret
     headers = {"Origin": server.url}
     script = {"script": SETUP.format(seed=seed)}
@@ -150,7 +150,7 @@ def test_what_is_drawn_is_what_the_server_has(page: Page, server: Server, seed: 
         expect_truth(lab, server, room)
 
 
-def test_a_message_that_comes_to_nothing_is_in_flight_no_longer(page: Page, server: Server) -> None:
+def test_a_dropped_message_is_no_longer_in_flight(page: Page, server: Server) -> None:
     script = {"script": "cluster S1 S2 S3 seed=1 network=manual timers=manual fsync=0us\ntimeout S1\n"}
     room = page.request.post(f"{server.url}/api/rooms", data=script, headers={"Origin": server.url}).json()
     lab = Lab(page).open(f"{server.url}/lab#room={room['room']}&key={room['control']}")

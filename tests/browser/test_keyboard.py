@@ -1,4 +1,4 @@
-"""The lab by keys and by ear: the order of the focus, arrows on the stage, names, and what a screen reader is told."""
+"""Keyboard and screen reader support: focus order, arrow keys, accessible names and announcements."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ def polite(visitor: Visitor) -> Locator:
     return visitor.page.locator("[aria-live=polite]")
 
 
-def test_tab_goes_through_the_panels_in_their_order(visitor: Visitor) -> None:
+def test_tab_visits_the_panels_in_order(visitor: Visitor) -> None:
     visitor.enter(TROUBLE)
     visitor.page.evaluate("document.activeElement.blur()")
     visitor.press("Tab")
@@ -56,7 +56,7 @@ def test_tab_goes_through_the_panels_in_their_order(visitor: Visitor) -> None:
     assert len(places) < MANY
 
 
-def test_the_way_back_is_the_same(visitor: Visitor) -> None:
+def test_shift_tab_visits_the_panels_in_reverse(visitor: Visitor) -> None:
     visitor.enter(ELECTION)
     visitor.lab.time.get_by_role("slider", name="Time").focus()
     places = []
@@ -76,7 +76,7 @@ def test_the_skip_link_leads_to_the_cluster(visitor: Visitor) -> None:
     assert visitor.page.evaluate(LANDMARK) == "Cluster"
 
 
-def test_arrows_go_round_the_ring_into_the_links_and_to_the_messages(visitor: Visitor) -> None:
+def test_arrow_keys_move_between_servers_links_and_messages(visitor: Visitor) -> None:
     visitor.enter(ELECTION)
     visitor.lab.server("S2").focus()
     visitor.press("ArrowRight")
@@ -107,7 +107,7 @@ def test_arrows_go_round_the_ring_into_the_links_and_to_the_messages(visitor: Vi
     expect_focus(visitor, "^S5, follower")
 
 
-def test_the_focus_on_a_message_goes_on_to_its_receiver(visitor: Visitor) -> None:
+def test_focus_moves_from_a_delivered_message_to_its_receiver(visitor: Visitor) -> None:
     visitor.enter(ELECTION)
     message = visitor.lab.stage.get_by_role("button", name=re.compile("^RequestVote, S2 to S")).first
     receiver = re.search(r" to (S\d)", message.get_attribute("aria-label") or "")
@@ -142,7 +142,7 @@ def test_everything_on_the_stage_and_in_the_logs_has_a_name(visitor: Visitor) ->
     assert "snapshot of indices 1 to 2, last term 1" in cells
 
 
-def test_the_cluster_is_described_on_screen_and_to_the_ear(visitor: Visitor) -> None:
+def test_the_cluster_description_is_shown_and_announced(visitor: Visitor) -> None:
     visitor.enter(TROUBLE)
     visitor.lab.stage.get_by_role("button", name="Describe the cluster").click()
     notice = visitor.lab.notices.get_by_role("listitem")
@@ -161,7 +161,7 @@ def test_the_cluster_is_described_on_screen_and_to_the_ear(visitor: Visitor) -> 
     expect(notice).to_have_count(0)
 
 
-def test_what_was_refused_is_told_to_the_ear(visitor: Visitor) -> None:
+def test_refusals_are_announced(visitor: Visitor) -> None:
     visitor.enter(TROUBLE)
     visitor.press("t")
     expect(visitor.lab.notices.get_by_text("S2 already leads.")).to_be_visible()
@@ -170,7 +170,7 @@ def test_what_was_refused_is_told_to_the_ear(visitor: Visitor) -> None:
     expect(polite(visitor)).to_have_text(re.compile("^S2 already leads\\.\u00a0$"), use_inner_text=False)
 
 
-def test_each_step_is_told(visitor: Visitor) -> None:
+def test_each_step_is_announced(visitor: Visitor) -> None:
     visitor.enter(ELECTION)
     visitor.press("Home")
     visitor.lab.expect_past()
@@ -201,7 +201,7 @@ def test_a_value_is_typed_into_a_menu_without_a_mouse(visitor: Visitor) -> None:
     expect(visitor.lab.stage.get_by_text("×1.7")).to_be_visible()
 
 
-def test_all_keys_can_be_turned_off_and_stay_off(visitor: Visitor) -> None:
+def test_shortcuts_can_be_turned_off_and_stay_off(visitor: Visitor) -> None:
     visitor.enter(TROUBLE)
     visitor.lab.expect_paused()
     position = visitor.lab.event()
@@ -239,11 +239,11 @@ def test_all_keys_can_be_turned_off_and_stay_off(visitor: Visitor) -> None:
     expect(visitor.lab.inspector.get_by_role("tab", name="Safety")).to_have_attribute("aria-selected", "true")
 
 
-def test_a_menu_that_is_closed_takes_no_key_more(visitor: Visitor) -> None:
+def test_a_closed_menu_releases_the_keyboard(visitor: Visitor) -> None:
     visitor.enter(TROUBLE)
     visitor.press("Enter")
     expect(visitor.page.get_by_role("menu")).to_be_visible()
-    # within one task, since a browser mends the focus of what was hidden with its next picture
+    # # Check within one task, because the browser moves focus off hidden elements at the next frame.
     escaped = "document.activeElement.dispatchEvent(new KeyboardEvent('keydown', {key: 'Escape', bubbles: true}))"
     assert visitor.page.evaluate(f"() => {{ {escaped}; return document.activeElement === document.body }}")
     visitor.press("k")

@@ -1,4 +1,4 @@
-"""The lab in a frame of a learning platform that others wrote: chosen, played, and graded there."""
+"""The lab in an iframe of a third-party LTI platform: linking, playing and grading."""
 
 from __future__ import annotations
 
@@ -10,14 +10,14 @@ import pytest
 from playwright.sync_api import Browser, Page, Route, expect
 
 from app.lti.platforms import Platforms
-from tests.browser.conftest import PATIENCE_MS, Server
+from tests.browser.conftest import TIMEOUT_MS, Server
 from tests.lti.school import School
 
 Open = Callable[[str], Page]
 
 
 def wait_until(condition: Callable[[], bool]) -> None:
-    deadline = time.monotonic() + PATIENCE_MS / 1000
+    deadline = time.monotonic() + TIMEOUT_MS / 1000
     while not condition():
         assert time.monotonic() < deadline
         time.sleep(0.1)
@@ -25,7 +25,7 @@ def wait_until(condition: Callable[[], bool]) -> None:
 
 @pytest.fixture
 def school(kinds: Server) -> Iterator[School]:
-    """A school that has registered the lab."""
+    """Start a platform and register it with the lab."""
     platforms = Platforms(kinds.data)
     with School() as running:
         running.storage_target = "_parent"
@@ -38,12 +38,12 @@ def school(kinds: Server) -> Iterator[School]:
 
 @pytest.fixture
 def course(browser: Browser, school: School) -> Iterator[Open]:
-    """Opens the course as one of its people, each in a browser of their own; at the end no page had an error."""
+    """Provide a function that opens the course as a user in a new context. Fail the test on page errors."""
     contexts, errors = [], list[str]()
 
     def opened(user: str) -> Page:
         context = browser.new_context(viewport={"width": 1280, "height": 860}, reduced_motion="reduce")
-        context.set_default_timeout(PATIENCE_MS)
+        context.set_default_timeout(TIMEOUT_MS)
         context.on("weberror", lambda error: errors.append(str(error.error)))
         contexts.append(context)
         page = context.new_page()
@@ -57,13 +57,13 @@ def course(browser: Browser, school: School) -> Iterator[Open]:
 
 
 def forget_cookies(route: Route) -> None:
-    """On the way to the platform, let the browser lose what the lab gave it."""
+    """Clear the lab's cookies during the redirect to the platform."""
     route.request.frame.page.context.clear_cookies()
     route.continue_()
 
 
 def play(page: Page, *keys: str) -> None:
-    """In the frame: predict that S1 refuses, press keys, and let time run."""
+    """Predict that S1 refuses, press the keys and start playback in the iframe."""
     lab = page.frame_locator("iframe")
     lesson = lab.get_by_role("region", name="Lesson")
     lesson.locator("label", has_text="S1").click()
@@ -76,11 +76,11 @@ def play(page: Page, *keys: str) -> None:
 
 
 def score(school: School, user: str, points: float) -> None:
-    """Wait until the gradebook has so many points of somebody."""
+    """Wait until the platform has received this score for a user."""
     wait_until(lambda: (user, points) in [(one["userId"], one["scoreGiven"]) for one in school.scores])
 
 
-def test_a_course_links_a_scenario_and_gets_the_scores(course: Open, school: School) -> None:
+def test_a_course_links_a_scenario_and_receives_scores(course: Open, school: School) -> None:
     teacher = course("okafor")
     teacher.get_by_role("link", name="Add").click()
     catalogue = teacher.frame_locator("iframe")
@@ -95,11 +95,11 @@ def test_a_course_links_a_scenario_and_gets_the_scores(course: Open, school: Sch
     ben.context.route("**/auth?*", forget_cookies)
     for student in (ada, ben):
         student.get_by_role("link", name="Who refuses?").click()
-    # Ben's browser blocks cookies in frames: the course has kept his proof, and the lab needs a window of its own.
+    # # Ben's browser blocks cookies in iframes. The launch uses platform storage, and the lab opens in a new window.
     with ben.expect_popup() as opened:
         ben.frame_locator("iframe").get_by_role("button", name="Open the lab in a new window").click()
     expect(opened.value.get_by_role("region", name="Lesson")).to_contain_text("A refusal")
-    # With S2 down nobody can win: the prediction comes true, and the goal stays open.
+    # # With S2 down no candidate can win, so the prediction is right but the goal stays open.
     play(ada, "2", "c", "3", "e")
     score(school, "ada", 1)
     ada.frame_locator("iframe").get_by_role("button", name="Start over").click()

@@ -1,4 +1,4 @@
-"""What somebody is told who cannot come into a class, and how one leaves it."""
+"""Joining, leaving and deleting a class, and the errors for users without access."""
 
 from __future__ import annotations
 
@@ -15,11 +15,11 @@ REFUSED: Final = re.compile("status of 40[134]")
 
 
 def forgive_refusals(watch: Watch) -> None:
-    """A browser reports every answer that is a refusal; here they are what is looked for."""
+    """Ignore the console errors for expected 401, 403 and 404 responses."""
     watch.errors[:] = [said for said in watch.errors if not REFUSED.search(said)]
 
 
-def test_a_code_that_no_class_has_is_told_where_it_was_typed(page: Page, server: Server, watch: Watch) -> None:
+def test_an_unknown_code_shows_an_error_at_its_field(page: Page, server: Server, watch: Watch) -> None:
     page.goto(f"{server.url}/")
     page.get_by_role("textbox", name="Join a class").fill("abcdef")
     page.get_by_role("button", name="Join").click()
@@ -32,7 +32,7 @@ def test_a_code_that_no_class_has_is_told_where_it_was_typed(page: Page, server:
     forgive_refusals(watch)
 
 
-def test_a_code_is_typed_as_one_likes(page: Page, new_context: NewContext, server: Server) -> None:
+def test_codes_ignore_case_and_separators(page: Page, new_context: NewContext, server: Server) -> None:
     dashboard = open_class(page, server)
     learner = new_context(390, 844).new_page()
     learner.goto(f"{server.url}/join")
@@ -43,7 +43,7 @@ def test_a_code_is_typed_as_one_likes(page: Page, new_context: NewContext, serve
     expect(dashboard.row("Amara")).to_be_visible()
 
 
-def test_a_wrong_instructor_key_opens_nothing(page: Page, server: Server, watch: Watch) -> None:
+def test_a_wrong_instructor_key_is_rejected(page: Page, server: Server, watch: Watch) -> None:
     page.goto(f"{server.url}/classroom")
     page.get_by_role("textbox", name="Name of the class").fill("Tuesday group")
     page.get_by_role("textbox", name="Your name").fill("Mallory")
@@ -54,7 +54,7 @@ def test_a_wrong_instructor_key_opens_nothing(page: Page, server: Server, watch:
     forgive_refusals(watch)
 
 
-def test_a_dashboard_is_not_for_students_and_not_for_strangers(
+def test_students_and_strangers_cannot_open_the_dashboard(
     page: Page, new_context: NewContext, server: Server, watch: Watch
 ) -> None:
     dashboard = open_class(page, server)
@@ -73,7 +73,7 @@ def test_a_dashboard_is_not_for_students_and_not_for_strangers(
     forgive_refusals(watch)
 
 
-def test_a_student_leaves_and_has_it_all_deleted(
+def test_a_student_can_leave_and_delete_their_work(
     page: Page, new_context: NewContext, server: Server, watch: Watch
 ) -> None:
     dashboard = open_class(page, server)
@@ -87,7 +87,7 @@ def test_a_student_leaves_and_has_it_all_deleted(
     forgive_refusals(watch)
 
 
-def test_a_class_that_is_over_is_deleted_by_who_opened_it(page: Page, server: Server, watch: Watch) -> None:
+def test_the_owner_can_delete_an_ended_class(page: Page, server: Server, watch: Watch) -> None:
     open_class(page, server, "Gone tomorrow")
     page.get_by_role("button", name="End the class").click()
     page.get_by_role("button", name="Click again to end it for everybody").click()
@@ -99,7 +99,7 @@ def test_a_class_that_is_over_is_deleted_by_who_opened_it(page: Page, server: Se
 
 
 @pytest.mark.parametrize(("width", "height"), [(1280, 720), (390, 844)])
-def test_the_code_of_a_class_is_shown_whole_and_for_a_camera(
+def test_the_join_dialog_fits_and_shows_a_qr_code(
     new_context: NewContext, server: Server, width: int, height: int
 ) -> None:
     page = new_context(width, height).new_page()
@@ -116,9 +116,7 @@ def test_the_code_of_a_class_is_shown_whole_and_for_a_camera(
 
 
 @pytest.mark.parametrize(("width", "height"), [(1280, 720), (390, 844)])
-def test_a_long_name_leaves_room_for_what_is_said_of_the_student(
-    new_context: NewContext, server: Server, width: int, height: int
-) -> None:
+def test_a_long_name_does_not_hide_the_status(new_context: NewContext, server: Server, width: int, height: int) -> None:
     page = new_context(width, height).new_page()
     dashboard = open_class(page, server)
     chidi = student(new_context, server, dashboard.code, "Chidi Eze-Okonkwo-Featherstonehaugh")
@@ -131,7 +129,7 @@ def test_a_long_name_leaves_room_for_what_is_said_of_the_student(
     assert box["width"] >= 80
 
 
-def test_the_key_alone_leads_back_to_a_running_class_on_any_device(
+def test_the_instructor_key_reopens_a_class_on_another_device(
     page: Page, new_context: NewContext, server: Server, watch: Watch
 ) -> None:
     open_class(page, server, "On the broken laptop")

@@ -1,4 +1,4 @@
-"""What a click on a server offers, what takes an action back, and what a finger on a phone does and does not do."""
+"""Server actions, undo and long presses on the stage."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ HOLD_MS = 700
 """Duration of the gesture after the menu has opened."""
 
 
-def test_a_click_on_a_server_shows_what_can_be_done_to_it(new_context: NewContext, server: Server) -> None:
+def test_clicking_a_server_shows_its_actions(new_context: NewContext, server: Server) -> None:
     lab = Lab(new_context().new_page()).open(f"{server.url}/lab")
     lab.server("S3").click()
     offered = lab.stage.get_by_role("group", name="Actions on S3")
@@ -24,7 +24,7 @@ def test_a_click_on_a_server_shows_what_can_be_done_to_it(new_context: NewContex
     expect(lab.page.get_by_role("menuitem", name="Restart")).to_be_visible()
 
 
-def test_the_last_action_is_taken_back_while_time_runs(new_context: NewContext, server: Server) -> None:
+def test_undo_works_during_playback(new_context: NewContext, server: Server) -> None:
     lab = Lab(new_context().new_page()).open(f"{server.url}/lab")
     lab.play.click()
     lab.leader()
@@ -32,14 +32,14 @@ def test_the_last_action_is_taken_back_while_time_runs(new_context: NewContext, 
     lab.page.keyboard.press("c")
     expect(lab.server("S3")).to_have_accessible_name(re.compile(", down, "))
     done = lab.event()
-    # time goes on
+    # # Wait for the next event.
     expect(lab.time.get_by_text(f"event {done:,}", exact=True)).to_be_hidden()
     lab.page.keyboard.press("Control+z")
     expect(lab.server("S3")).not_to_have_accessible_name(re.compile(", down, "))
     expect(lab.play).to_be_visible()
 
 
-def test_lifting_the_finger_after_a_long_press_chooses_nothing(new_context: NewContext, server: Server) -> None:
+def test_releasing_a_long_press_selects_no_menu_item(new_context: NewContext, server: Server) -> None:
     context = new_context(390, 844, has_touch=True, is_mobile=True)
     lab = Lab(context.new_page()).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=an-election")
     lab.lesson.get_by_role("button", name="Skip").tap()

@@ -1,4 +1,4 @@
-"""What goes to other programs and what comes from them: the forms of a run, and the log of another implementation."""
+"""Exporting runs for other tools, and importing logs of other implementations."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from app.cli import main
-from tests.browser.axe import barriers_in_both_themes
+from tests.browser.axe import violations_in_both_themes
 from tests.browser.conftest import NewContext, Server, Watch
 from tests.browser.lab import Lab
 from tests.browser.uploads import SCRIPT, another_room, drop, refused
@@ -25,7 +25,6 @@ FORMS = ("Space-time diagram", "ShiViz", "TLA+", "Mermaid", "Perfetto", "All eve
 
 @pytest.fixture
 def lab(page: Page, server: Server) -> Lab:
-    """A sandbox."""
     return Lab(page).open(f"{server.url}/lab")
 
 
@@ -33,7 +32,7 @@ def is_paused_at(page: Page, event: int) -> None:
     expect(page.get_by_role("slider", name="Time")).to_have_attribute("aria-valuetext", re.compile(rf"event {event}$"))
 
 
-def test_a_run_is_handed_out_for_every_other_program(lab: Lab, new_context: NewContext, tmp_path: Path) -> None:
+def test_a_run_can_be_downloaded_in_every_export_format(lab: Lab, new_context: NewContext, tmp_path: Path) -> None:
     page = lab.page
     before = page.url
     drop(page, "mine.raft", SCRIPT)
@@ -55,7 +54,7 @@ def test_a_run_is_handed_out_for_every_other_program(lab: Lab, new_context: NewC
     expect(picture).to_have_title(re.compile("^Space-time diagram of S1 "))
 
 
-def test_the_picture_follows_the_theme_of_its_reader(new_context: NewContext, tmp_path: Path) -> None:
+def test_the_svg_follows_the_colour_scheme(new_context: NewContext, tmp_path: Path) -> None:
     (tmp_path / "a.raft").write_text("cluster S1 S2 S3\ntimeout S1\nrun 300ms\n", encoding="utf-8")
     trace, picture = tmp_path / "a.trace.jsonl", tmp_path / "a.svg"
     assert main(["run", str(tmp_path / "a.raft"), "--trace", str(trace)]) == 0
@@ -69,7 +68,7 @@ def test_the_picture_follows_the_theme_of_its_reader(new_context: NewContext, tm
     assert paper == {"light": "rgb(244, 245, 242)", "dark": "rgb(13, 18, 24)"}
 
 
-def test_a_log_that_is_dropped_is_shown_with_what_is_wrong_in_it(lab: Lab) -> None:
+def test_a_dropped_log_is_shown_with_its_findings(lab: Lab) -> None:
     page = lab.page
     before = page.url
     drop(page, "mine.jsonl", text_of(*BROKEN))
@@ -95,7 +94,7 @@ def test_a_log_that_is_dropped_is_shown_with_what_is_wrong_in_it(lab: Lab) -> No
     assert page.url == before
 
 
-def test_a_log_with_a_bad_line_changes_nothing_and_says_which_line_it_is(lab: Lab, watch: Watch) -> None:
+def test_an_invalid_log_reports_the_bad_line(lab: Lab, watch: Watch) -> None:
     before = lab.page.url
     drop(lab.page, "mine.jsonl", '{"node":"n1"}\n{"node":"n1","role":"boss"}\n')
     said = lab.notices.get_by_text(re.compile(r"^mine\.jsonl: line 2: 'role' is \"boss\"; legal is follower"))
@@ -104,28 +103,28 @@ def test_a_log_with_a_bad_line_changes_nothing_and_says_which_line_it_is(lab: La
     refused(watch)
 
 
-def test_a_log_in_its_own_words_asks_how_to_read_it(lab: Lab) -> None:
+def test_a_free_form_log_asks_for_a_pattern(lab: Lab) -> None:
     page = lab.page
     drop(page, "out.txt", "12:00:01 [S1 T1] became leader\n12:00:02 [S2 T1] voted for S1\n")
     pattern = page.get_by_role("textbox", name="How should the lines of this log be read?")
     expect(pattern).to_have_value(re.compile(r"\\bS\(\?<node>"))
-    assert barriers_in_both_themes(page) == []
+    assert violations_in_both_themes(page) == []
     page.get_by_role("button", name="Read the log").click()
     Lab(page).ready()
     expect(page.get_by_text("S1 is 1, S2 is 2")).to_be_visible()
 
 
-def test_of_several_tests_in_a_log_one_is_picked(lab: Lab) -> None:
+def test_a_log_with_several_runs_offers_a_choice(lab: Lab) -> None:
     page, run = lab.page, text_of(*BROKEN)
     drop(page, "out.txt", f"Test (3A): one ...\n{run}  ... Passed\nTest (3A): two ...\n{run}PASS\n")
     expect(page.get_by_text("This log has 2 runs.")).to_be_visible()
-    assert barriers_in_both_themes(page) == []
+    assert violations_in_both_themes(page) == []
     page.get_by_role("link", name=re.compile(r"^Test \(3A\): two")).click()
     Lab(page).ready()
     expect(page.get_by_text("2 findings, each on the Safety tab once the run gets there.")).to_be_visible()
 
 
-def test_a_page_of_a_log_needs_no_server(new_context: NewContext, tmp_path: Path) -> None:
+def test_an_imported_log_works_offline(new_context: NewContext, tmp_path: Path) -> None:
     source, out = tmp_path / "mine.jsonl", tmp_path / "mine.html"
     source.write_text(text_of(*BROKEN), encoding="utf-8")
     assert main(["import", str(source), "--out", str(out)]) == 1

@@ -1,6 +1,6 @@
-"""Three to nine servers, few panels or all, whoever is cut off: no word on the stage lies over anything else.
+"""Labels on the stage do not overlap, for three to nine servers with any panels and partitions.
 
-tests/js/layout.test.js looks at the same for a stage of any size, without a browser.
+tests/js/layout.test.js checks the same for any stage size, without a browser.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from tests.browser.reader import read_on
 
 SIZES: Final = ((1280, 720), (1440, 900), (390, 844))
 ARRANGEMENTS: Final = ("stage terms", "logs clients timeline", "tools inspector")
-"""What comes in, one after the other, as in the lessons."""
+"""The panels that each step adds, in the order that the lessons use."""
 SERVERS: Final = range(3, 10)
 
 LESSON: Final = """---
@@ -57,7 +57,7 @@ Look.
 
 
 def cuts(n: int) -> list[str]:
-    """Everybody stands; then servers are cut off alone and in groups."""
+    """Return actions that make every server a candidate, then isolate servers and groups."""
     ids = [f"S{i}" for i in range(1, n + 1)]
     half, rest = " ".join(ids[1 : n // 2 + 1]), " ".join([ids[0], *ids[n // 2 + 1 :]])
     stand = "; ".join(f"timeout {each}" for each in ids)
@@ -66,7 +66,7 @@ def cuts(n: int) -> list[str]:
 
 @pytest.fixture(scope="module")
 def stages(chromium: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
-    """A server with a scenario for each number of servers."""
+    """Start a server with one scenario for each cluster size."""
     assert chromium.exists()
     folder = tmp_path_factory.mktemp("lessons")
     lesson = folder / "01-stages"
@@ -88,7 +88,7 @@ def stages(chromium: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator
 
 
 @pytest.mark.parametrize("n", SERVERS)
-def test_nothing_on_the_stage_lies_over_anything_else(n: int, stages: Server, new_context: NewContext) -> None:
+def test_nothing_on_the_stage_overlaps(n: int, stages: Server, new_context: NewContext) -> None:
     page = new_context(*SIZES[0]).new_page()
     lab = Lab(page).open(f"{stages.url}/lab?lesson=stages&scenario=of-{n}")
     found = []

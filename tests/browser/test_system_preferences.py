@@ -1,4 +1,4 @@
-"""What a person asked of the system holds on the page: less motion, more contrast, the system's own colours."""
+"""System preferences: reduced motion, increased contrast and forced colours."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from typing import Any, Final
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.axe import barriers_in_both_themes
+from tests.browser.axe import violations_in_both_themes
 from tests.browser.conftest import NewContext, Server
 from tests.browser.states import ELECTION, TROUBLE, Visitor, state_tab
 
@@ -41,7 +41,7 @@ GLIDES: Final = """(enough) => new Promise((resolve) => {
   };
   look();
 })"""
-"""Looks until messages of one link were seen in more than enough places, however few pictures a busy machine draws."""
+"""Resolves once messages on one link were seen at enough positions, however low the frame rate is."""
 RUNNING: Final = "document.getAnimations().filter((each) => each.playState === 'running').length"
 SLOW: Final = "getComputedStyle(document.documentElement).getPropertyValue('--d-slow').trim()"
 FIVE_STOPS: Final = 5
@@ -61,14 +61,14 @@ deliver S2>S1 AppendEntriesReply
 
 
 def play(visitor: Visitor) -> None:
-    """Let an election begin."""
+    """Start playing an election."""
     visitor.enter(ELECTION)
     visitor.press("Space")
     expect(visitor.lab.pause).to_be_visible()
 
 
 def watched(visitor: Visitor) -> dict[str, int]:
-    """How many places a message and how many looks the timers had while a second and a half went by."""
+    """Count the distinct message positions and timer arcs during 1.5 seconds of playback."""
     play(visitor)
     found: dict[str, int] = visitor.page.evaluate(WATCH)
     return found
@@ -102,14 +102,14 @@ def reduce_by_hand(visitor: Visitor) -> None:
     visitor.go("/")
 
 
-def test_messages_glide_where_nobody_asked_for_less(new_context: NewContext, server: Server) -> None:
+def test_messages_move_smoothly_by_default(new_context: NewContext, server: Server) -> None:
     visitor = enter_with(new_context, server, reduced_motion="no-preference")
     play(visitor)
     assert visitor.page.evaluate(GLIDES, 2 * FIVE_STOPS)
 
 
 @pytest.mark.parametrize("asked", ["of the system", "on the page"])
-def test_with_less_motion_messages_stop_five_times_and_timers_four(
+def test_reduced_motion_moves_messages_and_timers_in_discrete_steps(
     new_context: NewContext, server: Server, asked: str
 ) -> None:
     visitor = enter_with(new_context, server, reduced_motion="reduce" if asked == "of the system" else "no-preference")
@@ -122,7 +122,7 @@ def test_with_less_motion_messages_stop_five_times_and_timers_four(
     assert visitor.page.evaluate(SLOW) in ("0ms", "0s")
 
 
-def test_the_setting_says_what_the_system_asks(new_context: NewContext, server: Server) -> None:
+def test_the_motion_setting_reflects_the_system_preference(new_context: NewContext, server: Server) -> None:
     visitor = enter_with(new_context, server, reduced_motion="reduce")
     visitor.lab.open(f"{server.url}/lab")
     visitor.press("?")
@@ -132,7 +132,7 @@ def test_the_setting_says_what_the_system_asks(new_context: NewContext, server: 
     expect(visitor.page.get_by_text("Set by your system")).to_be_visible()
 
 
-def test_nothing_sounds_until_it_is_asked_for(new_context: NewContext, server: Server) -> None:
+def test_sound_is_off_until_enabled(new_context: NewContext, server: Server) -> None:
     visitor = enter_with(new_context, server)
     visitor.page.add_init_script(LISTEN)
     for asked in (False, True):
@@ -151,7 +151,7 @@ def test_nothing_sounds_until_it_is_asked_for(new_context: NewContext, server: S
         assert ("click" in heard) == asked
 
 
-def test_with_less_motion_removed_entries_stand_struck_for_a_second(new_context: NewContext, server: Server) -> None:
+def test_reduced_motion_briefly_strikes_through_removed_entries(new_context: NewContext, server: Server) -> None:
     visitor = enter_with(new_context, server, reduced_motion="reduce")
     visitor.enter(TWO_LOGS)
     row = visitor.lab.logs.get_by_role("row", name=re.compile("^S2, "))
@@ -166,7 +166,7 @@ def test_with_less_motion_removed_entries_stand_struck_for_a_second(new_context:
     expect(struck).to_have_count(0)
 
 
-def test_with_more_contrast_lines_are_strong_and_no_text_is_faint(new_context: NewContext, server: Server) -> None:
+def test_increased_contrast_strengthens_lines_and_text(new_context: NewContext, server: Server) -> None:
     plain, strong = (enter_with(new_context, server, contrast=wish) for wish in ("no-preference", "more"))
     for visitor in (plain, strong):
         visitor.enter(TROUBLE)
@@ -178,11 +178,11 @@ def test_with_more_contrast_lines_are_strong_and_no_text_is_faint(new_context: N
         (".lab > .client", "borderTopColor"),
     ):
         assert style(plain.page, selector, name) != style(strong.page, selector, name), selector
-    assert barriers_in_both_themes(strong.page) == []
+    assert violations_in_both_themes(strong.page) == []
 
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])
-def test_in_the_systems_colours_what_is_chosen_is_seen(new_context: NewContext, server: Server, scheme: str) -> None:
+def test_selected_controls_are_distinct_in_forced_colours(new_context: NewContext, server: Server, scheme: str) -> None:
     visitor = enter_with(new_context, server, forced_colors="active", color_scheme=scheme)
     state_tab(visitor)
     page = visitor.page

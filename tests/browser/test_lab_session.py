@@ -1,4 +1,4 @@
-"""What the lab does when it is shared, reloaded, cut off, left, turned dark, or looked at on a small screen."""
+"""The lab across tabs, reloads, lost connections, navigation, themes and screen sizes."""
 
 from __future__ import annotations
 
@@ -8,14 +8,14 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import NewContext, Server, Watch
-from tests.browser.lab import DROPPED, Lab, ran_until_a_leader
+from tests.browser.lab import DROPPED, Lab, open_after_election
 
 SIZES = [(1440, 900), (1280, 720), (390, 844)]
 
 
-def test_two_tabs_see_the_same_and_a_reload_comes_back(new_context: NewContext, server: Server) -> None:
+def test_tabs_share_a_room_and_a_reload_restores_it(new_context: NewContext, server: Server) -> None:
     context = new_context()
-    one = ran_until_a_leader(context.new_page(), server)
+    one = open_after_election(context.new_page(), server)
     other = Lab(context.new_page()).open(one.page.url)
     at, leader = one.event(), one.leader()
     other.expect_event(at)
@@ -37,7 +37,7 @@ def test_two_tabs_see_the_same_and_a_reload_comes_back(new_context: NewContext, 
 LONG_RUN = "cluster S1 S2 S3 S4 S5 seed=3 timing=lan\ntimeout S2\nrun 40s\n"
 
 
-def test_who_comes_late_is_told_what_was_not_fetched_and_gets_it_on_going_there(page: Page, server: Server) -> None:
+def test_a_late_joiner_loads_earlier_history_on_demand(page: Page, server: Server) -> None:
     lab = Lab(page).enter(server.url, LONG_RUN)
     unread = lab.time.get_by_text("not loaded yet")
     expect(unread).to_be_visible()
@@ -57,8 +57,8 @@ def test_who_comes_late_is_told_what_was_not_fetched_and_gets_it_on_going_there(
     expect(lab.server("S2")).to_have_accessible_name(re.compile(", leader, term 1, "))
 
 
-def test_a_lost_connection_leaves_the_history(page: Page, own_server: Server, watch: Watch) -> None:
-    lab = ran_until_a_leader(page, own_server)
+def test_history_stays_available_without_a_connection(page: Page, own_server: Server, watch: Watch) -> None:
+    lab = open_after_election(page, own_server)
     at = lab.event()
     own_server.stop()
     expect(page.get_by_role("button", name="Try now")).to_be_visible()
@@ -74,7 +74,7 @@ def test_a_lost_connection_leaves_the_history(page: Page, own_server: Server, wa
     watch.errors[:] = [said for said in watch.errors if not DROPPED.search(said)]
 
 
-def test_another_key_in_the_address_is_another_seat(page: Page, server: Server) -> None:
+def test_changing_the_key_in_the_url_changes_the_role(page: Page, server: Server) -> None:
     page.goto(server.url)
     opened = page.request.post(f"{server.url}/api/rooms", data={}, headers={"Origin": server.url}).json()
     lab = Lab(page).open(f"{server.url}/lab#room={opened['room']}&key={opened['watch']}")
@@ -89,7 +89,7 @@ def test_another_key_in_the_address_is_another_seat(page: Page, server: Server) 
     expect(lab.server("S1")).to_have_accessible_name(re.compile(", down, "))
 
 
-def test_back_leads_back_and_forth(page: Page, server: Server) -> None:
+def test_back_and_forward_return_to_the_same_room(page: Page, server: Server) -> None:
     page.goto(server.url)
     page.get_by_role("link", name="Open sandbox").click()
     lab = Lab(page)
@@ -102,7 +102,7 @@ def test_back_leads_back_and_forth(page: Page, server: Server) -> None:
     assert page.url == room
 
 
-def test_both_themes(new_context: NewContext, server: Server) -> None:
+def test_the_theme_can_be_changed_and_is_remembered(new_context: NewContext, server: Server) -> None:
     page = new_context(color_scheme="dark").new_page()
     lab = Lab(page).open(f"{server.url}/lab")
     background = "getComputedStyle(document.body).backgroundColor"

@@ -1,7 +1,4 @@
-"""How much a step of a lesson asks of a learner, counted on the page: words to read, controls, and new terms.
-
-The bounds are what the steps of the course keep to.
-"""
+"""Limits on the words, controls and new terms that a lesson step shows at once."""
 
 from __future__ import annotations
 
@@ -11,15 +8,15 @@ from typing import Final
 
 from playwright.sync_api import Page
 
-MOST_WORDS: Final = 120
-"""In the lesson panel at once: headings, text, buttons, question and answers, goals."""
-MOST_CONTROLS: Final = 85
-"""On the whole page, with every server and every link between two."""
-MOST_TERMS: Final = 4
+MAX_WORDS: Final = 120
+"""Maximum words in the lesson panel, including headings, buttons, the question and the goals."""
+MAX_CONTROLS: Final = 85
+"""Maximum controls on the page, including every server and link."""
+MAX_TERMS: Final = 4
 AT_FIRST: Final = (160, 30)
-"""Words and controls on the whole page in the first scenario, which begins with one server."""
+"""Maximum words and controls on the page in the first scenario, which starts with one server."""
 SOON: Final = (200, 45)
-"""The same in later ones with up to five servers, as long as they leave out the tools of the lab."""
+"""Maximum words and controls in later scenarios of up to five servers, while the lab's tools are hidden."""
 
 COUNT: Final = """() => {
   const shown = (node) => {
@@ -49,8 +46,8 @@ COUNT: Final = """() => {
 
 
 @dataclass(frozen=True)
-class Burden:
-    """A step as it begins. `on_page` counts every word in sight, that of the cluster and its logs too."""
+class StepCounts:
+    """The counts at the start of a step. `on_page` counts all visible words, including the cluster and its logs."""
 
     step: str
     words: int
@@ -60,30 +57,30 @@ class Burden:
     at_most: tuple[int, int] | None = None
 
     def excess(self) -> Iterator[str]:
-        """What is more than a learner can take in."""
-        if self.words > MOST_WORDS:
-            yield f"{self.step}: {self.words} words in the lesson panel, at most {MOST_WORDS}"
-        if self.controls > MOST_CONTROLS:
-            yield f"{self.step}: {self.controls} controls on the page, at most {MOST_CONTROLS}"
+        """Yield a message for each exceeded limit."""
+        if self.words > MAX_WORDS:
+            yield f"{self.step}: {self.words} words in the lesson panel, at most {MAX_WORDS}"
+        if self.controls > MAX_CONTROLS:
+            yield f"{self.step}: {self.controls} controls on the page, at most {MAX_CONTROLS}"
         if self.at_most is not None and (self.on_page > self.at_most[0] or self.controls > self.at_most[1]):
             found = f"{self.on_page} words and {self.controls} controls"
             yield f"{self.step}: {found} for a beginner, at most {self.at_most}"
-        if len(self.terms) > MOST_TERMS:
-            yield f"{self.step}: {len(self.terms)} new terms ({', '.join(self.terms)}), at most {MOST_TERMS}"
+        if len(self.terms) > MAX_TERMS:
+            yield f"{self.step}: {len(self.terms)} new terms ({', '.join(self.terms)}), at most {MAX_TERMS}"
 
 
-def burden(page: Page, step: str, parts: Collection[str], first: Collection[str]) -> Burden:
-    """Count what is on show, with the `parts` of the lab that a scenario has brought in since its `first`."""
+def count_step(page: Page, step: str, parts: Collection[str], first: Collection[str]) -> StepCounts:
+    """Count the visible words, controls and terms. `parts` are the panels shown by now, `first` those of step 1."""
     at_most = None if not parts or "tools" in parts else AT_FIRST if tuple(first) == ("stage",) else SOON
     found = page.evaluate(COUNT)
-    return Burden(step, found["words"], found["on_page"], found["controls"], tuple(found["terms"]), at_most)
+    return StepCounts(step, found["words"], found["on_page"], found["controls"], tuple(found["terms"]), at_most)
 
 
-def table(burdens: Iterable[Burden]) -> str:
-    """A line for each step."""
+def table(counts: Iterable[StepCounts]) -> str:
+    """Format the counts as a table with one row per step."""
     lines = ["words  on page  controls  step, new terms"]
     lines += [
         f"{each.words:5}  {each.on_page:7}  {each.controls:8}  {each.step}  {', '.join(each.terms)}".rstrip()
-        for each in burdens
+        for each in counts
     ]
     return "\n".join(lines)

@@ -1,4 +1,4 @@
-"""A cluster of one's own: from the form, from a script, from a link, from a file; and the way back."""
+"""Creating a cluster from the form, a script, a link or a file."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from tests.browser.uploads import SCRIPT, another_room, drop, refused
 
 @pytest.fixture
 def lab(new_context: NewContext, server: Server) -> Lab:
-    """A new sandbox in a browser whose clipboard may be read."""
+    """Open a sandbox with clipboard permissions."""
     context = new_context(permissions=["clipboard-read", "clipboard-write"])
     return Lab(context.new_page()).open(f"{server.url}/lab")
 
@@ -26,7 +26,7 @@ def set_up(lab: Lab) -> None:
     expect(lab.page.get_by_role("heading", name="A cluster of your own")).to_be_focused()
 
 
-def test_a_cluster_is_chosen_with_a_hint_about_its_times(lab: Lab) -> None:
+def test_the_form_builds_a_script_and_rates_its_timing(lab: Lab) -> None:
     set_up(lab)
     page = lab.page
     script = page.get_by_role("textbox", name="As Raft script")
@@ -52,7 +52,7 @@ def test_a_cluster_is_chosen_with_a_hint_about_its_times(lab: Lab) -> None:
     expect(lab.stage.get_by_text("PreVote on")).to_be_visible()
 
 
-def test_a_script_is_run_and_the_way_back_leads_to_the_cluster_before(lab: Lab, watch: Watch) -> None:
+def test_a_script_opens_a_new_room_and_back_returns(lab: Lab, watch: Watch) -> None:
     page = lab.page
     lab.faster()
     lab.play.click()
@@ -77,7 +77,7 @@ def test_a_script_is_run_and_the_way_back_leads_to_the_cluster_before(lab: Lab, 
     assert lab.leader() == leader
 
 
-def test_a_link_opens_this_run_at_this_moment(lab: Lab, new_context: NewContext, server: Server) -> None:
+def test_a_shared_link_opens_the_same_position(lab: Lab, new_context: NewContext, server: Server) -> None:
     page = lab.page
     before = page.url
     set_up(lab)
@@ -109,14 +109,14 @@ def test_a_link_opens_this_run_at_this_moment(lab: Lab, new_context: NewContext,
     ("fragment", "says"),
     [("#open=2.abc", "a newer version"), ("#open=1.???", "damaged"), ("#open=1.abcd", "damaged")],
 )
-def test_a_link_that_cannot_be_opened_says_so_politely(page: Page, server: Server, fragment: str, says: str) -> None:
+def test_an_invalid_link_shows_an_error(page: Page, server: Server, fragment: str, says: str) -> None:
     page.goto(f"{server.url}/lab{fragment}")
     expect(page.get_by_text(re.compile(says))).to_be_visible()
     page.get_by_role("link", name="Open a new one").click()
     Lab(page).ready()
 
 
-def test_a_trace_that_is_dropped_is_replayed_and_verified(lab: Lab, tmp_path: Path) -> None:
+def test_a_dropped_trace_is_replayed_and_verified(lab: Lab, tmp_path: Path) -> None:
     page = lab.page
     before = page.url
     drop(page, "mine.raft", SCRIPT)
@@ -142,7 +142,7 @@ def test_a_trace_that_is_dropped_is_replayed_and_verified(lab: Lab, tmp_path: Pa
     expect(page.get_by_text("Replay verified")).to_be_hidden()
 
 
-def test_a_file_that_is_no_trace_changes_nothing(lab: Lab, watch: Watch) -> None:
+def test_an_invalid_trace_shows_a_notice_and_keeps_the_room(lab: Lab, watch: Watch) -> None:
     before = lab.page.url
     drop(lab.page, "notes.jsonl", '{"type": "diary"}')
     expect(lab.notices.get_by_text(re.compile("^notes.jsonl: This is not an Orbital Raft trace"))).to_be_visible()
@@ -150,7 +150,7 @@ def test_a_file_that_is_no_trace_changes_nothing(lab: Lab, watch: Watch) -> None
     refused(watch)
 
 
-def test_a_text_that_nobody_knows_may_be_a_log_and_the_way_back_leads_to_the_cluster(lab: Lab) -> None:
+def test_unknown_text_opens_the_log_importer_and_back_returns(lab: Lab) -> None:
     before = lab.page.url
     drop(lab.page, "notes.txt", "dear diary")
     expect(lab.page.get_by_role("textbox", name="How should the lines of this log be read?")).to_be_visible()

@@ -1,4 +1,4 @@
-"""A class from its opening to its export: one presenter, three students, one of them with a phone in the hand."""
+"""A class with a presenter and students, from its creation to its export."""
 
 from __future__ import annotations
 
@@ -21,10 +21,10 @@ from tests.browser.classes import (
     close_vote,
     expect_role,
     join,
-    lets_s4_stand,
     open_class,
     present,
     student,
+    time_out_s4,
     traces_of,
 )
 from tests.browser.conftest import LIMIT_S, NewContext, Restarted, Server, Watch
@@ -32,7 +32,7 @@ from tests.browser.lab import DROPPED, Lab, verify
 
 
 def grades_of(traces: Path, data: Path) -> list[dict[str, Any]]:
-    """What `orbital-raft grade` makes of a folder of traces, with the key of the server that signed them."""
+    """Run `orbital-raft grade` on a folder of traces with the server's signing key, and return the students."""
     program = Path(sys.executable).with_name("orbital-raft")
     command: list[str | Path] = [program, "grade", traces, "--data-dir", data, "--format", "json"]
     ended = subprocess.run(command, check=False, capture_output=True, text=True, timeout=120)
@@ -42,7 +42,7 @@ def grades_of(traces: Path, data: Path) -> list[dict[str, Any]]:
 
 
 def kill_and_restart(server: Restarted, *present: Person) -> None:
-    """The server dies in the middle of the lesson, and is started again; everybody's page finds it."""
+    """Kill and restart the server, and wait until every page has reconnected."""
     server.kill()
     for each in present:
         expect(each.lab.stage.get_by_text("What has loaded is still here.")).to_be_visible()
@@ -52,7 +52,7 @@ def kill_and_restart(server: Restarted, *present: Person) -> None:
 
 
 def everybody_answers(dashboard: Dashboard, presenter: Person, amara: Person, ben: Person, chidi: Person) -> None:
-    """Each for themselves, and nobody sees what the others said; then each learns how their own answer fared."""
+    """Check that students vote privately and each see their own verdict."""
     expect(ben.lab.lesson.get_by_text("S4 has heard from no leader")).to_be_in_viewport()
     answer(amara, STANDS)
     answer(ben, ASKS)
@@ -67,7 +67,7 @@ def everybody_answers(dashboard: Dashboard, presenter: Person, amara: Person, be
     expect(presenter.lab.stage.get_by_text("The class is voting. Close the vote to continue.")).to_be_visible()
     expect(presenter.lab.time.get_by_text("Waiting for the vote")).to_be_visible()
     close_vote(presenter)
-    lets_s4_stand(presenter)
+    time_out_s4(presenter)
     for each in (amara, ben, chidi):
         expect_role(each, "S4", "candidate")
     expect(amara.lab.lesson.get_by_text("You were right")).to_be_attached()
@@ -75,7 +75,7 @@ def everybody_answers(dashboard: Dashboard, presenter: Person, amara: Person, be
 
 
 def goes_off_alone(dashboard: Dashboard, chidi: Person) -> None:
-    """From this very state, in which S5 crashes for her alone."""
+    """Fork Chidi's own run from the class's state, and crash S5 in it."""
     chidi.page.get_by_role("button", name="Explore alone").click()
     expect(chidi.standing("Exploring alone")).to_be_visible()
     expect_role(chidi, "S4", "candidate")
@@ -86,14 +86,14 @@ def goes_off_alone(dashboard: Dashboard, chidi: Person) -> None:
 
 
 def is_exported_and_graded(dashboard: Dashboard, folder: Path, data: Path) -> None:
-    """Every trace of the class is verified, and counts."""
+    """Check that every exported trace is verified and graded."""
     traces = traces_of(dashboard, folder)
     assert len(traces) >= 3
     for trace in traces:
         told = verify(trace)
         assert told.returncode == 0, f"{trace.name}: {told.stdout}{told.stderr}"
     students = grades_of(folder, data)
-    # the three: the presenter, whose run is that of the class, is no student
+    # # The presenter is not graded.
     assert len(students) == 3
     assert all(each["lesson"] == "the-raft-algorithm" for each in students)
     graded = [scenario["trace"] for each in students for scenario in each["scenarios"] if scenario["trace"]]
@@ -101,7 +101,7 @@ def is_exported_and_graded(dashboard: Dashboard, folder: Path, data: Path) -> No
 
 
 @pytest.mark.timeout(3 * LIMIT_S)
-def test_a_class_whose_server_is_killed_answers_explores_returns_and_is_graded(
+def test_a_class_survives_a_server_kill_and_is_graded(
     page: Page, new_context: NewContext, restarted: Restarted, watch: Watch, tmp_path: Path
 ) -> None:
     dashboard = open_class(page, restarted.running)
@@ -118,7 +118,7 @@ def test_a_class_whose_server_is_killed_answers_explores_returns_and_is_graded(
     kill_and_restart(restarted, amara, ben, chidi, presenter)
     expect(chidi.standing("Exploring alone")).to_be_visible()
 
-    # What each of them did is there, and nothing of it is another's.
+    # # Each member's work is restored, separately.
     expect_role(chidi, "S5", "down")
     expect_role(amara, "S5", "follower")
     expect_role(amara, "S4", "candidate")
@@ -128,7 +128,7 @@ def test_a_class_whose_server_is_killed_answers_explores_returns_and_is_graded(
     for each in (amara, ben):
         expect(each.lab.lesson.get_by_text("How the class answered: 2 answers")).to_be_attached()
 
-    # She returns to where the class is by then.
+    # # Chidi returns to the class's current position.
     presenter.page.keyboard.press("ArrowRight")
     chidi.page.get_by_role("button", name="Return to class").click()
     expect(chidi.standing("Following Dr. Okafor")).to_be_visible()
@@ -139,18 +139,18 @@ def test_a_class_whose_server_is_killed_answers_explores_returns_and_is_graded(
 
 
 def expect_step(number: int, *persons: Person) -> None:
-    """The step of the lesson that each of them reads."""
+    """Wait until each person's page shows this lesson step."""
     for each in persons:
         expect(each.lab.lesson.get_by_role("img", name=re.compile(f"^Step {number} of"))).to_be_visible()
 
 
 def turn(person: Person, button: str) -> None:
-    """Go to the next step, or back."""
+    """Press Next or Back in the lesson panel."""
     person.lab.lesson.get_by_role("button", name=button).click()
 
 
 def look_along(presenter: Person, amara: Person) -> None:
-    """Time, selected server and open tab are the presenter's. Controls of one's own hold, and say why."""
+    """Check that followers mirror the presenter's time, selection and tab, and that their controls are disabled."""
     presenter.page.keyboard.press("2")
     expect(amara.lab.server("S2")).to_have_attribute("aria-pressed", "true")
     presenter.page.keyboard.press("Home")
@@ -163,7 +163,7 @@ def look_along(presenter: Person, amara: Person) -> None:
 
 
 def read_along(presenter: Person, *students: Person) -> None:
-    """Who reads on alone is taken along again when the page is turned for all."""
+    """Check that a student who turned to another step follows again when the presenter changes the step."""
     turn(students[0], "Back")
     expect_step(1, students[0])
     expect_step(2, presenter, *students[1:])
@@ -173,7 +173,7 @@ def read_along(presenter: Person, *students: Person) -> None:
     expect_step(2, presenter, *students)
 
 
-def test_everybody_follows_the_presenter(page: Page, new_context: NewContext, server: Server) -> None:
+def test_students_follow_the_presenter(page: Page, new_context: NewContext, server: Server) -> None:
     dashboard = open_class(page, server)
     amara = student(new_context, server, dashboard.code, "Amara")
     presenter = present(page)
@@ -181,17 +181,17 @@ def test_everybody_follows_the_presenter(page: Page, new_context: NewContext, se
     wall.page.goto(server.url + (page.get_by_role("link", name="Open on projector").get_attribute("href") or ""))
     wall.lab.ready()
     expect(wall.page.get_by_role("button", name="Projector mode")).to_have_attribute("aria-pressed", "true")
-    # a page that is hidden draws no motion
+    # # Background tabs do not animate.
     presenter.page.bring_to_front()
     close_vote(presenter)
-    lets_s4_stand(presenter)
+    time_out_s4(presenter)
     end = presenter.lab.event()
     amara.lab.expect_event(end)
     turn(presenter, "Next")
     expect_step(2, presenter, amara)
     look_along(presenter, amara)
 
-    # Who comes late sees the same, and so does the presenter, who comes back to where they looked.
+    # # A late joiner sees the same view, and so does the presenter after a reload.
     late = student(new_context, server, dashboard.code, "Late")
     presenter.page.bring_to_front()
     presenter.page.reload()
@@ -212,7 +212,7 @@ def test_everybody_follows_the_presenter(page: Page, new_context: NewContext, se
     presenter.page.keyboard.press("Home")
     amara.lab.expect_event(0)
 
-    # Once the presenter does not take them along, they look where they like, and still cannot act.
+    # # With following off, students can navigate but still cannot act.
     dashboard.follow.click()
     expect(amara.standing("In the class of Dr. Okafor")).to_be_visible()
     amara.page.keyboard.press("End")
@@ -224,13 +224,13 @@ def test_everybody_follows_the_presenter(page: Page, new_context: NewContext, se
 
 
 def is_handed_the_control(dashboard: Dashboard, presenter: Person, amara: Person, ben: Person) -> None:
-    """Amara acts for everybody until the presenter takes the control back."""
+    """Hand control to Amara, then take it back."""
     dashboard.do("Amara", "Hand over control")
     expect(amara.standing("You have control")).to_be_visible()
     expect(ben.standing("Following Amara")).to_be_visible()
     expect(presenter.standing("Amara has control")).to_be_visible()
     answer(amara, STANDS)
-    lets_s4_stand(amara)
+    time_out_s4(amara)
     expect_role(ben, "S4", "candidate")
     expect_role(presenter, "S4", "candidate")
     presenter.page.get_by_role("button", name="Take it back").click()
@@ -241,7 +241,7 @@ def is_handed_the_control(dashboard: Dashboard, presenter: Person, amara: Person
 
 
 def is_frozen(page: Page, amara: Person) -> None:
-    """Nobody acts in a class that is frozen, not even alone."""
+    """Check that freezing the class also blocks students who explore alone."""
     page.get_by_role("button", name="Freeze").click()
     expect(amara.standing("Dr. Okafor has frozen the class")).to_be_visible()
     amara.page.keyboard.press("5")
@@ -254,7 +254,7 @@ def is_frozen(page: Page, amara: Person) -> None:
     expect_role(amara, "S5", "down")
 
 
-def test_who_acts_in_a_class_is_for_the_presenter_to_say(page: Page, new_context: NewContext, server: Server) -> None:
+def test_the_presenter_decides_who_may_act(page: Page, new_context: NewContext, server: Server) -> None:
     dashboard = open_class(page, server)
     amara = student(new_context, server, dashboard.code, "Amara")
     ben = student(new_context, server, dashboard.code, "Ben")
@@ -266,7 +266,7 @@ def test_who_acts_in_a_class_is_for_the_presenter_to_say(page: Page, new_context
     expect(amara.standing("Exploring alone")).to_be_visible()
     is_frozen(page, amara)
 
-    # Who is called back keeps the run.
+    # # A student who is called back keeps their own run.
     call.click()
     page.get_by_role("button", name="Click again to bring back").click()
     expect(amara.standing("Following Dr. Okafor")).to_be_visible()
@@ -279,7 +279,7 @@ def test_who_acts_in_a_class_is_for_the_presenter_to_say(page: Page, new_context
 
 
 def names_are_hidden(dashboard: Dashboard) -> None:
-    """For the projector."""
+    """Check that names can be hidden for the projector."""
     expect(dashboard.row("Amara")).to_be_visible()
     dashboard.page.get_by_role("button", name="Hide names").click()
     expect(dashboard.row("Amara")).to_have_count(0)
@@ -289,7 +289,7 @@ def names_are_hidden(dashboard: Dashboard) -> None:
 
 
 def is_locked(dashboard: Dashboard, stranger: Page, amara: Person, address: str) -> None:
-    """Nobody new comes in. Who was in the class is let back in."""
+    """Check that a locked class refuses newcomers but readmits members."""
     dashboard.page.get_by_role("button", name="Lock").click()
     expect(dashboard.page.get_by_text("Nobody new can join. Members can come back.")).to_be_visible()
     stranger.goto(address)
@@ -300,13 +300,13 @@ def is_locked(dashboard: Dashboard, stranger: Page, amara: Person, address: str)
     expect(amara.standing("Following Dr. Okafor")).to_be_visible()
 
 
-def test_a_class_from_its_door_to_its_end(page: Page, new_context: NewContext, server: Server) -> None:
+def test_a_class_is_joined_locked_and_ended(page: Page, new_context: NewContext, server: Server) -> None:
     dashboard = open_class(page, server, "Soon over")
     address = f"{server.url}/join#{dashboard.code}"
     amara = student(new_context, server, dashboard.code, "Amara")
     names_are_hidden(dashboard)
 
-    # Who has joined already goes back from the door.
+    # # The join page links existing members back to the class.
     again = amara.page.context.new_page()
     again.goto(address)
     expect(again.get_by_text("You joined as Amara.")).to_be_visible()
@@ -315,7 +315,7 @@ def test_a_class_from_its_door_to_its_end(page: Page, new_context: NewContext, s
     again.close()
     expect(dashboard.students.get_by_role("row")).to_have_count(3)
 
-    # Two of the same name are told apart.
+    # # Duplicate names get a suffix.
     for _ in range(2):
         join(new_context().new_page(), address, "Ben")
     expect(dashboard.row(r"^Ben\b")).to_have_count(2)
@@ -327,7 +327,7 @@ def test_a_class_from_its_door_to_its_end(page: Page, new_context: NewContext, s
     expect(amara.standing("Dr. Okafor ended the session.")).to_be_visible()
     expect(page.get_by_text("The class is over")).to_be_visible()
     expect(page.get_by_role("link", name="All traces")).to_be_visible()
-    # The grades of a class that is over are found again, also from the lab that was left open.
+    # # An ended class can be reached from the class list and from the lab.
     page.goto(f"{server.url}/classroom")
     ended = page.get_by_role("listitem").filter(has_text="Soon over")
     page.get_by_text(re.compile("class(es are| is) over")).click()

@@ -1,4 +1,4 @@
-"""An election, a leader cut off, another one, a write, a branch, a trace that verifies: by mouse and by keys."""
+"""An end-to-end run by mouse and by keyboard: two elections, a write, a branch and a verified trace."""
 
 from __future__ import annotations
 
@@ -112,7 +112,7 @@ def test_by_keyboard_alone(page: Page, server: Server, tmp_path: Path) -> None:
 
 
 def check(trace: Path, done: str) -> None:
-    """The trace is accepted as it is, and not with another directive in the place of what was done last."""
+    """Check that a trace verifies, and fails to verify once its last intervention is changed."""
     result = verify(trace)
     assert result.returncode == 0, result.stdout + result.stderr
     assert "identical" in result.stdout

@@ -1,4 +1,4 @@
-"""Who has never seen the lab does all that its panel proposes, with what the page says and nothing else."""
+"""The sandbox's suggested tasks can be completed with the instructions on the page."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from tests.browser.lab import Lab
 
 
 def done(lab: Lab, title: str) -> None:
-    """Wait until the panel says that it was done."""
+    """Wait until a task is marked as met."""
     expect(lab.lesson.get_by_role("listitem").filter(has_text=title)).to_contain_text("Met: ")
 
 
@@ -28,14 +28,14 @@ def name_of(server: Locator) -> str:
     return (server.get_attribute("aria-label") or "")[:2]
 
 
-def test_the_panel_proposes_before_anything_has_happened(page: Page, server: Server) -> None:
+def test_tasks_are_listed_from_the_start(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}/lab")
     proposals = lab.lesson.get_by_role("listitem").filter(has_text="Open: ")
     expect(proposals.first).to_contain_text("See a leader elected")
     expect(proposals.nth(1)).to_contain_text("Get a write acknowledged")
 
 
-def test_everything_that_the_panel_proposes(page: Page, server: Server) -> None:
+def test_every_suggested_task_can_be_completed(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}/lab")
     lab.faster()
     lab.play.click()

@@ -1,4 +1,4 @@
-"""What stands beside what in the lab: nothing is cut off, covered, or pushed about by its neighbours."""
+"""Layout of the lab: elements are not clipped, covered or displaced."""
 
 from __future__ import annotations
 
@@ -26,12 +26,12 @@ def overlap(one: FloatRect, other: FloatRect) -> bool:
 
 
 def trimmed(box: FloatRect, by: float) -> FloatRect:
-    """Without the halo that is drawn round letters and lines."""
+    """Shrink a box to exclude the halo around text and lines."""
     return {"x": box["x"] + by, "y": box["y"] + by, "width": box["width"] - 2 * by, "height": box["height"] - 2 * by}
 
 
 def is_whole(place: Locator) -> bool:
-    """Whether all of an element lies inside the one that holds it."""
+    """Return whether an element fits horizontally inside its parent."""
     return bool(
         place.evaluate(
             "node => { const a = node.getBoundingClientRect(), b = node.parentElement.getBoundingClientRect();"
@@ -41,7 +41,7 @@ def is_whole(place: Locator) -> bool:
 
 
 @pytest.mark.parametrize("width", [1440, 1280])
-def test_the_size_of_the_cluster_can_be_read_beside_a_changed_rule(
+def test_the_cluster_size_is_readable_beside_a_changed_rule(
     new_context: NewContext, server: Server, width: int
 ) -> None:
     page = new_context(width, 800).new_page()
@@ -53,9 +53,7 @@ def test_the_size_of_the_cluster_can_be_read_beside_a_changed_rule(
 
 @pytest.mark.parametrize("count", [5, 7, 9])
 @pytest.mark.parametrize("height", [900, 720])
-def test_a_badge_leaves_the_name_of_its_server_free(
-    new_context: NewContext, server: Server, count: int, height: int
-) -> None:
+def test_badges_do_not_cover_server_names(new_context: NewContext, server: Server, count: int, height: int) -> None:
     names = " ".join(f"S{i}" for i in range(1, count + 1))
     page = new_context(1440, height).new_page()
     visitor = Visitor(page, server)
@@ -63,11 +61,11 @@ def test_a_badge_leaves_the_name_of_its_server_free(
     for name in ("S1", "S2", "S3"):
         node = page.locator(f'.node[data-server="{name}"]')
         badge, word = box_of(node.locator(".badge")), box_of(node.locator(".sid"))
-        # a badge is round, and letters are lower than their line
+        # # Trim the boxes, because badges are round and glyphs are shorter than their line.
         assert not overlap(trimmed(badge, 3), trimmed(word, 4)), name
 
 
-def test_the_clock_stays_where_it_is(page: Page, server: Server) -> None:
+def test_the_clock_does_not_move_after_a_fork(page: Page, server: Server) -> None:
     visitor = Visitor(page, server)
     visitor.enter(TROUBLE)
     clock = visitor.lab.time.locator(".clock > b")
@@ -81,7 +79,7 @@ def test_the_clock_stays_where_it_is(page: Page, server: Server) -> None:
     assert box_of(clock)["x"] == pytest.approx(before["x"], abs=1.5)
 
 
-def test_branches_are_compared_with_a_button_too(page: Page, server: Server) -> None:
+def test_the_compare_button_toggles_the_comparison(page: Page, server: Server) -> None:
     visitor = Visitor(page, server)
     lab = visitor.lab
     visitor.enter(TROUBLE)
@@ -98,7 +96,7 @@ def test_branches_are_compared_with_a_button_too(page: Page, server: Server) -> 
     expect(compare).to_have_attribute("aria-pressed", "false")
 
 
-def test_only_the_latest_fork_is_told_of(page: Page, server: Server) -> None:
+def test_only_the_latest_fork_has_a_notice(page: Page, server: Server) -> None:
     visitor = Visitor(page, server)
     visitor.enter(TROUBLE)
     for branch, name in (("A", "3"), ("B", "1")):
@@ -112,7 +110,7 @@ def test_only_the_latest_fork_is_told_of(page: Page, server: Server) -> None:
 
 
 @pytest.mark.parametrize("name", ["S2", "S3", "S4", "S5"])
-def test_the_name_of_a_partition_is_beside_the_marks_of_its_edge(page: Page, server: Server, name: str) -> None:
+def test_a_partition_label_does_not_cover_link_marks(page: Page, server: Server, name: str) -> None:
     visitor = Visitor(page, server)
     visitor.enter(ALONE.replace("S3\nrun", f"{name}\nrun"))
     label = trimmed(box_of(visitor.lab.stage.locator(".region-label")), 3)
@@ -122,7 +120,7 @@ def test_the_name_of_a_partition_is_beside_the_marks_of_its_edge(page: Page, ser
         assert not overlap(label, trimmed(box_of(mark), 3))
 
 
-def test_the_names_of_compared_branches_can_be_read(page: Page, server: Server) -> None:
+def test_the_names_of_compared_branches_are_not_covered(page: Page, server: Server) -> None:
     visitor = Visitor(page, server)
     visitor.enter(TROUBLE)
     page.keyboard.press("Shift+ArrowLeft")
@@ -147,7 +145,7 @@ def test_the_names_of_compared_branches_can_be_read(page: Page, server: Server) 
     assert whole["y"] + whole["height"] - foot["y"] - foot["height"] < 20
 
 
-def test_five_rows_of_logs_are_whole_on_a_low_screen_with_three_faults(new_context: NewContext, server: Server) -> None:
+def test_five_log_rows_fit_on_a_short_screen_with_three_faults(new_context: NewContext, server: Server) -> None:
     visitor = Visitor(new_context(1280, 720).new_page(), server)
     visitor.enter(TROUBLE)
     expect(visitor.lab.time.locator(".fbar")).not_to_have_count(0)
@@ -155,7 +153,7 @@ def test_five_rows_of_logs_are_whole_on_a_low_screen_with_three_faults(new_conte
     assert box_of(last)["y"] + box_of(last)["height"] <= box_of(visitor.lab.time)["y"] + 1
 
 
-def test_what_a_short_snapshot_says_is_not_cut_off(page: Page, server: Server) -> None:
+def test_a_short_snapshot_label_is_not_clipped(page: Page, server: Server) -> None:
     visitor = Visitor(page, server)
     visitor.enter(TROUBLE)
     for piece in page.locator(".snap:visible > :visible").all():
@@ -163,10 +161,10 @@ def test_what_a_short_snapshot_says_is_not_cut_off(page: Page, server: Server) -
 
 
 @pytest.mark.parametrize(("width", "height", "address"), [(390, 844, "/lab"), (1280, 720, "/lab")])
-def test_the_empty_stage_covers_no_server(
+def test_the_empty_stage_message_covers_no_server(
     new_context: NewContext, server: Server, width: int, height: int, address: str
 ) -> None:
-    # In a lesson the text says how to begin, so the stage says nothing.
+    # # Only the sandbox shows this message.
     visitor = Visitor(new_context(width, height).new_page(), server)
     visitor.lab.open(visitor.server.url + address)
     said = [box_of(each) for each in visitor.lab.stage.locator(".empty:visible > :visible").all()]
@@ -184,14 +182,14 @@ EDGES = """() => {
 }"""
 
 
-def test_the_lanes_end_at_the_playhead_while_time_runs_and_where_it_stands(page: Page, server: Server) -> None:
+def test_the_lanes_end_at_the_playhead_when_playing_and_paused(page: Page, server: Server) -> None:
     visitor = Visitor(page, server)
     visitor.enter(CALM)
     visitor.lab.play.click()
     for _ in range(12):
         visitor.lab.expect_time_to_pass(0.1)
         now = page.evaluate(EDGES)
-        # where the axis makes room just now, half a mark stands beyond the edge
+        # # While the axis expands, half a mark extends beyond the edge.
         assert now["playhead"] - 2 <= min(now["edge"], now["branches"])
         assert max(now["edge"], now["branches"]) <= now["playhead"] + 9
         assert min(now["band"], now["line"]) >= now["playhead"] - 2, "what the cover uncovers is there already"
@@ -208,7 +206,7 @@ def test_the_lanes_end_at_the_playhead_while_time_runs_and_where_it_stands(page:
     assert there["edge"] == pytest.approx(now["edge"], abs=2), "what has happened stays in view from the past"
 
 
-def test_a_press_beyond_the_edge_goes_to_the_edge(page: Page, server: Server) -> None:
+def test_clicking_beyond_the_live_edge_goes_to_the_edge(page: Page, server: Server) -> None:
     visitor = Visitor(page, server)
     visitor.enter(CALM)
     visitor.press("Home")

@@ -1,4 +1,4 @@
-"""Members, snapshots, transfers and every kind of read, from menus, by keys and in the script language."""
+"""Membership changes, snapshots, leadership transfer and reads, through menus, keys and the palette."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import Server
-from tests.browser.lab import Lab, Seen, ran_until_a_leader
+from tests.browser.lab import Lab, Seen, open_after_election
 
 ALL = ("S1", "S2", "S3", "S4", "S5")
 ELECTED = "cluster S1 S2 S3 S4 S5 seed=7 timing=classroom\ntimeout S2\nrun 4s\n"
@@ -16,7 +16,7 @@ ELECTED = "cluster S1 S2 S3 S4 S5 seed=7 timing=classroom\ntimeout S2\nrun 4s\n"
 
 @pytest.fixture
 def lab(page: Page, server: Server) -> Lab:
-    """A lab whose cluster has a leader, at five times the speed."""
+    """Open a lab that has a leader and plays at 5x."""
     lab = Lab(page).enter(server.url, ELECTED)
     lab.faster()
     lab.play.click()
@@ -25,7 +25,7 @@ def lab(page: Page, server: Server) -> Lab:
 
 
 def command(lab: Lab, line: str) -> None:
-    """Say a line of Raft script in the palette."""
+    """Run one script line through the command palette."""
     lab.page.keyboard.press("Control+k")
     lab.page.get_by_role("combobox", name="Command palette").fill(line)
     lab.page.keyboard.press("Enter")
@@ -82,7 +82,7 @@ def test_a_joint_configuration_needs_both_majorities(lab: Lab) -> None:
     command(lab, f"reconfigure {leader.id} {others[0]} {others[1]}")
     for leaving in others[2:]:
         says(lab, leaving, "old only")
-    # Three of the old five and two of the new three; and of the old five only two can be reached.
+    # # A quorum needs three of the old five and two of the new three. Only two old servers are reachable.
     expect(lab.stage.get_by_text("3 + 2")).to_be_visible()
 
     lab.stage.get_by_role("button", name="Heal all").click()
@@ -108,7 +108,7 @@ def test_leadership_is_handed_over(lab: Lab) -> None:
     says(lab, leader.id, "follower")
 
 
-def test_a_client_reads(lab: Lab) -> None:
+def test_every_read_mode_returns_the_value(lab: Lab) -> None:
     command(lab, "set leader_stickiness=on")
     write(lab, "x", "1")
     lab.client.get_by_role("button", name="Read", exact=True).click()
@@ -123,7 +123,7 @@ def test_a_client_reads(lab: Lab) -> None:
         expect(lab.outcome(rf"x is 1.*{says}")).to_be_visible()
 
 
-def test_what_cannot_be_done_says_why(lab: Lab) -> None:
+def test_a_disabled_menu_item_shows_its_reason(lab: Lab) -> None:
     leader = lab.leader()
     lab.right_click(leader.id)
     menu = lab.page.get_by_role("menu")
@@ -133,7 +133,7 @@ def test_what_cannot_be_done_says_why(lab: Lab) -> None:
     expect(menu.get_by_text(re.compile(rf"{leader.id} already leads"))).to_be_visible()
 
 
-def test_the_state_tab_tells_who_holds_a_lease(lab: Lab) -> None:
+def test_the_state_tab_shows_the_lease(lab: Lab) -> None:
     command(lab, "set leader_stickiness=on")
     leader = lab.leader()
     lab.server(leader.id).click()
@@ -141,8 +141,8 @@ def test_the_state_tab_tells_who_holds_a_lease(lab: Lab) -> None:
     expect(lab.inspector.get_by_text("lease", exact=True)).to_be_visible()
 
 
-def test_a_branch_begins_with_nothing_done_and_an_action_is_taken_back(page: Page, server: Server) -> None:
-    lab = ran_until_a_leader(page, server)
+def test_forks_start_empty_and_actions_can_be_undone(page: Page, server: Server) -> None:
+    lab = open_after_election(page, server)
     at = lab.event()
     lab.page.keyboard.press("ArrowLeft")
     lab.expect_event(at - 1)

@@ -1,4 +1,4 @@
-"""A whole lecture, as docs/first-lecture.md tells it: from the open class to the grades, and the homework after it."""
+"""The lecture of docs/first-lecture.md, from creating the class to grades and homework."""
 
 from __future__ import annotations
 
@@ -17,9 +17,9 @@ from tests.browser.classes import (
     answer,
     close_vote,
     expect_role,
-    lets_s4_stand,
     open_class,
     present,
+    time_out_s4,
 )
 from tests.browser.conftest import LIMIT_S, NewContext, Server
 from tests.browser.lab import Lab
@@ -40,16 +40,16 @@ EXPORTED: Final = """Student,ID,SIS User ID,SIS Login ID,Section,The Raft algori
 "Haddad, Dana",74,S4,dana,CS 101,
 "Yilmaz, Emre",75,S5,emre,CS 101,
 """
-"""What Canvas exports."""
+"""A gradebook as exported by Canvas."""
 USERS: Final = {name: [f"S{number}"] for number, name in enumerate(("Amara", "Ben", "Chidi", "Dana", "Emre"), 1)}
-"""What Moodle knows."""
+"""Moodle's users and their ID numbers."""
 GRADING_MS: Final = 90_000
 NOTE: Final = "Ask the class who told S4"
 EXPLANATION: Final = "It begins a new term, votes for itself"
 
 
 def join(new_context: NewContext, address: str, name: str, *, on_a_phone: bool = False) -> Person:
-    """Come in by the link, and pick one's name from the class list."""
+    """Join through the link, picking a name from the class list."""
     page = (new_context(390, 844, has_touch=True, is_mobile=True) if on_a_phone else new_context()).new_page()
     page.goto(address)
     page.get_by_role("combobox", name="Your name").select_option(name)
@@ -60,7 +60,7 @@ def join(new_context: NewContext, address: str, name: str, *, on_a_phone: bool =
 
 
 def counts_down(presenter: Person, student: Person) -> None:
-    """The presenter closes votes and answers none. Everybody sees the time that is left."""
+    """Check that the presenter cannot answer, and that students see the countdown."""
     for students_only in ("Lock in answer", "Skip"):
         expect(presenter.lab.lesson.get_by_role("button", name=students_only)).to_have_count(0)
     presenter.lab.lesson.get_by_role("button", name="60 s").click()
@@ -70,7 +70,7 @@ def counts_down(presenter: Person, student: Person) -> None:
 
 
 def comes_back_without_a_cookie(dashboard: Dashboard, dana: Person) -> None:
-    """Her browser forgot her. The presenter lets her in again, as who she was."""
+    """Readmit a student who has lost her cookie."""
     dana.page.context.clear_cookies()
     dashboard.page.bring_to_front()
     dashboard.do(dana.name, "Let in on another device")
@@ -81,7 +81,7 @@ def comes_back_without_a_cookie(dashboard: Dashboard, dana: Person) -> None:
 
 
 def saved(dialog: Locator, platform: str, folder: Path) -> str:
-    """The file of grades for a platform."""
+    """Download the grade file for a platform and return its text."""
     with dialog.page.expect_download(timeout=GRADING_MS) as started:
         dialog.get_by_role("button", name=platform, exact=True).click()
     started.value.save_as(folder / started.value.suggested_filename)
@@ -89,7 +89,7 @@ def saved(dialog: Locator, platform: str, folder: Path) -> str:
 
 
 def grades(page: Page, folder: Path) -> tuple[dict[str, float], dict[str, float]]:
-    """What Canvas and Moodle would take in from the dialog of grades."""
+    """Return the grades that Moodle and Canvas would import."""
     page.get_by_role("button", name="Grades", exact=True).click()
     dialog = page.get_by_role("dialog", name="Grades")
     expect(dialog.get_by_role("status")).to_contain_text("graded", timeout=GRADING_MS)
@@ -105,7 +105,7 @@ USER_OF: Final = {str(number): name for number, name in enumerate(USERS, 71)}
 
 
 def homework(page: Page, new_context: NewContext, server: Server) -> None:
-    """Set it, and let Amara do a part of it."""
+    """Create homework and hand in part of it as Amara."""
     page.goto(f"{server.url}/homework/new")
     page.get_by_role("combobox", name="What they do").select_option(label="An election")
     page.get_by_role("textbox", name="Name of the homework").fill("Week 3")
@@ -124,7 +124,7 @@ def homework(page: Page, new_context: NewContext, server: Server) -> None:
     amara = Person(own, Lab(own), "Amara Diallo")
     amara.lab.ready()
     answer(amara, STANDS)
-    lets_s4_stand(amara)
+    time_out_s4(amara)
     own.get_by_role("button", name="Hand in", exact=True).click()
     expect(amara.lab.notices).to_contain_text("Your work is handed in.")
     page.reload()
@@ -144,7 +144,7 @@ def test_a_lecture_and_its_homework(page: Page, new_context: NewContext, server:
         for name in ("Amara Diallo", "Ben Kowalski", "Chidi Eze", "Dana Haddad")
     )
 
-    # The class predicts. Dana's browser is closed in the middle of it.
+    # # The class votes. Dana closes her browser meanwhile.
     answer(amara, STANDS)
     answer(ben, ASKS)
     dana.page.goto("about:blank")
@@ -165,27 +165,27 @@ def test_a_lecture_and_its_homework(page: Page, new_context: NewContext, server:
     expect(wall.lab.lesson.get_by_role("listitem").filter(has_text=STANDS)).to_contain_text("1")
     expect(late.lab.lesson.get_by_text("The class moved on before you answered")).to_be_attached()
     presenter.page.bring_to_front()
-    lets_s4_stand(presenter)
+    time_out_s4(presenter)
     expect(amara.lab.lesson.get_by_text("You were right")).to_be_attached()
     wall.page.bring_to_front()
     expect(wall.lab.server("S4")).to_have_attribute("aria-pressed", "true")
     expect(wall.lab.lesson.get_by_text(EXPLANATION)).to_be_visible()
     comes_back_without_a_cookie(dashboard, dana)
 
-    # Chidi tries it alone, raises a hand, and shows the class.
+    # # Chidi raises a hand, explores alone, and is given control.
     chidi.page.get_by_role("button", name="Raise hand").click()
     expect(dashboard.row("Chidi Eze")).to_contain_text("hand up")
     chidi.page.get_by_role("button", name="Explore alone").click()
     expect(chidi.standing("Exploring alone")).to_be_visible()
     dashboard.do("Chidi Eze", "Hand over control")
     expect(chidi.standing("You have control")).to_be_visible()
-    # The page came back to the class's room: keys choose a server once there is one to see.
+    # # Number keys work only once the class's room has loaded.
     expect(chidi.lab.server("S5")).to_be_visible()
     chidi.page.keyboard.press("5")
     chidi.page.keyboard.press("c")
     expect_role(amara, "S5", "down")
 
-    # A question of the presenter's own.
+    # # The presenter asks an ad hoc question.
     page.get_by_role("button", name="Ask a question").click()
     page.get_by_role("textbox", name="Question", exact=True).fill("Shall we go on?")
     page.get_by_role("button", name="Ask", exact=True).click()
@@ -197,7 +197,7 @@ def test_a_lecture_and_its_homework(page: Page, new_context: NewContext, server:
     homework(page, new_context, server)
 
 
-def test_the_scenario_of_the_guide_is_the_one_that_is_taught() -> None:
+def test_the_guide_names_the_buttons_used_in_the_lecture() -> None:
     guide = (Path(__file__).parents[2] / "docs" / "first-lecture.md").read_text(encoding="utf-8")
     for pressed in (
         "Close the vote",

@@ -1,4 +1,4 @@
-"""The class goes on to another scenario: everybody who follows comes along, and nothing that was done is lost."""
+"""Moving a class to another scenario."""
 
 from __future__ import annotations
 
@@ -14,10 +14,10 @@ from tests.browser.classes import (
     Person,
     answer,
     close_vote,
-    lets_s4_stand,
     open_class,
     present,
     student,
+    time_out_s4,
     traces_of,
 )
 from tests.browser.conftest import LIMIT_S, NewContext, Server, Watch
@@ -28,7 +28,7 @@ FIRST_GOAL = "S4 stands for election"
 
 
 def ask_to_move(page: Page) -> Locator:
-    """Open the dialog, and wait for it."""
+    """Open the dialog for changing the scenario."""
     page.get_by_role("button", name="Next scenario").click()
     dialog = page.get_by_role("dialog", name="Take the class to another scenario")
     expect(dialog).to_be_visible()
@@ -36,23 +36,23 @@ def ask_to_move(page: Page) -> Locator:
 
 
 def chosen(dialog: Locator) -> str:
-    """The scenario that is picked."""
+    """Return the title of the selected scenario."""
     picked: str = dialog.get_by_role("combobox", name="To").evaluate("node => node.selectedOptions[0].textContent")
     return picked
 
 
 def expect_at(person: Person, title: str) -> None:
-    """What the lab of somebody is about."""
+    """Wait until a person's lab shows this scenario."""
     expect(person.lab.lesson.get_by_role("heading", name=title)).to_be_attached()
 
 
 def columns(dashboard: Dashboard) -> list[str]:
-    """The titles of the table's columns."""
+    """Return the dashboard's column headings."""
     return dashboard.students.get_by_role("columnheader").all_text_contents()
 
 
 def grades_of(dashboard: Dashboard, path: Path) -> list[dict[str, str]]:
-    """The lines of the gradebook."""
+    """Download the gradebook and return its rows."""
     with dashboard.page.expect_download() as started:
         dashboard.page.get_by_role("link", name="Gradebook").click()
     started.value.save_as(path)
@@ -60,14 +60,14 @@ def grades_of(dashboard: Dashboard, path: Path) -> list[dict[str, str]]:
 
 
 def points_of(grades: list[dict[str, str]], name: str) -> float:
-    """What somebody has of the first scenario."""
+    """Return a student's points for the first scenario."""
     return sum(
         float(line["points"] or 0) for line in grades if line["student"] == name and "election" in line["scenario"]
     )
 
 
 @pytest.mark.timeout(2 * LIMIT_S)
-def test_a_class_goes_on_to_the_next_scenario_and_nothing_is_lost(
+def test_moving_to_the_next_scenario_keeps_all_work(
     page: Page, new_context: NewContext, server: Server, tmp_path: Path
 ) -> None:
     dashboard = open_class(page, server)
@@ -79,7 +79,7 @@ def test_a_class_goes_on_to_the_next_scenario_and_nothing_is_lost(
     presenter = present(page)
     answer(amara, STANDS)
     close_vote(presenter)
-    lets_s4_stand(presenter)
+    time_out_s4(presenter)
     expect(amara.lab.lesson.get_by_text("You were right")).to_be_attached()
     page.bring_to_front()
     before = columns(dashboard)
@@ -91,7 +91,7 @@ def test_a_class_goes_on_to_the_next_scenario_and_nothing_is_lost(
     expect(dialog).to_contain_text("1 student exploring alone can finish first.")
     dialog.get_by_role("button", name="Take the class there").click()
 
-    # Whoever follows is there, and is told; so are the presenter's own pages.
+    # # Followers and the presenter's pages move and show a notice.
     expect_at(amara, NEXT)
     expect(amara.lab.notices).to_contain_text(f"Dr. Okafor took the class to {NEXT}.")
     expect(amara.standing("Following Dr. Okafor")).to_be_visible()
@@ -103,14 +103,14 @@ def test_a_class_goes_on_to_the_next_scenario_and_nothing_is_lost(
     assert FIRST_GOAL not in columns(dashboard)
     expect(dashboard.row("Amara").get_by_text("right", exact=True)).to_have_count(0)
 
-    # Ben is alone still, is told where the class is, and does there what he would have done.
+    # # Ben stays in his own run, sees where the class is, and can finish.
     expect(ben.standing(f"The class is now at {NEXT}")).to_be_visible()
     expect(dashboard.row("Ben")).to_contain_text("earlier run")
     ben.page.reload()
     ben.lab.ready()
     expect(ben.standing(f"The class is now at {NEXT}")).to_be_visible()
     answer(ben, STANDS)
-    lets_s4_stand(ben)
+    time_out_s4(ben)
     ben.page.get_by_role("button", name="Return to class").click()
     expect(ben.standing("Following Dr. Okafor")).to_be_visible()
     ben.lab.ready()
@@ -124,7 +124,7 @@ def test_a_class_goes_on_to_the_next_scenario_and_nothing_is_lost(
     assert all(verify(trace).returncode == 0 for trace in traces)
 
 
-def test_where_the_class_goes_is_picked_with_the_keys_alone(page: Page, server: Server) -> None:
+def test_the_scenario_dialog_works_with_the_keyboard(page: Page, server: Server) -> None:
     dashboard = open_class(page, server)
     button = page.get_by_role("button", name="Next scenario")
     button.focus()
@@ -150,7 +150,7 @@ def test_where_the_class_goes_is_picked_with_the_keys_alone(page: Page, server: 
     expect(button).to_be_focused()
 
 
-def test_a_class_that_cannot_go_on_says_why_where_it_was_asked(page: Page, server: Server, watch: Watch) -> None:
+def test_a_failed_move_shows_an_error_in_the_dialog(page: Page, server: Server, watch: Watch) -> None:
     open_class(page, server)
     dialog = ask_to_move(page)
     page.context.set_offline(True)
@@ -162,7 +162,7 @@ def test_a_class_that_cannot_go_on_says_why_where_it_was_asked(page: Page, serve
     expect(page.get_by_role("heading", level=1, name=NEXT)).to_be_visible()
 
 
-def test_the_presenter_takes_the_class_on_from_the_last_step_of_the_lab(
+def test_the_presenter_can_move_the_class_from_the_last_step(
     page: Page, new_context: NewContext, kinds: Server
 ) -> None:
     dashboard = open_class(page, kinds, lesson="Pick a server")
@@ -175,7 +175,7 @@ def test_the_presenter_takes_the_class_on_from_the_last_step_of_the_lab(
     presenter.lab.leader()
     onward = presenter.lab.lesson.get_by_role("button", name="Next scenario")
     expect(onward).not_to_have_attribute("aria-disabled", "true")
-    # Whoever follows does not leave the class by it.
+    # # Followers have no button that would lead out of the class.
     expect(amara.lab.lesson.get_by_role("button", name="Next scenario")).to_be_hidden()
     onward.click()
     dialog = presenter.page.get_by_role("dialog", name="Take the class to another scenario")

@@ -1,4 +1,4 @@
-"""The dashboard of a class that does not fit on the screen: searching, filtering, sorting, and earlier scenarios."""
+"""Searching, filtering and sorting the dashboard of a large class."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ NAMES: Final = (
 )
 
 
-def test_a_student_is_found_among_many(page: Page, new_context: NewContext, server: Server) -> None:
+def test_students_can_be_searched_filtered_and_sorted(page: Page, new_context: NewContext, server: Server) -> None:
     dashboard = open_class(page, server)
     for name in NAMES:
         request = new_context().request

@@ -53,7 +53,8 @@ def main(arguments: list[str]) -> int:
             if "--quick" not in rest:
                 browser.need(environment, windowless=True)
             # Later options take precedence, so `-n 0` runs the tests serially.
-            return start(environment.python, "-m", "pytest", "-n", "auto", "--dist", "worksteal", *rest)
+            options = ("-n", "auto", "--dist", "worksteal", "--durations", "15")
+            return start(environment.python, "-m", "pytest", *options, *rest)
         case "check":
             return min(1, checks.run_all(environment))
         case "compile":

@@ -27,7 +27,7 @@ def test_an_action_runs_by_click_or_key_and_then_pauses(page: Page, server: Serv
 
     page.keyboard.press("q")
     expect(lab.lesson.get_by_role("button", name="Done: Crash it")).to_be_visible()
-    assert lab.leader().id != "S1"
+    assert lab.leader(above=1).id != "S1"
     expect(lab.lesson.get_by_role("button", name="Next")).to_have_class(re.compile("ready"))
 
 

@@ -3,8 +3,9 @@
 /** @import { ServerFrame } from "../frames.js" */
 /** @import { Lab } from "../lab.js" */
 
+import { isBeginner } from "./actions/lesson.js";
+import { interveneAt } from "./actions/requests.js";
 import { withAct } from "./acted.js";
-import { interveneAt, isBeginner } from "./actions.js";
 import { ask, WAIT } from "../lab.js";
 import { learnPhrases, told } from "../state/phrases.js";
 import { banner, toast as words } from "../words/en.js";

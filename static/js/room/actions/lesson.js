@@ -1,0 +1,172 @@
+// Actions in a lesson: the buttons in its text, answers, and restarting a step.
+
+/** @import { Lab } from "../../lab.js" */
+
+import { ask, WAIT } from "../../lab.js";
+import { openQuestion, pausedAct } from "../../state/view_model.js";
+import { toast as words } from "../../words/en.js";
+import { countDone, doneBefore, withAct } from "../acted.js";
+import { deedsOf } from "../lines.js";
+import { lastDeed } from "./branches.js";
+import { mayAct, sayUnasked } from "./guards.js";
+import { leaveEdge, play, seek } from "./playback.js";
+import { switchBranch } from "./requests.js";
+
+/**
+ * Run a lesson action at the displayed position, like any other intervention.
+ * @param {Lab} lab
+ * @param {{text: string, step: string, id: string}} act
+ */
+export function act(lab, { text, step: id, id: done }) {
+  if (!mayAct(lab)) return;
+  const { desk, playhead } = lab;
+  if (goOn(lab, done) || showAgain(lab, done)) return;
+  playhead.stopShowing();
+  lab.dismiss(WAIT);
+  backToNewest(lab);
+  // Ignore the second click of a double click.
+  if (done && [...lab.acting.values()].some(({ id }) => id === done)) return;
+  if (text === "rewind") return rewind(lab, id, done);
+  backToRewound(lab);
+  const position = playhead.target;
+  const atEdge = playhead.live || position === playhead.edge.position || text.startsWith("play") || isBefore(lab, id) || position === lab.evidence;
+  // An open question does not block actions in the past, which fork a new branch.
+  if (atEdge && openQuestion(desk, playhead.branch)) return lab.notify({ says: words.held });
+  if (atEdge) playhead.toEdge();
+  const request = lab.source.send({ type: "act", text, speed: desk.pace.speed, branch: playhead.branch, position: atEdge ? null : position });
+  if (request === null) return sayUnasked(lab);
+  const lines = deedsOf(text).length;
+  lab.acting.set(request, { id: done, tries: /(^|; )try /.test(text), lines });
+  sync(lab);
+}
+
+/** @param {Lab} lab @param {string} question @param {string|null} choice */
+export function answer(lab, question, choice) {
+  if (ask(lab, { type: "answer", question, choice })) sync(lab);
+  else sayUnasked(lab);
+}
+
+/** Mark the lab as pending until all effects of the last request have arrived. @param {Lab} lab */
+export function sync(lab) {
+  lab.desk.syncRequest = lab.source.send({ type: "sync" });
+}
+
+/**
+ * Resume a paused lesson action.
+ * @param {Lab} lab @param {string} id
+ * @returns {boolean} whether it was paused
+ */
+function goOn(lab, id) {
+  if (id !== pausedAct(lab.desk, lab.playhead.branch)) return false;
+  lab.playhead.toEdge();
+  play(lab);
+  return true;
+}
+
+/** Return to the position that "Go back in time" led to, even if the user has pressed Play since. @param {Lab} lab */
+function backToRewound(lab) {
+  const { rewound, playhead, store } = lab;
+  lab.rewound = null;
+  if (rewound?.branch === playhead.branch && rewound.deed === lastDeed(store, playhead.branch)) seek(lab, rewound.position);
+}
+
+/** Switch beginners to the newest branch. They can view older branches, but not act on them. @param {Lab} lab */
+function backToNewest(lab) {
+  const { playhead, store } = lab;
+  const newest = store.branches.at(-1)?.id ?? playhead.branch;
+  if (!isBeginner(lab) || newest === playhead.branch) return;
+  switchBranch(lab, newest);
+  playhead.switchTo(newest);
+  playhead.toEdge();
+}
+
+/** Return whether the lesson has not introduced the lab's tools yet. @param {Lab} lab */
+export const isBeginner = ({ desk }) => Boolean(desk.shown && !desk.shown.has("tools"));
+
+/**
+ * Return whether the playhead is before the start of a lesson step. The step's actions then apply at the live edge.
+ * @param {Lab} lab @param {string} step
+ */
+function isBefore(lab, step) {
+  return lab.playhead.target < (lab.desk.began[placeOf(lab, step)] ?? 0);
+}
+
+/**
+ * Replay the result of a completed action instead of running it twice. If the user has sought back to before the action, it runs again
+ * there.
+ * @param {Lab} lab @param {string} id
+ * @returns {boolean} whether the action was handled
+ */
+function showAgain(lab, id) {
+  const { desk, playhead, store } = lab;
+  const done = desk.acted.has(id) ? lab.done.get(id) : undefined;
+  if (!done) return false;
+  if ("says" in done) {
+    lab.notify(done);
+    return true;
+  }
+  if (playhead.showing === id) return true;
+  const at = playhead.showing ? Infinity : playhead.target;
+  const goesBack = at <= done.from && !(isBeginner(lab) && isBefore(lab, id.slice(0, id.lastIndexOf("/"))));
+  if (goesBack || !store.isShared(playhead.branch, done.branch, done.from + 1)) return false;
+  const ran = playhead.live && desk.pace.playing;
+  leaveEdge(lab);
+  const later = [...lab.done.values()].flatMap((one) => "from" in one && one.branch === done.branch && one.from > done.from ? one.from : []);
+  playhead.showAgain(id, done.from, Math.min(done.to ?? Infinity, ...later));
+  lab.playOn = ran;
+  return true;
+}
+
+/**
+ * Tick the actions of a step that were done before the page loaded, and those that precede them in the text.
+ * @param {Lab} lab @param {string} step @param {{id: string, text: string, ticked?: boolean}[]} acts
+ */
+export function recall(lab, step, acts) {
+  const { desk, playhead, store } = lab;
+  const place = placeOf(lab, step);
+  const [began = 0, ended = Infinity] = desk.began.slice(place);
+  const found = doneBefore(acts, store.stepsOf(playhead.branch).filter(({ position }) => position > began && position <= ended));
+  const done = countDone(acts, found.at(-1)?.id);
+  if (done === 0) return;
+  for (const { id, from, to } of found) lab.done.set(id, { branch: playhead.branch, from, to });
+  desk.acted = new Set([...desk.acted, ...acts.slice(0, done).map(({ id }) => id)]);
+}
+
+/** Return the index of a lesson step. @param {Lab} lab @param {string} step */
+function placeOf({ desk }, step) {
+  const steps = /** @type {{steps: {id: string}[]}|undefined} */ (desk.lesson?.scenario)?.steps ?? [];
+  return steps.findIndex(({ id }) => id === step);
+}
+
+/**
+ * Seek to the start of a lesson step, either to restart the step or for a `rewind` action.
+ * @param {Lab} lab @param {string} step @param {string} done the ID of the `rewind` action, or "" to restart the step
+ */
+function rewind(lab, step, done) {
+  const { desk, playhead, store } = lab;
+  const began = desk.began[placeOf(lab, step)] ?? 0;
+  if (done) lab.rewound = { branch: playhead.branch, position: began, deed: lastDeed(store, playhead.branch) };
+  // Keep the previous step's actions: they may have run after this step began, for example if that step had no goals.
+  const acts = actsHere(lab);
+  const first = Math.min(...acts.filter((act) => act.step === step).map(({ from }) => from));
+  const before = acts.filter((act) => act.step !== step && act.from < first).map(({ to }) => Math.min(to, first));
+  const position = done ? began : Math.max(began, ...before);
+  seek(lab, position);
+  lab.newRunFrom = done ? null : position;
+  // Restarting a step unmarks all of its actions.
+  desk.acted = done ? withAct(desk.acted, done) : new Set([...desk.acted].filter((one) => !one.startsWith(`${step}/`)));
+}
+
+/** Seek to the end of a lesson step. @param {Lab} lab @param {string} step */
+export function showEnd(lab, step) {
+  const own = actsHere(lab).filter((act) => act.step === step).map(({ to }) => to);
+  seek(lab, Math.max(lab.desk.began[placeOf(lab, step) + 1] ?? 0, ...own));
+}
+
+/** Return the completed lesson actions in the current branch's history. @param {Lab} lab */
+function actsHere({ done, playhead, store }) {
+  return [...done].flatMap(([id, one]) => {
+    if (!("from" in one) || !store.isShared(playhead.branch, one.branch, one.from + 1)) return [];
+    return { step: id.slice(0, id.lastIndexOf("/")), from: one.from, to: one.to ?? one.from };
+  });
+}

@@ -1,0 +1,80 @@
+// Actions on the page itself: selection, panels, downloads and preferences.
+
+/** @import { FileFormat, Selection } from "../../view_types.js" */
+/** @import { Lab } from "../../lab.js" */
+
+import { isProjecting, mayProject, project } from "../../page/projector.js";
+import { calmWanted, foldPanel, remember, rememberTheme, showPanel } from "../../page/shell.js";
+import { describe } from "../../raft/describe.js";
+import { pickedBy, pickingOf } from "../../raft/picking.js";
+import { mayAnswer, openQuestion } from "../../state/view_model.js";
+import { toast as words } from "../../words/en.js";
+import { explain } from "./requests.js";
+
+/** @param {Lab} lab @param {Selection|null} selection */
+export function select(lab, selection) {
+  const { desk, playhead } = lab;
+  desk.selection = selection;
+  // Selecting a candidate also picks it as the answer to the open question.
+  if (mayAnswer(desk)) desk.pick = pickedBy(pickingOf(openQuestion(desk, playhead.branch), desk.pick), selection) ?? desk.pick;
+  if (selection?.kind !== "event") return;
+  desk.tab = "why";
+  explain(lab, selection.position, null);
+}
+
+/** @param {Lab} lab @param {FileFormat} format */
+export function download(lab, format) {
+  const link = document.createElement("a");
+  const { href, name } = lab.source.file(format, lab.playhead.branch);
+  link.href = href;
+  link.download = name;
+  document.body.append(link);
+  link.click();
+  link.remove();
+  if (format === "offline") lab.notify({ says: words.makingPage });
+}
+
+/**
+ * Replace the lesson panel with a side panel, or restore it for null.
+ * @param {Lab} lab @param {import("../../view_types.js").Side|null} side
+ */
+export function openSide(lab, side) {
+  lab.desk.side = side;
+  if (side === null) return;
+  showPanel("lesson");
+  if ((document.body.dataset.fold ?? "").includes("lesson")) foldPanel("lesson");
+}
+
+/**
+ * Switch the stage's view. Only the space-time view can compare branches, so the ring shows the State tab instead.
+ * @param {Lab} lab @param {"ring"|"spacetime"|"other"} view
+ */
+export function showView({ desk }, view) {
+  desk.view = view !== "other" ? view : desk.view === "ring" ? "spacetime" : "ring";
+  if (desk.view === "ring" && desk.tab === "compare") desk.tab = "state";
+}
+
+/** @param {Lab} lab */
+export function changeTheme(lab) {
+  lab.desk.theme = lab.desk.theme === "dark" ? "light" : "dark";
+  rememberTheme(lab.desk.theme);
+}
+
+/** @param {Lab} lab */
+export function tellAll(lab) {
+  const state = lab.store.stateAt(lab.playhead.branch, lab.playhead.position);
+  if (state) lab.notify({ says: describe(state), stays: true });
+}
+
+/** @param {Lab} lab */
+export function changeProjector(lab) {
+  if (!lab.desk.projector && !mayProject()) return lab.notify({ says: words.tooNarrow });
+  project(!lab.desk.projector);
+  lab.desk.projector = isProjecting();
+}
+
+/** @param {Lab} lab @param {boolean} calm */
+export function changeMotion(lab, calm) {
+  remember("motion", calm ? "reduce" : null);
+  lab.desk.calm = calmWanted();
+}

@@ -1,0 +1,105 @@
+// Playback actions: play, pause, step, seek and speed.
+
+/** @import { Lab } from "../../lab.js" */
+
+import { ask } from "../../lab.js";
+import { openQuestion } from "../../state/view_model.js";
+import { toast as words } from "../../words/en.js";
+import { askOrSay, mayAct, mayGoOn, sayUnasked } from "./guards.js";
+import { sync } from "./lesson.js";
+import { fork } from "./requests.js";
+
+/** Pause a running cluster when its controller seeks into the past, because the live edge is then off screen. @param {Lab} lab */
+export function leaveEdge(lab) {
+  lab.playOn = false;
+  if (!lab.playhead.live || !lab.desk.pace.playing || lab.desk.role !== "control") return;
+  lab.desk.pace = { ...lab.desk.pace, playing: false };
+  ask(lab, { type: "pause" });
+}
+
+/** @param {Lab} lab @param {number} position @param {boolean} [glide] */
+export function seek(lab, position, glide = false) {
+  const { playhead } = lab;
+  lab.soughtTime_us = null;
+  if (position < playhead.edge.position) leaveEdge(lab);
+  // A viewer who just joined can seek back before the rest of the run has arrived.
+  if (playhead.seek(position, { glide: glide && !lab.desk.calm, past: position < lab.joined })) return;
+  lab.sought = position;
+  askOrSay(lab, { type: "seek", branch: playhead.branch, position });
+}
+
+/** Seek to a time. If its history has not been received, request it and seek when it arrives. @param {Lab} lab @param {number} time_us */
+export function seekTime(lab, time_us) {
+  const { playhead } = lab;
+  if (time_us < playhead.edge.time_us) leaveEdge(lab);
+  const fetching = lab.soughtTime_us !== null;
+  lab.soughtTime_us = null;
+  if (playhead.seekTime(time_us)) return;
+  const { branch } = playhead;
+  if (!fetching && !(ask(lab, { type: "seek", branch, position: 0 }) && ask(lab, { type: "resume", branch, position: 0 }))) return sayUnasked(lab);
+  lab.soughtTime_us = time_us;
+}
+
+/** @param {Lab} lab */
+export function play(lab) {
+  const { playhead, desk } = lab;
+  // At the end of a recording, restart from the beginning.
+  if (desk.recorded && playhead.live) playhead.seek(0);
+  if (!playhead.live && playhead.target === lab.newRunFrom && mayAct(lab)) {
+    fork(lab, playhead.target);
+    lab.playOn = true;
+    return;
+  }
+  if (!playhead.live) {
+    // A replayed lesson action stops at its own end.
+    if (!playhead.showing) lab.playOn = desk.role === "control";
+    playhead.replay();
+    return;
+  }
+  if (!mayAct(lab)) return;
+  if (openQuestion(desk, playhead.branch)) return lab.notify({ says: words.held });
+  desk.pace = { ...desk.pace, playing: true };
+  askOrSay(lab, { type: "play", speed: desk.pace.speed });
+}
+
+/** @param {Lab} lab */
+export function pause(lab) {
+  lab.playOn = false;
+  if (!lab.playhead.live) return lab.playhead.hold();
+  if (!mayAct(lab)) return;
+  lab.desk.pace = { ...lab.desk.pace, playing: false };
+  askOrSay(lab, { type: "pause" });
+  sync(lab);
+}
+
+/** @param {Lab} lab @param {1|-1} by */
+export function step(lab, by) {
+  const { playhead } = lab;
+  // Stepping forward while live advances the run, even if the display is still catching up.
+  const position = (by > 0 && playhead.live ? playhead.edge.position : playhead.target) + by;
+  if (position < 0) return lab.notify({ says: words.nothingBefore });
+  if (position <= playhead.edge.position) return seek(lab, position, true);
+  playhead.toEdge();
+  if (mayGoOn(lab)) askOrSay(lab, { type: "step", count: 1 });
+}
+
+/** @param {Lab} lab @param {1|-1} by */
+export function interesting(lab, by) {
+  const { playhead, store } = lab;
+  const from = playhead.target;
+  const steps = store.stepsOf(playhead.branch);
+  const found = by > 0
+    ? steps.find((one) => one.interesting && one.position > from)
+    : steps.findLast((one) => one.interesting && one.position < from);
+  if (found) return seek(lab, found.position);
+  if (by < 0) return seek(lab, 0);
+  playhead.toEdge();
+  if (mayGoOn(lab)) askOrSay(lab, { type: "next_interesting" });
+}
+
+/** @param {Lab} lab @param {number} speed */
+export function setSpeed(lab, speed) {
+  const { desk, playhead } = lab;
+  desk.pace = { ...desk.pace, speed };
+  if (desk.pace.playing && playhead.live && desk.role === "control") askOrSay(lab, { type: "play", speed });
+}

@@ -1,0 +1,49 @@
+// Actions that only send a request to the room: interventions, forks, explanations and searches.
+
+/** @import { Lab } from "../../lab.js" */
+
+import { ask } from "../../lab.js";
+import { linesOf } from "../lines.js";
+import { askOrSay, mayAct, sayUnasked } from "./guards.js";
+
+/** Send script lines one at a time, each after the previous one was accepted. @param {Lab} lab @param {string} text */
+export function intervene(lab, text) {
+  if (!mayAct(lab)) return;
+  const { playhead } = lab;
+  const position = playhead.target;
+  const atEdge = playhead.live || position === playhead.edge.position;
+  interveneAt(lab, linesOf(text), playhead.branch, atEdge ? null : position);
+}
+
+/**
+ * @param {Lab} lab
+ * @param {string[]} lines
+ * @param {string} branch
+ * @param {number|null} position null is the live edge
+ */
+export function interveneAt(lab, [directive, ...rest], branch, position) {
+  const request = lab.source.send({ type: "intervene", directive, branch, position });
+  if (request === null) return sayUnasked(lab);
+  if (rest.length > 0) lab.toFollow.set(request, rest);
+}
+
+/** @param {Lab} lab @param {number} position @param {string|null} server */
+export function explain(lab, position, server) {
+  ask(lab, { type: "explain", branch: lab.playhead.branch, position, server });
+}
+
+/** @param {Lab} lab @param {string} branch */
+export function switchBranch(lab, branch) {
+  // In a room, switching branches affects all viewers and needs control. In a recording, it is local.
+  if (lab.desk.recorded || mayAct(lab)) askOrSay(lab, { type: "select_branch", branch });
+}
+
+/** Create an empty branch at a position. @param {Lab} lab @param {number} position */
+export function fork(lab, position) {
+  if (mayAct(lab)) askOrSay(lab, { type: "fork", branch: lab.playhead.branch, position });
+}
+
+/** @param {Lab} lab @param {string} variant @param {number} seed */
+export function findBreak(lab, variant, seed) {
+  if (mayAct(lab)) askOrSay(lab, { type: "find_break", variant, seed });
+}

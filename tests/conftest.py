@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import ssl
 import sys
 from functools import cache
 from importlib import import_module
@@ -21,13 +20,11 @@ from tools.environment import ROOT
 NO_CHROMIUM = "no Chromium that can be driven: name one with ORBITAL_CHROMIUM, or let `make test` get one"
 MAX_WORKERS = 8
 
-# # Tests start hundreds of processes. Without bytecode caching, each would compile all its imports.
+# Tests start hundreds of processes. Without bytecode caching, each would compile all its imports.
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 sys.dont_write_bytecode = False
 
-# # Cache immutable data that every application or client would load again: CA certificates, translations, and the
-# built-in lessons.
-ssl.create_default_context = cache(ssl.create_default_context)
+# Tests create hundreds of applications. Cache the translations and the built-in lessons, which take half a second.
 main.Languages = cache(main.Languages)
 # The package has a function of the same name.
 loading = import_module("app.lessons.load")

@@ -32,7 +32,7 @@ def find(python: str | Path = sys.executable, *, windowless: bool = False) -> Pa
     names = (WINDOWLESS, *NAMES) if windowless else NAMES
     candidates = [named] if named else [*map(shutil.which, names), MAC, _playwrights(python)]
     for candidate in candidates:
-        # # Run it, because on Ubuntu `chromium` can be a stub that asks for a snap.
+        # Run it, because on Ubuntu `chromium` can be a stub that asks for a snap.
         if candidate is not None and succeeds([candidate, "--version"]):
             return Path(candidate)
     return None
@@ -67,7 +67,7 @@ def _lacks_windowless() -> bool:
     """Return whether the headless build is missing and can be installed."""
     if {"ORBITAL_CHROMIUM", "ORBITAL_OFFLINE"} & os.environ.keys() or shutil.which(WINDOWLESS) is not None:
         return False
-    # # Check the package lists first, or every run would attempt an install that must fail.
+    # Check the package lists first, or every run would attempt an install that must fail.
     return _may_install() and succeeds(["apt-cache", "show", WINDOWLESS])
 
 
@@ -82,7 +82,7 @@ def _is_ready(environment: Environment, windowless: bool) -> bool:
 def _from_distribution(chromium: str) -> None:
     tell(f"installing the distribution's {chromium} for the browser tests")
     apt = ("apt-get", "-qq", "-o", "DPkg::Lock::Timeout=300")
-    # # Pages need a font, and Playwright's driver needs libatomic1.
+    # Pages need a font, and Playwright's driver needs libatomic1.
     packages = (chromium, "fonts-liberation", "libatomic1")
     if _attempt(*apt, "update"):
         _attempt(*apt, "install", "-y", "--no-install-recommends", *packages)

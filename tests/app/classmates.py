@@ -16,7 +16,7 @@ from app.live.recording import is_signed
 from app.wire import PROTOCOL
 from raft_core.trace.read import read_trace
 from raft_core.trace.verify import verify
-from tests.app.line import Frame, Line, Served
+from tests.app.line import NO_CERTIFICATES, Frame, Line, Served
 
 LESSON = "the-raft-algorithm"
 SCENARIO = "an-election"
@@ -101,7 +101,8 @@ class Person:
 
 def person(served: Served) -> Person:
     """Somebody with a browser that has never been here."""
-    return Person(served, served.lines.enter_context(httpx.Client(base_url=served.http, timeout=120)))
+    client = httpx.Client(base_url=served.http, timeout=120, verify=NO_CERTIFICATES)
+    return Person(served, served.lines.enter_context(client))
 
 
 def instructor(served: Served) -> Person:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import json
+import ssl
 import threading
 from collections.abc import Callable, Coroutine
 from contextlib import ExitStack
@@ -22,6 +23,8 @@ from app.wire import PROTOCOL
 
 Frame = dict[str, Any]
 PATIENCE_S: Final = 120.0
+NO_CERTIFICATES: Final = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+"""For plain HTTP clients, each of which would otherwise spend 30 ms loading CA certificates."""
 T = TypeVar("T")
 
 
@@ -107,7 +110,7 @@ class Served:
 
     def open_room(self, **wish: str) -> dict[str, str]:
         """A new room and its keys."""
-        answer = httpx.post(f"{self.http}/api/rooms", json=wish)
+        answer = httpx.post(f"{self.http}/api/rooms", json=wish, verify=NO_CERTIFICATES)
         assert answer.status_code == 201, answer.text
         seat: dict[str, str] = answer.json()
         return seat

@@ -81,7 +81,7 @@ def full_class(visitor: Visitor) -> None:
         expect(dashboard.row(name)).to_be_visible()
     freeze = visitor.page.get_by_role("button", name="Freeze")
     freeze.click()
-    # # Wait for the neighbouring buttons to move, or the next click could miss.
+    # Wait for the neighbouring buttons to move, or the next click could miss.
     expect(freeze).to_be_hidden()
     visitor.page.get_by_role("button", name="Lock").click()
     visitor.see("Nobody new can join")

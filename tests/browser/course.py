@@ -56,7 +56,7 @@ class Course:
         batch: list[Line] = []
         before = 0
         for line in self.lines:
-            # # Expectations have already been checked without the page.
+            # Expectations have already been checked without the page.
             if not isinstance(line.action, Expect):
                 batch.append(line)
             holds = any(self.holds_at(position) for position in range(before + 1, line.position + 1))
@@ -99,7 +99,7 @@ def course_of(scenario: Scenario, choose: Chooser) -> Course:
 
     def tell(said: str) -> None:
         nonlocal current
-        # # The runner reports each line before it executes it, and finally the end of the script.
+        # The runner reports each line before it executes it, and finally the end of the script.
         if said.startswith("["):
             current.position, current.time_us = trials[0].branch.last_position, trials[0].branch.now_us
             current = waiting.popleft() if waiting else current
@@ -113,7 +113,7 @@ def course_of(scenario: Scenario, choose: Chooser) -> Course:
 
 def _observed(trial: Trial, refused_by: str, choose: Chooser) -> Iterator[Moment]:
     step, known = trial.progress.step, set(trial.asked)
-    # # Choosing a design can add steps.
+    # Choosing a design can add steps.
     position = trial.branch.last_position
     trial.observe(refused_by, choose)
     for at in range(step + 1, trial.progress.step + 1):

@@ -49,7 +49,7 @@ class Lab:
 
     def __init__(self, page: Page) -> None:
         self.page = page
-        # # Panels are located by ID, because a query by role scans the whole page each time.
+        # Panels are located by ID, because a query by role scans the whole page each time.
         self.stage = page.locator("#stage")
         self.time = page.locator("#time")
         self.client = page.locator("#client")

@@ -62,7 +62,7 @@ class Visitor:
 
     def go(self, path: str) -> None:
         self.inside = ""
-        # # Rooms differ only in the URL fragment, which would not reload the page.
+        # Rooms differ only in the URL fragment, which would not reload the page.
         self.page.goto("about:blank")
         self.page.goto(self.server.url + path)
 
@@ -274,7 +274,7 @@ def set_up(visitor: Visitor) -> None:
 
 
 def question(visitor: Visitor) -> None:
-    # # `#anew` discards saved progress.
+    # `#anew` discards saved progress.
     visitor.go(f"{SCENARIO}#anew")
     visitor.lab.ready()
     expect(visitor.lab.lesson.get_by_text("Predict before you see it")).to_be_visible()

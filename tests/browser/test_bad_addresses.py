@@ -23,7 +23,7 @@ def test_an_unknown_lab_shows_an_error(page: Page, server: Server, watch: Watch,
     stage = page.get_by_role("main", name="Cluster")
     expect(stage.get_by_text("This lab could not be opened")).to_be_visible()
     expect(stage).to_contain_text(says)
-    # # The browser logs every failed response.
+    # The browser logs every failed response.
     watch.errors[:] = [said for said in watch.errors if "status of 404" not in said and "WebSocket" not in said]
     expect(stage.get_by_role("link", name="All lessons")).to_be_visible()
     stage.get_by_role("link", name="Open a new one").click()

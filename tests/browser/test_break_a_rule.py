@@ -65,7 +65,7 @@ def test_a_counterexample_is_found_and_can_be_played(lab: Lab, rules: Locator) -
         found.get_by_text(re.compile(r"\d+ interventions?, found in \d+ schedules\. It is branch A\."))
     ).to_be_visible()
     expect(lab.picker).to_have_text(re.compile("A: Forgets its vote in a crash"))
-    # # The new branch opens at its start, before the violation.
+    # The new branch opens at its start, before the violation.
     lab.expect_event(0)
     expect(lab.inspector.get_by_role("tab", name=re.compile("Safety.*all hold"))).to_be_visible()
     lab.faster()

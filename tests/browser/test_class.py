@@ -93,7 +93,7 @@ def is_exported_and_graded(dashboard: Dashboard, folder: Path, data: Path) -> No
         told = verify(trace)
         assert told.returncode == 0, f"{trace.name}: {told.stdout}{told.stderr}"
     students = grades_of(folder, data)
-    # # The presenter is not graded.
+    # The presenter is not graded.
     assert len(students) == 3
     assert all(each["lesson"] == "the-raft-algorithm" for each in students)
     graded = [scenario["trace"] for each in students for scenario in each["scenarios"] if scenario["trace"]]
@@ -118,7 +118,7 @@ def test_a_class_survives_a_server_kill_and_is_graded(
     kill_and_restart(restarted, amara, ben, chidi, presenter)
     expect(chidi.standing("Exploring alone")).to_be_visible()
 
-    # # Each member's work is restored, separately.
+    # Each member's work is restored, separately.
     expect_role(chidi, "S5", "down")
     expect_role(amara, "S5", "follower")
     expect_role(amara, "S4", "candidate")
@@ -128,7 +128,7 @@ def test_a_class_survives_a_server_kill_and_is_graded(
     for each in (amara, ben):
         expect(each.lab.lesson.get_by_text("How the class answered: 2 answers")).to_be_attached()
 
-    # # Chidi returns to the class's current position.
+    # Chidi returns to the class's current position.
     presenter.page.keyboard.press("ArrowRight")
     chidi.page.get_by_role("button", name="Return to class").click()
     expect(chidi.standing("Following Dr. Okafor")).to_be_visible()
@@ -181,7 +181,7 @@ def test_students_follow_the_presenter(page: Page, new_context: NewContext, serv
     wall.page.goto(server.url + (page.get_by_role("link", name="Open on projector").get_attribute("href") or ""))
     wall.lab.ready()
     expect(wall.page.get_by_role("button", name="Projector mode")).to_have_attribute("aria-pressed", "true")
-    # # Background tabs do not animate.
+    # Background tabs do not animate.
     presenter.page.bring_to_front()
     close_vote(presenter)
     time_out_s4(presenter)
@@ -191,7 +191,7 @@ def test_students_follow_the_presenter(page: Page, new_context: NewContext, serv
     expect_step(2, presenter, amara)
     look_along(presenter, amara)
 
-    # # A late joiner sees the same view, and so does the presenter after a reload.
+    # A late joiner sees the same view, and so does the presenter after a reload.
     late = student(new_context, server, dashboard.code, "Late")
     presenter.page.bring_to_front()
     presenter.page.reload()
@@ -212,7 +212,7 @@ def test_students_follow_the_presenter(page: Page, new_context: NewContext, serv
     presenter.page.keyboard.press("Home")
     amara.lab.expect_event(0)
 
-    # # With following off, students can navigate but still cannot act.
+    # With following off, students can navigate but still cannot act.
     dashboard.follow.click()
     expect(amara.standing("In the class of Dr. Okafor")).to_be_visible()
     amara.page.keyboard.press("End")
@@ -266,7 +266,7 @@ def test_the_presenter_decides_who_may_act(page: Page, new_context: NewContext, 
     expect(amara.standing("Exploring alone")).to_be_visible()
     is_frozen(page, amara)
 
-    # # A student who is called back keeps their own run.
+    # A student who is called back keeps their own run.
     call.click()
     page.get_by_role("button", name="Click again to bring back").click()
     expect(amara.standing("Following Dr. Okafor")).to_be_visible()
@@ -306,7 +306,7 @@ def test_a_class_is_joined_locked_and_ended(page: Page, new_context: NewContext,
     amara = student(new_context, server, dashboard.code, "Amara")
     names_are_hidden(dashboard)
 
-    # # The join page links existing members back to the class.
+    # The join page links existing members back to the class.
     again = amara.page.context.new_page()
     again.goto(address)
     expect(again.get_by_text("You joined as Amara.")).to_be_visible()
@@ -315,7 +315,7 @@ def test_a_class_is_joined_locked_and_ended(page: Page, new_context: NewContext,
     again.close()
     expect(dashboard.students.get_by_role("row")).to_have_count(3)
 
-    # # Duplicate names get a suffix.
+    # Duplicate names get a suffix.
     for _ in range(2):
         join(new_context().new_page(), address, "Ben")
     expect(dashboard.row(r"^Ben\b")).to_have_count(2)
@@ -327,7 +327,7 @@ def test_a_class_is_joined_locked_and_ended(page: Page, new_context: NewContext,
     expect(amara.standing("Dr. Okafor ended the session.")).to_be_visible()
     expect(page.get_by_text("The class is over")).to_be_visible()
     expect(page.get_by_role("link", name="All traces")).to_be_visible()
-    # # An ended class can be reached from the class list and from the lab.
+    # An ended class can be reached from the class list and from the lab.
     page.goto(f"{server.url}/classroom")
     ended = page.get_by_role("listitem").filter(has_text="Soon over")
     page.get_by_text(re.compile("class(es are| is) over")).click()

@@ -91,7 +91,7 @@ def test_moving_to_the_next_scenario_keeps_all_work(
     expect(dialog).to_contain_text("1 student exploring alone can finish first.")
     dialog.get_by_role("button", name="Take the class there").click()
 
-    # # Followers and the presenter's pages move and show a notice.
+    # Followers and the presenter's pages move and show a notice.
     expect_at(amara, NEXT)
     expect(amara.lab.notices).to_contain_text(f"Dr. Okafor took the class to {NEXT}.")
     expect(amara.standing("Following Dr. Okafor")).to_be_visible()
@@ -103,7 +103,7 @@ def test_moving_to_the_next_scenario_keeps_all_work(
     assert FIRST_GOAL not in columns(dashboard)
     expect(dashboard.row("Amara").get_by_text("right", exact=True)).to_have_count(0)
 
-    # # Ben stays in his own run, sees where the class is, and can finish.
+    # Ben stays in his own run, sees where the class is, and can finish.
     expect(ben.standing(f"The class is now at {NEXT}")).to_be_visible()
     expect(dashboard.row("Ben")).to_contain_text("earlier run")
     ben.page.reload()
@@ -175,7 +175,7 @@ def test_the_presenter_can_move_the_class_from_the_last_step(
     presenter.lab.leader()
     onward = presenter.lab.lesson.get_by_role("button", name="Next scenario")
     expect(onward).not_to_have_attribute("aria-disabled", "true")
-    # # Followers have no button that would lead out of the class.
+    # Followers have no button that would lead out of the class.
     expect(amara.lab.lesson.get_by_role("button", name="Next scenario")).to_be_hidden()
     onward.click()
     dialog = presenter.page.get_by_role("dialog", name="Take the class to another scenario")

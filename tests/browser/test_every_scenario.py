@@ -71,7 +71,7 @@ def test_a_scenario_can_be_completed_and_links_to_the_next(
     course = [each for every, each in (param.values for param in EVERY)]
     following = course[course.index(scenario) + 1 :]
     expect(walk.next).to_have_accessible_name("Next scenario" if following else "All lessons")
-    # # Only the URL matters here, since the next scenario has its own test.
+    # Only the URL matters here, since the next scenario has its own test.
     calm_page.route("**/lab?*", lambda route: route.fulfill(body="<!doctype html><title>next</title>"))
     walk.next.click()
     expect(calm_page).to_have_url(re.compile(rf"scenario={following[0].id}\b" if following else "/$"))

@@ -243,7 +243,7 @@ def test_a_closed_menu_releases_the_keyboard(visitor: Visitor) -> None:
     visitor.enter(TROUBLE)
     visitor.press("Enter")
     expect(visitor.page.get_by_role("menu")).to_be_visible()
-    # # Check within one task, because the browser moves focus off hidden elements at the next frame.
+    # Check within one task, because the browser moves focus off hidden elements at the next frame.
     escaped = "document.activeElement.dispatchEvent(new KeyboardEvent('keydown', {key: 'Escape', bubbles: true}))"
     assert visitor.page.evaluate(f"() => {{ {escaped}; return document.activeElement === document.body }}")
     visitor.press("k")

@@ -163,7 +163,7 @@ def test_the_picker_works_by_keyboard_on_every_phone_page(
     page.keyboard.press("Enter")
     expect(page.locator("html")).to_have_attribute("lang", "zh-CN")
     expect(page.get_by_role("combobox", name="语言")).to_have_value("zh-CN")
-    # # The browser logs the 404 response.
+    # The browser logs the 404 response.
     watch.errors[:] = [error for error in watch.errors if "404" not in error]
 
 

@@ -61,7 +61,7 @@ def test_badges_do_not_cover_server_names(new_context: NewContext, server: Serve
     for name in ("S1", "S2", "S3"):
         node = page.locator(f'.node[data-server="{name}"]')
         badge, word = box_of(node.locator(".badge")), box_of(node.locator(".sid"))
-        # # Trim the boxes, because badges are round and glyphs are shorter than their line.
+        # Trim the boxes, because badges are round and glyphs are shorter than their line.
         assert not overlap(trimmed(badge, 3), trimmed(word, 4)), name
 
 
@@ -164,7 +164,7 @@ def test_a_short_snapshot_label_is_not_clipped(page: Page, server: Server) -> No
 def test_the_empty_stage_message_covers_no_server(
     new_context: NewContext, server: Server, width: int, height: int, address: str
 ) -> None:
-    # # Only the sandbox shows this message.
+    # Only the sandbox shows this message.
     visitor = Visitor(new_context(width, height).new_page(), server)
     visitor.lab.open(visitor.server.url + address)
     said = [box_of(each) for each in visitor.lab.stage.locator(".empty:visible > :visible").all()]
@@ -189,7 +189,7 @@ def test_the_lanes_end_at_the_playhead_when_playing_and_paused(page: Page, serve
     for _ in range(12):
         visitor.lab.expect_time_to_pass(0.1)
         now = page.evaluate(EDGES)
-        # # While the axis expands, half a mark extends beyond the edge.
+        # While the axis expands, half a mark extends beyond the edge.
         assert now["playhead"] - 2 <= min(now["edge"], now["branches"])
         assert max(now["edge"], now["branches"]) <= now["playhead"] + 9
         assert min(now["band"], now["line"]) >= now["playhead"] - 2, "what the cover uncovers is there already"

@@ -144,7 +144,7 @@ def test_a_lecture_and_its_homework(page: Page, new_context: NewContext, server:
         for name in ("Amara Diallo", "Ben Kowalski", "Chidi Eze", "Dana Haddad")
     )
 
-    # # The class votes. Dana closes her browser meanwhile.
+    # The class votes. Dana closes her browser meanwhile.
     answer(amara, STANDS)
     answer(ben, ASKS)
     dana.page.goto("about:blank")
@@ -172,20 +172,20 @@ def test_a_lecture_and_its_homework(page: Page, new_context: NewContext, server:
     expect(wall.lab.lesson.get_by_text(EXPLANATION)).to_be_visible()
     comes_back_without_a_cookie(dashboard, dana)
 
-    # # Chidi raises a hand, explores alone, and is given control.
+    # Chidi raises a hand, explores alone, and is given control.
     chidi.page.get_by_role("button", name="Raise hand").click()
     expect(dashboard.row("Chidi Eze")).to_contain_text("hand up")
     chidi.page.get_by_role("button", name="Explore alone").click()
     expect(chidi.standing("Exploring alone")).to_be_visible()
     dashboard.do("Chidi Eze", "Hand over control")
     expect(chidi.standing("You have control")).to_be_visible()
-    # # Number keys work only once the class's room has loaded.
+    # Number keys work only once the class's room has loaded.
     expect(chidi.lab.server("S5")).to_be_visible()
     chidi.page.keyboard.press("5")
     chidi.page.keyboard.press("c")
     expect_role(amara, "S5", "down")
 
-    # # The presenter asks an ad hoc question.
+    # The presenter asks an ad hoc question.
     page.get_by_role("button", name="Ask a question").click()
     page.get_by_role("textbox", name="Question", exact=True).fill("Shall we go on?")
     page.get_by_role("button", name="Ask", exact=True).click()

@@ -167,7 +167,7 @@ def test_lesson_links_open_in_a_new_tab_and_recordings_are_ticked(page: Page, se
 
 
 def test_a_step_with_an_immediate_question_starts_scrolled_to_the_top(new_context: NewContext, server: Server) -> None:
-    # # At this height the question does not fit below the text.
+    # At this height the question does not fit below the text.
     page = new_context(1280, 560).new_page()
     lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=an-election")
     expect(lab.lesson.get_by_text("Predict before you see it")).to_be_attached()
@@ -329,6 +329,6 @@ def test_on_a_phone_a_recording_links_back_to_its_lesson(new_context: NewContext
     back = opened.value.get_by_role("button", name="Back to the lesson")
     expect(back).to_be_in_viewport()
     with opened.value.expect_event("close"):
-        # # A closing tab cannot acknowledge Playwright's click.
+        # A closing tab cannot acknowledge Playwright's click.
         back.evaluate("button => setTimeout(() => button.click(), 100)")
     assert context.pages[-1] == lab.page

@@ -95,11 +95,11 @@ def test_a_course_links_a_scenario_and_receives_scores(course: Open, school: Sch
     ben.context.route("**/auth?*", forget_cookies)
     for student in (ada, ben):
         student.get_by_role("link", name="Who refuses?").click()
-    # # Ben's browser blocks cookies in iframes. The launch uses platform storage, and the lab opens in a new window.
+    # Ben's browser blocks cookies in iframes. The launch uses platform storage, and the lab opens in a new window.
     with ben.expect_popup() as opened:
         ben.frame_locator("iframe").get_by_role("button", name="Open the lab in a new window").click()
     expect(opened.value.get_by_role("region", name="Lesson")).to_contain_text("A refusal")
-    # # With S2 down no candidate can win, so the prediction is right but the goal stays open.
+    # With S2 down no candidate can win, so the prediction is right but the goal stays open.
     play(ada, "2", "c", "3", "e")
     score(school, "ada", 1)
     ada.frame_locator("iframe").get_by_role("button", name="Start over").click()

@@ -220,7 +220,7 @@ def test_a_recording_is_read_only(story: Path, alone: OfflinePage) -> None:
 
     expect(lab.picker).to_have_text("main")
     assert alone.servers() == before
-    # # The page has no external links.
+    # The page has no external links.
     addresses = "all => all.map((one) => one.getAttribute('href') ?? one.getAttribute('src'))"
     places = page.eval_on_selector_all("[href], [src]", addresses)
     assert {place[:1] for place in places} <= {"#", "d"}
@@ -336,7 +336,7 @@ def test_a_recorded_lesson_can_be_read_but_not_answered(
         expect(answer).to_be_disabled()
     for name in ("Lock in answer", "Skip"):
         expect(lesson.get_by_role("button", name=name)).to_have_count(0)
-    # # Next works on every step, whether or not it is complete.
+    # Next works on every step, whether or not it is complete.
     turned = 0
     while lesson.get_by_role("button", name="Next").is_visible():
         lesson.get_by_role("button", name="Next").click()

@@ -41,7 +41,7 @@ def test_a_lesson_resumes_after_a_server_restart(page: Page, tmp_path: Path, wat
     with page.expect_response(re.compile("/trace")):
         take_first_step(lab)
     page.wait_for_function("Object.keys(localStorage).some((key) => key.startsWith('orbital-raft.run.'))")
-    # # Requests that are in flight when the server stops would log errors.
+    # Requests that are in flight when the server stops would log errors.
     page.goto(first.url, wait_until="networkidle")
     first.stop()
     second = Server(tmp_path, "--port", str(urlsplit(first.url).port))
@@ -51,7 +51,7 @@ def test_a_lesson_resumes_after_a_server_restart(page: Page, tmp_path: Path, wat
         lab.ready()
         expect(lab.lesson.get_by_text("S4 needs three of the five votes")).to_be_visible()
         expect(lab.server("S4")).to_have_accessible_name(re.compile(", candidate, term 1, "))
-        # # The request for the old room may return 404.
+        # The request for the old room may return 404.
         assert all("404" in error for error in watch.errors)
         watch.errors.clear()
     finally:

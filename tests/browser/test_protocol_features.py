@@ -82,7 +82,7 @@ def test_a_joint_configuration_needs_both_majorities(lab: Lab) -> None:
     command(lab, f"reconfigure {leader.id} {others[0]} {others[1]}")
     for leaving in others[2:]:
         says(lab, leaving, "old only")
-    # # A quorum needs three of the old five and two of the new three. Only two old servers are reachable.
+    # A quorum needs three of the old five and two of the new three. Only two old servers are reachable.
     expect(lab.stage.get_by_text("3 + 2")).to_be_visible()
 
     lab.stage.get_by_role("button", name="Heal all").click()

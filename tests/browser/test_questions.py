@@ -84,7 +84,7 @@ def test_an_entry_is_picked_in_the_logs(page: Page, kinds: Server) -> None:
     expect(other.get_by_role("gridcell", name=re.compile("^index 2"))).not_to_have_accessible_name(re.compile("picked"))
     row.get_by_role("gridcell", name=re.compile("^index 3")).click()
     expect(lab.lesson.get_by_text("index 3 of S1")).to_be_visible()
-    # # Move one entry left with the keyboard, and back.
+    # Move one entry left with the keyboard, and back.
     lab.logs.focus()
     page.keyboard.press("ArrowLeft")
     page.keyboard.press("Enter")
@@ -195,7 +195,7 @@ def test_a_failed_design_can_be_replaced_on_a_new_branch(page: Page, kinds: Serv
     expect(lab.lesson.get_by_text("Choose, and see what happens")).to_be_visible()
     lab.lesson.get_by_role("radio", name="CheckQuorum").check()
     lab.lesson.get_by_role("button", name="Choose this design").click()
-    # # The selected server's actions cover the cluster's settings.
+    # The selected server's actions cover the cluster's settings.
     page.keyboard.press("Escape")
     expect(lab.stage.get_by_text("CheckQuorum on")).to_be_visible()
     expect(lab.stage.get_by_text("Partition: S3 alone")).to_be_visible()
@@ -240,9 +240,9 @@ def test_trying_another_design_resets_the_step(page: Page, server: Server) -> No
     button(name="Choose this design").click()
     button(name="Cut the leader off here", exact=True).click()
     expect(lab.lesson.get_by_text("You were right")).to_be_visible()
-    # # Next must not return to the failed design.
+    # Next must not return to the failed design.
     expect(button(name="Next")).to_have_attribute("aria-disabled", "true")
-    # # The first design's branch keeps its completed actions.
+    # The first design's branch keeps its completed actions.
     lab.picker.click()
     page.get_by_role("group", name="Branches").get_by_role("button", name=re.compile("^main")).click()
     expect(button(name="Done: Switch the rules off, and reconnect it")).to_be_visible()

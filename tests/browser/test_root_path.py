@@ -94,6 +94,6 @@ def test_the_404_page_links_back_under_the_prefix(proxy: SubPath, page: Page, wa
     expect(page.get_by_text(f"the lessons ({ROOT}/) or the sandbox ({ROOT}/lab)")).to_be_visible()
     page.get_by_role("link", name="All lessons").click()
     expect(page).to_have_url(f"{proxy.url}/")
-    # # The browser logs the 404 response.
+    # The browser logs the 404 response.
     assert all("404" in error for error in watch.errors)
     watch.errors.clear()

@@ -59,7 +59,7 @@ def test_an_open_lab_continues_after_a_restart(new_context: NewContext, restarte
         lab.expect_event(at)
         expect(lab.server(leader.id)).to_have_accessible_name(down)
 
-    # # Background tabs do not animate.
+    # Background tabs do not animate.
     one.page.bring_to_front()
     one.page.keyboard.press("=")
     one.page.keyboard.press("=")
@@ -85,7 +85,7 @@ def test_a_room_from_a_diverging_engine_is_read_only(page: Page, restarted: Rest
     reconnected(lab)
     expect(lab.stage.get_by_text("This room is read-only")).to_be_visible()
     expect(lab.stage.get_by_text("Made by engine 0.0.1; 0.1.0 differs from event")).to_be_visible()
-    # # Steps after the divergence, including the crash, are not shown.
+    # Steps after the divergence, including the crash, are not shown.
     expect(lab.server("S1")).not_to_have_accessible_name(re.compile(", down, "))
     page.keyboard.press("c")
     expect(lab.notices.get_by_text("This room is read-only.")).to_be_visible()

@@ -248,5 +248,5 @@ def test_two_branches_are_compared_side_by_side(page: Page, server: Server) -> N
     view.drawing.hover()
     for _ in range(20):
         page.mouse.wheel(400, 0)
-    # # The other branch's steps were fetched after the reload. S5 restarts there.
+    # The other branch's steps were fetched after the reload. S5 restarts there.
     expect(view.marks(".sign.restart")).to_have_count(1)

@@ -32,7 +32,7 @@ def test_undo_works_during_playback(new_context: NewContext, server: Server) -> 
     lab.page.keyboard.press("c")
     expect(lab.server("S3")).to_have_accessible_name(re.compile(", down, "))
     done = lab.event()
-    # # Wait for the next event.
+    # Wait for the next event.
     expect(lab.time.get_by_text(f"event {done:,}", exact=True)).to_be_hidden()
     lab.page.keyboard.press("Control+z")
     expect(lab.server("S3")).not_to_have_accessible_name(re.compile(", down, "))

@@ -57,7 +57,7 @@ class Walk:
         for batch in self.course.batches():
             self._carry_out(batch)
 
-    # # Actions.
+    # Actions.
 
     def _carry_out(self, batch: list[Line]) -> None:
         line = batch[-1]
@@ -103,13 +103,13 @@ class Walk:
         self.expect_step()
         document = question_document(question, self.course.trial.progress)
         box = self._box(question)
-        # # Unlike `expect`, `wait_for` takes no page snapshot on each failed poll.
+        # Unlike `expect`, `wait_for` takes no page snapshot on each failed poll.
         box.wait_for()
         is_design = isinstance(question, Design)
         expect(box).to_contain_text("Choose, and see what happens" if is_design else "before you see it")
         choices = [option["id"] for option in document["options"]] or document["candidates"]
         box.get_by_role("radio").nth(choices.index(document["chosen"])).check()
-        # # The answer is broadcast first, and acknowledged only once it is on disk.
+        # The answer is broadcast first, and acknowledged only once it is on disk.
         with self.socket.expect_event("framereceived", lambda payload: _frame(payload)["type"] in REPLIES):
             box.get_by_role("button", name="Choose this design" if is_design else "Lock in answer").click()
         locked = "Your design is in force" if is_design else "Your prediction is locked"
@@ -133,7 +133,7 @@ class Walk:
         parts = {part for each in self.scenario.steps[: self.at + 1] for part in each.shows}
         self.counts.append(count_step(self.page, step, parts, self.scenario.steps[0].shows))
 
-    # # Assertions.
+    # Assertions.
 
     def expect_step(self) -> None:
         """Wait until the current step is displayed."""

@@ -17,7 +17,7 @@ from typing import Annotated, Any, Final, Literal, Union, get_args, get_origin, 
 
 from pydantic import BaseModel
 
-from app.wire import browser, server, state, step
+from app.wire import browser, classroom, server, state, step
 from app.wire.events import EVENT_MODELS
 from app.wire.fields import Shape
 from app.wire.schema import frame_type
@@ -27,12 +27,14 @@ FOLDER: Final = ROOT / "static" / "js"
 SOURCES: Final[Mapping[str, Sequence[ModuleType]]] = {
     "state_types.js": (state, step),
     "frames.js": (server,),
+    "class/frames.js": (classroom,),
 }
 """The modules whose models each generated file contains."""
 ALIASES: Final[Mapping[str, Mapping[str, Any]]] = {
     "state_types.js": {"Role": state.Role, "Range": tuple[int, int]},
+    "class/frames.js": {"Role": classroom.Role, "Missed": classroom.Missed},
 }
-RENAMED: Final[Mapping[type, str]] = {state.Read: "WaitingRead"}
+RENAMED: Final[Mapping[type, str]] = {classroom.View: "Looked", state.Read: "WaitingRead"}
 BROWSER_FIELDS: Final[Mapping[type, Sequence[str]]] = {
     server.Why: ("{boolean} [bare] the verdicts are omitted, as for most events of a long recording",),
     server.Question: (
@@ -183,6 +185,7 @@ def generate() -> dict[Path, str]:
     room.add_union("BrowserFrame", "A frame from the browser, before the socket adds `request`.", sent)
     numbered = [frame for frame in browser.BROWSER_FRAMES if "request" in frame.model_fields]
     room.add_set("NUMBERED", "The types of the frames that need a `request` number, which the reply repeats.", numbered)
+    files["class/frames.js"].add_frames("ClassFrame", "A frame from the server.", get_args(classroom.AnyClassFrame))
     return {FOLDER / path: file.text() for path, file in files.items()}
 
 

@@ -1,4 +1,4 @@
-"""The frames of a class: what its presenter and its students see, and what changed."""
+"""Frames of a class's websocket, for its presenter and its students."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ class Note(Document):
 
 
 class ClassLesson(Document):
-    """What the class is doing. In a sandbox the ids are null, and there are no goals or questions.
+    """The class's current lesson. In a sandbox the ids are null, and there are no goals or questions.
 
     `notes` are for the presenter, one for each step. The first also has the notes of the scenario.
     """
@@ -81,7 +81,7 @@ class Closing(Document):
 
 
 class Head(Document):
-    """What everybody in the class can see. `control` is the member to whom the presenter has given control."""
+    """The class's public state. `control` is the member to whom the presenter has given control."""
 
     id: str
     code: str
@@ -115,7 +115,7 @@ class Ballot(Document):
 
 
 class Me(Document):
-    """The member who gets this frame. `room` is the presenter's room, `own` the member's private room, if there is one.
+    """The recipient of this frame. `room` is the presenter's room, `own` the member's private room, if there is one.
 
     `earlier` is the private room from the class's previous scenario, until the member starts a new one.
     """
@@ -134,7 +134,7 @@ class Me(Document):
 
 
 class Present(Document):
-    """A member who is here."""
+    """A connected member."""
 
     id: str
     name: str
@@ -142,7 +142,7 @@ class Present(Document):
 
 
 class Presence(Document):
-    """Who is here: the presenter, a few others, and the total number."""
+    """The connected members: the presenter, a few others, and the total number."""
 
     presenter: Present | None
     others: list[Present]
@@ -150,7 +150,7 @@ class Presence(Document):
 
 
 class Look(Document):
-    """Why a student may need help. `value` is in minutes for idle and slow_step, and a count for the others."""
+    """A reason why a student may need help. `value` is in minutes for idle and slow_step, and a count for the others."""
 
     reason: Reason
     value: int
@@ -209,7 +209,7 @@ class Row(Document):
 
 
 class Bar(Document):
-    """How many chose an answer. `choice` is null for those who skipped. `right` is null until the run decides it."""
+    """The number of students who chose an answer. `choice` is null for those who skipped. `right` is null until the run decides it."""
 
     choice: str | None
     says: str
@@ -218,7 +218,7 @@ class Bar(Document):
 
 
 class Split(Document):
-    """How the class answered one question. `closed`: it takes no more answers. `own`: the presenter wrote it.
+    """The distribution of answers to one question. `closed`: it takes no more answers. `own`: the presenter wrote it.
 
     Once it is closed, `missed` counts the students without an answer.
     """
@@ -237,7 +237,7 @@ class Split(Document):
 
 
 class View(Document):
-    """What the presenter is looking at. A null position is the live edge. `step` is the lesson's step on show."""
+    """The presenter's current view. A null position is the live edge. `step` is the lesson's step on show."""
 
     branch: str
     position: int | None
@@ -265,7 +265,7 @@ class ClassDocument(ServerFrame):
 
 
 class ClassChanges(ServerFrame):
-    """What has changed, sent at most four times a second.
+    """The changes to a class, sent at most four times a second.
 
     Parts that did not change are null. Rows and splits are identified by their ids. `gone` has members who no
     longer have a row, and `hidden` has questions whose split is no longer shown.
@@ -283,7 +283,7 @@ class ClassChanges(ServerFrame):
 
 
 class ClassView(ServerFrame):
-    """The presenter is looking at something else. Nobody gets this frame while `follow_me` is off."""
+    """The presenter's view has changed. This frame is not sent while `follow_me` is off."""
 
     type: Literal["view"] = "view"
     view: View | None
@@ -308,7 +308,7 @@ class ClassOver(ServerFrame):
 
 
 class Show(BrowserFrame):
-    """What the presenter or the member in control is looking at.
+    """The current view of the presenter or the member in control.
 
     Followers see it too. This is the only frame that a browser sends.
     """

@@ -1,14 +1,75 @@
-// Types of what crosses the socket of a class.
+// Generated from app/wire/classroom.py by `make frame-types`. Do not edit.
+
+/** @import { Option } from "../frames.js" */
 
 /** @typedef {"owner"|"presenter"|"learner"|"viewer"} Role */
-/** @typedef {{room: string, key: string}} Seat */
-/** @typedef {{id: string, title: string, step: number, required: boolean}} ClassGoal a step counts from 0 */
-/** @typedef {{id: string, prompt: string, step: number, kind: string, options: {id: string, says: string}[]}} ClassQuestion */
-/** @typedef {{lesson: string|null, scenario: string|null, title: string, steps: number, goals: ClassGoal[], questions: ClassQuestion[], notes: {step: string, html: string}[]}} ClassLesson notes are for presenters, one for each step */
-/** @typedef {{question: string, prompt: string, options: {id: string, says: string}[]}} Asked a question that the presenter made up */
+
+/** @typedef {"away"|"late"|"silent"} Missed */
 
 /**
- * What everybody in the class knows of it.
+ * A room and its key, as in the lab's address.
+ * @typedef {object} Seat
+ * @property {string} room
+ * @property {string} key
+ */
+
+/**
+ * A goal of the lesson, a column of the dashboard; `step` counts from 0.
+ * @typedef {object} ClassGoal
+ * @property {string} id
+ * @property {string} title
+ * @property {number} step
+ * @property {boolean} required
+ */
+
+/**
+ * A question of the lesson; `step` counts from 0.
+ * @typedef {object} ClassQuestion
+ * @property {string} id
+ * @property {string} prompt
+ * @property {number} step
+ * @property {"predict"|"pick"|"order"|"number"|"design"} kind
+ * @property {Option[]} options
+ */
+
+/**
+ * The lesson's notes for the presenter at a step, as HTML.
+ * @typedef {object} Note
+ * @property {string} step
+ * @property {string} html
+ */
+
+/**
+ * The class's current lesson. In a sandbox the ids are null, and there are no goals or questions.
+ *
+ * `notes` are for the presenter, one for each step. The first also has the notes of the scenario.
+ * @typedef {object} ClassLesson
+ * @property {string|null} lesson
+ * @property {string|null} scenario
+ * @property {string} title
+ * @property {number} steps
+ * @property {ClassGoal[]} goals
+ * @property {ClassQuestion[]} questions
+ * @property {Note[]} notes
+ */
+
+/**
+ * An open question that the presenter wrote.
+ * @typedef {object} Asked
+ * @property {string} question
+ * @property {string} prompt
+ * @property {Option[]} options
+ */
+
+/**
+ * A vote that closes on its own at `until_ms`, in milliseconds since 1970 on the server's clock.
+ * @typedef {object} Closing
+ * @property {string} question
+ * @property {number} until_ms
+ */
+
+/**
+ * The class's public state. `control` is the member to whom the presenter has given control.
  * @typedef {object} Head
  * @property {string} id
  * @property {string} code
@@ -18,56 +79,104 @@
  * @property {boolean} frozen
  * @property {boolean} names_hidden
  * @property {boolean} follow_me
- * @property {string|null} control the member that the control was handed to
+ * @property {string|null} control
  * @property {string|null} control_name
  * @property {number} members
  * @property {number} following
  * @property {number} exploring
  * @property {boolean} ended
- * @property {number} hands that are up
- * @property {number} [refused] students who could not get a room in this scenario
- * @property {Record<string, number>} [low_limits] server settings that are too low for this class
+ * @property {number} hands
+ * @property {number} refused
+ * @property {{[key: string]: number}} low_limits
  * @property {Asked|null} asks
- * @property {string[]} rounds what the class did, the newest last
- * @property {{question: string, until_ms: number}|null} closing a vote that closes by itself, by the server's clock
+ * @property {Closing|null} closing
+ * @property {string[]} rounds
  */
 
-/** @typedef {{question: string, choice: string|null, right: boolean|null, feedback: string|null}} Ballot */
+/**
+ * The member's own answer to a question. `right` and `feedback` are null until the run decides it.
+ * @typedef {object} Ballot
+ * @property {string} question
+ * @property {string|null} choice
+ * @property {boolean|null} right
+ * @property {string|null} feedback
+ */
 
 /**
- * Who one is in the class.
+ * The recipient of this frame. `room` is the presenter's room, `own` the member's private room, if there is one.
+ *
+ * `earlier` is the private room from the class's previous scenario, until the member starts a new one.
  * @typedef {object} Me
  * @property {string} id
  * @property {string} name
  * @property {string} pseudonym
- * @property {Role} role
+ * @property {"owner"|"presenter"|"learner"|"viewer"} role
  * @property {"following"|"exploring"|"away"} where
- * @property {boolean} control one may act in the presenter's room
- * @property {Seat} room the presenter's
- * @property {Seat|null} own the private one
- * @property {Seat|null} earlier the private one of what the class did before, while one has begun none since
+ * @property {boolean} control
+ * @property {Seat} room
+ * @property {Seat|null} own
+ * @property {Seat|null} earlier
  * @property {Ballot[]} ballots
- * @property {boolean} hand it is up
+ * @property {boolean} hand
  */
 
-/** @typedef {{id: string, name: string, initials: string}} Present */
-/** @typedef {{presenter: Present|null, others: Present[], count: number}} Presence */
-/** @typedef {{reason: "idle"|"slow_step"|"wrong_predictions"|"forks_at_one_spot", value: number}} Look */
-/** @typedef {{state: "open"|"partial"|"met"|"lost"|"given", part: number, time_us: number|null}} Cell */
-/** @typedef {{choice: string|null, right: boolean|null}} Given */
-/** @typedef {"away"|"late"|"silent"} Missed */
+/**
+ * A connected member.
+ * @typedef {object} Present
+ * @property {string} id
+ * @property {string} name
+ * @property {string} initials
+ */
 
 /**
- * @typedef {object} Row a student on the dashboard
+ * The connected members: the presenter, a few others, and the total number.
+ * @typedef {object} Presence
+ * @property {Present|null} presenter
+ * @property {Present[]} others
+ * @property {number} count
+ */
+
+/**
+ * A reason why a student may need help. `value` is in minutes for idle and slow_step, and a count for the others.
+ * @typedef {object} Look
+ * @property {"idle"|"slow_step"|"wrong_predictions"|"forks_at_one_spot"} reason
+ * @property {number} value
+ */
+
+/**
+ * A student's goal.
+ *
+ * `given`: the class had met it before the student left. `part` is the share that is met, from 0 to 1.
+ * @typedef {object} Cell
+ * @property {"open"|"partial"|"met"|"lost"|"given"} state
+ * @property {number} part
+ * @property {number|null} time_us
+ */
+
+/**
+ * A student's answer to a question. `right` is null until the run decides it.
+ * @typedef {object} Given
+ * @property {string|null} choice
+ * @property {boolean|null} right
+ */
+
+/**
+ * A student on the dashboard. `name` is the pseudonym while names are hidden. `hand` is when the student raised it.
+ * `missed` is why there is no answer to a question that is closed: the student was away, came later, or gave none.
+ *
+ * `goals` are in the lesson's order. `answers` has an answer for each id of an answered question.
+ * `step` counts from 0 and is the number of steps when all are done. Times since 1970 are in seconds. `seat` is the
+ * presenter's to look into the student's private room. `earlier`: alone in a room of what the class did before.
+ * @typedef {object} Row
  * @property {string} id
  * @property {string} name
  * @property {string} initials
  * @property {string} pseudonym
- * @property {Role} role
+ * @property {"owner"|"presenter"|"learner"|"viewer"} role
  * @property {"following"|"exploring"|"away"} where
- * @property {number} step counts from 0; the number of steps when all are done
- * @property {Cell[]} goals in the lesson's order
- * @property {Record<string, Given>} answers
+ * @property {number} step
+ * @property {Cell[]} goals
+ * @property {{[key: string]: Given}} answers
  * @property {number} points
  * @property {number} possible_points
  * @property {number} forks
@@ -78,16 +187,25 @@
  * @property {number} joined
  * @property {number} last_act
  * @property {Look[]} needs
- * @property {boolean} earlier they are alone in a room of what the class did before
- * @property {Seat|null} seat by which the presenter looks into the private room
- * @property {number|null} hand since when it is up
- * @property {Record<string, Missed>} missed why there is no answer to a question that is closed
+ * @property {Seat|null} seat
+ * @property {boolean} earlier
+ * @property {number|null} hand
+ * @property {{[key: string]: "away"|"late"|"silent"}} missed
  */
 
-/** @typedef {{choice: string|null, says: string, count: number, right: boolean|null}} Bar */
+/**
+ * The number of students who chose an answer. `choice` is null for those who skipped. `right` is null until the run decides it.
+ * @typedef {object} Bar
+ * @property {string|null} choice
+ * @property {string} says
+ * @property {number} count
+ * @property {boolean|null} right
+ */
 
 /**
- * How the class answered one question.
+ * The distribution of answers to one question. `closed`: it takes no more answers. `own`: the presenter wrote it.
+ *
+ * Once it is closed, `missed` counts the students without an answer.
  * @typedef {object} Split
  * @property {string} question
  * @property {string} prompt
@@ -98,32 +216,83 @@
  * @property {boolean} closed
  * @property {string|null} came_true
  * @property {boolean} revealed
- * @property {boolean} own the presenter made it up
- * @property {Partial<Record<Missed, number>>} missed students who gave no answer, once it is closed
+ * @property {boolean} own
+ * @property {Partial<Record<"away"|"late"|"silent", number>>} missed
  */
 
-/** @typedef {{branch: string, position: number|null, selection: string|null, tab: string|null, view: string|null, step: string|null}} Looked what the presenter looks at */
+/**
+ * The presenter's current view. A null position is the live edge. `step` is the lesson's step on show.
+ * @typedef {object} Looked
+ * @property {string} branch
+ * @property {number|null} position
+ * @property {string|null} selection
+ * @property {string|null} tab
+ * @property {string|null} view
+ * @property {string|null} step
+ */
 
 /**
+ * The first frame: the whole class. Students get no rows, and only the splits that were revealed to them.
+ *
+ * `now_ms` is the server's time, so that a browser can tell how long a vote stays open.
  * @typedef {object} ClassDocument
  * @property {Head} head
- * @property {ClassLesson} lesson in a sandbox its ids are null, and it has no steps
+ * @property {ClassLesson} lesson
  * @property {Me} me
  * @property {Presence} presence
  * @property {Looked|null} view
  * @property {Split[]} splits
- * @property {Row[]|null} rows null: one is not to see them
- * @property {number} now_ms the server's time
+ * @property {Row[]|null} rows
+ * @property {number} now_ms
  */
 
 /**
+ * The changes to a class, sent at most four times a second.
+ *
+ * Parts that did not change are null. Rows and splits are identified by their ids. `gone` has members who no
+ * longer have a row, and `hidden` has questions whose split is no longer shown.
+ * @typedef {object} ClassChanges
+ * @property {Head|null} head
+ * @property {ClassLesson|null} lesson
+ * @property {Me|null} me
+ * @property {Presence|null} presence
+ * @property {Split[]|null} splits
+ * @property {Row[]|null} rows
+ * @property {string[]|null} gone
+ * @property {string[]|null} hidden
+ */
+
+/**
+ * The presenter's view has changed. This frame is not sent while `follow_me` is off.
+ * @typedef {object} ClassView
+ * @property {Looked|null} view
+ */
+
+/**
+ * The presenter calls back everyone who explores alone.
+ *
+ * Private rooms are kept. `control`: only this student is called, to take control.
+ * @typedef {object} ClassCall
+ * @property {boolean} control
+ */
+
+/**
+ * The last frame: the class has ended, or the member was removed.
+ * @typedef {object} ClassOver
+ * @property {"class_over"|"removed"|"stopping"} code
+ * @property {string} says
+ */
+
+/**
+ * A frame from the server.
  * @typedef {(
  *   ({type: "class"} & ClassDocument) |
- *   {type: "changes", head: Head|null, lesson: ClassLesson|null, me: Me|null, presence: Presence|null, splits: Split[]|null, rows: Row[]|null, gone: string[]|null, hidden: string[]|null} |
- *   {type: "view", view: Looked|null} |
- *   {type: "call", control: boolean} |
- *   {type: "over", code: "class_over"|"removed"|"stopping", says: string}
+ *   ({type: "changes"} & ClassChanges) |
+ *   ({type: "view"} & ClassView) |
+ *   ({type: "call"} & ClassCall) |
+ *   ({type: "over"} & ClassOver)
  * )} ClassFrame
  */
 
-export {};
+/** The types of the frames that the server sends. */
+export const KNOWN = new Set(["class", "changes", "view", "call", "over"]);

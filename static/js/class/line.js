@@ -4,12 +4,12 @@
 
 import { at } from "../page/base.js";
 import { setClock } from "./clock.js";
+import { KNOWN } from "./frames.js";
 
 const PROTOCOL = "orbital-raft.v1";
 const RETRY_S = [1, 2, 4, 8, 15];
 /** Close codes that are not retried: the user is not a member, or the class no longer exists. */
 const FINAL = new Set([1008, 4401, 4404, 4410]);
-const KNOWN = new Set(["class", "changes", "view", "call", "over"]);
 
 /**
  * @typedef {object} Heard

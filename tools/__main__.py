@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Final
 
 from tools import browser, checks, lock
-from tools.environment import ROOT, Environment, executable
+from tools.environment import ROOT, Environment, executable, stop
 
 COMMANDS: Final = {
     "run": "start the lab on 127.0.0.1:8000, in a browser where there is a screen",
@@ -63,9 +63,12 @@ def main(arguments: list[str]) -> int:
             return start(executable(environment.venv, "orbital-raft"), "bench", *rest)
         case "bench-lab":
             browser.need(environment)
-            return start(environment.python, "-m", "tools.bench_lab", *rest)
+            chromium = browser.find(environment.python)
+            if chromium is None:
+                stop("measuring the lab needs Chromium or Chrome; ORBITAL_CHROMIUM names one that is not on the path")
+            return start(environment.python, "-m", "app.bench.lab", "--chromium", str(chromium), *rest)
         case "bench-load":
-            return start(environment.python, "-m", "tools.bench_load", *rest)
+            return start(environment.python, "-m", "app.bench.load", *rest)
         case "frame-types":
             return start(environment.python, "-m", "tools.frame_types", *rest)
         case "translations":

@@ -5,7 +5,6 @@ from __future__ import annotations
 import hashlib
 import hmac
 import json
-import os
 import sys
 from concurrent.futures import ProcessPoolExecutor
 from functools import cache
@@ -15,6 +14,7 @@ from statistics import mean
 from tempfile import TemporaryDirectory
 from time import monotonic
 
+from app.bench.measurer import cpu_seconds
 from app.bench.sessions import recorded_session
 from app.data import data_folder
 from app.grading.compile import assignments_of
@@ -49,14 +49,14 @@ def _measure(folder: Path, counts: list[int]) -> int:
     alone = 0.0
     results: list[Result] = []
     for workers in counts:
-        began, used = monotonic(), _cpu_s()
+        began, used = monotonic(), cpu_seconds()
         results = grade_all(grader, sources, workers, _progress if sys.stderr.isatty() else None)
         seconds = monotonic() - began
         alone = alone or seconds
         steps = sum(result.steps for result in results)
         name = "one worker" if workers == 1 else f"{workers} workers"
         rate = f"{len(results) / seconds:>12,.1f}{steps / seconds:>11,.0f}"
-        cpu = _cpu_s() - used
+        cpu = cpu_seconds() - used
         print(f"{name:<24}{seconds:>9.1f}{cpu:>9.1f}{rate}{alone / seconds:>29.2f}", flush=True)
         if not all(result.verified for result in results):
             print("A session was not verified: " + next(r.reason for r in results if not r.verified))
@@ -64,12 +64,6 @@ def _measure(folder: Path, counts: list[int]) -> int:
     sizes = [source.path.stat().st_size for source in sources]
     print(f"\nA session has {mean(r.steps for r in results):,.0f} events on average and {mean(sizes) / 1024:,.0f} KB.")
     return 0
-
-
-def _cpu_s() -> float:
-    """What this process and those that it has ended took of the processors: others may be at work beside them."""
-    times = os.times()
-    return times.user + times.system + times.children_user + times.children_system
 
 
 def _record(folder: Path, sessions: int, workers: int) -> None:

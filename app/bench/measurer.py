@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import subprocess
 import sys
 from pathlib import Path
@@ -11,6 +12,11 @@ import app
 
 HERE: Final = Path(app.__file__).parents[1]
 """The checkout, or the folder into which the package is installed."""
+
+
+def cpu_seconds() -> float:
+    """Return the CPU time of this process and its terminated children."""
+    return sum(os.times()[:4])
 
 
 class CannotRunError(Exception):

@@ -5,10 +5,10 @@ from __future__ import annotations
 from importlib.metadata import PackageNotFoundError, version
 from typing import Final
 
-from app.bench.measurer import HERE, Measurer
+from app.bench.measurer import Measurer
 from app.bench.work import Work
 
-MODULE: Final = "tools.bench_peer"
+MODULE: Final = "app.bench.pysyncobj_cluster"
 
 
 class NoPeerError(Exception):
@@ -17,8 +17,6 @@ class NoPeerError(Exception):
 
 def peer_version() -> str:
     """Return the version of PySyncObj. Raise NoPeerError if it is not installed."""
-    if not (HERE / "tools" / "bench_peer.py").is_file():
-        raise NoPeerError("PySyncObj is measured only in a checkout")
     try:
         return version("pysyncobj")
     except PackageNotFoundError:

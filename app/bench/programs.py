@@ -11,6 +11,7 @@ from multiprocessing import get_context
 from time import perf_counter
 from typing import Final
 
+from app.bench.measurer import cpu_seconds
 from app.own_raft.process import Patience
 from app.own_raft.processes import ProgramProcesses
 from app.own_raft.running import BATCH, HEALED
@@ -33,10 +34,10 @@ class Row:
 
     def add(self, work: Callable[[], int]) -> None:
         """Measure a function that returns its step count. Its subprocesses must exit before it returns."""
-        began, worked = perf_counter(), _worked()
+        began, worked = perf_counter(), cpu_seconds()
         self.steps += work()
         self.seconds += perf_counter() - began
-        self.worked += _worked() - worked
+        self.worked += cpu_seconds() - worked
 
     def print(self) -> None:
         print(f"{self.name:<34}{self.seconds:>9.1f}{self.worked:>12.1f}{self.steps / self.worked:>26,.0f}")
@@ -63,11 +64,6 @@ def main(text: str) -> int:
     for row in (built_in, alone, together):
         row.print()
     return 0
-
-
-def _worked() -> float:
-    """The processor time of this process and of those that it started and that have ended."""
-    return sum(os.times()[:4])
 
 
 def _steps(players: Players | None, numbers: range) -> int:

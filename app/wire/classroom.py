@@ -150,7 +150,7 @@ class Presence(Document):
 
 
 class Look(Document):
-    """A reason why a student may need help. `value` is in minutes for idle and slow_step, and a count for the others."""
+    """A sign that a student needs help. `value` is in minutes for idle and slow_step, and a count otherwise."""
 
     reason: Reason
     value: int
@@ -209,7 +209,10 @@ class Row(Document):
 
 
 class Bar(Document):
-    """The number of students who chose an answer. `choice` is null for those who skipped. `right` is null until the run decides it."""
+    """The number of students who chose an answer.
+
+    `choice` is null for those who skipped. `right` is null until the run decides it.
+    """
 
     choice: str | None
     says: str

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from pathlib import Path
+import sys
 
 import pytest
 
@@ -21,7 +21,7 @@ def test_both_implementations_run_the_workload(capsys: pytest.CaptureFixture[str
     assert all(row.seconds[0] > 0 for row in rows)
 
 
-def test_an_installed_program_says_that_it_has_no_peer(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
-    monkeypatch.setattr(peer, "HERE", tmp_path)
-    with pytest.raises(peer.NoPeerError, match="only in a checkout"):
+def test_missing_pysyncobj_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(sys, "path", [])
+    with pytest.raises(peer.NoPeerError, match="not installed"):
         peer.peer_version()

@@ -12,10 +12,10 @@ from starlette.requests import HTTPConnection
 
 import app.http.request_body
 import app.http.request_timeout
+from app.bench.load.line import Line, Refused, room_path
 from app.http.rate_limits import FORGET_AT, Allowance, Presence, address_of
 from app.main import create_app
 from tests.app.browser import Browser
-from tools.bench_load.line import Line, Refused, room_path
 
 if TYPE_CHECKING:
     from tests.app.conftest import MakeSettings

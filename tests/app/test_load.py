@@ -12,11 +12,11 @@ from typing import TYPE_CHECKING
 import pytest
 from websockets.frames import Frame, Opcode
 
+from app.bench.load.crowd import Crowd
+from app.bench.load.lecture import Lecture
+from app.bench.load.measures import CLUSTER, Presenter, stall
+from app.bench.server import Server
 from app.http.websocket_frames import framed
-from tools.bench_load.crowd import Crowd
-from tools.bench_load.lecture import Lecture
-from tools.bench_load.measures import CLUSTER, Presenter, stall
-from tools.bench_load.server import Server
 
 if TYPE_CHECKING:
     from tests.app.conftest import Serve as StartServer

@@ -13,9 +13,9 @@ from time import monotonic
 import httpx
 import pytest
 
-from tools.bench_load.crowd import Crowd
-from tools.bench_load.measures import CLUSTER, Presenter, stall
-from tools.bench_load.server import Server
+from app.bench.load.crowd import Crowd
+from app.bench.load.measures import CLUSTER, Presenter, stall
+from app.bench.server import Server
 
 RESTARTS = 1012
 STOP_S = 1.0

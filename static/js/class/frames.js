@@ -86,8 +86,8 @@
  * @property {number} exploring
  * @property {boolean} ended
  * @property {number} hands
- * @property {number} refused
- * @property {{[key: string]: number}} low_limits
+ * @property {number} [refused]
+ * @property {{[key: string]: number}} [low_limits]
  * @property {Asked|null} asks
  * @property {Closing|null} closing
  * @property {string[]} rounds
@@ -137,7 +137,7 @@
  */
 
 /**
- * A reason why a student may need help. `value` is in minutes for idle and slow_step, and a count for the others.
+ * A sign that a student needs help. `value` is in minutes for idle and slow_step, and a count otherwise.
  * @typedef {object} Look
  * @property {"idle"|"slow_step"|"wrong_predictions"|"forks_at_one_spot"} reason
  * @property {number} value
@@ -194,7 +194,9 @@
  */
 
 /**
- * The number of students who chose an answer. `choice` is null for those who skipped. `right` is null until the run decides it.
+ * The number of students who chose an answer.
+ *
+ * `choice` is null for those who skipped. `right` is null until the run decides it.
  * @typedef {object} Bar
  * @property {string|null} choice
  * @property {string} says

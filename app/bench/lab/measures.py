@@ -9,8 +9,8 @@ from random import Random
 from statistics import median
 from typing import Final
 
-from tools.bench_lab.page import Bench, LabPage
-from tools.table import Row
+from app.bench.lab.page import Bench, LabPage
+from app.bench.table import Row
 
 IDLE: Final = "cluster S1 S2 S3 S4 S5 seed=7 timing=classroom\nrun until leader != none within 30s\nrun 5s\n"
 CROWD: Final = (
@@ -30,7 +30,7 @@ SAMPLES: Final = 5
 
 
 @dataclass(frozen=True)
-class Wishes:
+class Options:
     """The durations of the measurements."""
 
     idle_s: int
@@ -39,7 +39,7 @@ class Wishes:
     play_speed: int
 
 
-def idle(bench: Bench, wishes: Wishes) -> list[Row]:
+def idle(bench: Bench, options: Options) -> list[Row]:
     """Measure the cost of a cluster that only sends heartbeats, and of a paused one."""
     rows = []
     for name, key, plays, bound in (
@@ -54,22 +54,22 @@ def idle(bench: Bench, wishes: Wishes) -> list[Row]:
                 lab.play()
             lab.page.wait_for_timeout(SETTLE_MS)
             before = lab.figures()
-            lab.page.wait_for_timeout(1000 * wishes.idle_s)
+            lab.page.wait_for_timeout(1000 * options.idle_s)
             after = lab.figures()
-        spent = {name: (after[name] - before[name]) * 10 / wishes.idle_s for name in ("ThreadTime", "TaskDuration")}
+        spent = {name: (after[name] - before[name]) * 10 / options.idle_s for name in ("ThreadTime", "TaskDuration")}
         remark = f"{spent['TaskDuration']:.2f} s with what it waited for others"
         rows.append(Row(f"5 servers {name}: main thread in 10 s", "{:.2f} s", spent["ThreadTime"], bound, remark))
     return rows
 
 
-def frames(bench: Bench, wishes: Wishes) -> list[Row]:
+def frames(bench: Bench, options: Options) -> list[Row]:
     """Measure the frame rate with many messages in flight."""
     with bench.page() as lab:
         lab.open(bench.room(CROWD))
         lab.play()
         lab.page.wait_for_timeout(SETTLE_MS)
         before = lab.figures()
-        at: list[float] = lab.page.evaluate("bench.count", 1000 * wishes.frames_s)
+        at: list[float] = lab.page.evaluate("bench.count", 1000 * options.frames_s)
         spent = lab.figures()["ThreadTime"] - before["ThreadTime"]
         flying = lab.page.locator("#stage [data-message]").count()
     apart = [after - before for before, after in itertools.pairwise(at)]
@@ -82,7 +82,7 @@ def frames(bench: Bench, wishes: Wishes) -> list[Row]:
     ]
 
 
-def long_run(bench: Bench, _: Wishes) -> list[Row]:
+def long_run(bench: Bench, _: Options) -> list[Row]:
     """Measure stepping and seeking in a history of ten thousand events."""
     with bench.page() as lab:
         lab.open(bench.room(LONG_RUN))
@@ -124,22 +124,22 @@ def _seeking(lab: LabPage) -> list[float]:
     return lab.waits()
 
 
-def memory(bench: Bench, wishes: Wishes) -> list[Row]:
+def memory(bench: Bench, options: Options) -> list[Row]:
     """Measure memory growth, apart from the history, during long playback."""
     samples: list[tuple[int, Mapping[str, float]]] = []
     with bench.page() as lab:
         lab.open(bench.room(IDLE))
         lab.play()
-        while wishes.play_speed > lab.speed():
+        while options.play_speed > lab.speed():
             lab.page.keyboard.press("=")
         for _ in range(SAMPLES + 1):
-            lab.page.wait_for_timeout(1000 * wishes.play_s // SAMPLES)
+            lab.page.wait_for_timeout(1000 * options.play_s // SAMPLES)
             samples.append((lab.position(), lab.collected()))
     # Warm up the caches and the JIT compiler.
     (first, before), (last, after) = samples[0], samples[-1]
     kib = (after["JSHeapUsedSize"] - before["JSHeapUsedSize"]) / 1024
     times = max(after[name] / before[name] for name in ("Nodes", "JSEventListeners"))
-    played = f"{wishes.play_s} s at {wishes.play_speed}x, {last - first:,} events"
+    played = f"{options.play_s} s at {options.play_speed}x, {last - first:,} events"
     history = f"{kib / 1024:.1f} MiB of history"
     return [
         Row("long play: nodes and listeners, times the first", "{:.2f}", times, 1.05, played),
@@ -147,7 +147,7 @@ def memory(bench: Bench, wishes: Wishes) -> list[Row]:
     ]
 
 
-def load(bench: Bench, _: Wishes) -> list[Row]:
+def load(bench: Bench, _: Options) -> list[Row]:
     """Measure the first visit, with empty caches."""
     paints, shown = [], []
     kib = requests = 0.0
@@ -170,7 +170,7 @@ def load(bench: Bench, _: Wishes) -> list[Row]:
     ]
 
 
-MEASURES: Final[Mapping[str, Callable[[Bench, Wishes], list[Row]]]] = {
+MEASURES: Final[Mapping[str, Callable[[Bench, Options], list[Row]]]] = {
     "idle": idle,
     "frames": frames,
     "long-run": long_run,

@@ -13,10 +13,10 @@ from time import monotonic, sleep, time
 from typing import Any, Final
 from urllib.parse import parse_qsl, urlencode, urlsplit
 
+from app.bench.server import Server
+from app.bench.table import Row
 from app.lti.platforms import LOOK_S, Platform, Platforms
 from app.lti.rsa_keys import private_key, public_key, signed
-from tools.bench_load.server import Server
-from tools.table import Row
 
 AT_ONCE: Final = 10
 """The number of concurrent launches."""

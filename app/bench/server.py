@@ -12,9 +12,7 @@ from pathlib import Path
 from typing import Final
 from urllib.request import Request, urlopen
 
-from tools.environment import executable
-
-PATIENCE_S: Final = 30
+TIMEOUT_S: Final = 30
 
 
 class Server:
@@ -24,19 +22,20 @@ class Server:
         self.port = port
         self.instructor_key = instructor_key
         self.folder = folder
+        self.url = f"http://127.0.0.1:{port}"
 
     def open_room(self, script: str = "") -> dict[str, str]:
         """Create a room and return its ID and keys."""
         body = json.dumps({"script": script} if script else {}).encode()
-        address = f"http://127.0.0.1:{self.port}/api/rooms"
+        address = f"{self.url}/api/rooms"
         request = Request(address, body, {"content-type": "application/json"})
-        with urlopen(request, timeout=PATIENCE_S) as answer:
+        with urlopen(request, timeout=TIMEOUT_S) as answer:
             seat: dict[str, str] = json.load(answer)
         return seat
 
     def figures(self) -> dict[str, float]:
         """Return the values of /metrics by name."""
-        with urlopen(f"http://127.0.0.1:{self.port}/metrics", timeout=PATIENCE_S) as answer:
+        with urlopen(f"{self.url}/metrics", timeout=TIMEOUT_S) as answer:
             text = answer.read().decode()
         lines = [line.rsplit(" ", 1) for line in text.splitlines() if not line.startswith("#")]
         return {name: float(value) for name, value in lines}
@@ -46,7 +45,7 @@ class Server:
 def server(*options: str) -> Iterator[Server]:
     """Run a server for the duration of the block."""
     with tempfile.TemporaryDirectory() as folder:
-        program = executable(Path(sys.executable).parent.parent, "orbital-raft")
+        program = Path(sys.executable).with_name("orbital-raft")
         settings = ("--port", "0", "--no-open", "--data-dir", folder, "--log-level", "warning", *options)
         running = subprocess.Popen([program, "serve", *settings], stdout=subprocess.PIPE, text=True)
         try:

@@ -9,9 +9,9 @@ from http.client import HTTPConnection
 from time import monotonic
 from typing import Any, Final
 
-from tools.bench_load.crowd import Crowd, Viewer
-from tools.bench_load.line import Line, room_path
-from tools.bench_load.server import PATIENCE_S, Server
+from app.bench.load.crowd import Crowd, Viewer
+from app.bench.load.line import Line, room_path
+from app.bench.server import TIMEOUT_S, Server
 
 NEWS: Final = b'{"type":"changes"'
 
@@ -27,7 +27,7 @@ class Browser:
         """Send a request and return the JSON response. Raise ConnectionError for an error status."""
         headers = {"Content-Type": "application/json", "Cookie": self._cookie}
         # The server closes connections after a few idle seconds, and most of these are idle.
-        with closing(HTTPConnection("127.0.0.1", self._port, timeout=PATIENCE_S)) as connection:
+        with closing(HTTPConnection("127.0.0.1", self._port, timeout=TIMEOUT_S)) as connection:
             connection.request("POST", path, json.dumps(body), headers)
             answer = connection.getresponse()
             text = answer.read()

@@ -11,13 +11,13 @@ from operator import itemgetter
 from time import monotonic
 from typing import Final, TypeAlias
 
-from tools.bench_load.arrival import arrive
-from tools.bench_load.crowd import Crowd, Viewer
-from tools.bench_load.launches import launch_all
-from tools.bench_load.lecture import Lecture
-from tools.bench_load.line import Line, room_path
-from tools.bench_load.server import Server
-from tools.table import Row
+from app.bench.load.arrival import arrive
+from app.bench.load.crowd import Crowd, Viewer
+from app.bench.load.launches import launch_all
+from app.bench.load.lecture import Lecture
+from app.bench.load.line import Line, room_path
+from app.bench.server import Server
+from app.bench.table import Row
 
 CLUSTER: Final = "cluster S1 S2 S3 S4 S5 seed={seed} timing=classroom\nrun until leader != none within 60s\n"
 ACTS: Final = ("cut S1-S2", "client c1 put x {n}", "heal S1-S2", "client c2 get x", "pause S3", "resume S3")
@@ -33,7 +33,7 @@ Act: TypeAlias = tuple[float, Callable[[], None]]
 
 
 @dataclass(frozen=True)
-class Wishes:
+class Options:
     """The size and duration of the load."""
 
     viewers: int = 300
@@ -78,13 +78,13 @@ def stall(server: Server, seat: dict[str, str]) -> Line:
 class Session:
     """A load in which all viewers watch one room with a presenter, and one viewer stops reading."""
 
-    def __init__(self, server: Server, crowd: Crowd, wishes: Wishes) -> None:
-        self._name = f"{wishes.viewers} viewers of one session"
+    def __init__(self, server: Server, crowd: Crowd, options: Options) -> None:
+        self._name = f"{options.viewers} viewers of one session"
         self._crowd = crowd
-        self._seconds = wishes.seconds
+        self._seconds = options.seconds
         seat = server.open_room(CLUSTER.format(seed=7))
         self._presenter = Presenter(crowd.join(server.port, seat, "control"))
-        followers = [crowd.join(server.port, seat) for _ in range(wishes.viewers - 1)]
+        followers = [crowd.join(server.port, seat) for _ in range(options.viewers - 1)]
         self._viewers = [self._presenter.viewer, *followers]
         crowd.run(monotonic() + 1)
         self._stalled = stall(server, seat)
@@ -106,11 +106,11 @@ class Session:
 class Sandboxes:
     """A load in which each viewer has a room that plays at 1x, with occasional interventions."""
 
-    def __init__(self, server: Server, crowd: Crowd, wishes: Wishes) -> None:
-        self._name = f"{wishes.sandboxes} sandboxes at 1x"
+    def __init__(self, server: Server, crowd: Crowd, options: Options) -> None:
+        self._name = f"{options.sandboxes} sandboxes at 1x"
         self._crowd = crowd
-        self._seconds = wishes.seconds
-        seats = [server.open_room(CLUSTER.format(seed=seed)) for seed in range(1, wishes.sandboxes + 1)]
+        self._seconds = options.seconds
+        seats = [server.open_room(CLUSTER.format(seed=seed)) for seed in range(1, options.sandboxes + 1)]
         viewers = [crowd.join(server.port, seat, "control") for seat in seats]
         # Start playback only now, because no socket is read while rooms are being opened.
         self._presenters = [Presenter(viewer) for viewer in viewers]
@@ -134,12 +134,12 @@ class Sandboxes:
 class Following:
     """A load in which a class follows the presenter while each student answers a question."""
 
-    def __init__(self, server: Server, crowd: Crowd, wishes: Wishes) -> None:
-        self._name = f"a class of {wishes.viewers}"
+    def __init__(self, server: Server, crowd: Crowd, options: Options) -> None:
+        self._name = f"a class of {options.viewers}"
         self._crowd = crowd
-        self._members = wishes.viewers
-        self._seconds = wishes.seconds
-        self._lecture = Lecture(server, crowd, wishes.viewers)
+        self._members = options.viewers
+        self._seconds = options.seconds
+        self._lecture = Lecture(server, crowd, options.viewers)
         self._presenter = Presenter(self._lecture.presenter)
         self._pool = ThreadPoolExecutor(ANSWERING)
         self._answered: list[float] = []
@@ -171,14 +171,14 @@ class Following:
         self._pool.submit(self._lecture.answer, number)
 
 
-def measure(server: Server, wishes: Wishes, *loads: type[Session | Sandboxes | Following]) -> list[Row]:
+def measure(server: Server, options: Options, *loads: type[Session | Sandboxes | Following]) -> list[Row]:
     """Run the loads on the server concurrently."""
     crowd = Crowd()
-    running = [load(server, crowd, wishes) for load in loads]
+    running = [load(server, crowd, options) for load in loads]
     crowd.run(monotonic() + 1)
     cost = Cost(server)
     began = monotonic()
-    crowd.run(began + wishes.seconds, sorted((act for load in running for act in load.acts(began)), key=itemgetter(0)))
+    crowd.run(began + options.seconds, sorted((act for load in running for act in load.acts(began)), key=itemgetter(0)))
     cost.stop()
     rows = [*(row for load in running for row in load.rows()), *cost.rows()]
     crowd.close()
@@ -249,11 +249,11 @@ def _quantile(ordered: list[float], part: float) -> float:
     return ordered[min(len(ordered) - 1, int(part * len(ordered)))]
 
 
-MEASURES: Final[Mapping[str, Callable[[Server, Wishes], list[Row]]]] = {
-    "session": lambda server, wishes: measure(server, wishes, Session),
-    "sandboxes": lambda server, wishes: measure(server, wishes, Sandboxes),
-    "class": lambda server, wishes: measure(server, wishes, Following),
-    "both": lambda server, wishes: measure(server, wishes, Session, Sandboxes),
-    "arrival": lambda server, wishes: arrive(server, wishes.students),
-    "launches": lambda server, wishes: launch_all(server, wishes.viewers),
+MEASURES: Final[Mapping[str, Callable[[Server, Options], list[Row]]]] = {
+    "session": lambda server, options: measure(server, options, Session),
+    "sandboxes": lambda server, options: measure(server, options, Sandboxes),
+    "class": lambda server, options: measure(server, options, Following),
+    "both": lambda server, options: measure(server, options, Session, Sandboxes),
+    "arrival": lambda server, options: arrive(server, options.students),
+    "launches": lambda server, options: launch_all(server, options.viewers),
 }

@@ -2,17 +2,14 @@
 
 from __future__ import annotations
 
-import json
-import subprocess
-import sys
-import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Any, Final
-from urllib.request import Request, urlopen
 
 from playwright.sync_api import Browser, Page, ViewportSize, sync_playwright
+
+from app.bench.server import Server, server
 
 FLAGS: Final = (
     "--no-sandbox",
@@ -23,7 +20,7 @@ FLAGS: Final = (
     "--disable-sync",
 )
 SIZE: Final[ViewportSize] = {"width": 1440, "height": 900}
-PATIENCE_MS: Final = 60_000
+TIMEOUT_MS: Final = 60_000
 
 WATCH: Final = """
 window.bench = { shown_ms: null, asked_ms: null, waits: [] };
@@ -111,23 +108,21 @@ class LabPage:
 class Bench:
     """A running server and browser."""
 
-    def __init__(self, url: str, browser: Browser) -> None:
-        self.url = url
+    def __init__(self, server: Server, browser: Browser) -> None:
+        self._server = server
+        self.url = server.url
         self._browser = browser
 
     def room(self, script: str) -> str:
         """Create a room from a script and return its URL."""
-        body = json.dumps({"script": script}).encode()
-        request = Request(f"{self.url}/api/rooms", body, {"Content-Type": "application/json", "Origin": self.url})
-        with urlopen(request, timeout=PATIENCE_MS / 1000) as answer:
-            room = json.load(answer)
+        room = self._server.open_room(script)
         return f"{self.url}/lab#room={room['room']}&key={room['control']}"
 
     @contextmanager
     def page(self, **options: Any) -> Iterator[LabPage]:  # noqa: ANN401 - Playwright's own
         """Open a page in a fresh browser profile."""
         context = self._browser.new_context(viewport=SIZE, **options)
-        context.set_default_timeout(PATIENCE_MS)
+        context.set_default_timeout(TIMEOUT_MS)
         context.add_init_script(WATCH)
         try:
             yield LabPage(context.new_page())
@@ -138,15 +133,7 @@ class Bench:
 @contextmanager
 def bench(chromium: Path) -> Iterator[Bench]:
     """Run a server and a browser for the duration of the block."""
-    with tempfile.TemporaryDirectory() as folder, sync_playwright() as playwright:
-        program = Path(sys.executable).with_name("orbital-raft")
-        command: list[str | Path] = [program, "serve", "--port", "0", "--no-open", "--data-dir", folder]
-        server = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True)
-        try:
-            said = server.stdout.readline() if server.stdout is not None else ""
-            browser = playwright.chromium.launch(executable_path=chromium, args=FLAGS)
-            yield Bench(said.split()[4].rstrip("/"), browser)
-            browser.close()
-        finally:
-            server.terminate()
-            server.wait(timeout=10)
+    with server() as running, sync_playwright() as playwright:
+        browser = playwright.chromium.launch(executable_path=chromium, args=FLAGS)
+        yield Bench(running, browser)
+        browser.close()

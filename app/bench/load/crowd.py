@@ -11,7 +11,7 @@ from functools import lru_cache
 from time import monotonic
 from typing import Final
 
-from tools.bench_load.line import Line, room_path
+from app.bench.load.line import Line, room_path
 
 STEPS: Final = b'{"type":"steps"'
 KEYFRAME: Final = b'{"type":"keyframe"'

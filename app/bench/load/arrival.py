@@ -7,8 +7,8 @@ import re
 from time import monotonic
 from typing import Final
 
-from tools.bench_load.server import Server
-from tools.table import Row
+from app.bench.server import Server
+from app.bench.table import Row
 
 FILES: Final = re.compile(r'(?:href|src)="(/static/[^"]+)"')
 LENGTH: Final = re.compile(rb"content-length: (\d+)", re.IGNORECASE)

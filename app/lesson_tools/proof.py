@@ -11,7 +11,7 @@ from app.lessons.error import ScriptError
 from app.lessons.progress import Answer
 from app.lessons.question import FALLS, NOBODY, STANDS, Design, Number, Order, Pick, Prediction, Question
 
-MOST_CANDIDATES: Final = 60
+MAX_CANDIDATES: Final = 60
 
 Proof = tuple[str, str]
 """A (problem, fact) pair, of which one is empty. Each completes a sentence that starts with the question."""
@@ -64,8 +64,8 @@ def _pick(question: Pick, asked: Asked, answer: Answer, trial: Trial) -> str:
         return _differs(question.answer, answer)
     if right >= set(candidates):
         return ": every pick is right"
-    if len(candidates) > MOST_CANDIDATES:
-        return f": there are {len(candidates)} entries to pick from; at most {MOST_CANDIDATES} are checked"
+    if len(candidates) > MAX_CANDIDATES:
+        return f": there are {len(candidates)} entries to pick from; at most {MAX_CANDIDATES} are checked"
     return ""
 
 

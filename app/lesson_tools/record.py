@@ -20,7 +20,7 @@ from raft_core.sim.world import World
 from raft_core.trace.read import Trace, read_trace
 from raft_core.trace.verify import Verification, verify
 
-MOST_GOALS: Final = 3
+MAX_GOALS: Final = 3
 
 SKELETON: Final = """\
 ---
@@ -120,7 +120,7 @@ class _Goals:
         """Return a selection of the goals in order. It always includes the last, which is the run's likely purpose."""
         by_waiting = self._by_waiting(set(self._came_true))
         left = [(text, title) for text, title in self._came_true.items() if text not in by_waiting]
-        return left if len(left) <= MOST_GOALS else [*left[: MOST_GOALS - 1], left[-1]]
+        return left if len(left) <= MAX_GOALS else [*left[: MAX_GOALS - 1], left[-1]]
 
     def _by_waiting(self, texts: set[str]) -> set[str]:
         """Return the predicates that become true without any action."""

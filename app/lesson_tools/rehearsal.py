@@ -20,9 +20,9 @@ from raft_core.script import View, parse_directive
 from raft_core.sim.intervention import Intervention, Refusal
 
 SEEDS: Final = 20
-SHORTEST_S: Final = 1.0
-LONGEST_S: Final = 15.0
-PATIENCE_US: Final = 120_000_000
+MIN_PAUSE_S: Final = 1.0
+MAX_PAUSE_S: Final = 15.0
+MAX_WAIT_US: Final = 120_000_000
 """The simulated time that a learner waits for a playing action to finish."""
 _SECOND: Final = 1_000_000
 
@@ -51,7 +51,7 @@ class _Learner:
                 except _Stuck as stuck:
                     raise _Stuck(f"step {step.id}: '{act.text}' {stuck}") from None
             if self.runs:
-                self.advance(PATIENCE_US, partial(self.is_past, at))
+                self.advance(MAX_WAIT_US, partial(self.is_past, at))
             missing = [goal.id for goal in step.goals if goal.required and not self.trial.progress.mark(goal.id).met]
             if missing:
                 raise _Stuck(f"step {step.id}: following its text does not meet {', '.join(missing)}")
@@ -71,7 +71,7 @@ class _Learner:
 
     def pause_to_read(self, step: Step) -> None:
         """Pause for a random time, during which a running cluster continues."""
-        real_s = self.chance.uniform(SHORTEST_S, LONGEST_S)
+        real_s = self.chance.uniform(MIN_PAUSE_S, MAX_PAUSE_S)
         if self.runs:
             self.waited = True
             self.advance(round(real_s * step.pace * _SECOND), lambda: False)
@@ -106,8 +106,8 @@ class _Learner:
             self.advance(act.for_us, lambda: False)
         elif act.until:
             until = predicate(self.now(act.until), {})
-            if not self.advance(PATIENCE_US, lambda: until.holds(self.view)):
-                raise _Stuck(f"plays for {PATIENCE_US // _SECOND} s, but that never happens")
+            if not self.advance(MAX_WAIT_US, lambda: until.holds(self.view)):
+                raise _Stuck(f"plays for {MAX_WAIT_US // _SECOND} s, but that never happens")
 
     def advance(self, time_us: int, stop: Callable[[], bool]) -> bool:
         """Advance simulated time. Return whether `stop` ended it early."""

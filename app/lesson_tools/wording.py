@@ -12,13 +12,13 @@ from app.lessons.question import Design, Order, Prediction, Question
 from app.lessons.render import plain_html, word_count
 from app.lessons.words import explained
 
-MOST_WORDS: Final = 45
+MAX_WORDS: Final = 45
 """The word limit for a step's text, a question, its feedback, a hint or a reveal."""
-MOST_WORDS_OF_A_LINE: Final = 15
+MAX_LINE_WORDS: Final = 15
 """The word limit for a title, a goal or an option."""
-MOST_WORDS_AT_ONCE: Final = 100
+MAX_STEP_WORDS: Final = 100
 """The word limit for a step, its question and all options together."""
-MOST_NEW_WORDS: Final = 4
+MAX_NEW_WORDS: Final = 4
 """The maximum number of glossary terms that one step introduces."""
 _EXPLAINED: Final = re.compile(r'<span class="word"[^>]*>([^<]+)<')
 
@@ -42,11 +42,11 @@ def style_warnings(scenario: Scenario) -> Iterator[str]:
     These rules only warn, because lessons written before them must still pass. New style rules belong here too.
     """
     for step, new in zip(scenario.steps, new_words(scenario), strict=True):
-        if len(new) > MOST_NEW_WORDS:
+        if len(new) > MAX_NEW_WORDS:
             says = f"step {step.id} explains {len(new)} words at once: {', '.join(new)}"
-            yield f"{says}; explain at most {MOST_NEW_WORDS}"
-        if (count := words_at_once(step)) > MOST_WORDS_AT_ONCE:
-            yield f"step {step.id} and its question have {count} words; use at most {MOST_WORDS_AT_ONCE}"
+            yield f"{says}; explain at most {MAX_NEW_WORDS}"
+        if (count := words_at_once(step)) > MAX_STEP_WORDS:
+            yield f"step {step.id} and its question have {count} words; use at most {MAX_STEP_WORDS}"
 
 
 def new_words(scenario: Scenario) -> list[list[str]]:
@@ -66,20 +66,20 @@ def words_at_once(step: Step) -> int:
 
 def _of_step(step: Step, works: Mapping[str, str]) -> Iterator[str]:
     where = f"step {step.id}"
-    yield from _too_long(f"{where}: its title", step.title, MOST_WORDS_OF_A_LINE)
-    yield from _too_long(f"{where}: its text", step.text, MOST_WORDS)
+    yield from _too_long(f"{where}: its title", step.title, MAX_LINE_WORDS)
+    yield from _too_long(f"{where}: its text", step.text, MAX_WORDS)
     for number, hint in enumerate(step.hints, 1):
-        yield from _too_long(f"{where}: hint {number}", plain_html(hint), MOST_WORDS)
-    yield from _too_long(f"{where}: what it reveals", plain_html(step.reveal), MOST_WORDS)
+        yield from _too_long(f"{where}: hint {number}", plain_html(hint), MAX_WORDS)
+    yield from _too_long(f"{where}: what it reveals", plain_html(step.reveal), MAX_WORDS)
     for goal in step.goals:
-        yield from _too_long(f"goal {goal.id}: its title", goal.title, MOST_WORDS_OF_A_LINE)
+        yield from _too_long(f"goal {goal.id}: its title", goal.title, MAX_LINE_WORDS)
     told = " ".join([step.text, *[plain_html(text) for text in (*step.hints, step.reveal, step.notes)]])
     yield from _unknown_sources(where, [*step.sources, *citations_in(told)], works)
 
 
 def _of_question(question: Question, works: Mapping[str, str]) -> Iterator[str]:
     where = f"question {question.id}"
-    yield from _too_long(f"{where}: its text", question.prompt, MOST_WORDS)
+    yield from _too_long(f"{where}: its text", question.prompt, MAX_WORDS)
     if isinstance(question, Prediction | Design):
         yield from _of_options(where, question)
         told = " ".join(text for option in question.options for text in (option.says, option.because, option.instead))
@@ -87,11 +87,11 @@ def _of_question(question: Question, works: Mapping[str, str]) -> Iterator[str]:
         because, instead = question.because(None, ""), question.instead("")
         items = question.items if isinstance(question, Order) else ()
         for item in items:
-            yield from _too_long(f"{where}: item {item.id}", item.says, MOST_WORDS_OF_A_LINE)
-        yield from _too_long(f"{where}: its feedback", because, MOST_WORDS)
+            yield from _too_long(f"{where}: item {item.id}", item.says, MAX_LINE_WORDS)
+        yield from _too_long(f"{where}: its feedback", because, MAX_WORDS)
         if not instead:
             yield f"{where} has no instead: what do learners with another answer overlook?"
-        yield from _too_long(f"{where}: its instead", instead, MOST_WORDS)
+        yield from _too_long(f"{where}: its instead", instead, MAX_WORDS)
         told = " ".join([because, instead, *(item.says for item in items)])
     yield from _unknown_sources(where, [*question.sources, *citations_in(f"{question.prompt} {told}")], works)
 
@@ -101,14 +101,14 @@ def _of_options(where: str, question: Prediction | Design) -> Iterator[str]:
     # After a wrong answer, a learner reads why it is wrong and, for a prediction, what happened.
     because = question.option(answers[0]).because if isinstance(question, Prediction) else ""
     for option in question.options:
-        yield from _too_long(f"{where}: option {option.id}", option.says, MOST_WORDS_OF_A_LINE)
+        yield from _too_long(f"{where}: option {option.id}", option.says, MAX_LINE_WORDS)
         if option.id in answers:
-            yield from _too_long(f"{where}: the feedback to {option.id}", option.because, MOST_WORDS)
+            yield from _too_long(f"{where}: the feedback to {option.id}", option.because, MAX_WORDS)
         elif not option.instead:
             yield f"{where}: option {option.id} has no instead: what do learners who choose it overlook?"
         else:
-            yield from _too_long(f"{where}: the feedback to {option.id}", f"{option.instead} {because}", 2 * MOST_WORDS)
-            yield from _too_long(f"{where}: instead of {option.id}", option.instead, MOST_WORDS)
+            yield from _too_long(f"{where}: the feedback to {option.id}", f"{option.instead} {because}", 2 * MAX_WORDS)
+            yield from _too_long(f"{where}: instead of {option.id}", option.instead, MAX_WORDS)
 
 
 def _too_long(what: str, text: str, most: int) -> Iterator[str]:

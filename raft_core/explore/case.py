@@ -117,7 +117,7 @@ def play(case: Case, players: Players | None = None) -> Replay:
 def _wait_for_progress(world: World, checks: Checks, done: tuple[Act, ...], passed: int, with_majority: bool) -> Replay:
     position = world.position - passed
     recovery = convergence.recovers(world, checks, with_majority=with_majority)
-    if not recovery.got_on and not checks.findings:
+    if not recovery.recovered and not checks.findings:
         checks.note(world, "liveness", convergence.says(world))
     ended: list[Act] = []
     for step, act in recovery.acts:
@@ -140,7 +140,7 @@ def script_of(case: Case, replay: Replay, origin: str) -> str:
         stuck = "not converged or leader = none"
         if any(convergence.LAST_CLIENT in act.intervention.directive for act in replay.ended):
             stuck += f" or {convergence.LAST_CLIENT}.last != ok"
-        lines += [f"run {format_duration(_patience_us(case))}", f"expect {stuck}"]
+        lines += [f"run {format_duration(_recovery_limit_us(case))}", f"expect {stuck}"]
     else:
         lines += [f"step {replay.tail}"] if replay.tail else []
         lines.append(f"expect violated.{case.breaks}")
@@ -182,8 +182,8 @@ def _found(checks: Checks, name: str) -> Finding | None:
     return None
 
 
-def _patience_us(case: Case) -> int:
-    return max(convergence.LEAST_US, convergence.PATIENCE * case.scenario.settings.election_timeout[1])
+def _recovery_limit_us(case: Case) -> int:
+    return max(convergence.LEAST_US, convergence.MAX_TIMEOUTS * case.scenario.settings.election_timeout[1])
 
 
 def _story(case: Case, finding: Finding, origin: str) -> list[str]:

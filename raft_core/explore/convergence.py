@@ -31,14 +31,14 @@ from raft_core.sim.step import Step, happen
 from raft_core.sim.world import World
 from raft_core.units import format_range
 
-PATIENCE: Final = 40
+MAX_TIMEOUTS: Final = 40
 """The time limit, in maximum election timeouts. Forty split votes in a row would take less than half of it."""
 
 QUICK: Final = 20
 """The minimum ratio of the shortest election timeout to the message latency."""
 
-MOST_HELD: Final = 30
-MOST_WRITES: Final = 10
+MAX_HELD: Final = 30
+MAX_WRITES: Final = 10
 """The backlog limits, above which held messages are dropped and a server is restarted.
 
 With manual timers and delivery, hundreds of messages and writes can pile up. Processing them all would take longer than
@@ -54,13 +54,13 @@ LAST_KEY: Final = "last"
 class Recovery:
     """Whether a cluster recovered, and the interventions that healed and probed it."""
 
-    got_on: bool
+    recovered: bool
     acts: tuple[tuple[Step, Intervention], ...]
 
 
 def bound_us(world: World) -> int:
     """Return the time limit for recovery, in simulated microseconds."""
-    return max(LEAST_US, PATIENCE * world.settings.election_timeout[1])
+    return max(LEAST_US, MAX_TIMEOUTS * world.settings.election_timeout[1])
 
 
 def healing(world: World, checks: Checks, *, with_majority: bool = False) -> Iterator[Intervention]:
@@ -68,7 +68,7 @@ def healing(world: World, checks: Checks, *, with_majority: bool = False) -> Ite
 
     `with_majority` leaves servers down if the rest still form a majority.
     """
-    if len(world.held) > MOST_HELD:
+    if len(world.held) > MAX_HELD:
         yield Partition(tuple([(server.id,) for server in world.members()]))
     yield HealEverything()
     members = members_that_count(world, checks)
@@ -82,7 +82,7 @@ def healing(world: World, checks: Checks, *, with_majority: bool = False) -> Ite
                 yield Restart(server.id)
         elif server.paused:
             yield Resume(server.id)
-        elif len(server.node.writes) > MOST_WRITES:
+        elif len(server.node.writes) > MAX_WRITES:
             yield Crash(server.id)
             yield Restart(server.id)
         if server.clock_percent != 100:

@@ -14,7 +14,7 @@ from raft_core.sim.world import World
 CALM: Final = 60
 """The number of fault-free steps before a story starts, enough for an election and a few commits."""
 
-LONGEST_CALM: Final = 120
+MAX_CALM: Final = 120
 """The number of steps after which a story starts even without a leader."""
 
 
@@ -38,7 +38,7 @@ class DirectedPrefix:
             return due
         if self._until >= 0:
             position, leads = scene.world.position, bool(scene.leaders())
-            if position < self._until or (position < LONGEST_CALM and not leads):
+            if position < self._until or (position < MAX_CALM and not leads):
                 return self._pass_time(leads)
             self._until = -1
             self._story.plan(scene)

@@ -28,7 +28,7 @@ from raft_core.sim.world import World
 
 STEPS: Final = 600
 """The step limit. Three leader changes can take more steps than most schedules have."""
-LONGEST_WAIT: Final = 200
+MAX_WAIT: Final = 200
 
 
 def fit(scenario: Scenario) -> Scenario:
@@ -84,7 +84,7 @@ def _plan(world: World, random: SeededRandom) -> Iterator[Intervention | None]:
 
 def _until_leader(world: World, wanted: ServerId | None) -> Iterator[None]:
     """Wait for any leader, or for the `wanted` one."""
-    for _ in range(LONGEST_WAIT):
+    for _ in range(MAX_WAIT):
         if any(server.node.role.kind == LEADER and wanted in (None, server.id) for server in world.members()):
             return
         yield None

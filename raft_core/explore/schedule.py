@@ -170,5 +170,5 @@ def _end(world: World, checks: Checks, deeds: list[RecordedAction], *, with_majo
     """Heal all faults, or just enough for a majority, and check that the cluster recovers."""
     recovery = convergence.recovers(world, checks, with_majority=with_majority)
     deeds += [RecordedAction(step.position, step.time_us, act) for step, act in recovery.acts]
-    if not recovery.got_on:
+    if not recovery.recovered:
         checks.note(world, "liveness", convergence.says(world))

@@ -96,7 +96,7 @@ def cut_off_leader(scene: Scene, event: BecameLeader | CommitAdvanced | MatchAdv
         friend = random.pick(others)
         return Partition(((leader, friend), tuple(other for other in others if other != friend)))
     if kind == 2:
-        _wish(scene, leader)
+        _send_request(scene, leader)
     return Isolate(leader)
 
 
@@ -173,7 +173,7 @@ def _expire(scene: Scene, server: ServerId) -> Intervention:
     return ExpireElectionTimer(server)
 
 
-def _wish(scene: Scene, leader: ServerId) -> None:
+def _send_request(scene: Scene, leader: ServerId) -> None:
     """Send a request to a leader that is about to be partitioned."""
     operation = _operation(scene, leader)
     if operation is not None:

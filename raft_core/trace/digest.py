@@ -15,8 +15,8 @@ from raft_core.sim.step import Step
 
 SHORT = 12
 """The number of hexadecimal digits of the running digest that a trace stores for each intervention."""
-MOST_KNOWN: Final = 100
-MOST_LINES: Final = 1_000
+MAX_CACHED: Final = 100
+MAX_LINES: Final = 1_000
 """The number of lines to buffer before hashing."""
 
 
@@ -34,7 +34,7 @@ class Digest:
     def update(self, step: Step) -> None:
         """Add a step to the digest."""
         cause, lines = step.cause, self._lines
-        if len(lines) > MOST_LINES:
+        if len(lines) > MAX_LINES:
             self._hash_lines()
         lines.append(_STEP % (step.position, step.time_us, cause.kind, cause.server, cause.position, cause.number))
         for event in step.events:
@@ -70,7 +70,7 @@ class Digest:
     def _message(self, message: Message) -> str:
         known = self._known.get(message)
         if known is None:
-            if len(self._known) >= MOST_KNOWN:
+            if len(self._known) >= MAX_CACHED:
                 self._known.clear()
             known = self._known[message] = _message_text(message)
         return known

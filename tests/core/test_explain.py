@@ -1,4 +1,4 @@
-"""A rule that decides and a rule that explains are the same rule."""
+"""A rule's explanation always matches its decision."""
 
 import pytest
 
@@ -28,7 +28,7 @@ def test_the_explanation_ends_with_the_clause_that_decided() -> None:
     ]
 
 
-def test_the_values_are_kept_under_the_names_of_the_sentence() -> None:
+def test_operands_are_keyed_by_their_template_names() -> None:
     deciding = ENOUGH.explain(2, 3).deciding
     assert deciding is not None
     assert deciding.says.values == {"have": 2, "need": 3}
@@ -41,7 +41,7 @@ def test_holds_and_explain_agree(have: int, need: int) -> None:
         assert rule.holds(have, need) == rule.explain(have, need).holds
 
 
-def test_a_clause_left_out_keeps_its_place_and_decides_nothing() -> None:
+def test_a_disabled_clause_is_shown_but_does_not_decide() -> None:
     verdict = without(ENOUGH, "many").explain(2, 3)
     assert verdict.holds
     assert [(clause.name, clause.left_out, clause.holds) for clause in verdict.clauses] == [
@@ -50,7 +50,7 @@ def test_a_clause_left_out_keeps_its_place_and_decides_nothing() -> None:
     ]
 
 
-def test_leaving_out_what_is_not_there_names_what_is() -> None:
+def test_disabling_an_unknown_clause_lists_the_known_ones() -> None:
     with pytest.raises(ValueError, match="enough has no clause 'few'; it has positive, many"):
         without(ENOUGH, "few")
 
@@ -60,7 +60,7 @@ def test_a_clause_can_be_replaced() -> None:
     assert not with_clause(ENOUGH, twice).holds(3, 2)
 
 
-def test_a_choice_can_choose_otherwise_and_nothing_else_changes() -> None:
+def test_choosing_replaces_only_the_function_and_sentence() -> None:
     other = choosing(MATCH_INDEX, lambda node, reply: 0, "always {value}")
     assert other.name == RAFT.match_index.name
     assert RAFT.match_index is MATCH_INDEX

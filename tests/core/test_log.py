@@ -1,4 +1,4 @@
-"""The log is a view of a shared buffer; nobody can tell."""
+"""Logs share a buffer, but behave like independent lists."""
 
 import pytest
 from hypothesis import given
@@ -27,14 +27,14 @@ def test_terms_are_found_by_index() -> None:
     assert [log.term_at(index) for index in (0, 1, 3, 4)] == [0, 1, 4, ABSENT]
 
 
-def test_a_copy_does_not_see_what_is_appended_later() -> None:
+def test_a_copy_does_not_see_later_appends() -> None:
     log = log_of(1)
     twin = log.copy()
     log.append(entry(2))
     assert terms(twin) == [1]
 
 
-def test_two_copies_that_grow_apart_keep_apart() -> None:
+def test_copies_can_append_different_entries() -> None:
     log = log_of(1)
     twin = log.copy()
     log.append(entry(2))
@@ -42,7 +42,7 @@ def test_two_copies_that_grow_apart_keep_apart() -> None:
     assert (terms(log), terms(twin)) == ([1, 2], [1, 3])
 
 
-def test_cutting_one_view_leaves_the_other_whole() -> None:
+def test_truncating_a_view_does_not_affect_another() -> None:
     log = log_of(1, 2, 3)
     twin = log.copy()
     log.keep_until(1)
@@ -50,17 +50,17 @@ def test_cutting_one_view_leaves_the_other_whole() -> None:
     assert (terms(log), terms(twin)) == ([1, 9], [1, 2, 3])
 
 
-def test_an_index_outside_is_an_error_that_says_what_is_there() -> None:
+def test_an_index_out_of_range_reports_the_valid_range() -> None:
     with pytest.raises(IndexError, match="no entry at index 3; the log holds 1 to 2"):
         log_of(1, 2).entry(3)
 
 
-def test_a_run_of_equal_terms_begins_where_it_began() -> None:
+def test_first_index_of_term_finds_the_start_of_a_run() -> None:
     log = log_of(1, 4, 4, 4, 5)
     assert log.first_index_of_term(4) == 2
 
 
-def test_agreement_is_the_shared_beginning_of_two_views() -> None:
+def test_agreement_is_the_common_prefix_of_two_views() -> None:
     log = log_of(1, 2, 3, 4)
     twin = log.copy()
     twin.keep_until(2)

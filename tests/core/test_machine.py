@@ -3,7 +3,7 @@
 from raft_core.machine import Command, Machine
 
 
-def test_commands_mean_what_they_say() -> None:
+def test_commands_update_and_read_the_store() -> None:
     machine = Machine()
     assert machine.execute(Command("put", "x", "1")) is None
     assert machine.execute(Command("append", "x", "2")) is None
@@ -25,7 +25,7 @@ def test_a_session_remembers_the_answer_to_the_latest_command() -> None:
     assert (session.serial_number, session.result) == (3, False)
 
 
-def test_a_copy_and_its_original_grow_apart() -> None:
+def test_a_copy_is_independent_of_its_original() -> None:
     machine = Machine()
     machine.execute(Command("put", "x", "1"))
     twin = machine.copy()

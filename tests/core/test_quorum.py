@@ -1,4 +1,4 @@
-"""Any two majorities share a server; what a majority holds is found by sorting."""
+"""Majorities, agreed indices and joint tallies."""
 
 from itertools import combinations
 
@@ -14,7 +14,7 @@ def test_any_two_majorities_share_a_server(voters: int) -> None:
 
 
 @pytest.mark.parametrize("voters", range(1, 10))
-def test_one_fewer_would_not_do(voters: int) -> None:
+def test_a_majority_is_the_smallest_overlapping_group(voters: int) -> None:
     smaller = majority(voters) - 1
     assert smaller * 2 <= voters
 
@@ -24,7 +24,7 @@ def test_the_agreed_index_is_held_by_a_majority() -> None:
     assert agreed_index(match, (1, 2, 3, 4, 5), 3) == 5
 
 
-def test_while_joint_both_groups_must_have_enough() -> None:
+def test_joint_consensus_needs_both_groups() -> None:
     tally = Tally(9, [1, 2, 4])
     tally.add_group((1, 2, 3), 2)
     first = tally.suffices

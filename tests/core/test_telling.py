@@ -1,4 +1,4 @@
-"""What happened, in words: every row of the table says something about every event of its kind."""
+"""The table of sentences covers every type of event."""
 
 import re
 from dataclasses import fields
@@ -15,7 +15,7 @@ from raft_core.telling.table import TABLE, label, tell, text_for
 from raft_core.telling.values import value_of
 
 SILENT = {happened.RoleChanged, happened.MessageSent, happened.MessageDelivered, happened.WriteStarted}
-"""A change of role comes with an event that says why, and what was sent is told by its cause."""
+"""The events without a sentence. Another event explains a role change, and a sent message is described by its cause."""
 LISTS = ("votes", "voters", "outgoing_voters", "learners", "repeated")
 KINDS = {
     (happened.ClientCompleted, "outcome"): ("ok", "refused", "timeout"),
@@ -26,7 +26,7 @@ KINDS = {
 
 
 def examples(kind: type[Any]) -> list[Event]:
-    """Events of a kind: with each value that a field can have, or with little and with much in it."""
+    """Return example events of a type that cover each enumerated value, and both small and large contents."""
 
     def values(field: str, type_: object) -> tuple[object, ...]:
         if field == "message":
@@ -38,12 +38,12 @@ def examples(kind: type[Any]) -> list[Event]:
     return [kind(*given) for given in product(*(values(field.name, field.type) for field in fields(kind)))]
 
 
-def test_every_kind_of_event_is_told_or_is_known_to_say_nothing() -> None:
+def test_every_event_type_has_a_row_or_is_listed_as_silent() -> None:
     assert set(get_args(Event)) - set(TABLE) == SILENT
 
 
 @pytest.mark.parametrize("kind", TABLE, ids=lambda kind: kind.__name__)
-def test_a_row_fits_every_event_of_its_kind(kind: type[Any]) -> None:
+def test_a_row_formats_every_event_of_its_type(kind: type[Any]) -> None:
     for event in examples(kind):
         said = tell(event)
         assert said is not None

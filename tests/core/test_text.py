@@ -1,4 +1,4 @@
-"""The text of a file is the same however it was saved; what is no text is refused with the place and the cause."""
+"""Decoding of text files in different encodings, and errors for other files."""
 
 from __future__ import annotations
 
@@ -24,20 +24,20 @@ WINDOWS = CLEAN.replace("\n", "\r\n")
         CLEAN.encode("utf-32"),
     ],
 )
-def test_a_text_is_the_same_however_it_was_saved(saved: bytes) -> None:
+def test_all_supported_encodings_give_the_same_text(saved: bytes) -> None:
     assert text_of(saved) == CLEAN
 
 
-def test_utf_16_without_a_mark_is_known_by_the_end_of_its_first_line() -> None:
+def test_utf_16_without_a_bom_is_detected() -> None:
     assert text_of("姓名\n李\n".encode("utf-16-le")) == "姓名\n李\n"
 
 
-def test_joined_files_keep_no_byte_order_mark() -> None:
+def test_boms_of_concatenated_files_are_removed() -> None:
     part = "one\r\n".encode("utf-8-sig")
     assert text_of(part + part) == "one\none\n"
 
 
-def test_a_mark_inside_a_line_stays() -> None:
+def test_a_bom_inside_a_line_is_kept() -> None:
     assert text_of("a\ufeffb".encode()) == "a\ufeffb"
 
 
@@ -57,17 +57,17 @@ def test_an_empty_file_is_an_empty_text(content: bytes) -> None:
         (b"\x1f\x8b\x08\x00", 1, 1, "a gzip archive"),
     ],
 )
-def test_what_is_no_text_is_refused_with_its_place_and_cause(content: bytes, line: int, column: int, says: str) -> None:
+def test_undecodable_files_report_the_location_and_cause(content: bytes, line: int, column: int, says: str) -> None:
     with pytest.raises(TextError) as caught:
         text_of(content)
     assert (caught.value.line, caught.value.column) == (line, column)
     assert says in str(caught.value)
 
 
-def test_a_terminal_gets_no_control_characters() -> None:
+def test_control_characters_are_escaped() -> None:
     assert printable("a\x1b[31m\nb\u202ec\udcff") == "a\\u001b[31m\\u000ab\\u202ec\\udcff"
 
 
-def test_names_of_every_language_are_shown_as_they_are() -> None:
+def test_non_ascii_names_are_not_escaped() -> None:
     for name in ("Zoë O’Neil", "李 小龙", "李\u3000小龙", "שרה", "نیم\u200cروز", "👩\u200d💻"):
         assert printable(name) == name

@@ -1,4 +1,4 @@
-"""The correct protocol under random faults: nothing breaks, ever, and once the faults are over it gets on."""
+"""The correct protocol violates no property under random faults, and recovers when they end."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ def test_two_thousand_schedules_find_nothing(block: int) -> None:
     size = SCHEDULES // BLOCKS
     outcomes = [run_schedule(seed, converge=True) for seed in range(block * size, (block + 1) * size)]
     assert [(outcome.seed, outcome.findings) for outcome in outcomes if outcome.findings] == []
-    # They are no idle schedules either: servers stand, win, and commit, while things go wrong.
+    # The schedules are not idle: servers campaign, win and commit during the faults.
     assert sum(len(outcome.deeds) for outcome in outcomes) > 20 * size
     assert {len(outcome.scenario.servers) for outcome in outcomes} == {2, 3, 4, 5, 6, 7}
 
@@ -26,8 +26,8 @@ def test_longer_schedules_find_nothing_either() -> None:
     assert all(run_schedule(seed, steps=2_000).findings == () for seed in range(100_000, 100_040))
 
 
-def test_restarts_while_the_membership_changes_show_what_the_first_edition_missed() -> None:
-    """A removed server that restarts has to stand until its removal is committed (dissertation 4.2.2)."""
+def test_the_removals_strategy_finds_the_bug_of_edition_1() -> None:
+    """A removed server that restarts must campaign until its removal is committed (dissertation 4.2.2)."""
     seeds = range(0, 8 * 4, 8)
     assert all(run_schedule(seed, converge=True).strategy == "removals" for seed in seeds)
     assert all(run_schedule(seed, converge=True).findings == () for seed in seeds)

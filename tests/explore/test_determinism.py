@@ -1,4 +1,4 @@
-"""A schedule is the same schedule everywhere: deeds, findings and lengths do not depend on the hash seed."""
+"""A schedule's interventions, findings and length do not depend on the hash seed."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def main() -> None:
 
 
 @pytest.mark.slow
-def test_hash_seeds_make_no_difference() -> None:
+def test_schedules_are_independent_of_the_hash_seed() -> None:
     printed = {
         subprocess.run(
             [sys.executable, "-m", "tests.explore.test_determinism"],

@@ -1,4 +1,4 @@
-"""Keeping a cluster from deciding: who may deliver late enough wins, unless time is bounded and chance helps."""
+"""The FLP adversary prevents elections, unless delays are bounded and timeouts are random."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ ROUNDS = 25
 
 
 @pytest.mark.parametrize("servers", [2, 3, 4, 5])
-def test_nobody_is_elected_though_every_message_arrives(servers: int) -> None:
+def test_no_leader_is_elected_although_every_message_arrives(servers: int) -> None:
     found = run_flp(equal(servers), ROUNDS)
     assert found.leader == 0
     assert found.rounds == ROUNDS
@@ -26,29 +26,29 @@ def test_nobody_is_elected_though_every_message_arrives(servers: int) -> None:
 
 
 @pytest.mark.parametrize("servers", [2, 3, 5])
-def test_without_a_bound_randomness_does_not_help(servers: int) -> None:
-    """FLP knows no clocks: an adversary that may hold a message as long as it likes beats random timeouts as well."""
+def test_random_timeouts_do_not_help_with_unbounded_delays(servers: int) -> None:
+    """FLP assumes no clocks, so an adversary with unbounded delays also beats random timeouts."""
     found = run_flp(randomized(servers, 7), ROUNDS)
     assert found.leader == 0
     assert found.rounds >= ROUNDS
     assert found.undelivered == 0 or found.longest_hold_us > 0
 
 
-def test_with_a_bound_randomized_timeouts_always_win() -> None:
-    """Held for at most a tenth of the timeout: of 50 clusters each has a leader after a few rounds."""
+def test_random_timeouts_elect_a_leader_with_bounded_delays() -> None:
+    """With delays of at most a tenth of the timeout, all 50 clusters elect a leader within a few rounds."""
     runs = [run_flp(randomized(5, seed), ROUNDS, EQUAL_TIMEOUT_US // 10) for seed in range(50)]
     assert all(found.leader for found in runs)
     assert max(found.rounds for found in runs) < 10
     assert all(found.longest_hold_us <= EQUAL_TIMEOUT_US // 10 for found in runs)
 
 
-def test_with_a_bound_and_equal_timeouts_it_goes_on() -> None:
+def test_equal_timeouts_elect_no_leader_with_bounded_delays() -> None:
     found = run_flp(equal(5), ROUNDS, EQUAL_TIMEOUT_US // 10)
     assert found.leader == 0
     assert found.rounds == ROUNDS
 
 
-def test_the_script_of_a_run_tells_every_choice_and_does_the_same() -> None:
+def test_the_script_explains_each_choice_and_reproduces_the_run() -> None:
     found = run_flp(equal(3), 5)
     text = script_of(found) + "expect leaders = 0 and max_term = 5 and changes_of_leader = 0 and violations = 0\n"
     assert text.count("deliver ") == len(found.choices)
@@ -58,7 +58,7 @@ def test_the_script_of_a_run_tells_every_choice_and_does_the_same() -> None:
     assert outcome.refused == []
 
 
-def test_the_command_line_plays_it(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_the_command_line_runs_the_adversary(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["explore", "--flp", "20", "--servers", "3", "--out", str(tmp_path)]) == 1
     assert "Nobody was elected in 20 terms" in capsys.readouterr().out
     assert main(["run", str(tmp_path / "flp.raft")]) == 0
@@ -67,7 +67,7 @@ def test_the_command_line_plays_it(tmp_path: Path, capsys: pytest.CaptureFixture
     assert "had to arrive" in capsys.readouterr().out
 
 
-def test_a_bound_is_a_time(capsys: pytest.CaptureFixture[str]) -> None:
+def test_the_bound_must_be_a_duration(capsys: pytest.CaptureFixture[str]) -> None:
     with pytest.raises(SystemExit):
         main(["explore", "--flp", "20", "--bound", "soon"])
     assert "soon" in capsys.readouterr().err

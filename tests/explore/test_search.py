@@ -1,4 +1,4 @@
-"""Searching: what is found is made small, written as a script that fails in the same way, and found again anywhere."""
+"""A search shrinks its findings and writes scripts that reproduce them."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def test_a_counterexample_is_small_and_its_script_reproduces_it(variant: str) ->
 
 
 @pytest.mark.slow
-def test_a_cluster_that_gets_stuck_is_found_and_its_script_shows_it() -> None:
+def test_a_liveness_violation_is_found_and_reproduced() -> None:
     report = search(Plan(seed=1, variant=("keeps_vote_in_new_term",), schedules=400))
     assert [found.property for found in report.found] == ["liveness"]
     outcome = run(parse(report.found[0].script))
@@ -37,13 +37,13 @@ def test_a_cluster_that_gets_stuck_is_found_and_its_script_shows_it() -> None:
 
 
 @pytest.mark.parametrize("seed", range(5))
-def test_a_case_is_the_schedule_over_again_down_to_the_step_at_which_it_got_stuck(seed: int) -> None:
+def test_a_case_replays_its_schedule_up_to_the_stall(seed: int) -> None:
     outcome = run_schedule(seed, ("equal_timeouts",), converge=True, wanted=frozenset({"liveness"}))
     for finding in outcome.findings:
         assert play(case_of(outcome, finding.property)).finding == finding
 
 
-def test_shrinking_keeps_the_property_and_never_adds() -> None:
+def test_shrinking_keeps_the_violation_and_adds_no_acts() -> None:
     outcome = next(
         outcome for outcome in (run_schedule(seed, ("votes_twice",)) for seed in range(100)) if outcome.findings
     )
@@ -55,7 +55,7 @@ def test_shrinking_keeps_the_property_and_never_adds() -> None:
     assert again.finding == replay.finding
 
 
-def test_what_finds_nothing_cannot_be_made_smaller() -> None:
+def test_a_case_without_a_finding_cannot_be_shrunk() -> None:
     outcome = run_schedule(3)
     with pytest.raises(ValueError, match="finds nothing"):
         shrink(case_of(outcome, "election_safety"))
@@ -69,7 +69,7 @@ def test_the_report_is_the_same_with_two_workers() -> None:
 
 
 @pytest.mark.slow
-def test_a_search_goes_on_where_another_stopped() -> None:
+def test_a_search_resumes_where_another_stopped() -> None:
     plan = Plan(seed=2, schedules=50)
     whole = search(Plan(seed=2, schedules=100))
     first = search(plan)
@@ -78,19 +78,19 @@ def test_a_search_goes_on_where_another_stopped() -> None:
     assert second.next_schedule == whole.next_schedule == 100
 
 
-def test_a_strategy_must_exist() -> None:
+def test_an_unknown_strategy_is_rejected() -> None:
     with pytest.raises(ValueError, match="faults, priorities, prefix"):
         run_schedule(1, strategy="hope")
 
 
 @pytest.mark.parametrize(("strategy", "variant"), [("priorities", "votes_twice"), ("prefix", "counts_old_terms")])
 @pytest.mark.slow
-def test_each_strategy_finds_what_it_is_for(strategy: str, variant: str) -> None:
+def test_each_strategy_finds_its_target_bug(strategy: str, variant: str) -> None:
     assert search(Plan(seed=1, variant=(variant,), schedules=1_000, strategy=strategy)).found
 
 
 @pytest.mark.slow
-def test_the_shortest_way_to_a_second_vote() -> None:
+def test_exhaustive_search_finds_the_shortest_double_vote() -> None:
     found = explore(Bounds(), ("votes_twice",))
     assert found.finding is not None
     assert found.finding.property == "one_vote_per_term"
@@ -99,7 +99,7 @@ def test_the_shortest_way_to_a_second_vote() -> None:
 
 
 @pytest.mark.slow
-def test_a_small_world_of_the_correct_protocol_is_whole() -> None:
+def test_exhaustive_search_finds_nothing_in_the_correct_protocol() -> None:
     bounds = Bounds(servers=2, terms=2, commands=1, losses=1, crashes=0)
     once, again = explore(bounds), explore(bounds)
     assert once.finding is None
@@ -107,7 +107,7 @@ def test_a_small_world_of_the_correct_protocol_is_whole() -> None:
     assert once.states == again.states > 500
 
 
-def test_the_command_line_finds_and_writes(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_the_command_line_writes_a_counterexample(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     code = main(
         ["explore", "--variant", "E-05", "--schedules", "100", "--workers", "1", "--out", str(tmp_path / "found")]
     )
@@ -129,5 +129,5 @@ def test_the_command_line_accepts_catalogue_ids(identity: str) -> None:
 
 
 @pytest.mark.parametrize("options", [["--variant", "none_such"], ["--strategy", "hope"]])
-def test_bad_input(options: list[str]) -> None:
+def test_bad_options_exit_with_status_2(options: list[str]) -> None:
     assert main(["explore", *options]) == 2

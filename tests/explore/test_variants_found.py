@@ -1,4 +1,4 @@
-"""What the explorer's default portfolio finds by itself: every unsafe variant, most within a few hundred schedules."""
+"""The default portfolio finds the unsafe variants, most within a few hundred schedules."""
 
 from __future__ import annotations
 
@@ -26,12 +26,12 @@ TAKE_LONGER: Final = {
     "waits_after_refusing": "the patience that it loses has to run out again and again, while nobody else stands",
     "votes_under_lease": "an election has to fall into the last milliseconds of a lease",
 }
-"""Those that take thousands of schedules in some ranges of seeds, and why. docs/exploring.md has the numbers."""
+"""The variants that need thousands of schedules for some seeds, with the reason. See docs/exploring.md."""
 
 NEVER: Final = {
     "refuses_repeated_request": "a wasted vote costs one election, and the next one succeeds",
 }
-"""Those that only their directed scripts show (tests/scenarios/variants)."""
+"""The variants that only their directed scripts expose (tests/scenarios/variants)."""
 
 SEEN: Final = {
     "accepts_old_leaders": 4,
@@ -94,7 +94,7 @@ SEEN: Final = {
     "votes_for_any_log": 10,
     "votes_twice": 1,
 }
-"""The schedule that tells each of those in short, where it is not the first. If it no longer does, all are searched."""
+"""A known schedule with a short counterexample for each slow variant. If it stops working, all are searched."""
 
 FOUND: Final = [
     variant for name, variant in VARIANTS.items() if variant.violates and name not in TAKE_LONGER and name not in NEVER
@@ -107,7 +107,7 @@ def found_in(report: Report, variant: Variant) -> list[Found]:
 
 @pytest.mark.parametrize("variant", FOUND, ids=[variant.name for variant in FOUND])
 @pytest.mark.slow
-def test_the_portfolio_finds_it_and_shows_it_in_few_interventions(variant: Variant) -> None:
+def test_the_portfolio_finds_a_short_counterexample(variant: Variant) -> None:
     plan = Plan(seed=1, variant=(variant.name,), schedules=WITHIN)
     seen = SEEN.get(variant.name, 0)
     found = found_in(search(replace(plan, schedules=1), seen), variant) or found_in(search(plan), variant)
@@ -118,12 +118,12 @@ def test_the_portfolio_finds_it_and_shows_it_in_few_interventions(variant: Varia
     assert outcome.passed, outcome.transcript[-3:]
 
 
-def test_the_exceptions_are_few_and_exist() -> None:
+def test_the_listed_exceptions_are_few_and_name_real_variants() -> None:
     assert set(TAKE_LONGER) | set(NEVER) <= set(VARIANTS)
     assert len(FOUND) >= 75
 
 
-def test_a_schedule_depends_on_its_seed_and_on_nothing_else() -> None:
+def test_a_schedule_depends_only_on_its_seed() -> None:
     first, second, other = run_schedule(11), run_schedule(11), run_schedule(12)
     assert first == second
     assert first.deeds != other.deeds

@@ -1,4 +1,4 @@
-"""Rules that call back whenever they decide, so that a test sees every decision of a run with what it was about."""
+"""Rules with a callback, so that a test sees every decision of a run and its arguments."""
 
 from __future__ import annotations
 
@@ -11,18 +11,18 @@ from raft_core.rules import RAFT, Rules
 
 AnyRule: TypeAlias = "Judgement[Any, Any] | Choice[Any, Any, Any]"
 Subject: TypeAlias = Any
-"""Whatever a rule looks at; each rule knows the type of its own two."""
+"""An argument of a rule. Each rule has its own two types."""
 
 Listener: TypeAlias = Callable[[AnyRule, Subject, Subject], None]
 
 
 def all_rules(rules: Rules = RAFT) -> dict[str, AnyRule]:
-    """The entries of the record, by name."""
+    """Return the rules by name."""
     return {field.name: getattr(rules, field.name) for field in fields(Rules)}
 
 
 def listening(rules: Rules, hear: Listener, besides: Rules | None = None) -> Rules:
-    """The same rules; `hear` is told of each decision before it is taken, except by the rules that are in `besides`."""
+    """Return rules that call `hear` before each decision, except for the rules in `besides`."""
     usual = {} if besides is None else all_rules(besides)
     return Rules(
         **{name: rule if rule is usual.get(name) else _overheard(rule, hear) for name, rule in all_rules(rules).items()}
@@ -30,7 +30,7 @@ def listening(rules: Rules, hear: Listener, besides: Rules | None = None) -> Rul
 
 
 class _Aloud(Judgement[Any, Any]):
-    """A judgement that tells; also when it only explains, for a refused intervention is never merely decided."""
+    """A judgement that also calls back from `explain`, the only method used for refused interventions."""
 
     __slots__ = ("_hear", "_rule")
 

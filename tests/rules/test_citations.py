@@ -1,4 +1,4 @@
-"""Every citation leads somewhere: to a section or figure of the paper (extended version) or of the dissertation."""
+"""Every citation names a section or figure of the paper (extended version) or the dissertation."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from raft_core.variant import VARIANTS, Variant, rules_for
 from tests.rules.listening import AnyRule, all_rules
 
 CORRECTION: Final = "raft-dev 2015"
-"""Ongaro's correction of the dissertation's 4.1, which stands on a mailing list alone."""
+"""Ongaro's correction of section 4.1 of the dissertation, published only on a mailing list."""
 
 
 def exists(citation: str) -> bool:
@@ -30,7 +30,7 @@ def citations(rule: AnyRule) -> list[str]:
 
 
 @pytest.mark.parametrize("name", all_rules())
-def test_a_rule_cites_what_exists(name: str) -> None:
+def test_rule_citations_are_valid(name: str) -> None:
     rule = all_rules()[name]
     assert all(exists(citation) for citation in citations(rule))
     figure = re.search(r"Figure \d+", rule.source)
@@ -41,13 +41,13 @@ def test_a_rule_cites_what_exists(name: str) -> None:
 
 
 @pytest.mark.parametrize("variant", VARIANTS.values(), ids=list(VARIANTS))
-def test_a_variant_cites_what_exists(variant: Variant) -> None:
+def test_variant_citations_are_valid(variant: Variant) -> None:
     assert exists(variant.citation)
     rules = all_rules(rules_for((variant.name,)))
     assert all(exists(citation) for rule in rules.values() for citation in citations(rule))
 
 
-def test_every_entry_of_the_record_is_the_rule_of_that_name() -> None:
+def test_each_rule_has_the_name_of_its_field() -> None:
     for name, rule in all_rules().items():
         assert rule.name == name
         assert getattr(RAFT, name) is rule

@@ -1,4 +1,4 @@
-"""A rule explains what it decides: over random runs, both always come to the same, and every sentence can be said."""
+"""In random runs, every explanation matches its decision, and every sentence can be formatted."""
 
 from __future__ import annotations
 
@@ -23,26 +23,26 @@ SCHEDULES: Final = 100
 SCENARIOS: Final = Path(__file__).parent.parent / "scenarios"
 
 HARDLY_EVER: Final = {
-    ("may_campaign", "voter", False),  # every server of these clusters has a vote
+    ("may_campaign", "voter", False),  # every server of these clusters is a voter
     ("counts_own_vote", "once", False),  # nothing else is written while a candidate waits for votes
-    ("may_commit", "majority", False),  # asked in vain only when somebody wants the reason
-    ("may_campaign", "timer_ran_out", False),  # the world lets no leader's election timer run out
-    ("counts_as_match", "member", True),  # asked only about who is none
-    ("steps_down", "newer_term", False),  # asked only when the term is newer
-    ("answers_old_leader", "always", False),  # it always does; a variant leaves the answer out
+    ("may_commit", "majority", False),  # false only when a listener wants the reason
+    ("may_campaign", "timer_ran_out", False),  # a leader has no election timer
+    ("counts_as_match", "member", True),  # evaluated only for non-members
+    ("steps_down", "newer_term", False),  # evaluated only when the term is newer
+    ("answers_old_leader", "always", False),  # always true; a variant omits the reply
     ("answers_pre_vote", "always", False),  # as above
     ("counts_pre_vote", "granted", False),  # a refusal of the same term would have come from a newer one
-    ("gives_transfer_up", "waited_long", False),  # asked when the alarm rings
-    ("installs_snapshot", "ahead", True),  # asked only about snapshots that reach no further than commitIndex
-    ("obeys_timeout_now", "follows", False),  # the leader sends it to who acknowledged everything in its term
+    ("gives_transfer_up", "waited_long", False),  # evaluated only when the timer expires
+    ("installs_snapshot", "ahead", True),  # evaluated only for snapshots up to commitIndex
+    ("obeys_timeout_now", "follows", False),  # sent only to a server that has acknowledged everything in this term
     ("sends_heartbeat_first", "term_written", False),  # a candidate asks for votes only once its term is on disk
-    ("leaves_office", "removed", False),  # asked only of leaders without a vote; a variant asks for more
+    ("leaves_office", "removed", False),  # evaluated only for non-voting leaders, except in a variant
 }
-"""Answers that neither random runs nor scripts give, each with the reason."""
+"""The outcomes that neither random runs nor scripts produce, each with the reason."""
 
 
 class Ear:
-    """Compares decision and explanation each time a rule decides, and remembers what was said."""
+    """A callback that compares each decision with its explanation, and records the outcomes."""
 
     def __init__(self) -> None:
         self.heard: dict[str, int] = defaultdict(int)
@@ -54,7 +54,7 @@ class Ear:
         if isinstance(rule, Choice):
             picked = rule.pick(a, b)
             value, verdict = rule.explain(a, b)
-            # The same value; survives_restart may make a new record of it each time.
+            # Compare by value, since survives_restart can return a new record each time.
             assert value == picked or type(value) is type(picked)
             told = value if rule.words is None else rule.words(value)
             assert verdict.clauses[0].says in [said(sentence, names | {"value": told}) for sentence in rule.sentences]
@@ -100,7 +100,7 @@ def listen(
 
 
 @pytest.mark.slow
-def test_what_a_rule_decides_it_explains(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_explanations_match_decisions(monkeypatch: pytest.MonkeyPatch) -> None:
     ear = listen(monkeypatch, RAFT, range(SCHEDULES), sorted(SCENARIOS.rglob("*.raft")))
     assert set(ear.heard) == set(all_rules())
     wanted = {
@@ -115,11 +115,11 @@ def test_what_a_rule_decides_it_explains(monkeypatch: pytest.MonkeyPatch) -> Non
 
 @pytest.mark.slow
 @pytest.mark.parametrize("variant", VARIANTS)
-def test_what_a_variant_decides_it_explains(variant: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_explanations_match_decisions_in_variants(variant: str, monkeypatch: pytest.MonkeyPatch) -> None:
     rules, heard, seeds = rules_for((variant,)), 0, iter(range(8))
     # Some variants stop a run after a few decisions.
     while heard <= 50:
         seed = next(seeds)
         heard += sum(listen(monkeypatch, rules, range(seed, seed + 1)).heard.values())
-    # To explain a decision takes longer than to take it, so the other runs listen only to what the variant changes.
+    # Explaining is slower than deciding, so the other runs check only the rules that the variant changes.
     listen(monkeypatch, rules, range(seed + 1, 8), besides=RAFT)

@@ -1,4 +1,4 @@
-"""What is wrong with a script is told with its line and column, what was found, and what would be legal there."""
+"""A script error gives the line, the column, the offending text and what is allowed."""
 
 from __future__ import annotations
 
@@ -6,7 +6,8 @@ import pytest
 
 from raft_core.script import ScriptError, decode, parse, parse_directive, parse_predicate
 
-# After `cluster S1 S2 S3` on line 1, a second line; the column that is wrong, what was found, a part of what is legal.
+# Each case is a line that follows `cluster S1 S2 S3`, the error's column, the offending text, and part of what is
+# allowed.
 SECOND_LINES = [
     # Directives.
     ("crsh S1", 1, "'crsh'", "crash"),
@@ -122,7 +123,7 @@ def wrong(text: str) -> ScriptError:
 
 
 @pytest.mark.parametrize(("line", "column", "found", "legal"), SECOND_LINES)
-def test_an_error_names_its_place_what_was_found_and_what_is_legal(
+def test_an_error_gives_the_location_the_text_and_what_is_allowed(
     line: str, column: int, found: str, legal: str
 ) -> None:
     error = wrong(f"cluster S1 S2 S3\n{line}\n")
@@ -138,7 +139,7 @@ def test_a_script_begins_with_a_cluster_line(line: str, column: int, found: str,
     assert legal in error.legal
 
 
-def test_a_variant_goes_by_its_name_whatever_it_was_called() -> None:
+def test_variant_ids_are_normalized_to_names() -> None:
     script = parse("cluster S1 variant=E-06,votes_twice\nset variant=E-06")
     assert script.scenario.settings.variant == ("forgets_vote", "votes_twice")
     assert script.directives[0].action.directive == "set variant=forgets_vote"
@@ -153,21 +154,21 @@ def test_lines_are_counted_past_comments_and_blank_lines() -> None:
     assert (error.line, error.column) == (5, 12)
 
 
-def test_ten_thousand_directives_are_enough() -> None:
+def test_the_number_of_directives_is_limited() -> None:
     parse("cluster S1\n" + "heal\n" * 9_999)
     error = wrong("cluster S1\n" + "heal;" * 10_000)
     assert (error.line, error.found) == (2, "directive 10,001")
     assert "at most 10,000 directives" in error.legal
 
 
-def test_a_mebibyte_is_enough() -> None:
+def test_the_size_is_limited_to_a_mebibyte() -> None:
     head = "cluster S1\n#"
     parse(head + "x" * (2**20 - len(head)))
     assert "at most 1,048,576 bytes" in wrong(head + "x" * (2**20 - len(head) + 1)).legal
     assert "at most 1,048,576 bytes" in wrong(head + "é" * 2**19).legal
 
 
-def test_a_script_is_utf_8() -> None:
+def test_undecodable_scripts_are_rejected() -> None:
     assert decode("cluster S1 # é".encode(), "x.raft") == "cluster S1 # é"
     with pytest.raises(ScriptError) as caught:
         decode("cluster S1\n# é".encode("latin-1"), "x.raft")
@@ -184,32 +185,32 @@ def test_a_script_is_utf_8() -> None:
         ("expect S1.term \uff1d 1", "column 16 has U+FF1D, which only looks like ="),
     ],
 )
-def test_signs_of_a_word_processor_are_named(line: str, problem: str) -> None:
+def test_typographic_characters_are_reported(line: str, problem: str) -> None:
     assert wrong(f"cluster S1 S2\n{line}").problem == problem
 
 
-def test_signs_in_quotes_and_remarks_are_no_mistakes() -> None:
+def test_typographic_characters_are_allowed_in_quotes_and_comments() -> None:
     for line in ('client c1 put x "“a”" b', "crsh S1 # don’t – ever"):
         assert "column" not in wrong(f"cluster S1 S2\n{line}").problem
 
 
-def test_a_byte_order_mark_is_no_word() -> None:
+def test_a_byte_order_mark_is_ignored() -> None:
     assert parse("\ufeffcluster S1") == parse("cluster S1")
 
 
-def test_nesting_has_an_end() -> None:
+def test_nesting_depth_is_limited() -> None:
     deep = "(" * 32 + "quiet" + ")" * 32
     parse(f"cluster S1; expect {deep}")
     assert "at most 32" in wrong(f"cluster S1; expect ({deep})").legal
 
 
 @pytest.mark.parametrize("text", ["", "cluster S1", "server S1", "client c1", "heal; heal", "heal\nheal"])
-def test_a_single_directive_is_neither_set_up_nor_several(text: str) -> None:
+def test_parse_directive_rejects_set_up_and_multiple_directives(text: str) -> None:
     with pytest.raises(ScriptError):
         parse_directive(text)
 
 
 @pytest.mark.parametrize("text", ["", "quiet; quiet", "quiet quiet", "# quiet"])
-def test_a_predicate_is_one_predicate(text: str) -> None:
+def test_parse_predicate_rejects_trailing_input(text: str) -> None:
     with pytest.raises(ScriptError):
         parse_predicate(text)

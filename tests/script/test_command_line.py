@@ -1,4 +1,4 @@
-"""`orbital-raft run` and `verify`: what they print, what they write, how they end."""
+"""The output, files and exit status of `orbital-raft run` and `verify`."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def script(tmp_path: Path) -> Path:
     return path
 
 
-def test_a_script_that_holds_ends_with_0(script: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_a_passing_script_exits_with_status_0(script: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["run", str(script)]) == 0
     told = capsys.readouterr()
     assert told.out.splitlines()[0] == "[0  0.000s] run until leader != none"
@@ -30,14 +30,16 @@ def test_a_script_that_holds_ends_with_0(script: Path, capsys: pytest.CaptureFix
     assert told.err == ""
 
 
-def test_a_script_that_fails_ends_with_1_and_names_the_line(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_a_failing_script_exits_with_status_1_and_names_the_line(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
     path = tmp_path / "y.raft"
     path.write_text("cluster S1\n\nexpect leader = S1\n")
     assert main(["run", str(path)]) == 1
     assert f"FAILED {path}:3:1: 'expect leader = S1' does not hold: leader is none." in capsys.readouterr().out
 
 
-def test_bad_input_ends_with_2_and_is_told_on_stderr(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_bad_input_exits_with_status_2_and_prints_to_stderr(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     path = tmp_path / "z.raft"
     path.write_text("cluster S1\n  crsh S1\n")
     assert main(["run", str(path)]) == 2
@@ -50,7 +52,7 @@ def test_bad_input_ends_with_2_and_is_told_on_stderr(tmp_path: Path, capsys: pyt
     "arguments",
     [["no_such_file.raft"], ["."], ["SCRIPT", "--state", "no/such/folder/s.json"], ["SCRIPT", "--trace", "."]],
 )
-def test_files_that_are_not_there_end_with_2(
+def test_missing_files_exit_with_status_2(
     arguments: list[str],
     script: Path,
     tmp_path: Path,
@@ -67,13 +69,13 @@ def test_files_that_are_not_there_end_with_2(
 @pytest.mark.parametrize(
     "arguments", [[], ["frob"], ["run"], ["run", "x", "--seed", "-1"], ["run", "x", "--seed", "a"]]
 )
-def test_a_wrong_command_line_ends_with_2(arguments: list[str]) -> None:
+def test_bad_arguments_exit_with_status_2(arguments: list[str]) -> None:
     with pytest.raises(SystemExit) as ended:
         main(arguments)
     assert ended.value.code == 2
 
 
-def test_the_seed_of_the_command_line_replaces_the_scripts(script: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_the_seed_option_overrides_the_script(script: Path, capsys: pytest.CaptureFixture[str]) -> None:
     told = []
     for seed in ("2", "3", "3"):
         main(["run", str(script), "--seed", seed])
@@ -82,7 +84,7 @@ def test_the_seed_of_the_command_line_replaces_the_scripts(script: Path, capsys:
     assert capsys.readouterr().out == told[0] != told[1] == told[2]
 
 
-def test_the_state_is_that_of_the_end(script: Path, tmp_path: Path) -> None:
+def test_the_state_option_writes_the_final_state(script: Path, tmp_path: Path) -> None:
     out = tmp_path / "state.json"
     assert main(["run", str(script), "--state", str(out)]) == 0
     state = json.loads(out.read_text())
@@ -119,7 +121,9 @@ def test_a_tampered_trace_differs_and_the_position_is_named(tmp_path: Path, caps
     assert "differs at position 13" in capsys.readouterr().out
 
 
-def test_an_unreadable_trace_outweighs_one_that_differs(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_an_unreadable_trace_takes_precedence_over_a_mismatch(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
     good, cut, broken = (tmp_path / name for name in ("good", "cut", "broken"))
     main(["run", str(SCENARIO), "--trace", str(good)])
     cut.write_text("".join(good.read_text().splitlines(keepends=True)[:-1]))
@@ -131,7 +135,7 @@ def test_an_unreadable_trace_outweighs_one_that_differs(tmp_path: Path, capsys: 
     assert len(told.err.splitlines()) == 3
 
 
-def test_json_is_the_whole_result(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_json_output_has_the_whole_result(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     path = tmp_path / "x.raft"
     path.write_text("cluster S1 S2\nrestart S1\nnever not S1.up\ncrash S1\n")
     assert main(["run", str(path), "--json"]) == 1
@@ -144,7 +148,7 @@ def test_json_is_the_whole_result(tmp_path: Path, capsys: pytest.CaptureFixture[
     assert result["transcript"][-1].startswith("[1  0.000s] failed")
 
 
-def test_json_of_bad_input_says_what_is_wrong(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_json_output_describes_bad_input(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     path = tmp_path / "x.raft"
     path.write_text("cluster S1\ncrash\n")
     assert main(["run", str(path), "--json"]) == 2
@@ -155,7 +159,7 @@ def test_json_of_bad_input_says_what_is_wrong(tmp_path: Path, capsys: pytest.Cap
 
 
 def orbital_raft(*arguments: str, stdin: str = "", **environment: str) -> subprocess.CompletedProcess[str]:
-    """The command as a process of its own."""
+    """Run the command in a subprocess."""
     return subprocess.run(
         [sys.executable, "-c", "import sys; from app.cli import main; sys.exit(main())", *arguments],
         input=stdin,
@@ -182,7 +186,7 @@ def test_a_run_is_the_same_under_every_hash_seed() -> None:
     assert "passed" in told.pop()
 
 
-def test_a_poor_terminal_does_not_end_a_run() -> None:
+def test_a_terminal_without_unicode_does_not_abort_a_run() -> None:
     script = (
         "cluster S1 S2 S3 network=manual timers=manual fsync=0us\nserver S1 log=1\nserver S2 term=1\n"
         'client c1 put "x≥" 1 to=S1\nclient c1 put "x≥" 1 to=S1\n'

@@ -1,4 +1,4 @@
-"""Keywords may be written in any letter case; what clients write is kept."""
+"""Keywords are case-insensitive, and client keys and values keep their case."""
 
 from __future__ import annotations
 
@@ -13,13 +13,13 @@ SCENARIOS = Path(__file__).parents[1] / "scenarios"
 
 
 def capitals(text: str) -> str:
-    """A script in capitals, but for the lines with keys and values of clients."""
+    """Convert a script to upper case, except for lines with client keys and values."""
     kept = ('"', "client", "committed.", ".kv.", ".value")
     return "\n".join(line if any(word in line for word in kept) else line.upper() for line in text.split("\n"))
 
 
 @pytest.mark.parametrize("script", sorted(SCENARIOS.glob("*.raft")), ids=lambda path: path.stem)
-def test_a_script_in_capitals_says_the_same(script: Path) -> None:
+def test_an_upper_case_script_parses_the_same(script: Path) -> None:
     text = script.read_text(encoding="utf-8")
     shouted = capitals(text)
     assert shouted != text
@@ -45,22 +45,22 @@ def test_a_script_in_capitals_says_the_same(script: Path) -> None:
         ("expect C1.Last = OK and c1.value = None", "expect c1.last = ok and c1.value = None"),
     ],
 )
-def test_keywords_are_known_in_any_letter_case(written: str, usual: str) -> None:
+def test_keywords_are_case_insensitive(written: str, usual: str) -> None:
     assert parse_directive(written) == parse_directive(usual)
 
 
-def test_quotes_keep_a_word_as_it_is() -> None:
+def test_quoted_words_keep_their_case() -> None:
     assert parse_predicate('leader = "None"') != parse_predicate("leader = None")
     assert parse_predicate(parse_predicate('leader = "None"').text) == parse_predicate('leader = "None"')
 
 
-def test_a_mistake_is_shown_as_it_was_written() -> None:
+def test_errors_show_the_original_case() -> None:
     with pytest.raises(ScriptError) as caught:
         parse("Cluster s1 s2\nCRSH s1")
     assert str(caught.value).startswith("<script>:2:1: found 'CRSH': that is no directive; did you mean crash?")
 
 
-def test_a_script_is_written_in_the_usual_case() -> None:
+def test_formatting_normalizes_the_case() -> None:
     script: Script = parse("CLUSTER s1 s2 TIMING=Classroom\nCRASH s1")
     assert format_script(script) == "cluster S1 S2 seed=1 timing=classroom\ncrash S1\n"
 

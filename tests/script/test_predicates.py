@@ -1,4 +1,4 @@
-"""What predicates mean: names, literals, none, comparisons, precedence."""
+"""The meaning of predicates: names, literals, none, comparisons and precedence."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ timeout S1; settle; timeout S2; settle; crash S2; crash S3
 
 
 def view(script: str) -> View:
-    """The moment at the end of a script."""
+    """Return the view at the end of a script."""
     parsed = parse(script)
     outcome = run(parsed)
     refused = outcome.refused[-1].refusal.rule if outcome.refused else ""
@@ -67,7 +67,7 @@ TRUE = {
         "linearizable = yes",
         "elections = 0 and changes_of_leader = 0 and max_term = 3",
         "not refused",
-        # Clients, also those that nobody has heard of.
+        # Clients, including unknown ones.
         "c3.last = none and c3.value = none and c7.last = none",
         # Comparisons.
         "S1.term > S1.commit and S1.term >= 3 and S1.commit < 3 and S1.commit <= 2",
@@ -110,7 +110,7 @@ TRUE = {
 
 
 @pytest.mark.parametrize(("moment", "text"), [(moment, text) for moment, texts in TRUE.items() for text in texts])
-def test_a_predicate_is_true_of_a_moment(moment: str, text: str) -> None:
+def test_predicates_evaluate_as_expected(moment: str, text: str) -> None:
     predicate = parse_predicate(text)
     assert predicate.holds(MOMENTS[moment]), text
     assert not parse_predicate(f"not ({text})").holds(MOMENTS[moment])
@@ -131,11 +131,11 @@ def test_a_predicate_is_true_of_a_moment(moment: str, text: str) -> None:
         ("S1.kv.a.b = 1", "S1.kv.a.b = 1"),
     ],
 )
-def test_a_predicate_has_one_way_to_be_written(text: str, written: str) -> None:
+def test_predicates_have_a_canonical_text(text: str, written: str) -> None:
     predicate = parse_predicate(text)
     assert predicate.text == written
     assert parse_predicate(written) == predicate
 
 
-def test_what_does_not_exist_has_no_fields() -> None:
+def test_fields_of_missing_objects_are_none() -> None:
     assert parse_predicate("S9.role = none and not S9.up and S9.next.S1 = none").holds(MOMENTS["held"])

@@ -1,4 +1,4 @@
-"""What `refused.RULE` may name is what the interventions refuse by."""
+"""`refused.RULE` accepts the rules by which interventions are refused."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from raft_core.sim.intervention import REFUSAL_RULES
 from raft_core.sim.intervention.membership import CLAUSE_REFUSALS
 
 
-def test_every_rule_that_refuses_can_be_asked_for() -> None:
+def test_every_refusal_rule_is_available_in_predicates() -> None:
     used: set[str] = set()
     for path in sorted((Path(sim.__file__).parent / "intervention").glob("*.py")):
         for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
@@ -25,7 +25,7 @@ def test_every_rule_that_refuses_can_be_asked_for() -> None:
     assert used == set(REFUSAL_RULES)
 
 
-def test_every_clause_that_can_refuse_has_a_name_as_a_refusal() -> None:
+def test_every_refusing_clause_has_a_refusal_name() -> None:
     names = {clause.name for clause in RAFT.may_change_membership.clauses}
     names |= {clause.name for clause in RAFT.may_transfer.clauses}
     assert names == set(CLAUSE_REFUSALS)

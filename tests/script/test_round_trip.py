@@ -1,4 +1,4 @@
-"""Reading and writing are inverse: parse(format(x)) == x, for every script there can be."""
+"""Parsing inverts formatting: parse(format(x)) == x for every script."""
 
 from __future__ import annotations
 
@@ -69,7 +69,7 @@ from raft_core.sim.settings import TIMINGS, ClientStart, ServerStart, Settings
 ANYWHERE = Place("generated", 1, 1)
 MEMBERS = (1, 2, 3, 4, 5)
 
-# Anything that a script can hold in quotes: no control characters, and no halves of surrogate pairs.
+# Any text that a script can quote, so no control characters or lone surrogates.
 words = st.text(st.characters(exclude_categories=("Cc", "Cs")), max_size=12) | st.sampled_from(
     ["none", "true", "and", "or", "not", "within", "a.b", "S1.log", 'say "no"', "back\\slash", "#;|", "to=S1", "3"]
 )
@@ -172,7 +172,7 @@ def names() -> st.SearchStrategy[Name]:
 
 def comparisons() -> st.SearchStrategy[Predicate]:
     def compare(left: Name) -> st.SearchStrategy[Predicate]:
-        # On the right a name is known by its dot.
+        # On the right-hand side, a dot distinguishes a name from a literal.
         right = names().filter(lambda name: "." in name.text)
         literals = st.builds(Literal, st.sampled_from(["true", "false"]) if left.is_boolean else st.none() | words)
         return st.builds(Compares, st.just(left), st.sampled_from(OPERATORS), right | literals)
@@ -263,7 +263,7 @@ def scenarios(draw: st.DrawFn) -> Scenario:
 @pytest.mark.slow
 @given(scenarios(), st.lists(actions(), max_size=6))
 @settings(deadline=None, max_examples=100)
-def test_a_script_survives_writing(scenario: Scenario, chosen: list[Action]) -> None:
+def test_scripts_round_trip(scenario: Scenario, chosen: list[Action]) -> None:
     script = Script(scenario, tuple(Directive(action, ANYWHERE) for action in chosen))
     written = format_script(script)
     again = parse(written)
@@ -273,26 +273,26 @@ def test_a_script_survives_writing(scenario: Scenario, chosen: list[Action]) -> 
 
 @given(interventions())
 @settings(deadline=None)
-def test_every_intervention_is_its_own_line(intervention: Intervention) -> None:
+def test_interventions_round_trip(intervention: Intervention) -> None:
     assert parse_directive(intervention.directive) == intervention
 
 
 @pytest.mark.slow
 @given(predicates())
 @settings(deadline=None, max_examples=100)
-def test_a_predicate_survives_writing(predicate: Predicate) -> None:
+def test_predicates_round_trip(predicate: Predicate) -> None:
     assert parse_predicate(predicate.text) == predicate
 
 
 @pytest.mark.slow
 @given(st.text(max_size=60))
 @settings(deadline=None)
-def test_any_text_is_a_script_or_bad_input(text: str) -> None:
+def test_any_text_parses_or_raises_script_error(text: str) -> None:
     with suppress(ScriptError):
         parse("cluster S1 S2\n" + text)
 
 
-def test_the_examples_of_the_manual_are_legal() -> None:
+def test_the_examples_of_the_manual_parse() -> None:
     for form in FORMS:
         usage = form.usage.replace("[", "").replace("]", "").replace("TYPE", "RequestVote").removesuffix(" ...")
         action = parse_directive(f"{form.verb} {usage}")

@@ -1,4 +1,4 @@
-"""What the directives do: time and positions, expectations, monitors, refusals."""
+"""The behaviour of directives: time and positions, expectations, monitors and refusals."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def failed(text: str, line: int, says: str) -> Outcome:
 # Positions and time.
 
 
-def test_a_directive_by_hand_is_one_position() -> None:
+def test_an_intervention_takes_one_position() -> None:
     outcome = passed(ELECTED + "client c1 put x 1\nexpect S1.log = 1,1\n")
     assert outcome.branch.last_position == 4
     assert outcome.branch.now_us == 0
@@ -41,12 +41,12 @@ def test_an_expectation_takes_no_position() -> None:
     assert passed(BY_HAND + "expect quiet; show; show S1; never refused; always quiet").branch.last_position == 0
 
 
-def test_run_lets_that_much_time_pass() -> None:
+def test_run_advances_the_given_time() -> None:
     outcome = passed("cluster S1 timers=manual\nrun 1500ms\nrun 400us\n")
     assert (outcome.branch.now_us, outcome.branch.last_position) == (1_500_400, 0)
 
 
-def test_step_takes_that_many_steps() -> None:
+def test_step_takes_the_given_number_of_steps() -> None:
     assert passed("cluster S1 S2 S3\nstep\nstep 4\n").branch.last_position == 5
 
 
@@ -57,34 +57,34 @@ def test_step_ends_when_nothing_is_due() -> None:
 
 
 def test_settle_freezes_every_timer_and_empties_the_network() -> None:
-    # Everybody's election timer runs out within a millisecond, and a message takes 200 of them.
+    # Every election timer expires within 1 ms, and a message takes 200 ms.
     passed(
         "cluster S1 S2 S3 election_timeout=1s..1001ms latency=200ms\n"
         "step\nsettle\nexpect quiet and leader != none and elections = 1\nrun 500ms\nexpect elections = 1\n"
     )
 
 
-def test_settle_carries_entries_to_everyone_but_tells_nobody_of_the_last_commit() -> None:
+def test_settle_replicates_entries_but_not_the_last_commit_index() -> None:
     passed(ELECTED + "settle\nexpect S3.log = 1 and S1.commit = 1 and S3.commit = 0 and quiet\n")
 
 
-def test_run_until_stops_at_the_first_position() -> None:
+def test_run_until_stops_at_the_first_matching_position() -> None:
     outcome = passed("cluster S1 S2 S3\nrun until max_term = 1\nexpect elections = 1 and leader = none\n")
     assert outcome.branch.last_position == 1
 
 
-def test_run_until_what_holds_already_takes_no_position() -> None:
+def test_run_until_takes_no_step_if_the_predicate_holds() -> None:
     assert passed("cluster S1 S2 S3\nrun until quiet\n").branch.last_position == 0
 
 
-def test_run_until_gives_up_after_a_minute_or_what_it_says() -> None:
+def test_run_until_fails_at_its_time_limit() -> None:
     outcome = failed("cluster S1 S2 timers=manual\nrun until leader = S1\n", 2, "was not reached within 60s")
     assert outcome.branch.now_us == 60_000_000
     outcome = failed("cluster S1 S2 timers=manual\nrun until leader = S1 within 5ms\n", 2, "leader is none")
     assert outcome.branch.now_us == 5_000
 
 
-def test_a_seed_decides_and_another_seed_decides_otherwise() -> None:
+def test_the_seed_determines_the_run() -> None:
     script = parse("cluster S1 S2 S3 S4 S5 seed=7\nrun until leader != none\nrun 1s\n")
     assert run(script).transcript == run(script).transcript
     assert run(script).transcript != run(with_seed(script, 8)).transcript
@@ -100,20 +100,20 @@ def test_the_first_expectation_that_fails_ends_the_run() -> None:
     assert outcome.held == 1
 
 
-def test_never_is_checked_where_it_stands() -> None:
+def test_never_is_checked_at_its_own_position() -> None:
     outcome = failed(BY_HAND + "never S1.up\n", 2, "broke 'never S1.up' of line 2: S1.up is true")
     assert outcome.failure is not None
     assert outcome.failure.monitor is not None
 
 
-def test_always_is_checked_where_it_stands() -> None:
+def test_always_is_checked_at_its_own_position() -> None:
     failed(BY_HAND + "always leader = S1\n", 2, "leader is none")
 
 
 @pytest.mark.parametrize(
     "directive", ["timeout S1", "run 1s", "run until leaders > 5", "step 100", "settle", "crash S1; restart S1"]
 )
-def test_a_monitor_looks_at_every_position(directive: str) -> None:
+def test_a_monitor_checks_every_position(directive: str) -> None:
     text = f"cluster S1 S2 S3 timers=manual\n\ntimeout S2\nnever max_term = 2\nnever leader = S2\n{directive}\n"
     if directive == "timeout S1":
         text = text.replace("never leader = S2", "never elections > 1").replace("never max_term = 2", "always S2.up")
@@ -125,11 +125,11 @@ def test_a_monitor_looks_at_every_position(directive: str) -> None:
     assert outcome.failure.monitor.line == 5
 
 
-def test_a_monitor_speaks_before_what_is_waited_for() -> None:
+def test_a_monitor_is_checked_before_run_until() -> None:
     failed("cluster S1 S2 S3\nnever leader != none\nrun until leader != none\n", 3, "of line 2")
 
 
-def test_a_monitor_does_not_look_back() -> None:
+def test_a_monitor_ignores_earlier_positions() -> None:
     passed("cluster S1 S2 S3\nrun until leader != none\nnever leader = none\nrun 100ms\n")
 
 
@@ -137,8 +137,8 @@ def test_monitors_that_hold_are_counted_at_the_end() -> None:
     assert passed(BY_HAND + "never refused\nalways quiet\nexpect quiet\n").held == 3
 
 
-def test_a_violation_that_nobody_expected_is_listed_and_is_no_failure() -> None:
-    # Two leaders of one term: S3 had voted for S2 in term 1, and a disk that forgets is the only thing that changes.
+def test_an_unexpected_violation_is_listed_but_does_not_fail_the_run() -> None:
+    # A term gets two leaders only because S3 forgets that it voted for S2 in term 1.
     outcome = outcome_of(
         BY_HAND
         + """timeout S1; deliver S1>S3 RequestVote; deliver S3>S1 RequestVoteReply
@@ -155,7 +155,7 @@ def test_a_violation_that_nobody_expected_is_listed_and_is_no_failure() -> None:
 # Refusals.
 
 
-def test_a_refusal_is_told_and_the_script_goes_on() -> None:
+def test_a_refusal_is_reported_and_the_script_continues() -> None:
     outcome = passed(BY_HAND + "restart S1\nexpect refused\ncrash S1\nexpect not refused and not S1.up\n")
     assert "    refused (already_up): S1 is running; only a stopped server can be restarted." in outcome.transcript
     (refused,) = outcome.refused
@@ -166,25 +166,25 @@ def test_a_refused_directive_changes_nothing() -> None:
     assert passed(BY_HAND + "restart S1; deliver S1>S2; heartbeat S3").branch.last_position == 0
 
 
-def test_what_no_directive_refused_is_not_refused() -> None:
+def test_refused_is_false_without_a_refusal() -> None:
     passed(BY_HAND + "expect not refused\nrestart S1\nexpect refused\nrun 1s\nexpect refused\nheal\nexpect not refused")
 
 
 # Manual mode.
 
 
-def test_a_client_without_a_leader_asks_around_within_its_position() -> None:
+def test_a_client_tries_other_servers_within_one_position() -> None:
     outcome = passed(BY_HAND + "client c1 put x 1\nexpect c1.last = pending\n")
     assert outcome.branch.last_position == 1
     told = " ".join(outcome.transcript)
     assert all(f"{server} does not serve c1" in told for server in ("S1", "S2", "S3"))
 
 
-def test_a_fixed_server_refuses_within_the_position() -> None:
+def test_a_named_server_refuses_within_one_position() -> None:
     assert passed(ELECTED + "client c1 put x 1 to=S2\nexpect c1.last = refused\n").branch.last_position == 4
 
 
-def test_a_cluster_of_one_commits_within_the_position() -> None:
+def test_a_single_server_commits_within_one_position() -> None:
     outcome = passed(
         "cluster S1 network=manual timers=manual fsync=0us\n"
         "timeout S1\nexpect S1.role = leader and S1.commit = 1\n"
@@ -219,7 +219,7 @@ def test_the_oldest_matching_message_is_delivered() -> None:
     )
 
 
-def test_a_copy_lies_right_behind_its_original() -> None:
+def test_a_duplicate_is_queued_right_after_its_original() -> None:
     passed(
         BY_HAND
         + """timeout S1; timeout S1; duplicate S1>S2 RequestVote
@@ -231,7 +231,7 @@ def test_a_copy_lies_right_behind_its_original() -> None:
     )
 
 
-def test_a_network_that_becomes_manual_holds_what_is_under_way_and_lets_it_go_again() -> None:
+def test_switching_network_mode_holds_and_releases_messages() -> None:
     passed(
         """cluster S1 S2 S3 timers=manual fsync=0us
         timeout S1
@@ -250,7 +250,7 @@ def test_a_network_that_becomes_manual_holds_what_is_under_way_and_lets_it_go_ag
 # The transcript.
 
 
-def test_each_line_is_told_at_once() -> None:
+def test_transcript_lines_are_reported_immediately() -> None:
     heard: list[str] = []
     outcome = run(parse("cluster S1 S2 S3\nrun until leader != none\nshow\n"), heard.append)
     assert heard == outcome.transcript

@@ -1,7 +1,7 @@
-"""The scenarios run, and their transcripts are the ones that stand beside them.
+"""Each scenario's transcript matches the `.expected` file beside it.
 
-After a change that is meant to change transcripts: `UPDATE_TRANSCRIPTS=1 pytest tests/script/test_transcripts.py`, then
-read the difference. A scenario without a transcript gets one that way when an empty `.expected` file is put beside it.
+After an intended change, run `UPDATE_TRANSCRIPTS=1 pytest tests/script/test_transcripts.py` and review the diff. To add
+a transcript for a scenario, first create an empty `.expected` file.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ SCENARIOS = sorted((TESTS / "scenarios").glob("*.raft"))
 
 
 @pytest.mark.parametrize("expected", EXPECTED, ids=lambda path: path.stem)
-def test_a_scenario_is_told_as_before(expected: Path) -> None:
+def test_a_scenario_matches_its_transcript(expected: Path) -> None:
     script = expected.with_suffix(".raft")
     outcome = run(parse(script.read_text(encoding="utf-8"), script.name))
     told = "".join(f"{line}\n" for line in outcome.transcript)
@@ -30,13 +30,13 @@ def test_a_scenario_is_told_as_before(expected: Path) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("path", SCENARIOS, ids=lambda path: path.stem)
-def test_a_scenario_holds_and_survives_writing(path: Path) -> None:
+def test_a_scenario_passes_and_round_trips(path: Path) -> None:
     script = parse(path.read_text(encoding="utf-8"), path.name)
     again = parse(format_script(script), path.name)
     assert again == script
     assert run(again).passed
 
 
-def test_a_scenario_begins_with_why() -> None:
+def test_a_scenario_starts_with_a_comment() -> None:
     silent = [path.name for path in SCENARIOS if not path.read_text(encoding="utf-8").startswith("# ")]
     assert not silent

@@ -1,4 +1,4 @@
-"""A browser that adds up deltas sees what the server sees."""
+"""Applying the deltas reproduces the server's state."""
 
 from typing import Any
 
@@ -14,7 +14,7 @@ Document = dict[str, Any]
 
 
 def added(state: Document, delta: Document) -> Document:
-    """The state after a delta, as static/js/state/store.js does it."""
+    """Apply a delta to a state, as static/js/state/store.js does."""
     after = {**state, "position": state["position"] + 1, "time_us": delta["time_us"]}
     after["settings"] = {**state["settings"], **delta.get("settings", {})}
     after["servers"] = dict(state["servers"])
@@ -52,7 +52,7 @@ def test_deltas_add_up_to_every_state(seed: int) -> None:
         assert state == state_document(world, [], "yes"), f"position {position}"
 
 
-def test_a_quiet_step_says_next_to_nothing() -> None:
+def test_a_step_with_few_changes_has_a_small_delta() -> None:
     session = restless_session(2)
     branch = session.main
     writer = DeltaWriter(session.timeline.world(branch, branch.last_position))
@@ -62,8 +62,8 @@ def test_a_quiet_step_says_next_to_nothing() -> None:
 
 
 @pytest.mark.parametrize("seed", range(40))
-def test_no_field_of_a_server_changes_unnoticed_in_a_schedule_of_faults(seed: int) -> None:
-    """The writer skips most fields in most steps. The explorer brings leases, snapshots, clocks and new members."""
+def test_deltas_include_every_changed_field_under_faults(seed: int) -> None:
+    """The writer skips most fields in most steps. The explorer exercises leases, snapshots, clocks and new members."""
     outcome = run_schedule(seed, converge=True)
     session = Session(outcome.scenario)
     branch, deeds = session.main, {deed.position: deed.intervention for deed in outcome.deeds}

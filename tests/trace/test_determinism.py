@@ -1,4 +1,4 @@
-"""The same recording is the same history: under any hash seed, and after its script was written and read."""
+"""A script gives the same history under any hash seed, and after formatting and parsing."""
 
 import os
 import subprocess
@@ -25,7 +25,7 @@ def digest_of(text: str) -> str:
 
 
 def scripts() -> dict[str, str]:
-    """Every scenario, and a run of every variant under a partition."""
+    """Return every scenario, and a script for every variant under a partition."""
     texts = {str(path.relative_to(ROOT)): path.read_text() for path in SCRIPTS}
     for path in LESSONS:
         texts[str(path.relative_to(ROOT))] = (path.parent / "setup.raft").read_text() + path.read_text()
@@ -36,13 +36,13 @@ def scripts() -> dict[str, str]:
 
 
 def main() -> None:
-    """Print a line with the digest of every script: what the test compares between processes."""
+    """Print the digest of every script, for comparison between processes."""
     for name, text in scripts().items():
         sys.stdout.write(f"{name} {digest_of(text)}\n")
 
 
 @pytest.mark.slow
-def test_a_script_makes_the_same_history_in_another_process_and_once_it_was_written_and_read() -> None:
+def test_history_is_the_same_across_processes_and_round_trips() -> None:
     other = subprocess.Popen(
         [sys.executable, "-m", "tests.trace.test_determinism"],
         cwd=ROOT,

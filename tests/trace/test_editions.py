@@ -1,4 +1,4 @@
-"""Runs that were saved by every edition replay event for event, and a changed rule needs an edition of its own."""
+"""Saved runs of every edition replay exactly, and changing a rule requires a new edition."""
 
 from __future__ import annotations
 
@@ -47,14 +47,14 @@ def test_saved_runs_replay_event_for_event(number):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("changed", ["counts_old_terms", "votes_twice", "truncates_always"])
-def test_a_rule_that_changes_without_an_edition_is_noticed(changed, monkeypatch):
+def test_a_rule_change_without_a_new_edition_is_detected(changed, monkeypatch):
     rules = VARIANTS[changed].rules(RAFT)
     monkeypatch.setattr(edition, "RAFT", rules)
     traces = {name: text for name, text in golden(EDITION).items() if name.startswith("schedules/")}
     assert differing(traces)
 
 
-def test_there_is_an_edition_for_every_number():
+def test_every_edition_number_is_defined():
     assert sorted(EARLIER) == list(range(1, EDITION))
     assert rules_of(()) is RAFT
     assert rules_of((), 1) != RAFT
@@ -62,7 +62,7 @@ def test_there_is_an_edition_for_every_number():
         rules_of((), 99)
 
 
-def test_a_trace_names_its_edition_and_without_one_it_is_of_the_first():
+def test_a_trace_records_its_edition_and_defaults_to_1():
     outcome = run(parse("cluster S1 S2 S3 seed=3\nrun 1s"))
     text = write_trace(outcome.session, outcome.branch, Header())
     header = json.loads(text.split("\n")[0])
@@ -86,14 +86,14 @@ def test_a_script_runs_under_the_newest_edition_unless_it_names_one():
     assert "edition" not in format_scenario(replace(script.scenario, edition=EDITION))
 
 
-def test_what_an_edition_corrected_can_still_be_seen():
-    """Four voters, three running: under the first edition nobody could lead them."""
+def test_an_earlier_edition_reproduces_a_corrected_bug():
+    """With three of four voters running, edition 1 could not elect a leader."""
     text = (Path("tests/scenarios") / "removed_server_restarts.raft").read_text(encoding="utf-8")
     assert run(parse(text)).passed
     assert not run(parse(text, edition=1)).passed
 
 
-def test_variants_of_an_earlier_edition_are_those_of_then(monkeypatch):
+def test_an_earlier_edition_uses_its_own_variants(monkeypatch):
     then = VARIANTS["votes_twice"]
     monkeypatch.setattr(edition, "EARLIER", {1: Edition(lambda rules: rules, {"forgets_vote": then})})
     assert rules_of(("forgets_vote",), 1).may_grant_vote is not RAFT.may_grant_vote

@@ -1,4 +1,4 @@
-"""A long session forgets its old steps and takes them again. Its trace, and so its grade, depends on that."""
+"""A long session discards old steps and recomputes them. Its trace and its grade depend on that."""
 
 from random import Random
 
@@ -23,7 +23,7 @@ BY_HAND = ("set timers=manual", "set timers=auto", "set network=manual", "set ne
 
 
 def play(session, draw):
-    """Act after waiting, after single steps, after settling, and at once; yields every step."""
+    """Intervene after waiting, after single steps, after settling, and immediately. Yield every step."""
     branch = session.main
     actions = ACTIONS + BY_HAND if draw.random() < 0.3 else ACTIONS
     for _ in range(150):
@@ -41,13 +41,13 @@ def play(session, draw):
 
 # With the last three seeds, a server is overdue while the cluster settles.
 @pytest.mark.parametrize("seed", [*range(60), 107, 3591, 4177])
-def test_steps_that_are_taken_again_are_the_same_and_their_trace_is_verified(seed):
+def test_recomputed_steps_are_identical_and_their_trace_verifies(seed):
     session = Session(parse(f"cluster S1 S2 S3 seed={seed} timing=classroom").scenario, keep=16)
     seen = []
     for step in play(session, Random(seed)):  # noqa: S311 - no secret
         if isinstance(step, Step):
             seen.append(step_document(step))
-            session.next_due_us(session.main)  # A room asks this for every frame.
+            session.next_due_us(session.main)  # A room calls this for every frame.
     assert [step_document(step) for step in session.timeline.steps(session.main)] == seen
     trace = read_trace(write_trace(session, session.main, Header()))
     assert verify(trace).says == "identical"
@@ -57,7 +57,7 @@ def test_steps_that_are_taken_again_are_the_same_and_their_trace_is_verified(see
 
 
 @pytest.mark.parametrize("then", ["settle", "heal", "end"])
-def test_time_that_jumps_over_a_timer_is_not_verified(then):
+def test_a_trace_that_skips_a_timer_fails_verification(then):
     session = Session(parse("cluster S1 S2 S3 network=manual").scenario)
     branch = session.main
     for line in ("cut S2-S3", "timeout S1"):

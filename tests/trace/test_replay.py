@@ -1,4 +1,4 @@
-"""What was recorded is done again in a session, step by step and branch by branch."""
+"""Replay of recordings in a session, step by step and branch by branch."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def digest(steps: list[Step]) -> str:
 
 
 def again(session: Session, branch: Branch, until: int | None = None) -> tuple[Session, list[Step]]:
-    """The history of a branch, taken once more from the beginning."""
+    """Replay a branch from the start in a new session."""
     timeline = session.timeline
     fresh = Session(timeline.scenario)
     position = branch.last_position if until is None else until
@@ -38,7 +38,7 @@ def again(session: Session, branch: Branch, until: int | None = None) -> tuple[S
 
 
 @pytest.mark.parametrize("seed", range(1, 5))
-def test_the_same_steps_are_taken_and_the_same_time_is_reached(seed: int) -> None:
+def test_a_replay_takes_the_same_steps_and_reaches_the_same_time(seed: int) -> None:
     session = restless_session(seed, rounds=25)
     fresh, steps = again(session, session.main)
     assert digest(steps) == digest(session.timeline.steps(session.main))
@@ -46,7 +46,7 @@ def test_the_same_steps_are_taken_and_the_same_time_is_reached(seed: int) -> Non
     assert fresh.checks(fresh.main).findings == session.checks(session.main).findings
 
 
-def test_a_branch_goes_on_where_it_left_its_parent() -> None:
+def test_a_branch_replays_from_its_fork() -> None:
     session = restless_session(9, rounds=10)
     fork = session.main.last_position // 2
     twig = session.fork(session.main, fork)
@@ -58,7 +58,7 @@ def test_a_branch_goes_on_where_it_left_its_parent() -> None:
     assert digest(steps) == digest(twig.steps)
 
 
-def test_it_stops_in_the_middle_of_a_settling() -> None:
+def test_a_replay_can_stop_during_a_settle() -> None:
     script = "cluster S1 S2 S3 network=manual timers=manual\ntimeout S1\nsettle\ntimeout S2\nsettle\n"
     outcome = run(parse(script))
     session = outcome.session
@@ -69,7 +69,7 @@ def test_it_stops_in_the_middle_of_a_settling() -> None:
 
 
 @pytest.mark.slow
-def test_a_branch_that_leaves_in_the_middle_of_a_settling_goes_on_from_there() -> None:
+def test_a_branch_forked_during_a_settle_replays() -> None:
     script = "cluster S1 S2 S3 S4 S5 seed=7\nrun 1s\nclient c1 put x 1\nsettle\nrun 1s\n"
     session = run(parse(script)).session
     settled = [step.position for step in session.timeline.steps(session.main) if step.is_settling]
@@ -86,7 +86,7 @@ def test_a_branch_that_leaves_in_the_middle_of_a_settling_goes_on_from_there() -
             assert verify(trace).says == "identical"
             fresh, steps = again(session, branch)
             assert digest(steps) == digest(session.timeline.steps(branch))
-            # what was done again is recorded as it was
+            # the replay records the same interventions
             assert fresh.timeline.recorded(fresh.main) == session.timeline.recorded(branch)
             text = script_text(
                 session.timeline.scenario,
@@ -103,7 +103,7 @@ def test_a_branch_that_leaves_in_the_middle_of_a_settling_goes_on_from_there() -
 
 
 @pytest.mark.parametrize("taken", [1, 2, 3])
-def test_a_settling_that_was_broken_off_is_recorded_as_far_as_it_went(taken: int) -> None:
+def test_an_interrupted_settle_records_its_step_count(taken: int) -> None:
     session = run(parse("cluster S1 S2 S3 S4 S5 seed=7\nrun 1s\nclient c1 put x 1\n")).session
     main = session.main
     settling = session.settle(main)
@@ -118,7 +118,7 @@ def test_a_settling_that_was_broken_off_is_recorded_as_far_as_it_went(taken: int
     assert fresh.timeline.recorded(fresh.main) == session.timeline.recorded(main)
 
 
-def test_what_cannot_be_done_again_is_told_with_its_position() -> None:
+def test_a_replay_error_gives_the_position() -> None:
     session = run(parse("cluster S1 S2 S3\nrun 1s\ncrash S1\nrun 1s\ncrash S2\n")).session
     first, second = session.timeline.recorded(session.main)
     fresh = Session(session.timeline.scenario)

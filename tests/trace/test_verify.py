@@ -1,4 +1,4 @@
-"""A trace is executed again; whoever changed it is found out."""
+"""Verification replays a trace and detects changes to it."""
 
 import json
 import re
@@ -41,11 +41,11 @@ def interventions(text: str) -> list[int]:
 
 @pytest.mark.parametrize("with_events", [False, True])
 @pytest.mark.parametrize("seed", range(1, 5))
-def test_a_trace_reproduces(seed: int, with_events: bool) -> None:
+def test_an_unchanged_trace_verifies(seed: int, with_events: bool) -> None:
     assert check(trace_of(restless_session(seed, rounds=25), with_events=with_events)).identical
 
 
-def test_a_branch_reproduces_with_the_past_it_shares() -> None:
+def test_a_branch_verifies_with_its_inherited_steps() -> None:
     session = restless_session(9, rounds=10)
     twig = session.fork(session.main, session.main.last_position // 2)
     until_us = twig.now_us + 300_000
@@ -54,20 +54,20 @@ def test_a_branch_reproduces_with_the_past_it_shares() -> None:
     assert check(write_trace(session, twig, Header())).identical
 
 
-def test_lines_are_json_with_sorted_keys_and_whole_numbers(text: str) -> None:
+def test_lines_are_json_with_sorted_keys_and_integers(text: str) -> None:
     for line in text.splitlines():
         assert line == encode(json.loads(line))
         json.loads(line, parse_float=pytest.fail)
 
 
-def test_another_directive_is_found_at_its_position(text: str) -> None:
+def test_a_changed_directive_is_detected_at_its_position(text: str) -> None:
     number = interventions(text)[3]
     position = json.loads(text.splitlines()[number])["position"]
     found = check(changed(text, number, directive="client c9 put z 9"))
     assert found.position == position
 
 
-def test_another_time_is_found_at_its_position(text: str) -> None:
+def test_a_changed_time_is_detected_at_its_position(text: str) -> None:
     number = interventions(text)[3]
     line = json.loads(text.splitlines()[number])
     found = check(changed(text, number, time_us=line["time_us"] + 1))
@@ -75,7 +75,7 @@ def test_another_time_is_found_at_its_position(text: str) -> None:
     assert found.position <= line["position"]
 
 
-def test_a_missing_intervention_is_found(text: str) -> None:
+def test_a_missing_intervention_is_detected(text: str) -> None:
     lines = text.splitlines()
     number = interventions(text)[2]
     position = json.loads(lines[number])["position"]
@@ -84,21 +84,21 @@ def test_a_missing_intervention_is_found(text: str) -> None:
     assert found.position >= position
 
 
-def test_another_length_is_found(text: str) -> None:
+def test_a_changed_length_is_detected(text: str) -> None:
     last = len(text.splitlines()) - 1
     end = json.loads(text.splitlines()[last])
     assert not check(changed(text, last, position=end["position"] + 3, time_us=end["time_us"] + 10**6)).identical
     assert not check(changed(text, last, position=end["position"] - 1)).identical
 
 
-def test_invented_findings_and_digests_are_found(text: str) -> None:
+def test_forged_findings_and_digests_are_detected(text: str) -> None:
     last = len(text.splitlines()) - 1
     assert not check(changed(text, last, digest="0" * 64)).identical
     invented = {"property": "election_safety", "position": 1, "time_us": 1, "servers": ["S1"], "says": "no"}
     assert not check(changed(text, last, findings=[invented])).identical
 
 
-def test_another_event_is_found_at_its_position() -> None:
+def test_a_changed_event_is_detected_at_its_position() -> None:
     text = trace_of(restless_session(3, rounds=6), with_events=True)
     number = next(n for n, line in enumerate(text.splitlines()) if '"kind":"ElectionStarted"' in line)
     line = json.loads(text.splitlines()[number])
@@ -126,7 +126,7 @@ def test_another_event_is_found_at_its_position() -> None:
         (lambda lines: [lines[0].replace('"room":"', '"room":"\\ud800'), *lines[1:]], "not a JSON object"),
     ],
 )
-def test_what_is_not_a_trace_says_where(text: str, spoil: Any, says: str) -> None:
+def test_an_invalid_trace_reports_the_line(text: str, spoil: Any, says: str) -> None:
     with pytest.raises(TraceError, match=f"line \\d+: .*{says}"):
         read_trace("\n".join(spoil(text.splitlines())))
 

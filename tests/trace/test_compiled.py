@@ -1,4 +1,4 @@
-"""Compiled, the simulator makes the same history: for scripts, and for what earlier editions saved."""
+"""The compiled simulator produces the same histories, for scripts and for traces of earlier editions."""
 
 from __future__ import annotations
 
@@ -9,14 +9,18 @@ import subprocess
 import sys
 import sysconfig
 from copy import copy
+from dataclasses import fields
 from pathlib import Path
 
 import pytest
 
 from raft_core import log
+from raft_core.explore import Case
+from raft_core.rules import RAFT, Rules
 from raft_core.script import parse
 from raft_core.script.run import run
 from raft_core.sim import chance
+from raft_core.sim.timeline import Branch
 from raft_core.trace.digest import Digest
 from raft_core.trace.read import read_trace
 from raft_core.trace.verify import verify
@@ -25,6 +29,7 @@ from tests.trace.test_editions import EDITION, golden
 
 MODULES = (
     "event/",
+    "explore/case.py",
     "log.py",
     "machine.py",
     "messages.py",
@@ -33,17 +38,19 @@ MODULES = (
     "quorum.py",
     "reaction.py",
     "role.py",
+    "rules/__init__.py",
     "sim/chance.py",
     "sim/settings.py",
+    "sim/timeline.py",
     "sim/world.py",
 )
-"""What is compiled here: all of the package would take minutes."""
+"""The modules to compile. The whole package would take minutes."""
 EVERY = 4
-"""One in so many runs is looked at."""
+"""The sampling interval for runs."""
 
 
 def digest_after_a_checkpoint() -> str:
-    """Save a session as the checkpoint of a room does, open it, and let it go on."""
+    """Pickle and restore a session as a room's checkpoint does, continue it, and return its digest."""
     outcome = run(parse("cluster S1 S2 S3 seed=7\nrun 1s\nclient c1 put x 1\nstep 3\n"))
     session = pickle.loads(pickle.dumps(outcome.session))  # noqa: S301 - made here
     digest = Digest()
@@ -53,11 +60,15 @@ def digest_after_a_checkpoint() -> str:
 
 
 def main() -> None:
-    """Print a line for each run, after one that says which simulator ran."""
+    """Print which simulator is in use, and then a line for each run."""
     sys.stdout.write(f"{log.__file__}\n")
-    # A search hands scenarios from one process to another, which needs the same as a copy.
+    # A search pickles scenarios between processes, which uses the same protocol as `copy`.
     scenario = parse("cluster S1 S2 S3 seed=7").scenario
     sys.stdout.write(f"{copy(scenario) == scenario}\n")
+    # Compiled classes also accept the arguments of the first release.
+    first = [getattr(RAFT, field.name) for field in fields(RAFT)[:5]]
+    case, branch = Case(scenario, (), 0, "liveness", False, True), Branch("A", "A", None, 4, 0)
+    sys.stdout.write(f"{Rules(*first, RAFT.merged_log) == RAFT} {copy(case).given} {branch.last_position}\n")
     # Compiled draws use machine words where the numbers fit, and long integers where they do not.
     edges = (1, 3, 10_000, 2**32, 2**61 - 1, 2**61, 2**63, 2**64)
     for seed in (0, -1, *edges):
@@ -72,7 +83,7 @@ def main() -> None:
 
 @pytest.fixture(scope="module")
 def compiled(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A folder with the package, partly compiled, and without optimization, which takes the longest."""
+    """Compile part of the package into a folder, without optimization to save time."""
     compiler = (sysconfig.get_config_var("CC") or "cc").split()[0]
     headers = Path(sysconfig.get_path("include"), "Python.h")
     if shutil.which(compiler) is None or not headers.exists():
@@ -85,7 +96,7 @@ def compiled(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 def printed(*folders: Path) -> list[str]:
-    """What this module prints when it finds the packages in these folders."""
+    """Run this module with the packages in these folders, and return its output lines."""
     variables = {"PYTHONPATH": os.pathsep.join(map(str, folders)), "PYTHONSAFEPATH": "1"}
     return subprocess.check_output(
         [sys.executable, "-m", "tests.trace.test_compiled"], cwd=ROOT, env={**os.environ, **variables}, text=True
@@ -93,7 +104,7 @@ def printed(*folders: Path) -> list[str]:
 
 
 @pytest.mark.slow
-def test_the_compiled_simulator_makes_the_same_history(compiled: Path) -> None:
+def test_the_compiled_simulator_produces_the_same_history(compiled: Path) -> None:
     source, *expected = printed(ROOT)
     library, *found = printed(compiled, ROOT)
     assert Path(source).suffix == ".py"

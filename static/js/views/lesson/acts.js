@@ -204,7 +204,7 @@ export class LessonActs {
       mark.replaceChildren(icon(done && !running ? "check" : "play"));
       setAttribute(button, "aria-disabled", (waits || (this.#inOrder && at !== next)) && !done ? "true" : null);
       setText(label, id === paused ? words.lesson.acts.goOn(says) : says);
-      setAttribute(button, "aria-label", done ? words.lesson.acts.done(says) : null);
+      setAttribute(button, "aria-label", done && state !== "sent" ? words.lesson.acts.done(says) : null);
       setAttribute(button, "title", state === "next" ? words.lesson.acts.key : done && mayAct ? words.lesson.acts.again : null);
     });
     for (const { button } of this.#offered) setAttribute(button, "aria-disabled", waits ? "true" : null);

@@ -10,7 +10,7 @@ import { deedsOf } from "../lines.js";
 import { lastDeed } from "./branches.js";
 import { mayAct, sayUnasked } from "./guards.js";
 import { leaveEdge, play, seek } from "./playback.js";
-import { switchBranch } from "./requests.js";
+import { switchBranch, sync } from "./requests.js";
 
 /**
  * Run a lesson action at the displayed position, like any other intervention.
@@ -44,11 +44,6 @@ export function act(lab, { text, step: id, id: done }) {
 export function answer(lab, question, choice) {
   if (ask(lab, { type: "answer", question, choice })) sync(lab);
   else sayUnasked(lab);
-}
-
-/** Mark the lab as pending until all effects of the last request have arrived. @param {Lab} lab */
-export function sync(lab) {
-  lab.desk.syncRequest = lab.source.send({ type: "sync" });
 }
 
 /**

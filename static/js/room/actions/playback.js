@@ -6,8 +6,7 @@ import { ask } from "../../lab.js";
 import { openQuestion } from "../../state/view_model.js";
 import { toast as words } from "../../words/en.js";
 import { askOrSay, mayAct, mayGoOn, sayUnasked } from "./guards.js";
-import { sync } from "./lesson.js";
-import { fork } from "./requests.js";
+import { fork, sync } from "./requests.js";
 
 /** Pause a running cluster when its controller seeks into the past, because the live edge is then off screen. @param {Lab} lab */
 export function leaveEdge(lab) {

@@ -47,3 +47,8 @@ export function fork(lab, position) {
 export function findBreak(lab, variant, seed) {
   if (mayAct(lab)) askOrSay(lab, { type: "find_break", variant, seed });
 }
+
+/** Mark the lab as pending until all effects of the last request have arrived. @param {Lab} lab */
+export function sync(lab) {
+  lab.desk.syncRequest = lab.source.send({ type: "sync" });
+}

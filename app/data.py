@@ -1,6 +1,6 @@
-"""The folders of files that the application serves: static, templates, lessons, own_raft.
+"""Locations of the application's data folders: static, templates, lessons and own_raft.
 
-In a checkout they are beside `app`; in a wheel they are in `app/_data` (pyproject.toml puts them there).
+In a checkout they are next to `app`. In a wheel they are in `app/_data` (see pyproject.toml).
 """
 
 from __future__ import annotations
@@ -12,9 +12,9 @@ FOLDERS: Final = ("static", "templates", "lessons", "own_raft")
 
 
 def data_folder(name: str, package: Path = Path(__file__).parent) -> Path:
-    """Where the data folder `name` is, for the `app` package that lies at `package`.
+    """Return the path of the data folder `name` for the `app` package at `package`.
 
-    Raises ValueError for a name that is not in FOLDERS and FileNotFoundError when an installation has lost the folder.
+    Raises ValueError if the name is not in FOLDERS, and FileNotFoundError if the installation lacks the folder.
     """
     if name not in FOLDERS:
         raise ValueError(f"{name!r} is not a data folder; the data folders are {', '.join(FOLDERS)}")

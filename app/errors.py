@@ -1,4 +1,4 @@
-"""What the server says when it cannot do what was asked: a code, a sentence, where, and what would be legal."""
+"""The error type for rejected requests."""
 
 from __future__ import annotations
 
@@ -9,10 +9,10 @@ from app.languages import Words
 
 
 class RequestError(Exception):
-    """A mistake in a request, or a limit of the server; never a bug in the program.
+    """An invalid request or an exceeded server limit; never a bug in the server.
 
-    `code` is stable and for programs, `says` a sentence for people, `where` the place in what was sent, `legal` what
-    would be accepted there, `retry_after_s` when it makes sense to ask again.
+    `code` is a stable identifier for clients and `says` is the message for users. `where` locates the problem in the
+    request, `legal` describes the accepted values, and `retry_after_s` sets the Retry-After header.
     """
 
     def __init__(
@@ -36,7 +36,7 @@ class RequestError(Exception):
         self.headers: dict[str, str] = {} if retry_after_s is None else {"Retry-After": str(retry_after_s)}
 
     def spoken(self, words: Words) -> RequestError:
-        """The same in another language; what has no translation stays English."""
+        """Return a translated copy. Texts without a translation stay in English."""
         twin = RequestError(self.code, words(self.says))
         twin.__dict__.update({**self.__dict__, "says": twin.says})
         if isinstance(self.legal, str):
@@ -46,5 +46,5 @@ class RequestError(Exception):
         return twin
 
     def document(self) -> dict[str, Any]:
-        """The same as JSON."""
+        """Return the error as a JSON object."""
         return {"code": self.code, "says": self.says, "where": self.where, "legal": self.legal}

@@ -1,4 +1,4 @@
-"""Memory habits of a process that keeps history."""
+"""Garbage collector tuning for processes that keep long timelines in memory."""
 
 import asyncio
 import gc
@@ -12,7 +12,7 @@ _NEVER: Final = 2**30
 
 
 class CountedRooms(Protocol):
-    """How many rooms are open, and how many were closed so far."""
+    """A room registry that counts its open rooms and the rooms closed so far."""
 
     closed: int
 
@@ -20,10 +20,10 @@ class CountedRooms(Protocol):
 
 
 def tune_garbage_collector() -> None:
-    """Let the cycle collector look seldom.
+    """Make the cyclic garbage collector run less often.
 
-    A timeline is a large, growing graph of small objects without cycles; what is dropped of it is freed at once by its
-    reference counts. Looking through it for cycles again and again costs a third of a live step and finds nothing.
+    A timeline is a large, growing, acyclic graph of small objects, so reference counting is enough to free it. Scanning
+    it repeatedly for cycles costs a third of each live step and finds nothing.
     """
     gc.collect()
     gc.freeze()
@@ -31,10 +31,10 @@ def tune_garbage_collector() -> None:
 
 
 class ServerCollector:
-    """Runs the cycle collector of a server, where every room stands still while it looks.
+    """A garbage collection scheduler for the server, where every collection pauses all rooms.
 
-    A look at a million objects takes a second. So it looks at new objects often, while they are few. It looks at all
-    objects only when that pays: a closed room is one large cycle, and nothing else frees it.
+    Scanning a million objects takes a second, so the young generation is collected often, while it is small. A full
+    collection runs hourly or after enough rooms have closed: a closed room is one large cycle that nothing else frees.
     """
 
     def __init__(self, rooms: CountedRooms) -> None:
@@ -43,14 +43,14 @@ class ServerCollector:
         self._freed_at = monotonic()
 
     async def run(self) -> None:
-        """Collect in place of the interpreter, until the process ends."""
+        """Take over garbage collection from the interpreter until the process exits."""
         gc.set_threshold(gc.get_threshold()[0], _NEVER, _NEVER)
         while True:
             await asyncio.sleep(YOUNG_EVERY_S)
             self.collect()
 
     def collect(self) -> None:
-        """Look at the new objects, or at all."""
+        """Collect the young generation, or all generations if a full collection is due."""
         rooms = self._rooms
         if rooms.closed - self._freed >= max(FEW_ROOMS, len(rooms) // 2) or monotonic() - self._freed_at > ALL_EVERY_S:
             self._freed, self._freed_at = rooms.closed, monotonic()

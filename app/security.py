@@ -1,4 +1,4 @@
-"""Who may do what, and what a browser is allowed to do with our pages."""
+"""Security headers, access tokens, origin checks and signing."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ NO_FRAMES: Final = "frame-ancestors 'none'"
 
 
 class SecurityHeaders:
-    """Puts the headers on every response, wherever it was made. Only pages of `framers` may show ours in a frame."""
+    """Middleware that adds the security headers to every response. Only the origins in `framers` may embed pages."""
 
     def __init__(self, app: ASGIApp, framers: Callable[[], tuple[str, ...]] = tuple) -> None:
         self.app = app
@@ -50,7 +50,7 @@ class SecurityHeaders:
             if message["type"] in ("http.response.start", "websocket.http.response.start"):
                 headers = MutableHeaders(scope=message)
                 for name, value in _headers(self._framers()).items():
-                    # A page that carries its own scripts brings a policy that allows just these.
+                    # Keep an existing policy: pages with inline scripts set their own.
                     if name != POLICY_HEADER or name not in headers:
                         headers[name] = value
             await send(message)
@@ -60,7 +60,7 @@ class SecurityHeaders:
 
 @lru_cache(maxsize=4)
 def _headers(framers: tuple[str, ...]) -> Mapping[str, str]:
-    """The headers for those who may frame us. The older header cannot name them, so it is left out."""
+    """Return the security headers. X-Frame-Options cannot list origins, so it is omitted if framing is allowed."""
     if not framers:
         return HEADERS
     kept = {name: value for name, value in HEADERS.items() if name != "X-Frame-Options"}
@@ -68,24 +68,24 @@ def _headers(framers: tuple[str, ...]) -> Mapping[str, str]:
 
 
 def policy_for(framers: tuple[str, ...]) -> str:
-    """The policy of a page that others may show in a frame."""
+    """Return the Content Security Policy that allows the given origins to embed a page."""
     return CONTENT_SECURITY_POLICY.replace(NO_FRAMES, f"frame-ancestors {' '.join(framers)}")
 
 
 def new_token() -> str:
-    """A key that cannot be guessed: 192 random bits."""
+    """Generate an unguessable token with 192 random bits."""
     return secrets.token_urlsafe(24)
 
 
 def same_token(one: str, other: str) -> bool:
-    """Whether two keys are equal, in a time that does not reveal where they differ."""
+    """Compare two tokens in constant time."""
     return hmac.compare_digest(one.encode(), other.encode())
 
 
 def is_own_origin(origin: str | None, host: str | None, others: tuple[str, ...] = ()) -> bool:
-    """Whether a request may come from a page of that origin: our own, or one that was allowed by setting.
+    """Return whether `origin` is this server's own or one of the allowed `others`.
 
-    Programs that are not browsers send no origin; a browser always does where it matters.
+    A missing origin is accepted: browsers always send one where it matters, and other clients do not.
     """
     if origin is None:
         return True
@@ -96,10 +96,10 @@ def is_own_origin(origin: str | None, host: str | None, others: tuple[str, ...] 
 
 
 class Signer:
-    """Signs what the server hands out, with a key that stays in the data folder (HMAC-SHA256)."""
+    """An HMAC-SHA256 signer for downloads, with its key stored in the data folder."""
 
     def __init__(self, data_dir: Path) -> None:
-        """Reads the key, or makes one. Raises OSError where the folder cannot be used, ValueError for a broken key."""
+        """Load or create the key. Raises OSError if the folder is unusable and ValueError if the key is invalid."""
         try:
             self._key = _read_or_make_key(data_dir / "signing.key")
         except OSError as error:
@@ -107,15 +107,15 @@ class Signer:
 
     @property
     def key(self) -> bytes:
-        """The key, for a process that verifies what was signed here."""
+        """The signing key, for verifying signatures in another process."""
         return self._key
 
     def sign(self, content: bytes) -> str:
-        """The signature in hexadecimal digits."""
+        """Return the hexadecimal signature of `content`."""
         return hmac.new(self._key, content, hashlib.sha256).hexdigest()
 
     def holds(self, content: bytes, signature: str) -> bool:
-        """Whether the signature is ours and of exactly this content."""
+        """Return whether `signature` is valid for `content`."""
         return hmac.compare_digest(self.sign(content).encode(), signature.encode())
 
 
@@ -135,7 +135,7 @@ def _read_or_make_key(path: Path) -> bytes:
         with os.fdopen(handle, "wb") as file:
             file.write(key)
     except OSError:
-        # A disk that is full took a part of it; the next start shall not find that.
+        # A full disk can leave a partial key, which would break the next start.
         path.unlink(missing_ok=True)
         raise
     return key

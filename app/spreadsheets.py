@@ -1,4 +1,4 @@
-"""Tables as spreadsheets save them: CSV with commas, semicolons or tabs, whichever the country's Excel writes."""
+"""CSV files as spreadsheets save them: delimited by commas, semicolons or tabs, depending on the locale."""
 
 from __future__ import annotations
 
@@ -11,16 +11,16 @@ from typing import Final
 
 DELIMITERS: Final = (",", ";", "\t")
 _LOOKED_AT: Final = 50
-"""So many rows tell the delimiter."""
+"""The number of rows sampled to detect the delimiter."""
 
 
 class TableError(ValueError):
-    """A table that cannot be read, with a sentence that names the line."""
+    """A malformed table. The message includes the line number."""
 
 
 @dataclass(slots=True, frozen=True)
 class Table:
-    """The rows that have anything in them, each with the line it begins in, and what separates their cells."""
+    """A table's non-empty rows, their starting line numbers, and its delimiter."""
 
     rows: tuple[tuple[str, ...], ...]
     lines: tuple[int, ...]
@@ -28,7 +28,7 @@ class Table:
 
 
 def read_table(text: str) -> Table:
-    """A table from the text of a file (see `raft_core.text.text_of`). Cells keep their spaces. Raises TableError."""
+    """Parse decoded CSV text (see `raft_core.text.text_of`) without stripping cells. Raises TableError."""
     first, _, rest = text.partition("\n")
     skipped = 0
     # Excel writes and reads a first line that names the delimiter, such as sep=;
@@ -45,12 +45,12 @@ def read_table(text: str) -> Table:
 
 
 def for_excel(text: str) -> str:
-    """CSV that Excel shows with the right letters: it takes a file for UTF-8 only by a byte-order mark."""
+    """Add a byte order mark to non-ASCII CSV, because Excel needs one to recognize UTF-8."""
     return text if text.isascii() else f"\ufeff{text}"
 
 
 def _delimiter(text: str) -> str:
-    """The one that gives the most rows of one width; among equals, the one that gives the widest."""
+    """Detect the delimiter that yields the most rows of equal width. Ties go to the wider rows."""
 
     def fit(delimiter: str) -> tuple[int, int]:
         widths = _widths(text, delimiter)
@@ -63,7 +63,7 @@ def _delimiter(text: str) -> str:
 
 
 def _widths(text: str, delimiter: str) -> Sequence[int]:
-    """How many cells each of the first rows has, of those with more than one."""
+    """Return the cell counts of the sampled rows, ignoring rows with a single cell."""
     widths = []
     try:
         for row, _ in zip(csv.reader(io.StringIO(text), delimiter=delimiter), range(_LOOKED_AT), strict=False):
@@ -75,7 +75,7 @@ def _widths(text: str, delimiter: str) -> Sequence[int]:
 
 
 def _rows(text: str, delimiter: str, first_line: int) -> list[tuple[int, list[str]]]:
-    """Each row with the line that it begins in. Raises TableError for a quote that nobody closes."""
+    """Return each row with its starting line number. Raises TableError for an unclosed quote."""
     reader = csv.reader(io.StringIO(text), delimiter=delimiter)
     found, line = [], first_line
     try:
@@ -83,7 +83,7 @@ def _rows(text: str, delimiter: str, first_line: int) -> list[tuple[int, list[st
             found.append((line, row))
             line = first_line + reader.line_num
     except csv.Error:
-        # A cell beyond the limit of the reader: the rest of the file is in it.
+        # A cell exceeded the reader's size limit, so an unclosed quote has consumed the rest of the file.
         raise _open_cell(line) from None
     if found and _is_open(text, found[-1][0] - first_line, delimiter):
         raise _open_cell(found[-1][0])
@@ -95,7 +95,7 @@ def _open_cell(line: int) -> TableError:
 
 
 def _is_open(text: str, start: int, delimiter: str) -> bool:
-    """Whether the last row, which begins after so many lines, ends inside of quotes."""
+    """Return whether the last row, which begins after `start` lines, has an unclosed quote."""
     last = "\n".join(text.split("\n")[start:])
     try:
         list(csv.reader(io.StringIO(last), delimiter=delimiter, strict=True))

@@ -1,4 +1,4 @@
-"""Page shells: jinja2 with escaping on; a missing name is an error; what people read comes from `page` and `report`."""
+"""Jinja2 templates with autoescaping and strict undefined names. Texts come from `page` and `report`."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from raft_core.phrase import Text, Texts
 
 
 class Spoken:
-    """The texts of an area in one language: `{{ page.begin(title) }}`."""
+    """A template's view of a group of texts in one language: `{{ page.begin(title) }}`."""
 
     def __init__(self, area: type[Texts], words: Words) -> None:
         self._area, self._words = area, words
@@ -25,7 +25,7 @@ class Spoken:
 
 
 class Templates:
-    """The folder of page shells, in every language; `scripts` has the words of the scripts, a folder for each."""
+    """A multilingual template renderer. `scripts` contains the browser's translations, one folder per language."""
 
     def __init__(
         self,
@@ -35,9 +35,10 @@ class Templates:
         base: str = "",
         files: Callable[[], str] = lambda: "/static",
     ) -> None:
-        """`base` is the path under which a proxy serves us; every address in a page begins with it.
+        """Set up the Jinja2 environment.
 
-        `files` returns where below it the static files are.
+        `base` is the path prefix added by a reverse proxy; every URL in a page starts with it. `files` returns the path
+        of the static files below `base`.
         """
         self._environment = Environment(loader=FileSystemLoader(folder), autoescape=True, undefined=StrictUndefined)
         self._environment.globals["base"] = base
@@ -46,12 +47,12 @@ class Templates:
         self._spoken = [language.tag for language in languages if (scripts / language.tag).is_dir()]
 
     def page(self, template: str, words: Words, status: int = 200, **values: object) -> HTMLResponse:
-        """A filled-in page. Browsers ask for it again each time: it is small, and names the versions of the scripts."""
+        """Render a template as a response. It is always revalidated, because it names the current script versions."""
         headers = {"Cache-Control": "no-cache", "Content-Language": words.tag, "Vary": "Accept-Language, Cookie"}
         return HTMLResponse(self.text(template, words, **values), status, headers=headers)
 
     def text(self, template: str, words: Words, **values: object) -> str:
-        """A filled-in page as text."""
+        """Render a template to a string."""
         return self._environment.get_template(template).render(
             t=words,
             page=Spoken(Pages, words),

@@ -1,4 +1,4 @@
-"""Processes that compute what would hold the server up: schedules by the thousand."""
+"""A process pool for CPU-heavy work that would block the event loop, such as running thousands of schedules."""
 
 from __future__ import annotations
 
@@ -18,29 +18,32 @@ Ts = TypeVarTuple("Ts")
 
 
 class Workers:
-    """A pool that starts with the first call, one process fewer than there are processors; the server has the last."""
+    """A lazily started process pool that leaves one CPU free for the server."""
 
     def __init__(self) -> None:
         self.count = max(1, (os.cpu_count() or 1) - 1)
         self._pool: ProcessPoolExecutor | None = None
 
     def submit(self, work: Callable[[Unpack[Ts]], T], *given: *Ts) -> asyncio.Future[T]:
-        """Compute in another process. `work` and what it is given must pickle; BrokenExecutor: the process died."""
+        """Run `work` in a worker process.
+
+        The function and its arguments must be picklable. The future raises BrokenExecutor if the worker dies.
+        """
         if self._pool is None:
             self._pool = ProcessPoolExecutor(self.count, get_context("spawn"), _begin)
         return asyncio.wrap_future(self._pool.submit(work, *given))
 
     def close(self) -> None:
-        """Start nothing any more; what is being computed ends by itself."""
+        """Cancel pending work without waiting for running work to finish."""
         if self._pool is not None:
             self._pool.shutdown(wait=False, cancel_futures=True)
             self._pool = None
 
 
 def _begin() -> None:
-    """Look seldom for cycles, and end with the server.
+    """Initialize a worker: tune the garbage collector, and exit when the server does.
 
-    A server that is killed tells nobody: its processes would wait for work for ever.
+    A killed server cannot shut down its pool, so the workers would otherwise wait forever.
     """
     tune_garbage_collector()
     server = parent_process()

@@ -1,4 +1,4 @@
-"""`orbital-raft bench`: what the simulator costs, beside PySyncObj doing the same work."""
+"""`orbital-raft bench`: benchmark the simulator against PySyncObj on the same workload."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ BAD_INPUT: Final = 2
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
-    """Describe the command."""
+    """Register the subcommand and its arguments."""
     parser = commands.add_parser(
         "bench", help="measure, and print a table", description="Measures; ratios count, seconds depend on the machine."
     )
@@ -25,7 +25,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
 
 
 def execute(chosen: argparse.Namespace) -> int:
-    """Measure; the exit code."""
+    """Run the selected benchmark and return the exit code."""
     if chosen.against is not None:
         if chosen.grading is not None or chosen.program is not None:
             complain("orbital-raft: --against goes with neither --grading nor --program")

@@ -1,4 +1,4 @@
-"""`orbital-raft check-history`: is a client history linearizable?"""
+"""`orbital-raft check-history`: check a client history for linearizability."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ UNKNOWN: Final = 3
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
-    """Describe the command."""
+    """Register the subcommand and its arguments."""
     parser = commands.add_parser(
         "check-history",
         help="check a client history for linearizability",
@@ -35,7 +35,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
 
 
 def execute(chosen: argparse.Namespace) -> int:
-    """Check; the exit code."""
+    """Check the history and return the exit code."""
     from raft_core.check import linearizable
     from raft_core.check.window import smallest_window
 

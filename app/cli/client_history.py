@@ -1,4 +1,4 @@
-"""A history of client operations as JSON lines: read for `orbital-raft check-history`."""
+"""Parser for the JSON Lines client histories that `orbital-raft check-history` reads."""
 
 from __future__ import annotations
 
@@ -18,15 +18,15 @@ EXAMPLES: Final = {
     "delete": '{"client":"c1","op":"delete","key":"x","invoke_us":6,"complete_us":7}',
     "append": '{"client":"c1","op":"append","key":"x","value":"b","invoke_us":8,"complete_us":9}',
 }
-"""A correct line of each operation."""
+"""A valid line for each operation, shown in error messages."""
 
 
 class BadLineError(ValueError):
-    """A line that is no operation: its number, what is wrong, and a correct example."""
+    """An invalid history line. The message gives the line number, the problem and a valid example."""
 
 
 def read_history(text: str) -> list[Call]:
-    """The operations of a file. Raises BadLineError with the line's number."""
+    """Parse a history into calls. Raises BadLineError with the line number."""
     calls: list[tuple[int, Call]] = []
     for number, line in enumerate(text.split("\n"), 1):
         if not line.strip() or line.lstrip().startswith("#"):
@@ -52,7 +52,7 @@ def _operation(line: str) -> Call:
 
 
 def _fields(line: str) -> dict[str, Any]:
-    """The fields of a line, by the names of FIELDS. Go writes them with a capital."""
+    """Parse a line into its fields. Names are case-insensitive, because Go capitalizes them."""
     try:
         found = json.loads(line)
     except (ValueError, RecursionError):
@@ -112,7 +112,7 @@ def _time(fields: dict[str, Any], name: str) -> int | None:
 
 
 def _value(fields: dict[str, Any], name: str, op: str) -> str | None:
-    """A value as text; what is no string keeps its type, so that 1 and "1" differ."""
+    """Validate the field `name` for this operation and return it as a string. The values 1 and "1" stay distinct."""
     wants = op in ("put", "append", "cas") if name == "value" else op == "cas"
     found = fields.get(name)
     if not wants:
@@ -130,7 +130,7 @@ def _value(fields: dict[str, Any], name: str, op: str) -> str | None:
 
 
 def _plain(found: object) -> str | None:
-    """Text as it is; anything else as JSON behind a mark that no text begins with."""
+    """Return strings and None unchanged. Encode other values as JSON with a NUL prefix, to keep them distinct."""
     if found is None or isinstance(found, str):
         return found
     return "\0" + json.dumps(found)
@@ -155,7 +155,7 @@ def _result(fields: dict[str, Any], op: str, completed: int | None) -> str | boo
 
 
 def _refuse_overlaps(calls: list[tuple[int, Call]]) -> None:
-    """A client does one thing at a time, except after an operation whose outcome it never learned."""
+    """Reject overlapping operations of one client, unless the earlier operation never completed."""
     busy: dict[str, tuple[int, int]] = {}
     for line, call in sorted(calls, key=lambda found: (found[1].invoked, found[1].completed)):
         until, other = busy.get(call.client, (-1, 0))

@@ -1,4 +1,4 @@
-"""`orbital-raft explore`: adversarial schedules against every checker."""
+"""`orbital-raft explore`: search for fault schedules that violate a checked property."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ BAR: Final = 30
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
-    """Describe the command."""
+    """Register the subcommand and its arguments."""
     parser = commands.add_parser(
         "explore",
         help="search for a schedule of faults that breaks a property",
@@ -52,7 +52,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
 
 
 def execute(chosen: argparse.Namespace) -> int:
-    """Search; the exit code."""
+    """Run the search and return the exit code."""
     from raft_core.explore import STRATEGIES, Plan, search
     from raft_core.variant import find
 
@@ -174,7 +174,7 @@ def _workers(text: str) -> int:
 
 
 def seconds_above_zero(text: str) -> float:
-    """A time limit, from what was typed."""
+    """Parse a positive time limit in seconds."""
     try:
         seconds = float(text)
     except ValueError:

@@ -1,4 +1,4 @@
-"""`orbital-raft explore --flp`: the adversary of Fischer, Lynch and Paterson, and what takes its power away."""
+"""`orbital-raft explore --flp`: run the Fischer-Lynch-Paterson adversary, which tries to prevent elections."""
 
 from __future__ import annotations
 
@@ -12,13 +12,13 @@ if TYPE_CHECKING:
     from raft_core.explore.flp import FlpRun
 
 SHOWN: Final = 12
-"""How many choices are printed."""
+"""The maximum number of adversary choices to print."""
 
 KEPT_FROM_DECIDING: Final = 1
 
 
 def play(chosen: argparse.Namespace) -> int:
-    """Play, and tell; 1 when nobody was ever elected, 0 when somebody was."""
+    """Run the adversary and print its choices. Return 0 if a leader was elected, otherwise 1."""
     from raft_core.explore.flp import equal, randomized, run_flp, script_of
 
     servers = chosen.servers or 5

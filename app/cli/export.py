@@ -1,4 +1,4 @@
-"""`orbital-raft export`: a trace in the form of another tool."""
+"""`orbital-raft export`: convert a trace to another format."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ BAR: Final = 30
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
-    """Describe the command."""
+    """Register the subcommand and its arguments."""
     parser = commands.add_parser(
         "export",
         help="convert a trace to another format",
@@ -38,7 +38,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
 
 
 def execute(chosen: argparse.Namespace) -> int:
-    """Export; the exit code."""
+    """Export the trace and return the exit code."""
     from raft_core.trace.read import MAX_TRACE_BYTES, TraceError, read_trace
 
     try:
@@ -56,7 +56,7 @@ def execute(chosen: argparse.Namespace) -> int:
 
 
 def _convert(chosen: argparse.Namespace, trace: Trace) -> int:
-    """Write it in a form that another tool reads. Raises FileTrouble."""
+    """Write the trace in another tool's format. Raises FileTrouble."""
     from raft_core.export.forms import DiffersError, converted
     from raft_core.export.tla import configuration_text, module_name
 
@@ -70,7 +70,7 @@ def _convert(chosen: argparse.Namespace, trace: Trace) -> int:
 
 
 def _page(chosen: argparse.Namespace, trace: Trace, text: str) -> int:
-    """Write the page that replays it; what differs is on the page too. Raises FileTrouble."""
+    """Write the trace as an offline page, even if the replay differs. Raises FileTrouble."""
     from app.offline import LONGEST, page_of_trace
 
     if trace.end["position"] > LONGEST:
@@ -89,13 +89,13 @@ def _page(chosen: argparse.Namespace, trace: Trace, text: str) -> int:
 
 
 def progress_bar(done: int, of: int) -> None:
-    """Show the progress of making a page on a terminal."""
+    """Draw a terminal progress bar while a page is generated."""
     filled = BAR * done // max(1, of)
     print(f"\r[{'#' * filled}{'.' * (BAR - filled)}] {done:,} of {of:,} events", end="", file=sys.stderr, flush=True)
 
 
 def _check_name(form: str, out: str | None) -> None:
-    """A module has the name of its file, and TLA+ is strict about names. Raises FileTrouble."""
+    """Raise FileTrouble if a TLA+ export's file name is not a valid module name."""
     from raft_core.export.tla import module_name
 
     if form == "tla" and out is not None and module_name(Path(out).stem) != Path(out).stem:

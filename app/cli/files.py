@@ -1,4 +1,4 @@
-"""Reading what a command is given and writing what it makes; trouble with files is bad input."""
+"""File and console I/O shared by the commands. File errors are reported as bad input."""
 
 from __future__ import annotations
 
@@ -8,12 +8,12 @@ from pathlib import Path
 from raft_core.text import TextError, printable, text_of
 
 
-class FileTrouble(Exception):  # noqa: N818 - said to the user as it is, never traced back
-    """A file that cannot be read or written, as a sentence."""
+class FileTrouble(Exception):  # noqa: N818 - shown to the user without a traceback
+    """A failure to read or write a file, with a message for the user."""
 
 
 def read_bytes(name: str, limit: int) -> bytes:
-    """The content of a file, or of stdin for "-"; at most one byte more than the limit. Raises FileTrouble."""
+    """Read at most `limit + 1` bytes from a file, or from stdin for "-". Raises FileTrouble."""
     if name == "-":
         return sys.stdin.buffer.read(limit + 1)
     try:
@@ -24,7 +24,7 @@ def read_bytes(name: str, limit: int) -> bytes:
 
 
 def read_text(name: str, limit: int) -> str:
-    """The text of a file, or of stdin for "-", however it was saved. Raises FileTrouble."""
+    """Read a file, or stdin for "-", and detect its encoding. Raises FileTrouble."""
     content = read_bytes(name, limit)
     if len(content) > limit:
         raise FileTrouble(f"{name}: it has more than {limit:,} bytes, the limit")
@@ -35,7 +35,7 @@ def read_text(name: str, limit: int) -> str:
 
 
 def check_writable(*names: str | None) -> None:
-    """Raise FileTrouble for an output that cannot be written, before the work for it is done."""
+    """Raise FileTrouble if an output path is unusable, so that the command fails before doing any work."""
     for name in names:
         if name is not None:
             path = Path(name)
@@ -46,7 +46,7 @@ def check_writable(*names: str | None) -> None:
 
 
 def write_text(name: str, text: str) -> None:
-    """Write a file. Raises FileTrouble."""
+    """Write a UTF-8 text file. Raises FileTrouble."""
     try:
         Path(name).write_text(text, encoding="utf-8", newline="\n")
     except OSError as error:
@@ -54,18 +54,18 @@ def write_text(name: str, text: str) -> None:
 
 
 def tell(says: str) -> None:
-    """Print one line. Names and texts from files are in it: nothing that they hold commands the terminal."""
+    """Print one line, sanitizing control characters because the text may come from an untrusted file."""
     print(printable(says))
 
 
 def not_started(program: str, error: OSError) -> str:
-    """Why a program cannot be started, with the way out where it is a project's folder."""
+    """Return the error message for a program that failed to start, with a hint if the path is a directory."""
     if Path(program).is_dir():
         return f"cannot start {program}: it is a folder. Its README says how to build and start the program in it"
     return f"cannot start {program}: {error.strerror or error}"
 
 
 def complain(says: str) -> None:
-    """Tell the user what is wrong, in one line."""
+    """Print a one-line error message to stderr."""
     sys.stdout.flush()
     print(printable(says), file=sys.stderr)

@@ -1,4 +1,4 @@
-"""`orbital-raft grade-package`: an autograder for Gradescope that needs nothing installed."""
+"""`orbital-raft grade-package`: build a self-contained Gradescope autograder."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ WHOSE: Final = (
 
 
 class Toolchain(NamedTuple):
-    """How a project of `orbital-raft new` is built and started, and the Debian packages that this takes."""
+    """The build command, run command and Debian packages for a starter project of `orbital-raft new`."""
 
     build: str
     run: str
@@ -47,7 +47,7 @@ LANGUAGES: Final = {
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
-    """Describe the command."""
+    """Register the subcommand and its arguments."""
     parser = commands.add_parser(
         "grade-package",
         help="write an autograder for Gradescope",
@@ -78,7 +78,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
 
 
 def execute(chosen: argparse.Namespace) -> int:
-    """Write the archive; the exit code."""
+    """Write the archive and return the exit code."""
     if chosen.lesson is None and not chosen.program:
         complain("orbital-raft: name a lesson, or say --program to grade what students wrote")
         return BAD_INPUT
@@ -107,7 +107,7 @@ def execute(chosen: argparse.Namespace) -> int:
 
 
 def _of_lesson(chosen: argparse.Namespace) -> tuple[Assignment, bytes, Sequence[str]]:
-    """The archive that grades traces of a lesson, and what its owner has to know."""
+    """Build an autograder for a lesson's traces. Return the assignment, the archive and notes for the instructor."""
     from app.grading.package import grade_package
 
     assignment = assignments_for(chosen)[chosen.lesson]
@@ -117,7 +117,7 @@ def _of_lesson(chosen: argparse.Namespace) -> tuple[Assignment, bytes, Sequence[
 
 
 def _of_programs(chosen: argparse.Namespace) -> tuple[Assignment, bytes, Sequence[str]]:
-    """The archive that grades programs."""
+    """Build an autograder for students' programs. Return the same triple as `_of_lesson`."""
     from app.grading.compile import rubric_in
     from app.grading.package import program_package
     from app.grading.program_autograder import Course, course_document

@@ -1,4 +1,4 @@
-"""`orbital-raft import`: the log of another implementation, checked, and as a page to look at."""
+"""`orbital-raft import`: check the log of another Raft implementation and optionally render it as a page."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ LONGEST_PATTERN: Final = 100_000
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
-    """Describe the command."""
+    """Register the subcommand and its arguments."""
     parser = commands.add_parser(
         "import",
         help="read the log of another implementation",
@@ -50,7 +50,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
 
 
 def execute(chosen: argparse.Namespace) -> int:
-    """Import; the exit code."""
+    """Import the log and return the exit code."""
     from raft_core.observe.observation import MOST_BYTES, LogError
     from raft_core.observe.read import read_runs
     from raft_core.observe.verdict import judged
@@ -77,7 +77,7 @@ def execute(chosen: argparse.Namespace) -> int:
 
 
 def _pattern(chosen: argparse.Namespace) -> Pattern | None:
-    """How to read the log, if the options say so. Raises FileTrouble."""
+    """Build the log pattern from the command-line options, if any. Raises FileTrouble."""
     from raft_core.observe.pattern import PatternError, pattern_from
 
     lines = chosen.pattern[:]
@@ -90,7 +90,7 @@ def _pattern(chosen: argparse.Namespace) -> Pattern | None:
 
 
 def _suggest(log: str, pattern: Sequence[str]) -> None:
-    """Show a pattern that may read the log, to be copied."""
+    """Print a suggested pattern for a log in an unknown format."""
     if not pattern:
         return
     print("\nA pattern can read it. Save these lines as raft.pattern, and add what they miss (docs/importing.md):\n")
@@ -105,7 +105,7 @@ def _runs(count: int) -> str:
 
 
 def _write(chosen: argparse.Namespace, file: LogFile, runs: dict[int, Observed]) -> None:
-    """Write the page of one run: the first in which something is broken, if nobody chose. Raises FileTrouble."""
+    """Write the page for the first run with a violation, or else for the first run. Raises FileTrouble."""
     from app.cli.export import progress_bar
     from app.offline.imported_log import page_of_run
 
@@ -120,7 +120,7 @@ def _write(chosen: argparse.Namespace, file: LogFile, runs: dict[int, Observed])
 
 
 def _print(file: LogFile, runs: dict[int, Observed]) -> None:
-    """What was found, in the order of the log, each with its line."""
+    """Print the findings in log order, with their line numbers."""
     from raft_core.observe.verdict import notes_on, verdict_on
 
     several = len(file.runs) > 1

@@ -1,4 +1,4 @@
-"""The options with which commands find the key that a server signs with."""
+"""Command-line options for locating a server's signing key."""
 
 from __future__ import annotations
 
@@ -9,14 +9,14 @@ from app.cli.files import FileTrouble
 
 
 def add_key_options(parser: argparse.ArgumentParser) -> None:
-    """Describe the options."""
+    """Add `--key` and `--data-dir` to the parser."""
     options = parser.add_mutually_exclusive_group()
     options.add_argument("--key", metavar="FILE", type=Path, help="the server's signing key (signing.key)")
     options.add_argument("--data-dir", metavar="DIR", type=Path, help="the server's data folder, which holds that key")
 
 
 def key_of(chosen: argparse.Namespace) -> bytes | None:
-    """The key; None when nobody said where it is. Raises FileTrouble."""
+    """Read the signing key, or return None if neither option was given. Raises FileTrouble."""
     from app.grading.signature import read_key
 
     path: Path | None = chosen.key or chosen.data_dir

@@ -1,4 +1,4 @@
-"""`orbital-raft lessons`: check that every lesson works, begin a new scenario, make one of a recorded run."""
+"""`orbital-raft lessons`: check lessons, create scenarios and mark translations as current."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ BAD_INPUT: Final = 2
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
-    """Describe the command."""
+    """Register the subcommand and its arguments."""
     parser = commands.add_parser("lessons", help="work on lessons", description="Work on lessons.")
     tasks = parser.add_subparsers(title="tasks", metavar="TASK", required=True)
     check = tasks.add_parser(
@@ -64,7 +64,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
 
 
 def execute(chosen: argparse.Namespace) -> int:
-    """Check the lessons; the exit code."""
+    """Check the lessons and return the exit code."""
     from app.data import data_folder
     from app.lesson_tools.check import main
 
@@ -72,7 +72,7 @@ def execute(chosen: argparse.Namespace) -> int:
 
 
 def begin(chosen: argparse.Namespace) -> int:
-    """Begin a scenario; the exit code."""
+    """Create a scenario from the template and return the exit code."""
     from app.lesson_tools.scaffold import ScaffoldError, place_for, template
 
     try:
@@ -84,7 +84,7 @@ def begin(chosen: argparse.Namespace) -> int:
 
 
 def take_down(chosen: argparse.Namespace) -> int:
-    """Make a scenario of a trace; the exit code."""
+    """Create a scenario from a trace and return the exit code."""
     from app.lesson_tools.record import RecordError, scenario_files
     from app.lesson_tools.scaffold import ScaffoldError, check_place
     from raft_core.trace.read import MAX_TRACE_BYTES, TraceError, read_trace
@@ -101,7 +101,7 @@ def take_down(chosen: argparse.Namespace) -> int:
 
 
 def note(chosen: argparse.Namespace) -> int:
-    """Note that translations agree with their originals; the exit code."""
+    """Mark translations as matching their originals and return the exit code."""
     from app.lessons.error import ScriptError
     from app.lessons.load import note_translation
 

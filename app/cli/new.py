@@ -1,4 +1,4 @@
-"""`orbital-raft new`: an empty Raft of your own, in the language of your choice."""
+"""`orbital-raft new`: create a starter project for a Raft implementation."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ STARTERS: Final = "own_raft"
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
-    """Describe the command."""
+    """Register the subcommand and its arguments."""
     parser = commands.add_parser(
         "new",
         help="begin your own Raft, in a language of your choice",
@@ -29,14 +29,14 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
 
 
 def languages() -> list[str]:
-    """The languages for which there is a project."""
+    """Return the languages that have a starter project."""
     from app.data import data_folder
 
     return sorted(path.name for path in (data_folder(STARTERS) / "starters").iterdir() if path.is_dir())
 
 
 def execute(chosen: argparse.Namespace) -> int:
-    """Write the project; the exit code."""
+    """Copy the starter project and return the exit code."""
     from app.data import data_folder
 
     if chosen.language not in languages():

@@ -1,4 +1,4 @@
-"""`orbital-raft run`: a Raft script, its transcript, and what it leaves behind."""
+"""`orbital-raft run`: run a Raft script, print its transcript and optionally save its state and trace."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ MAX_SEED = 2**63 - 1
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
-    """Describe the command."""
+    """Register the subcommand and its arguments."""
     parser = commands.add_parser(
         "run",
         help="run a script and print its transcript",
@@ -32,7 +32,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
 
 
 def execute(chosen: argparse.Namespace) -> int:
-    """Run the script; the exit code."""
+    """Run the script and return the exit code."""
     from raft_core.script import MAX_BYTES, ScriptError, decode, parse, run, with_seed
 
     name = "<stdin>" if chosen.file == "-" else chosen.file
@@ -61,7 +61,7 @@ def _seed(text: str) -> int:
 
 
 def _write(chosen: argparse.Namespace, outcome: Outcome) -> None:
-    """Write the state and the trace, as far as they are wanted. Raises FileTrouble."""
+    """Write the final state and the trace, if requested. Raises FileTrouble."""
     from raft_core.trace.document import state_document
     from raft_core.trace.record import Header, write_trace
 
@@ -69,7 +69,7 @@ def _write(chosen: argparse.Namespace, outcome: Outcome) -> None:
     if chosen.state is not None:
         checks = session.checks(branch)
         document = state_document(session.world(branch), checks.findings, checks.linearizable)
-        # Time may have run on after the last step.
+        # The clock may have advanced since the last step.
         document["time_us"] = branch.now_us
         write_text(chosen.state, json.dumps(document, indent=2) + "\n")
     if chosen.trace is not None:
@@ -77,7 +77,7 @@ def _write(chosen: argparse.Namespace, outcome: Outcome) -> None:
 
 
 def _result(name: str, code: int, script: Script, outcome: Outcome) -> dict[str, Any]:
-    """What `--json` prints."""
+    """Build the document that `--json` prints."""
     from raft_core.trace.document import finding_document
 
     session, branch, failure = outcome.session, outcome.branch, outcome.failure

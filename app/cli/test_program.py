@@ -1,4 +1,4 @@
-"""`orbital-raft test`: a student's own Raft plays the servers, stage by stage."""
+"""`orbital-raft test`: test a student's Raft implementation, stage by stage."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ WORDS: Final = {"passed": "passed", "failed": "FAILED", "not_attempted": "not at
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
-    """Describe the command."""
+    """Register the subcommand and its arguments."""
     parser = commands.add_parser(
         "test",
         help="test your own Raft: your program plays the servers",
@@ -48,7 +48,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
 
 
 def execute(chosen: argparse.Namespace) -> int:
-    """Test; the exit code."""
+    """Run the stages and return the exit code."""
     from app.own_raft.process import Patience
     from app.own_raft.report import document
     from app.own_raft.running import Plan, Running
@@ -87,25 +87,25 @@ def execute(chosen: argparse.Namespace) -> int:
 
 
 class Progress:
-    """Says on stderr what is being tried: on a terminal in one line, elsewhere in a line for each check."""
+    """A progress display on stderr: a single updating line on a terminal, otherwise one line per check."""
 
     def __init__(self) -> None:
         self._rewrites = sys.stderr.isatty()
 
     def begins(self, stage: Stage, check: str) -> None:
-        """It is the turn of a check."""
+        """Show that a check has started."""
         says = f"{stage.name}: {check} .."
         print(f"\r{says}\x1b[K" if self._rewrites else says, end="" if self._rewrites else "\n", file=sys.stderr)
         sys.stderr.flush()
 
     def clear(self) -> None:
-        """Make room for a report."""
+        """Erase the progress line before a report is printed."""
         if self._rewrites:
             print("\r\x1b[K", end="", file=sys.stderr, flush=True)
 
 
 def _replay(name: str, program: Program, out: Path | None) -> int:
-    """Play one script, and write what happened into a folder; the exit code."""
+    """Run one script against the program, save the log in `out` if given, and return the exit code."""
     from app.own_raft.replay import replay
     from raft_core.script import MAX_BYTES, ScriptError, decode, parse
 
@@ -126,7 +126,7 @@ def _replay(name: str, program: Program, out: Path | None) -> int:
 
 
 def _tell(report: StageReport, chosen: argparse.Namespace, command: tuple[str, ...], told: set[str]) -> None:
-    """Print how a stage went, and every failure in full, but for those of which just the same was said before."""
+    """Print a stage's result and its failures. Repeated failures are shortened to one line."""
     stage = report.stage
     print(f"{stage.name:<12} {WORDS[report.state]:<14} {stage.title}")
     if report.state == "not_attempted":
@@ -148,7 +148,7 @@ def _tell_failure(report: StageReport, check: Check, chosen: argparse.Namespace,
         print(f"  Why nothing more happens: {check.waits}")
     if check.property is not None:
         print(f"  Broken: {check.property}")
-    # With a folder for what is found, so that it can be looked at and replayed.
+    # Suggest --out, so that the counterexample can be inspected and replayed.
     again = [
         "orbital-raft",
         "test",

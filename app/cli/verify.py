@@ -1,4 +1,4 @@
-"""`orbital-raft verify`: traces are executed again and compared, their signatures checked where the key is known."""
+"""`orbital-raft verify`: replay traces, compare the results, and check signatures if a key is given."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ DIFFERS: Final = 1
 BAD_INPUT: Final = 2
 STDIN: Final = "-"
 MAX_POSITIONS: Final = 10_000_000
-"""As many as the largest room may take; that is some minutes."""
+"""The step limit of the largest room. Replaying this many takes a few minutes."""
 SAYS: Final = {
     "valid": "signature valid",
     "wrong": "the signature is WRONG: it was changed, or another server signed it",
@@ -23,7 +23,7 @@ SAYS: Final = {
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
-    """Describe the command."""
+    """Register the subcommand and its arguments."""
     parser = commands.add_parser(
         "verify",
         help="replay traces and compare",
@@ -43,7 +43,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
 
 
 def execute(chosen: argparse.Namespace) -> int:
-    """Verify every trace; the worst exit code of them."""
+    """Verify every trace and return the highest exit code."""
     try:
         key = key_of(chosen)
     except FileTrouble as trouble:
@@ -56,7 +56,7 @@ def execute(chosen: argparse.Namespace) -> int:
 
 
 def _contents(given: list[str]) -> Iterator[tuple[str, bytes | str]]:
-    """The name and the content of every trace; of one that cannot be read, why not."""
+    """Yield each trace's name with its content, or with an error message if it is unreadable."""
     from app.grading.sources import SourceError, find
     from raft_core.trace.read import MAX_TRACE_BYTES
 
@@ -66,7 +66,7 @@ def _contents(given: list[str]) -> Iterator[tuple[str, bytes | str]]:
             continue
         try:
             for source in find([name]):
-                # One file is called as it was given, so that programs find it again.
+                # Report a single file under the name it was given, so that scripts can match the output.
                 called = name if not source.inside and source.path.samefile(name) else source.name
                 try:
                     yield called, source.read(MAX_TRACE_BYTES)
@@ -95,7 +95,7 @@ def _verify(name: str, content: bytes | str, key: bytes | None) -> int:
         complain(f"{name}: claims {trace.end['position']:,} positions; at most {MAX_POSITIONS:,} can be replayed")
         return BAD_INPUT
     verification = verify(trace)
-    # The signature is over the text as the lab wrote it, however it was saved since.
+    # Verify the decoded text, so that re-saving the file in another encoding keeps the signature valid.
     signature = check_signature(text.encode(), key)
     if verification.identical:
         tell(f"{name}: identical, {verification.steps} positions; {SAYS[signature]}")

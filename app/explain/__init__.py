@@ -1,1 +1,1 @@
-"""Sentences for what happened in a run, and why."""
+"""Human-readable explanations of the steps in a run."""

@@ -1,8 +1,8 @@
-"""Which decision a headline rests on: a rule that brought the event about, or was asked because of it.
+"""Selection of the rule decision that explains a step's headline.
 
-Decisions and events are in the order in which they came. The decision behind an event is the nearest one before it, or
-after it, by a rule that the tables here name, on the same server and with the outcome that fits. An event that rests on
-no rule has none: whatever else the step decided appears beside it, but not as its reason.
+Decisions and events are in chronological order. An event is explained by the nearest decision on the same server whose
+rule and outcome match the tables below. That decision either caused the event or was triggered by it. An event without
+a table entry has no reason; the step's other decisions are still listed next to it.
 """
 
 from __future__ import annotations
@@ -19,9 +19,10 @@ from raft_core.sim.step import BY_TIMER, Step
 
 
 class Ground(NamedTuple):
-    """A rule that an event may rest on; `holds` is the outcome that fits, None either.
+    """A rule that can explain an event.
 
-    `clause` is the one that matters, "" the one that decided. One that `follows` was asked because of the event.
+    `holds` is the required outcome, or None for either. `clause` names the clause to cite; "" means the deciding one.
+    `follows` is true if the rule is evaluated after the event, as a consequence of it.
     """
 
     rule: str
@@ -31,7 +32,7 @@ class Ground(NamedTuple):
 
 
 class Reason(NamedTuple):
-    """The decision, and the clause of it that gives the reason."""
+    """A rule decision and the clause to cite from it."""
 
     verdict: Verdict
     clause: ClauseVerdict
@@ -97,7 +98,7 @@ EVENTS: Final[dict[type[Any], tuple[Ground, ...]]] = {
     happened.EntriesApplied: (Ground("applies_until"),),
     happened.WriteCompleted: (_MAY_COMMIT, Ground("counts_own_vote", None, follows=True)),
 }
-"""What an event rests on, the one that matters most first. What is not here rests on no rule."""
+"""The rules that can explain each event type, in order of preference. Other events have no explaining rule."""
 
 MESSAGES: Final[dict[type[Any], tuple[str, ...]]] = {
     messages.PreVote: ("answers_pre_vote",),
@@ -111,7 +112,7 @@ MESSAGES: Final[dict[type[Any], tuple[str, ...]]] = {
     messages.ReadIndex: ("knows_commit_index",),
     messages.ReadIndexReply: ("may_serve_read",),
 }
-"""What becomes of a message that brings no event about."""
+"""The rules that explain the handling of a message when it produces no event."""
 
 TIMERS: Final = {
     "election": "may_campaign",
@@ -119,11 +120,11 @@ TIMERS: Final = {
     "check-quorum": "stays_in_office",
     "transfer": "gives_transfer_up",
 }
-"""What is asked when a timer runs out."""
+"""The rule that is evaluated when each timer expires."""
 
 
 def reason(step: Step, server: ServerId | None, heard: list[Verdict]) -> Reason | None:
-    """The decision that the headline of a step rests on, or that of what one server did in it; None without one."""
+    """Return the decision that explains the headline of a step, or of one server's part in it, if there is one."""
     event = about(step, server)
     if event is not None:
         actor = getattr(event, "server", server)
@@ -142,7 +143,7 @@ def _by(server: ServerId, heard: list[Verdict]) -> list[Verdict]:
 
 
 def _first(grounds: Iterable[Ground], heard: list[Verdict], position: int) -> Reason | None:
-    """The nearest decision by the first of the rules that there is one of."""
+    """Return the decision nearest to `position` for the first of `grounds` that has a match."""
     for ground in grounds:
         fitting = [
             verdict

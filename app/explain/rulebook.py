@@ -1,4 +1,4 @@
-"""The rules in the order of Figure 2, each with the ways to break it: what the lab's panel of rules shows."""
+"""Content of the lab's rules panel: the rules in Figure 2's order, each with the variants that break it."""
 
 from __future__ import annotations
 
@@ -24,11 +24,14 @@ BOXES: Final = (
     ("Elections in practice", "dissertation 9.6, 6.2, 3.10", "hears_candidate"),
     ("Reads", "8, dissertation 6.4", "knows_commit_index"),
 )
-"""The boxes: title, where they stand, and the first of the rules, which follow each other in the record of them all."""
+"""The panel's boxes as (title, citation, first rule).
+
+A box holds the fields of `RAFT` up to the next box's first rule.
+"""
 
 
 class Sources(Texts):
-    """Where rules come from."""
+    """Translatable citation formats."""
 
     dissertation = Text("dissertation {section}")
 
@@ -45,7 +48,7 @@ _REST: Final = (
 
 @cache
 def rulebook(words: Words = ENGLISH) -> list[dict[str, Any]]:
-    """Boxes of rules: where they stand; for each rule its question, its clauses, and the variants that change it."""
+    """Return the rules grouped into boxes, each rule with its question, clauses and variants."""
     boxes: list[dict[str, Any]] = []
     first = {name: (title, source) for title, source, name in BOXES}
     changed = _by_rule()
@@ -58,7 +61,7 @@ def rulebook(words: Words = ENGLISH) -> list[dict[str, Any]]:
 
 
 def source_words(source: str, words: Words) -> str:
-    """Where a rule comes from: AppendEntries, Figure 2; dissertation 3.10."""
+    """Translate a rule's citation, such as "AppendEntries, Figure 2" or "dissertation 3.10"."""
     section = source.removeprefix("dissertation ")
     return words(source if section == source else Sources.dissertation(section))
 
@@ -79,7 +82,7 @@ def _rule_document(name: str, variants: list[Variant], words: Words) -> dict[str
 
 
 def asked_of_any_server(title: str) -> str:
-    """The question of a rule without the names and numbers of one occasion."""
+    """Replace the placeholders in a rule's question with generic words such as "a server"."""
     title = _OWNER.sub("a server's", title)
     for pattern, words in _REST:
         title = pattern.sub(words, title)
@@ -90,7 +93,7 @@ def asked_of_any_server(title: str) -> str:
 
 
 def _by_rule() -> dict[str, list[Variant]]:
-    """The variants by the first rule that each changes."""
+    """Group the variants by the first rule that each one changes."""
     found: dict[str, list[Variant]] = {}
     for variant in VARIANTS.values():
         rules = variant.rules(RAFT)

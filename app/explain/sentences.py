@@ -1,4 +1,4 @@
-"""Steps as sentences: one for what a step did, and one for why it happened."""
+"""One-sentence descriptions of a step's effect and of its cause."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from raft_core.telling.values import is_heartbeat, message_name, opening
 
 
 class Steps(Texts):
-    """What steps did, where no event says it, and what caused them."""
+    """Texts for the causes of steps, and for effects that have no event."""
 
     begins = Text("The cluster starts.")
     committed = Text("{server} committed {indices}.")
@@ -35,7 +35,7 @@ class Steps(Texts):
 
 
 class Timers(Texts):
-    """The kinds of timers, by the names that the simulator gives them."""
+    """Display names of the simulator's timers."""
 
     election = Text("election")
     heartbeat = Text("heartbeat")
@@ -44,15 +44,15 @@ class Timers(Texts):
 
 
 def weightiest(events: list[Event]) -> Event | None:
-    """The event that a headline is about."""
+    """Return the most significant event, or None if no event is suitable for a headline."""
     told = [event for event in events if type(event) in WEIGHT]
     return min(told, key=lambda event: WEIGHT[type(event)], default=None)
 
 
 def about(step: Step, server: ServerId | None = None) -> Event | None:
-    """The event that the headline of a step is about, or that of what one server did in it.
+    """Return the event described by the headline of a step, or of one server's part in it.
 
-    None when it tells of messages that were sent, or of the cause.
+    Return None if the headline describes sent messages or the step's cause instead.
     """
     actor = step.cause.server
     own = [event for event in step.events if server is None or getattr(event, "server", actor) == server]
@@ -63,7 +63,7 @@ def about(step: Step, server: ServerId | None = None) -> Event | None:
 
 
 def headline(step: Step, server: ServerId | None = None) -> str:
-    """What a step did, or what one server did in it, as one sentence."""
+    """Summarize a step, or one server's part in it, in one sentence."""
     links = _links(step)
     if links is not None:
         return links
@@ -75,23 +75,23 @@ def headline(step: Step, server: ServerId | None = None) -> str:
 
 
 def _is_request(step: Step) -> bool:
-    """Whether a leader's AppendEntries caused the step: then the one who acts follows."""
+    """Return whether an AppendEntries request caused the step, in which case the acting server is a follower."""
     return step.cause.flight is not None and isinstance(step.cause.flight.message, AppendEntries)
 
 
 def _sent(step: Step, server: ServerId | None) -> list[Message]:
-    """The messages that left in a step, or those of one server."""
+    """Return the messages sent in a step, optionally only those from one server."""
     sent = [event.message for event in step.events if isinstance(event, happened.MessageSent)]
     return [message for message in sent if server in (None, message.source)]
 
 
 def _sending(step: Step, server: ServerId | None) -> Phrase | None:
-    """The headline of a step that only sent messages."""
+    """Return the headline for a step that only sent messages."""
     sent = _sent(step, server)
     if not sent:
         return None
     source, kind = server_name(sent[0].source), message_name(sent[0])
-    # A disk may have held back several of one kind for the same server, and others beside them.
+    # A completed disk write can release messages of several types, and several for the same server.
     targets = {message.target for message in sent if message_name(message) == kind}
     to = server_names(list(targets))
     if step.cause.kind == BY_WRITE:
@@ -108,7 +108,7 @@ def _sending(step: Step, server: ServerId | None) -> Phrase | None:
 
 
 def cause_sentence(step: Step) -> str:
-    """Why a step happened, as one sentence."""
+    """Describe the cause of a step in one sentence."""
     cause = step.cause
     flight = cause.flight
     if cause.kind == BY_INTERVENTION:
@@ -136,7 +136,7 @@ LINKS: Final = (
 
 
 def _links(step: Step) -> Phrase | None:
-    """Many links cut or healed at once are one thing that happened."""
+    """Summarize all link changes of a step in one phrase, or return None if there are none."""
     for kind, one_way, both_ways, many in LINKS:
         ends = [(event.source, event.target) for event in step.events if isinstance(event, kind)]
         if not ends:

@@ -1,4 +1,4 @@
-"""Why a step went as it did: the rules that decided, with their numbers, and what led there."""
+"""Explanations for the Why tab: the rules that decided a step, their operands, and the chain of causes."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ LONGEST_CHAIN: Final = 40
 
 
 class Reasons(Texts):
-    """What the Why tab says beside headlines and the sentences of the rules."""
+    """Texts of the Why tab other than headlines and rule sentences."""
 
     did_nothing = Text("{server} did nothing.")
     nothing_came = Text("This changed nothing.")
@@ -53,7 +53,7 @@ class Reasons(Texts):
 
 @dataclass(slots=True, frozen=True)
 class Account:
-    """What there is to say of a step, or of one server in it: a Why frame without its place and its chain."""
+    """The explanation of a step, or of one server's part in it: a Why frame without position and causal chain."""
 
     server: str | None
     headline: str
@@ -65,7 +65,7 @@ class Account:
 def explain(
     session: Session, branch: Branch, position: int, server: str | None, request: int, t: Words = ENGLISH
 ) -> Why:
-    """The explanation of a position, or of what one server did there."""
+    """Build the Why frame for a position, optionally for a single server."""
     world = session.timeline.world(branch, position)
     step = session.timeline.step(branch, position)
     number = _number(world, server) if server is not None else None
@@ -86,7 +86,7 @@ def explain(
 
 
 def _played(session: Session, branch: Branch, step: Step | None, number: ServerId | None, t: Words) -> Played | None:
-    """What the program that plays a server did in a step, beside Figure 2; None where no program plays."""
+    """Compare an external program's behaviour in a step with Figure 2. Return None if no program was involved."""
     server = number or (step.cause.server if step is not None else NOBODY)
     timeline = session.timeline
     if step is None or server == NOBODY or timeline.start.external is None:
@@ -111,7 +111,7 @@ def _played(session: Session, branch: Branch, step: Step | None, number: ServerI
 def account(
     world: World, step: Step | None, number: ServerId | None, heard: list[RuleVerdict], t: Words = ENGLISH
 ) -> Account:
-    """What to say about the step that led to a world, or about one server in it, given all decisions of the step."""
+    """Explain the step that produced `world`, or one server's part in it. `heard` holds all the step's decisions."""
     server = server_name(number) if number is not None else None
     if number is not None and (step is None or number not in actors(step)):
         return Account(server, t(Reasons.did_nothing(server_name(number))), t(_waits_for(world, world.server(number))))
@@ -131,14 +131,14 @@ def account(
 
 
 def decided(session: Session, branch: Branch, position: int, t: Words = ENGLISH) -> Decided:
-    """What happened in the step that decided a question, and the rule that it rests on with its numbers."""
+    """Describe the step that settled a lesson question, with the deciding rule and its operands."""
     step = session.timeline.step(branch, position)
     if step is None:
         return Decided(branch=branch.id, position=position, headline=t(Steps.begins()), verdict=None)
     why = reason(step, None, session.timeline.explain(branch, position))
     shown = _verdict(why.verdict, t) if why is not None else None
     head = says = headline(step)
-    # A server that steps down and votes in one step does both, and the question may have been about its vote.
+    # A server can step down and vote in the same step. Mention the vote too, as the question may be about it.
     for event in step.events:
         vote = tell(event) if isinstance(event, VoteGranted | VoteRefused) else None
         if vote is not None and vote != head:
@@ -155,7 +155,7 @@ def _number(world: World, server: str) -> ServerId:
 
 
 def actors(step: Step) -> set[ServerId]:
-    """The servers that did something in a step."""
+    """Return the servers that acted in a step."""
     actors = {step.cause.server} if step.cause.server else set()
     for event in step.events:
         server = getattr(event, "server", None)
@@ -165,7 +165,7 @@ def actors(step: Step) -> set[ServerId]:
 
 
 def sole_actor(step: Step, heard: list[RuleVerdict]) -> ServerId | None:
-    """The server whose account is that of the whole step, because nobody else acted or decided; or None."""
+    """Return the only server that acted or evaluated rules in a step, or None. Its account equals the step's."""
     server, event = step.cause.server, about(step, None)
     if actors(step) != {server} or event is not about(step, server):
         return None
@@ -174,7 +174,7 @@ def sole_actor(step: Step, heard: list[RuleVerdict]) -> ServerId | None:
 
 
 def _once(verdicts: list[RuleVerdict]) -> list[RuleVerdict]:
-    """Each decision once: a leader that sends to four followers asks four times the same."""
+    """Remove duplicate decisions. A leader evaluates the same rule once for each follower."""
     seen: dict[tuple[str, ...], RuleVerdict] = {}
     for verdict in verdicts:
         key = (verdict.rule, verdict.title, *[clause.says for clause in verdict.clauses])
@@ -183,7 +183,7 @@ def _once(verdicts: list[RuleVerdict]) -> list[RuleVerdict]:
 
 
 def _text(step: Step, why: Reason | None, head: str, t: Words) -> str:
-    """One or two sentences: what caused the step, unless the headline says it, and what decided."""
+    """Describe the step's cause, unless the headline already does, and the decision that explains it."""
     cause = t(cause_sentence(step))
     if why is None:
         only_arrived = all(isinstance(event, MessageDelivered) for event in step.events)
@@ -198,7 +198,7 @@ def _text(step: Step, why: Reason | None, head: str, t: Words) -> str:
 
 
 def _stopped_disk(world: World, verdicts: list[RuleVerdict], t: Words) -> str:
-    """What a disk that takes no writes keeps a server from sending, to be said after everything else."""
+    """Return a suffix explaining that a full or hung disk prevents a server from replying, or an empty string."""
     for verdict in verdicts:
         if verdict.rule == "may_answer" and not verdict.holds and verdict.deciding is not None:
             stopped = _state_of_disk(world.server(server_number(verdict.server)))
@@ -210,20 +210,20 @@ def _stopped_disk(world: World, verdicts: list[RuleVerdict], t: Words) -> str:
 
 
 def _state_of_disk(server: Server) -> str:
-    """That a server's disk takes no writes; "" when it does."""
+    """Describe a server's full or hung disk. Return an empty string if the disk works."""
     if not server.disk:
         return ""
     return (Events.disk_full if server.disk == FULL else Events.disk_hangs)(server.node.name)
 
 
 def _begun(says: str) -> str:
-    """As a sentence begins, except with the paper's own names: matchIndex."""
+    """Capitalize the first word, unless it is an identifier from the paper such as matchIndex."""
     first = says.split(" ", 1)[0]
     return says[:1].upper() + says[1:] if first.islower() else says
 
 
 def cite(section: str, t: Words = ENGLISH) -> str:
-    """A citation as people read it: §5.4.1, Figure 2, dissertation 3.10."""
+    """Format a citation for display: §5.4.1, Figure 2, dissertation 3.10."""
     if section[:1].isdigit():
         return f"§{section}"
     return source_words(section.replace("diss. ", "dissertation "), t)
@@ -269,7 +269,7 @@ def _waits_for(world: World, server: Server) -> str:
 
 
 def _timer(world: World, server: Server) -> Phrase:
-    """When a server does something by itself: a leader's heartbeats have a timer of their own."""
+    """Describe when the server's next timer expires: the heartbeat timer for a leader, else the election timer."""
     node = server.node
     due = server.due_us()
     if due == NEVER:
@@ -282,7 +282,7 @@ def _timer(world: World, server: Server) -> Phrase:
 
 
 def _chain(session: Session, branch: Branch, step: Step | None, t: Words) -> list[ChainLink]:
-    """The steps that led to this one, oldest first, this one last."""
+    """Return the chain of causes that ends with this step, oldest first."""
     links: list[ChainLink] = []
     while step is not None and len(links) < LONGEST_CHAIN:
         kind = CAUSE_KINDS[step.cause.kind]
@@ -293,7 +293,7 @@ def _chain(session: Session, branch: Branch, step: Step | None, t: Words) -> lis
 
 
 def led_by(step: Step) -> int | None:
-    """The position of the step that led to this one. An intervention is a beginning."""
+    """Return the position of the step that caused this one, or None at the start of a chain, e.g. an intervention."""
     cause = step.cause
     if cause.kind == BY_INTERVENTION and cause.flight is None:
         return None

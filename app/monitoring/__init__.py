@@ -1,1 +1,1 @@
-"""What an operator sees: the log, the counters, and how late the event loop wakes."""
+"""Logging, metrics and event loop monitoring."""

@@ -1,4 +1,4 @@
-"""How late the event loop wakes, measured again and again."""
+"""Periodic measurement of event loop lag."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ BEAT_S: Final = 0.25
 
 
 async def measure_loop_lag(metrics: Metrics) -> None:
-    """Note, four times a second, by how much the loop was held up. It never ends."""
+    """Record the event loop's lag four times a second, until cancelled."""
     while True:
         due = monotonic() + BEAT_S
         await asyncio.sleep(BEAT_S)

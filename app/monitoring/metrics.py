@@ -1,4 +1,4 @@
-"""What the server counts, for /metrics."""
+"""The Prometheus metrics served at /metrics."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from prometheus_client.registry import Collector
 
 
 class LoopCounter(Collector):
-    """A counter that only the event loop adds to. It needs no lock, which matters for thousands of steps a second."""
+    """A lock-free counter for hot paths. Only the event loop may increment it."""
 
     def __init__(self, name: str, documentation: str, registry: CollectorRegistry) -> None:
         self._name = name
@@ -20,16 +20,16 @@ class LoopCounter(Collector):
         registry.register(self)
 
     def inc(self, amount: int = 1) -> None:
-        """Add to it."""
+        """Increment the counter."""
         self._value += amount
 
     def collect(self) -> list[Metric]:
-        """Its value, as a `Counter` would give it."""
+        """Return the value in the same form as `prometheus_client.Counter`."""
         return [CounterMetricFamily(self._name, self._documentation, self._value, created=self._created)]
 
 
 class Metrics:
-    """Counters of one application; each has a registry of its own, so that several can live in one process."""
+    """The metrics of one application. Each instance has its own registry, so several can share a process."""
 
     def __init__(self) -> None:
         self.registry = CollectorRegistry()
@@ -72,5 +72,5 @@ class Metrics:
         )
 
     def text(self) -> bytes:
-        """Everything in the text format of Prometheus."""
+        """Render all metrics in the Prometheus text format."""
         return generate_latest(self.registry)

@@ -1,4 +1,4 @@
-"""The offline page: a session in one file that replays without a server."""
+"""Offline pages: single HTML files that replay a session without a server."""
 
 from app.offline.export import LONGEST, page_of_room, page_of_trace
 

@@ -1,4 +1,4 @@
-"""What a page draws of a cluster with more servers than the stage has places for: the first nine."""
+"""Filtering for clusters that are too large for the stage, which shows only the first nine servers."""
 
 from __future__ import annotations
 
@@ -11,13 +11,13 @@ _ENDS: Final = ("server", "from", "to", "candidate", "voter", "follower", "targe
 
 
 class Drawn:
-    """Removes from documents the servers that are not drawn, and everything that is only about them."""
+    """A filter that removes hidden servers, and the items that refer to them, from JSON documents."""
 
     def __init__(self, servers: Collection[str]) -> None:
         self.hidden: Final = frozenset(servers) - frozenset(SIMULATED)
 
-    def of(self, document: Any) -> Any:  # noqa: ANN401 - whatever JSON can hold
-        """The document without them."""
+    def of(self, document: Any) -> Any:  # noqa: ANN401 - any JSON value
+        """Return the document without the hidden servers."""
         return self._of(document) if self.hidden else document
 
     def _of(self, value: Any) -> Any:  # noqa: ANN401
@@ -28,7 +28,7 @@ class Drawn:
         return None if isinstance(value, str) and value in self.hidden else value
 
     def _concerns_hidden(self, value: object) -> bool:
-        """Whether an item of a list is such a server, or an event, a link or a message that has it at an end."""
+        """Return whether a list item is a hidden server, or an event, link or message that involves one."""
         if isinstance(value, dict):
             message = value.get("message")
             return any(value.get(end) in self.hidden for end in _ENDS) or self._concerns_hidden(message)

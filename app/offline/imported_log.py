@@ -1,4 +1,4 @@
-"""The offline page of another implementation's log: what it printed, in the lab's views, with what was found."""
+"""Offline pages that show another implementation's log, and the violations found in it, in the lab's views."""
 
 from __future__ import annotations
 
@@ -36,26 +36,26 @@ REPORT_EVERY: Final = 100
 LONGEST_LINE: Final = 600
 LONGEST_NAME: Final = 14
 UNKNOWN: Final = "unknown"
-"""No log of servers tells what clients were answered."""
+"""The linearizability verdict for imported logs, which do not record the responses to clients."""
 
 Row = dict[str, Any]
 
 
 @dataclass(slots=True, frozen=True)
 class LogReasons:
-    """Why: because the log says so, in which line; and what a student's program made of it, where the note tells."""
+    """Why tab content for an imported log: each step's log line, plus the program's input and output if recorded."""
 
     rows: list[Row]
 
     def lines(self) -> Iterator[bytes]:
-        """The lines of a page."""
+        """Yield the JSON lines to embed in the page."""
         yield orjson.dumps({"type": "reasons", "branch": MAIN, "first": 0, "rows": self.rows})
         yield b'{"type":"verdicts","verdicts":[]}'
 
 
 @dataclass(slots=True, frozen=True)
 class ToldLog:
-    """An observed run as the page wants it."""
+    """An imported run, rendered for `offline_page`."""
 
     title: str
     frames: list[str]
@@ -66,17 +66,17 @@ class ToldLog:
 
 
 def page_of_log(text: str, name: str, progress: Progress | None = None) -> tuple[str, Observed]:
-    """The page of the first run in a log, and the run with its findings. Raises LogError if it cannot be read."""
+    """Return the page for a log's first run, and the checked run. Raises LogError."""
     return page_of_run(read_log(text), name, progress)
 
 
 def page_of_played(text: str, name: str) -> str:
-    """The page of what a student's program did in the lab."""
+    """Return the page for the log of a student's program in the lab."""
     return page_of_log(text, name)[0]
 
 
 def page_of_recording(path: Path, program: str) -> str:
-    """The page of a lesson's recording, in which a program played. Raises LogError."""
+    """Return the page for a lesson's recording of another implementation. Raises LogError."""
     log = read_log(path.read_text(encoding="utf-8"))
     return page_of_run(log, f"{program}: {path.stem.replace('-', ' ')}", program=program)[0]
 
@@ -84,19 +84,19 @@ def page_of_recording(path: Path, program: str) -> str:
 def page_of_run(
     log: ObservedLog, name: str, progress: Progress | None = None, program: str = ""
 ) -> tuple[str, Observed]:
-    """The page of a run, and the run with its findings. Raises LogError."""
+    """Return the page for a run, and the checked run. Raises LogError."""
     observed = Observed(log)
     told = tell_log(observed, name, progress)
     nodes = {SERVER_NAMES[number]: node for node, number in observed.servers.items() if number <= MAX_SERVERS}
     findings, servers = len(observed.findings), len(observed.servers)
-    # A test ends the run where something breaks, so nobody waits there; where somebody did, `failed` says so.
+    # A failed test cuts the run short, so the cluster only looks stuck. `failed` gives the real reason.
     waits = why_stuck(observed) if not log.failed else []
     imported = Imported(observed.form, nodes, observed.judged, findings, servers, waits, program, log.failed)
     return offline_page(told, Origin(name, 0, int(time()), imported), []), observed
 
 
 def tell_log(observed: Observed, title: str, progress: Progress | None = None) -> ToldLog:
-    """Go through a log once, and tell every line as a step. Raises LogError."""
+    """Render each line of a log as a step, in a single pass. Raises LogError."""
     start, steps = observed.start, len(observed.lines)
     drawn = Drawn([SERVER_NAMES[number] for number in observed.servers.values()])
     state = drawn.of(state_document(start, [], UNKNOWN))
@@ -145,7 +145,7 @@ def _welcome(observed: Observed, title: str) -> str:
 
 
 def _stage_names(observed: Observed) -> dict[str, str]:
-    """What the stage writes beside its own names: those of the log, as far as there is room."""
+    """Return the log's own node names as stage labels, truncated to fit."""
     names = {SERVER_NAMES[number]: node for node, number in observed.servers.items()}
     return {
         server: shortened(node, LONGEST_NAME)
@@ -155,12 +155,12 @@ def _stage_names(observed: Observed) -> dict[str, str]:
 
 
 def shortened(text: str, most: int) -> str:
-    """The beginning of a text that is too long."""
+    """Truncate a text to at most `most` characters, ending it with an ellipsis."""
     return text if len(text) <= most else f"{text[: most - 1]}…"
 
 
 def _row(seen: Seen, is_played: bool) -> Row:
-    """What the Why tab says of a step: its line in the log. `is_played`: the lab wrote it while a program played."""
+    """Build the Why tab row for a step. `is_played` is true for logs that the lab wrote while running a program."""
     line, step = seen.line, seen.step
     text = shortened(line.text, LONGEST_LINE)
     server = SERVER_NAMES[step.cause.server]
@@ -186,7 +186,7 @@ def _row(seen: Seen, is_played: bool) -> Row:
 
 
 def _told(server: str, played: Row) -> str:
-    """What a program was told that changed nothing others could see."""
+    """Return a headline for an input to the program that had no visible effect."""
     told = json_object(played["told"]) or {}
     if "timer" in told:
         return f"{server}'s {told['timer']} timer ran out."
@@ -194,7 +194,7 @@ def _told(server: str, played: Row) -> str:
 
 
 def _played(note: object) -> Row | None:
-    """What `orbital-raft test` notes beside an answer; None for any other note."""
+    """Parse the note that `orbital-raft test` attaches to a program's answer. Return None for other notes."""
     if not isinstance(note, dict) or "told" not in note:
         return None
     try:

@@ -1,4 +1,4 @@
-"""Reading a log that was dropped on the lab: what a worker does, in another process, so that no room waits for it."""
+"""Parsing of uploaded logs. These functions run in a worker process, so that they do not block rooms."""
 
 from __future__ import annotations
 
@@ -22,15 +22,15 @@ LONGEST_PATTERN: Final = 20_000
 SAMPLE_LINES: Final = 12
 SAMPLE_WIDTH: Final = 160
 PATIENCE_S: Final = 60
-"""A regular expression can take for ever."""
+"""The time limit for parsing, because a user's regular expression can backtrack indefinitely."""
 
 
 @dataclass(slots=True, frozen=True)
 class Answer:
-    """What was found in a log, or the line that is wrong. Exceptions with fields do not travel well.
+    """The result of parsing a log: its verdicts, or an error with its line number.
 
-    `wants_pattern`: no line has a known form; `pattern` is the one that was used, or that may help. `sample` is how the
-    log begins.
+    Errors are returned as data because exceptions with fields do not pickle reliably. `wants_pattern` is true if no
+    line has a known format. `pattern` is the pattern that was used, or a suggested one. `sample` holds the first lines.
     """
 
     packed: bytes = b""
@@ -44,7 +44,7 @@ class Answer:
 
 
 def read_first(content: bytes) -> Answer:
-    """Read a log as it came, and check every run in it."""
+    """Decode and parse an uploaded log, and check every run in it."""
     try:
         text = text_of(content)
     except TextError as error:
@@ -53,12 +53,12 @@ def read_first(content: bytes) -> Answer:
 
 
 def read_again(packed: bytes, pattern: str) -> Answer:
-    """Read a log by a pattern."""
+    """Parse a compressed log again with a pattern."""
     return _read(zlib.decompress(packed).decode(), packed, pattern)
 
 
 def page_of(answer: Answer, name: str, number: int) -> str:
-    """The page of a run in a log that was read before."""
+    """Return the page for one run of a previously parsed log."""
     with _patiently():
         runs = read_runs(zlib.decompress(answer.packed).decode(), _pattern(answer.pattern)).runs
     return page_of_run(runs[number - 1], name)[0]
@@ -88,7 +88,7 @@ def _pattern(text: str) -> Pattern | None:
 
 @contextmanager
 def _patiently() -> Iterator[None]:
-    """Break off with a TimeoutError what takes too long, where the system can."""
+    """Raise TimeoutError if the block exceeds the time limit. This has no effect on platforms without SIGALRM."""
 
     def stop(_number: int, _frame: object) -> None:
         raise TimeoutError

@@ -1,4 +1,4 @@
-"""The offline page: the lab's modules, its style sheets and one recording in a file that needs no server."""
+"""Assembly of an offline page from the lab's scripts, its style sheets and one recording."""
 
 from __future__ import annotations
 
@@ -26,20 +26,20 @@ POLICY: Final = (
     "default-src 'none'; script-src 'nonce-{nonce}' blob:; style-src 'nonce-{nonce}'; img-src data: blob:; "
     "base-uri 'none'; form-action 'none'"
 )
-"""What the page may do: run its own modules, which it gives addresses that begin with blob:, and fetch nothing."""
+"""The page's Content Security Policy. It allows the embedded scripts, loaded from blob: URLs, and no network access."""
 PACKING: Final = 9
 AS_GZIP: Final = 16 + zlib.MAX_WBITS
 
 
 class Reasons(Protocol):
-    """What a page answers to Why."""
+    """Precomputed content for the Why tab."""
 
     def lines(self) -> Iterable[bytes]:
-        """The lines of the recording that hold it."""
+        """Return the JSON lines to embed in the page."""
 
 
 class RenderedSession(Protocol):
-    """A session for a page: its frames, the reasons, and where it differed from the recording."""
+    """A session that is ready to embed: its frames, its explanations, and any difference from the recording."""
 
     @property
     def title(self) -> str: ...
@@ -57,11 +57,11 @@ class RenderedSession(Protocol):
 
 @dataclass(slots=True, frozen=True)
 class Imported:
-    """What a page says of another implementation's log: its form, the names of the nodes, what was judged and found.
+    """Metadata of an imported log: its format, node names, checked properties and number of findings.
 
-    `servers` is how many there are; those beyond the names are judged, and not drawn. `waits` says why nothing more
-    happens at the end. `program` is what a lesson calls the program that printed it. `failed` is what a test said
-    of the run.
+    `servers` is the total count; servers missing from `nodes` are checked but not drawn. `waits` explains why the run
+    makes no more progress. `program` is the lesson's name for the implementation. `failed` is the test's failure
+    message.
     """
 
     form: str
@@ -76,7 +76,7 @@ class Imported:
 
 @dataclass(slots=True, frozen=True)
 class Origin:
-    """What a page is made of and when, in seconds since 1970; `recorded` is 0 when nobody says."""
+    """A page's source and timestamps. Times are Unix seconds; `recorded` is 0 if unknown."""
 
     source: str
     recorded: int
@@ -86,7 +86,7 @@ class Origin:
 
 @dataclass(slots=True, frozen=True)
 class SavedFile:
-    """A file that can be had from the page: a branch as `trace` or as `script`."""
+    """A download embedded in the page: a branch as a `trace` or a `script`."""
 
     branch: str
     format: str
@@ -95,11 +95,11 @@ class SavedFile:
 
 
 def offline_page(told: RenderedSession, origin: Origin, files: Sequence[SavedFile]) -> str:
-    """The page."""
+    """Return the HTML of an offline page."""
     static = data_folder("static")
     modules = _packed([offline_script(static / "js", told.words.tag).encode()])
     recording = _packed(_lines(told, origin, files))
-    # Made from the content, so that the same recording makes the same page.
+    # Derive the nonce from the content, so that the output is reproducible.
     nonce = b64encode(sha256(recording.encode()).digest()[:18]).decode()
     languages = Languages(data_folder("templates") / "words")
     return Templates(data_folder("templates"), languages, static / "js" / "words").text(
@@ -118,7 +118,7 @@ def offline_page(told: RenderedSession, origin: Origin, files: Sequence[SavedFil
 
 
 def policy_of(page: str) -> str:
-    """The policy that a page carries, for a server that hands it out."""
+    """Extract a page's Content Security Policy, for use as a response header."""
     found = re.search(r'<meta http-equiv="Content-Security-Policy" content="([^"]+)">', page)
     if found is None:
         raise ValueError("this is not an offline page: it has no policy")
@@ -134,7 +134,7 @@ def offline_script(folder: Path, tag: str) -> str:
 
 
 def _lines(told: RenderedSession, origin: Origin, files: Sequence[SavedFile]) -> Iterator[bytes]:
-    """The recording: one JSON object per line, those of a viewer's frames as they would have been sent."""
+    """Yield the recording as JSON lines. Frames have the same form as on the WebSocket."""
     difference = told.difference
     about = {
         "type": "recorded",
@@ -158,7 +158,7 @@ def _lines(told: RenderedSession, origin: Origin, files: Sequence[SavedFile]) ->
 
 
 def _packed(lines: Iterable[bytes]) -> str:
-    """Lines compressed one by one, and written in letters that mean nothing to HTML."""
+    """Compress lines incrementally with gzip and encode them as Base64, which is safe to embed in HTML."""
     packer = zlib.compressobj(PACKING, wbits=AS_GZIP)
     parts: list[bytes] = []
     for line in lines:

@@ -1,4 +1,7 @@
-"""What the Why tab says of every event, made in advance and kept small: each verdict once, the chain as links back."""
+"""Precomputed Why tab content for offline pages.
+
+To save space, each verdict is stored once and causal chains are stored as back references.
+"""
 
 from __future__ import annotations
 
@@ -18,11 +21,11 @@ Row = dict[str, Any]
 Listen = Callable[[], list[Verdict]]
 
 EXPLAINED: Final = 20_000
-"""So many events of a page are explained whatever they are; of those that follow, the interesting ones."""
+"""The number of steps that are always explained in full. After that, only interesting steps are."""
 
 
 class Reasons:
-    """Rows, one for each position of a branch from its first own one on, and the verdicts that they point to."""
+    """A table of explanations, with one row per branch position after the fork, and the verdicts they refer to."""
 
     def __init__(self, words: Words = ENGLISH) -> None:
         self._words = words
@@ -32,9 +35,9 @@ class Reasons:
         self._told = 0
 
     def add(self, branch: str, world: World, step: Step | None, listen: Listen) -> None:
-        """Keep the reasons for the next position of a branch.
+        """Add the explanation for the next position of a branch.
 
-        Beyond the limit a row says only what happened, without verdicts.
+        Past the `EXPLAINED` limit, rows for uninteresting steps have no verdicts.
         """
         words = self._words
         self._first.setdefault(branch, world.position)
@@ -46,7 +49,7 @@ class Reasons:
         self._told += 1
         heard = listen() if step is not None else []
         row = self._row(account(world, step, None, heard, words))
-        # Most often one server acts, and what is said of the step is what is said of it.
+        # Usually only one server acts. Its explanation equals the step's, so it need not be computed.
         alone = sole_actor(step, heard) if step is not None else None
         others: dict[str, Row] = {}
         for server in world.members():
@@ -55,7 +58,7 @@ class Reasons:
         rows.append(_encoded({**row, "led": led_by(step) if step is not None else None, "of": others}))
 
     def lines(self) -> list[bytes]:
-        """The lines of a page: one for each branch, and one for the verdicts."""
+        """Return the JSON lines to embed in the page: one per branch, and one for the verdicts."""
         branches = [
             b'{"type":"reasons","branch":%b,"first":%d,"rows":[%b]}'
             % (orjson.dumps(branch), self._first[branch], b",".join(rows))
@@ -79,5 +82,5 @@ class Reasons:
 
 
 def _encoded(row: Row) -> bytes:
-    """A row as JSON, which takes far less memory than its phrases. The copy drops the room that orjson reserves."""
+    """Encode a row as JSON, which needs far less memory than its phrases. Copying frees orjson's spare capacity."""
     return bytes(memoryview(orjson.dumps(row)))

@@ -1,4 +1,4 @@
-"""What an offline page is made of: the recorded branches of a session, and what belongs to them."""
+"""The input for an offline page: a snapshot of a session's branches and related data."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from raft_core.trace.verify import verify
 
 @dataclass(slots=True, frozen=True)
 class Difference:
-    """Where a replay parts from what was recorded, and how."""
+    """The position at which a replay diverges from the recording, with a description."""
 
     position: int
     says: str
@@ -33,7 +33,7 @@ class Difference:
 
 @dataclass(slots=True, frozen=True)
 class BranchRecording:
-    """One branch: what was done to it after its fork, and how far it came. `steps` are those it took, where known."""
+    """A branch's interventions since its fork, and its end position. `steps` holds the original steps, if known."""
 
     id: str
     name: str
@@ -47,10 +47,10 @@ class BranchRecording:
 
 @dataclass(slots=True, frozen=True)
 class Recording:
-    """A recorded session. Nothing in it changes any more, so any thread may read it.
+    """An immutable recording of a session, safe to read from any thread.
 
-    `notices` are the frames that a new viewer gets besides the steps. `difference` is what is known to be wrong
-    with the recording before it is replayed. `words` are the language of its texts.
+    `notices` are the frames that a new viewer receives in addition to the steps. `difference` is a divergence that was
+    found before rendering. `words` selects the language.
     """
 
     setup: Setup
@@ -65,12 +65,12 @@ class Recording:
 
     @property
     def steps(self) -> int:
-        """How many steps there are on all branches together."""
+        """The total number of steps on all branches."""
         return sum(strand.last_position - strand.fork_position for strand in self.strands)
 
 
 def recording_of_room(room: Room, shown: str, words: Words = ENGLISH) -> Recording:
-    """A room at this moment, with all its branches."""
+    """Take a snapshot of a room with all its branches."""
     strands = [
         BranchRecording(
             branch.id,
@@ -98,7 +98,7 @@ def recording_of_room(room: Room, shown: str, words: Words = ENGLISH) -> Recordi
 
 
 def recording_of_trace(trace: Trace, title: str, lesson: tuple[Lesson, Scenario] | None) -> Recording:
-    """A trace, after it was executed once to see whether it is true. What follows a difference is left out."""
+    """Verify a trace by replaying it, and return its recording up to the first difference."""
     learner = _Learner(trace, lesson[1]) if lesson is not None else None
     time_us = 0
 
@@ -131,28 +131,28 @@ def recording_of_trace(trace: Trace, title: str, lesson: tuple[Lesson, Scenario]
 
 
 class _Learner:
-    """Replays a lesson from a trace: the goals that are met, and the answers that were given."""
+    """A tracker that reconstructs a student's goals and answers while a trace is replayed."""
 
     def __init__(self, trace: Trace, scenario: Scenario) -> None:
         self._progress = Progress(scenario, Answers())
         self._recorded = RecordedAnswers(trace.answers)
 
     def observe(self, world: World, checks: Checks, step: Step | None, refused_by: str = "") -> None:
-        """Take note of one more moment, and answer as it was answered."""
+        """Update the lesson's progress and submit the recorded answer if one is due."""
         progress = self._progress
         progress.observe(View(world, checks, refused_by), world.position, world.time_us, step)
         given = self._recorded.due(progress, world.position)
         if given is not None:
-            # The lesson may have changed since, and no longer offer this answer.
+            # The lesson may have been edited and no longer offer this answer.
             with suppress(AnswerRefused):
                 progress.answer(given.question, given.choice or None)
 
     def notices(self) -> list[str]:
-        """The frames that tell how it ended."""
+        """Return the frames for the final state of the goals and questions."""
         progress = self._progress
         goals = [Goal.model_validate(goal) for goal in goals_document(progress)]
         asked = [
-            # The step that decided it is on the page, with its reasons.
+            # The page already contains the deciding step and its explanation.
             Question.model_validate({**question_document(question, progress), "branch": None, "decided": None})
             for question in asked_questions(progress)
         ]

@@ -1,4 +1,4 @@
-"""Rendering a session: every frame that a viewer from beginning to end would have got."""
+"""Rendering of a recording into the frames that a viewer of the whole session would receive."""
 
 from __future__ import annotations
 
@@ -24,16 +24,16 @@ from raft_core.trace.digest import Digest
 from raft_core.trace.replay import ReplayError, replay
 
 KEPT_WORLDS: Final = 600
-"""Worlds that a branch keeps at most at full density: enough for the steps of one frame."""
+"""The number of recent worlds that a branch caches without gaps: enough for the steps of one frame."""
 REPORT_EVERY: Final = 100
 
 Progress = Callable[[int, int], None]
-"""Gets now and then the number of steps taken, and the total."""
+"""A callback that periodically receives the number of completed steps and the total."""
 
 
 @dataclass(slots=True, frozen=True)
 class RenderedSession:
-    """The result: the replayed session, the frames in order, the reasons, and where the replay differed, if it did."""
+    """A replayed session with its frames, its explanations, and any difference from the recording."""
 
     session: Session
     title: str
@@ -45,7 +45,7 @@ class RenderedSession:
 
 
 def tell(recording: Recording, progress: Progress | None = None) -> RenderedSession:
-    """Do everything again, and explain it on the way."""
+    """Replay a recording, collecting its frames and an explanation of each step."""
     return _Telling(recording, progress).run()
 
 
@@ -67,7 +67,7 @@ class _Telling:
         for strand in self.recording.strands:
             if strand.parent is not None:
                 if self.difference is not None:
-                    break  # the past from which the branch was forked does not exist in this replay
+                    break  # the replay diverged, so the fork point may not exist
                 branches[strand.id] = self.session.fork(branches[strand.parent], strand.fork_position)
                 self.broadcast.open(branches[strand.id])
             branch = branches[strand.id]
@@ -79,7 +79,7 @@ class _Telling:
         )
 
     def _play(self, strand: BranchRecording, branch: Branch, stream: Stream) -> list[str]:
-        """Take the steps of one branch; its frames."""
+        """Replay one branch and return its frames."""
         timeline = self.session.timeline
         frames: list[str] = []
         listen = partial(timeline.explain, branch)
@@ -89,7 +89,7 @@ class _Telling:
             for step in replay(self.session, branch, strand.records, strand.last_position, strand.now_us):
                 stream.add(step)
                 if len(stream.frames) > len(frames):
-                    # Written now, while its worlds are at hand.
+                    # Serialize the frame now, while its worlds are still cached.
                     frames.append(stream.frames[-1].text)
                 self.reasons.add(branch.id, self.session.world(branch), step, partial(listen, step.position))
                 self._count()
@@ -132,7 +132,7 @@ class _Telling:
 
 
 def _compare(recorded: list[Step], again: list[Step]) -> Difference | None:
-    """The first step that differs."""
+    """Return the first difference between the recorded and the replayed steps, if any."""
     for one, other in zip_longest(recorded, again):
         if one is None or other is None or _digest(one) != _digest(other):
             position = (one or other).position

@@ -1,4 +1,4 @@
-"""The offline pages of rooms, made beside everything else that the server does."""
+"""Background generation of offline pages for live rooms."""
 
 from __future__ import annotations
 
@@ -16,7 +16,10 @@ from raft_core.trace.record import Extras, Header
 
 
 class RoomPages:
-    """One page is made at a time, in a thread; the newest is kept, because a class asks for the same one together."""
+    """A generator of offline pages that builds one at a time, in a thread.
+
+    The latest page is cached, because a whole class tends to request the same one.
+    """
 
     def __init__(self, signer: Signer) -> None:
         self._signer = signer
@@ -24,7 +27,7 @@ class RoomPages:
         self._newest: tuple[object, str] = (None, "")
 
     async def page(self, room: Room, shown: Branch, words: Words = ENGLISH) -> str:
-        """The page of a room as it stands now, with all branches. Raises RequestError for one that is too long."""
+        """Return a page of the room's current state, with all branches. Raises RequestError if it is too long."""
         async with self._lock:
             recording = recording_of_room(room, shown.id, words)
             if recording.steps > LONGEST:
@@ -43,6 +46,6 @@ def _beginning(room: Room, branch: Branch) -> tuple[Header, Extras]:
 
 
 def _identity(recording: Recording) -> object:
-    """What makes two pages the same."""
+    """Return the cache key for a recording's page."""
     strands = [(strand.id, strand.name, strand.last_position, strand.now_us) for strand in recording.strands]
     return recording.room, recording.shown, recording.words.tag, strands, list(recording.notices)

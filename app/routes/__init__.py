@@ -1,1 +1,1 @@
-"""What the server answers over HTTP and websockets: pages, the API, the room's socket."""
+"""HTTP and WebSocket routes."""

@@ -1,4 +1,4 @@
-"""What programs ask over HTTP: opening rooms, downloads, health, metrics."""
+"""The HTTP API: rooms, rules, lessons, downloads, health and metrics."""
 
 from __future__ import annotations
 
@@ -32,19 +32,19 @@ from raft_core.sim.timeline import Branch
 from raft_core.trace.record import Extras, write_trace
 
 RECORDED = "recorded-run"
-"""The name of a scenario made from a run; its author renames the folder."""
+"""The placeholder name of a scenario exported from a run. Authors rename the folder."""
 LARGEST_BODY = max(6 * MAX_BYTES, 2 * MAX_TRACE)
-"""A script as JSON, in which every character may be written as six; a trace, in which quotes are written as two."""
+"""The request size limit. JSON escaping can make a script six times as long, and a trace twice as long."""
 
 
 def api_router(context: Context) -> APIRouter:
-    """The routes of rooms, and those of operations."""
+    """Create the routes for rooms, health checks and metrics."""
     router = APIRouter(dependencies=[Depends(_waker(context))])
     openings = Allowance(context.settings.max_openings)
 
     @router.post("/api/rooms")
     async def open_a_room(request: Request) -> JSONResponse:
-        """Open a room; the answer holds its keys."""
+        """Create a room and return its keys."""
         check_origin(request, context.settings, Errors.origin_cannot_open)
         _check_pace(openings, request)
         wish = await _wish(request)
@@ -58,7 +58,7 @@ def api_router(context: Context) -> APIRouter:
 
     @router.get("/api/rooms/{room_id}")
     async def room(room_id: str, key: str = "") -> JSONResponse:
-        """Whether a room is there still, what a key allows in it, and what is taken in it."""
+        """Return a room's title and lesson, and the role that the key grants."""
         found, role = context.rooms.admit(room_id, key)
         lesson = found.guide.id if found.guide is not None else None
         document = {"room": found.id, "role": role, "title": found.title, "lesson": lesson}
@@ -66,7 +66,7 @@ def api_router(context: Context) -> APIRouter:
 
     @router.delete("/api/rooms/{room_id}")
     async def forget(request: Request, room_id: str, key: str = "") -> Response:
-        """End a room and delete everything that is kept of it; its owner's key is needed."""
+        """Close a room and delete its saved data. Requires the control key."""
         check_origin(request, context.settings, Errors.origin_cannot_open)
         found, role = context.rooms.admit(room_id, key)
         if role != "control":
@@ -80,31 +80,31 @@ def api_router(context: Context) -> APIRouter:
 
     @router.get("/healthz")
     async def health() -> dict[str, object]:
-        """Whether the server is well."""
+        """Report that the server is running, with its engine version and room count."""
         return {"status": "ok", "engine": ENGINE_VERSION, "rooms": len(context.rooms)}
 
     @router.get("/metrics")
     async def metrics() -> Response:
-        """Counters in the format of Prometheus."""
+        """Return the metrics in the Prometheus text format."""
         return PlainTextResponse(context.metrics.text(), media_type="text/plain; version=0.0.4")
 
     return router
 
 
 def reading_router(context: Context) -> APIRouter:
-    """What there is to read: the rules, and the lessons."""
+    """Create the read-only routes for rules and lessons."""
     router = APIRouter()
 
     @router.get("/api/rules")
     async def rules(request: Request) -> JSONResponse:
-        """The rules in Figure 2's order, and the ways to break each."""
+        """Return the rules in Figure 2's order, each with the variants that break it."""
         words = context.words(request)
         headers = {"Cache-Control": "no-cache", "Vary": "Accept-Language, Cookie"}
         return JSONResponse(rulebook(words), headers=headers)
 
     @router.get("/api/lessons")
     async def lessons(request: Request) -> JSONResponse:
-        """The catalogue: every lesson and its scenarios, in the reader's language."""
+        """Return all lessons and their scenarios in the user's language."""
         catalogue = catalogue_document(context.catalogue.spoken(context.words(request).tag))
         return JSONResponse(catalogue, headers={"Cache-Control": "no-cache", "Vary": "Accept-Language, Cookie"})
 
@@ -112,13 +112,13 @@ def reading_router(context: Context) -> APIRouter:
 
 
 def downloads_router(context: Context) -> APIRouter:
-    """What a branch of a room can be saved as."""
+    """Create the routes that download a room's branch in various formats."""
     router = APIRouter(dependencies=[Depends(_waker(context))])
     pages = RoomPages(context.signer)
 
     @router.get("/api/rooms/{room_id}/trace")
     async def trace(room_id: str, key: str = "", branch: str | None = None) -> Response:
-        """The signed trace of a branch."""
+        """Download the signed trace of a branch."""
         room, found = _recorded(context, room_id, key, branch)
         guide = room.guide
         extras = guide.extras(found) if guide is not None else Extras()
@@ -127,13 +127,13 @@ def downloads_router(context: Context) -> APIRouter:
 
     @router.get("/api/rooms/{room_id}/script")
     async def script(room_id: str, key: str = "", branch: str | None = None) -> Response:
-        """A branch as Raft script."""
+        """Download a branch as a Raft script."""
         room, found = _branch(context, room_id, key, branch)
         return _download(script_of(room.session, found), f"{_stem(room, found)}.raft", "text/plain")
 
     @router.get("/api/rooms/{room_id}/log")
     async def log(room_id: str, key: str = "", branch: str | None = None) -> Response:
-        """What a student's program did on a branch, as a log that the lab and `import` open."""
+        """Download the log of a student's program on a branch. The lab and `import` can open it."""
         room, found = _branch(context, room_id, key, branch)
         if room.processes is None:
             says = Errors.no_program_here()
@@ -142,7 +142,7 @@ def downloads_router(context: Context) -> APIRouter:
 
     @router.get("/api/rooms/{room_id}/scenario")
     async def scenario(room_id: str, key: str = "", branch: str | None = None) -> Response:
-        """A branch as a scenario of a lesson: its files in an archive."""
+        """Download a branch as a ZIP archive of lesson scenario files."""
         room, found = _recorded(context, room_id, key, branch)
         text = write_trace(room.session, found, room.header(found))
         archive = await context.workers.submit(scenario_archive, text, RECORDED)
@@ -150,7 +150,7 @@ def downloads_router(context: Context) -> APIRouter:
 
     @router.get("/api/rooms/{room_id}/offline")
     async def offline(request: Request, room_id: str, key: str = "", branch: str | None = None) -> Response:
-        """The room with all its branches as a page that needs no server."""
+        """Download the room, with all its branches, as an offline page."""
         room, found = _branch(context, room_id, key, branch)
         if room.processes is not None:
             page = await context.workers.submit(page_of_played, await _log_of(room, found), room.title)
@@ -161,7 +161,7 @@ def downloads_router(context: Context) -> APIRouter:
 
     @router.get("/api/rooms/{room_id}/export/{form}")
     async def export(room_id: str, form: str, key: str = "", branch: str | None = None) -> Response:
-        """A branch in the form of another tool."""
+        """Download a branch in another tool's format."""
         room, found = _recorded(context, room_id, key, branch)
         if form not in FORMS:
             says = Errors.no_such_format(repr(form))
@@ -174,7 +174,7 @@ def downloads_router(context: Context) -> APIRouter:
 
 
 def _waker(context: Context) -> Callable[[Request], Awaitable[None]]:
-    """A request with a key to a saved room loads the room first."""
+    """Create a dependency that loads a saved room before a request with its key is handled."""
 
     async def wake(request: Request) -> None:
         room_id = request.path_params.get("room_id")
@@ -192,7 +192,7 @@ def _check_pace(openings: Allowance, request: Request) -> None:
 
 
 async def _wish(request: Request) -> OpenRoomRequest:
-    """What the body asks for."""
+    """Read and validate the body of a request to create a room."""
     check_type(request)
     body = await read_body(request, LARGEST_BODY)
     try:
@@ -215,7 +215,7 @@ def _branch(context: Context, room_id: str, key: str, branch: str | None) -> tup
 
 
 def _recorded(context: Context, room_id: str, key: str, branch: str | None) -> tuple[Room, Branch]:
-    """A branch that Figure 2's own servers can repeat. Raises RequestError for one that a program played."""
+    """Return a room and a replayable branch. Raises RequestError if an external program runs the servers."""
     room, found = _branch(context, room_id, key, branch)
     if room.processes is not None:
         says = Errors.played_by_program()

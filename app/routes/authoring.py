@@ -1,4 +1,4 @@
-"""What authors see while their lesson is open in the lab: that it changed, and what is wrong with it."""
+"""The endpoint that the lab polls in authoring mode for changes and errors in a lesson."""
 
 from __future__ import annotations
 
@@ -15,17 +15,17 @@ from app.lessons import BrokenLesson
 from app.lessons.load import load_lesson
 
 KEPT = 100
-"""Results of checks that are remembered."""
+"""The maximum number of cached check results."""
 
 
 def authoring_router(context: Context) -> APIRouter:
-    """The route under /api/authoring; it is there while lessons are written."""
+    """Create the /api/authoring route, which exists only in authoring mode."""
     router = APIRouter()
     found: dict[tuple[str, str], list[str]] = {}
 
     @router.get("/api/authoring/{lesson_id}/{scenario_id}")
     async def state(lesson_id: str, scenario_id: str) -> JSONResponse:
-        """The revision of a lesson, why it cannot be opened, and what the check has against the scenario."""
+        """Return the lesson's revision, its load errors, and the problems found in the scenario."""
         lessons = [lesson for lesson in context.catalogue.lessons if lesson.id == lesson_id]
         if not lessons:
             raise RequestError("not_found", f"No lesson {lesson_id} is being written here.", status=404)
@@ -47,7 +47,7 @@ def authoring_router(context: Context) -> APIRouter:
 
 
 def problems_of(folder: Path, scenario_id: str) -> list[str]:
-    """What `lessons check` has against a scenario. For a worker: its solution is run."""
+    """Return the problems that `lessons check` finds in a scenario. This runs its solution, so call it in a worker."""
     lesson = load_lesson(folder, folder.parent)
     if isinstance(lesson, BrokenLesson):
         return list(lesson.reasons)

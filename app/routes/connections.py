@@ -1,4 +1,4 @@
-"""What the websockets of rooms and of classes have in common: who may connect, reading and sending, the last word."""
+"""WebSocket helpers shared by rooms and classes: handshake checks, receiving, sending and closing."""
 
 from __future__ import annotations
 
@@ -24,11 +24,11 @@ UNKNOWN_ROOM: Final = 4404
 ROOM_OVER: Final = 4410
 TRY_LATER: Final = 1013
 RESTARTS: Final = 1012
-"""Close codes. Browsers do not try again after the first three, and after the last they say what they wait for."""
+"""WebSocket close codes. Browsers do not reconnect after the first three, and show a restart notice after the last."""
 
 
 def denial_of(websocket: WebSocket, settings: Settings) -> RequestError | None:
-    """Why a connection is not even accepted."""
+    """Return the reason to reject the handshake, or None to accept it."""
     error = foreign(websocket, settings, Errors.origin_cannot_connect)
     if error is None and PROTOCOL not in websocket.scope["subprotocols"]:
         says = Errors.protocol_not_supported()
@@ -37,13 +37,13 @@ def denial_of(websocket: WebSocket, settings: Settings) -> RequestError | None:
 
 
 def error_frame(error: RequestError, request: int | None = None) -> Error:
-    """The frame for an error."""
+    """Convert a RequestError to an error frame."""
     number = error.request if error.request is not None else request
     return Error(request=number, code=error.code, says=error.says, where=error.where, legal=error.legal)
 
 
 async def last_word(websocket: WebSocket, error: RequestError, code: int, metrics: Metrics) -> None:
-    """Say why nobody may come in, and close."""
+    """Send an error frame and close the connection."""
     metrics.errors.labels(error.code).inc()
     with contextlib.suppress(WebSocketDisconnect, RuntimeError):
         await websocket.send_text(error_frame(error).encode())
@@ -51,7 +51,7 @@ async def last_word(websocket: WebSocket, error: RequestError, code: int, metric
 
 
 async def received(websocket: WebSocket) -> str | bytes:
-    """The next frame as it came. Raises WebSocketDisconnect when there is none."""
+    """Return the next raw frame. Raises WebSocketDisconnect when the connection closes."""
     message = await websocket.receive()
     if message["type"] == "websocket.disconnect":
         raise WebSocketDisconnect(message.get("code", 1000))
@@ -60,7 +60,10 @@ async def received(websocket: WebSocket) -> str | bytes:
 
 
 async def until_one_ends(reading: Coroutine[Any, Any, None], sending: Coroutine[Any, Any, None]) -> bool:
-    """Read and send at the same time. Whether our side has ended it; the browser may be gone, or take nothing more."""
+    """Run both coroutines until one finishes.
+
+    Return True if the server ended the exchange, or False if the client disconnected or stalled.
+    """
     tasks = asyncio.create_task(reading), asyncio.create_task(sending)
     try:
         done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)

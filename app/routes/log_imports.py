@@ -1,6 +1,6 @@
-"""Logs of other implementations that somebody drops on the lab: each run in one becomes a page.
+"""Routes for uploading the logs of other Raft implementations. Each run in a log gets its own page.
 
-A log whose lines have no known form is kept too: its page asks for a pattern that reads it.
+A log in an unknown format is stored too, and its page asks for a pattern to parse it with.
 """
 
 from __future__ import annotations
@@ -24,15 +24,15 @@ from app.security import new_token
 from app.texts import Errors, Legal
 
 MOST_BYTES: Final = 8 * 1024 * 1024
-"""Of a log that is opened in the lab; the command takes longer ones."""
+"""The upload size limit. `orbital-raft import` accepts larger logs."""
 KEPT: Final = 16
-"""So many logs are kept, and so many pages; the oldest goes first."""
+"""The maximum number of cached logs, and of cached pages. The oldest is evicted first."""
 LONGEST_NAME: Final = 80
 LOG_TYPE: Final = "application/x-ndjson"
 
 
 class Imports:
-    """The newest logs by their tokens, and the newest pages."""
+    """A cache of recently uploaded logs, keyed by token, and of their pages."""
 
     def __init__(self, context: Context) -> None:
         self._context = context
@@ -40,7 +40,7 @@ class Imports:
         self._pages: OrderedDict[tuple[str, int], str] = OrderedDict()
 
     async def take(self, content: bytes, name: str) -> str:
-        """Read a log; returns its token. Raises RequestError."""
+        """Parse and store a log, and return its token. Raises RequestError."""
         answer = await self._context.workers.submit(read_first, content)
         if answer.line and not answer.wants_pattern:
             where = f"line {answer.line}"
@@ -52,7 +52,7 @@ class Imports:
         return token
 
     async def read(self, token: str, pattern: str) -> Answer:
-        """Read a log once more, by a pattern. Raises RequestError."""
+        """Parse a stored log again with a pattern. Raises RequestError."""
         name, before = self.log(token)
         answer = await self._context.workers.submit(read_again, before.packed, pattern)
         if not answer.line:
@@ -60,7 +60,7 @@ class Imports:
         return answer
 
     def log(self, token: str) -> tuple[str, Answer]:
-        """A log by its token: its name, and what was found. Raises RequestError."""
+        """Return the name and parse result of a stored log. Raises RequestError."""
         found = self._logs.get(token)
         if found is None:
             says = Errors.log_expired()
@@ -68,7 +68,7 @@ class Imports:
         return found
 
     async def page(self, token: str, number: int) -> str:
-        """The page of a run. Raises RequestError."""
+        """Return the page for one run of a log. Raises RequestError."""
         name, answer = self.log(token)
         if not 1 <= number <= len(answer.verdicts):
             raise RequestError("unknown_run", Errors.no_such_run(), where="run", status=404)
@@ -82,7 +82,7 @@ class Imports:
 
 
 def imports_router(context: Context) -> APIRouter:
-    """Taking logs, and showing their pages."""
+    """Create the routes for uploading and viewing logs."""
     router = APIRouter()
     imports = Imports(context)
     allowance = Allowance(context.settings.max_openings)
@@ -95,7 +95,7 @@ def imports_router(context: Context) -> APIRouter:
 
     @router.post("/api/imports")
     async def take(request: Request, name: str = "log") -> JSONResponse:
-        """Read a log; the answer is where its page is."""
+        """Accept a log upload and return the URL of its page."""
         _check_sender(context, request)
         check_pace(request)
         token = await imports.take(await _log(request), name[:LONGEST_NAME])
@@ -103,7 +103,7 @@ def imports_router(context: Context) -> APIRouter:
 
     @router.get("/imports/{token}")
     async def show(request: Request, token: str) -> HTMLResponse:
-        """The page of a log with one run; of several, the choice; of one that cannot be read, what to do."""
+        """Show the log's only run, a list of its runs, or a pattern form if it could not be parsed."""
         name, answer = imports.log(token)
         if len(answer.verdicts) == 1:
             return _recorded(await imports.page(token, 1))
@@ -112,7 +112,7 @@ def imports_router(context: Context) -> APIRouter:
 
     @router.post("/imports/{token}")
     async def read(request: Request, token: str) -> Response:
-        """Read a log by the pattern typed into its page. Knowing the token is enough."""
+        """Parse a log with the submitted pattern. The token is the only authorization needed."""
         check_pace(request)
         name, _ = imports.log(token)
         form = parse_qs((await read_body(request, 3 * LONGEST_PATTERN)).decode("utf-8", "replace"))
@@ -124,7 +124,7 @@ def imports_router(context: Context) -> APIRouter:
 
     @router.get("/imports/{token}/{number}")
     async def show_run(token: str, number: int) -> HTMLResponse:
-        """The page of one run of several."""
+        """Show one run of a log that contains several."""
         return _recorded(await imports.page(token, number))
 
     return router
@@ -135,13 +135,13 @@ def _recorded(page: str) -> HTMLResponse:
 
 
 def _check_sender(context: Context, request: Request) -> None:
-    """Whether this is our own page, with a log. Raises RequestError."""
+    """Check the upload's origin and content type. Raises RequestError."""
     check_origin(request, context.settings, Errors.origin_cannot_import)
     check_type(request, LOG_TYPE, Errors.body_not_a_log())
 
 
 async def _log(request: Request) -> bytes:
-    """The body. Raises RequestError."""
+    """Read the uploaded log, enforcing the size limit. Raises RequestError."""
     try:
         return await read_body(request, MOST_BYTES)
     except RequestError as error:

@@ -1,4 +1,4 @@
-"""The pages that people see, and their files."""
+"""HTML pages and error handlers."""
 
 from __future__ import annotations
 
@@ -22,12 +22,12 @@ FOR_PROGRAMS = ("/api/", "/schema/", "/ws/", "/static/", "/healthz", "/metrics")
 
 
 def pages_router(context: Context) -> APIRouter:
-    """The catalogue and the lab."""
+    """Create the routes for the lesson catalogue, the lab and the glossary."""
     router = APIRouter(default_response_class=HTMLResponse)
 
     @router.get("/")
     async def home(request: Request) -> HTMLResponse:
-        """The catalogue of lessons."""
+        """Render the lesson catalogue."""
         words = context.words(request)
         return context.templates.page(
             "home.html", words, lessons=catalogue_document(context.catalogue.spoken(words.tag))
@@ -35,7 +35,7 @@ def pages_router(context: Context) -> APIRouter:
 
     @router.get("/lab")
     async def lab(request: Request) -> HTMLResponse:
-        """The lab; its script opens the room."""
+        """Render the lab. Its JavaScript creates the room."""
         shown = _first_parts(context, request.query_params)
         return context.templates.page(
             "lab.html",
@@ -46,7 +46,7 @@ def pages_router(context: Context) -> APIRouter:
 
     @router.get("/words")
     async def glossary(request: Request) -> HTMLResponse:
-        """Every word of the lessons in one line, and the works that they cite."""
+        """Render the glossary and the works that the lessons cite."""
         works = {name: work for lesson in context.catalogue.working for name, work in lesson.works.items()}
         return context.templates.page(
             "words.html",
@@ -61,7 +61,7 @@ def pages_router(context: Context) -> APIRouter:
 
 
 def _first_parts(context: Context, wish: Mapping[str, str]) -> str:
-    """The parts of the lab with which a scenario begins, when it does not begin with all of them."""
+    """Return the lab parts that a scenario's first step shows, or an empty string to show all of them."""
     try:
         lesson = context.catalogue.lesson(wish.get("lesson", ""))
         scenario = lesson.scenario(wish["scenario"]) if wish.get("scenario") else lesson.scenarios[0]
@@ -71,7 +71,7 @@ def _first_parts(context: Context, wish: Mapping[str, str]) -> str:
 
 
 def tell_errors(app: FastAPI, context: Context) -> None:
-    """Errors as JSON for programs, and as a page for people."""
+    """Install the error handlers, which respond with JSON to API clients and with HTML to browsers."""
 
     def answer(request: Request, error: RequestError, status: int, title: str) -> Response:
         words = context.words(request)

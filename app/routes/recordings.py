@@ -1,4 +1,4 @@
-"""The recordings of lessons: how another program played the servers."""
+"""Pages for the recordings in lessons, which show runs of other Raft implementations."""
 
 from __future__ import annotations
 
@@ -16,15 +16,15 @@ from app.texts import Errors
 
 
 def recordings_router(context: Context) -> APIRouter:
-    """A page for each recording."""
+    """Create the route that serves recordings."""
     router = APIRouter()
     pages: dict[tuple[Path, int], str] = {}
-    # A whole class may ask at the same moment; the page is made once.
+    # A whole class may request a page at once. The lock ensures that it is generated only once.
     making = asyncio.Lock()
 
     @router.get("/recordings/{lesson}/{scenario}/{name}")
     async def show(lesson: str, scenario: str, name: str) -> HTMLResponse:
-        """The page of a recording."""
+        """Return the page for a recording."""
         try:
             told = context.catalogue.lesson(lesson).scenario(scenario)
             path = told.recordings[name]

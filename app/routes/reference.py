@@ -63,7 +63,7 @@ TIME: Final = (
 
 @dataclass(slots=True, frozen=True)
 class Row:
-    """A field: its name, its type in words, what it means."""
+    """A field's name, type and description."""
 
     name: str
     type: str
@@ -81,24 +81,24 @@ class Entry:
 
 
 def reference_router(context: Context) -> APIRouter:
-    """The page, and the schemas that it is made of."""
+    """Create the routes for the reference page and its schemas."""
     router = APIRouter()
     tables = MarkdownIt("commonmark", {"html": False}).enable("table")
-    routes = Markup(tables.render((data_folder("templates") / "http.md").read_text(encoding="utf-8")))  # noqa: S704 - ours
+    routes = Markup(tables.render((data_folder("templates") / "http.md").read_text(encoding="utf-8")))  # noqa: S704 - trusted
 
     @router.get("/reference")
     async def reference(request: Request) -> HTMLResponse:
-        """Everything on one page that works offline."""
+        """Render the reference as a single page that works offline."""
         return context.templates.page("reference.html", context.words(request), routes=routes, **_content())
 
     @router.get("/schema/frames.json")
     async def frames() -> JSONResponse:
-        """The frames as JSON Schema."""
+        """Return the JSON Schema of the frames."""
         return JSONResponse(frames_schema(), media_type="application/schema+json")
 
     @router.get("/schema/asyncapi.json")
     async def socket() -> JSONResponse:
-        """The socket as AsyncAPI."""
+        """Return the AsyncAPI description of the WebSocket protocol."""
         return JSONResponse(asyncapi())
 
     return router
@@ -138,12 +138,12 @@ def _entry(name: str, model: str, schema: dict[str, Any]) -> Entry:
 
 
 def _plain(schema: dict[str, Any]) -> str:
-    """What a schema says of itself, on one line and without the marks of code."""
+    """Return a schema's description on one line, without backticks."""
     return " ".join(schema.get("description", "").split()).replace("`", "")
 
 
 def _type(schema: dict[str, Any]) -> str:
-    """A schema in words: integer or null, list of Step."""
+    """Describe a schema's type in words, such as "integer or null" or "list of Step"."""
     if "$ref" in schema:
         return str(schema["$ref"]).rpartition("/")[2]
     if "const" in schema:
@@ -168,7 +168,7 @@ def _event(kind: type[Any]) -> Entry:
 
 
 def _meaning(verb: str, usage: str) -> str:
-    """What a directive does, in the words of the class that does it."""
+    """Return the summary from the docstring of the class that implements a directive."""
     every = f"{verb} {usage}".replace("[", "").replace("]", "").replace(" TYPE", "").replace(" ...", "")
     least = re.sub(r"\[[^]]*\]", "", f"{verb} {usage}").replace(" ...", "")
     for line in (every, least):

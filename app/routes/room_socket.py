@@ -1,4 +1,4 @@
-"""The websocket of a room: who may come in, frames in, frames out."""
+"""The room WebSocket: admitting viewers and exchanging frames with them."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ from app.wire.server import Accepted
 
 
 def socket_router(context: Context) -> APIRouter:
-    """The route /ws/rooms/{room}."""
+    """Create the /ws/rooms/{room_id} route."""
     router = APIRouter()
     rooms, settings, metrics = context.rooms, context.settings, context.metrics
     presence = Presence(settings.max_connections)
@@ -86,7 +86,7 @@ def socket_router(context: Context) -> APIRouter:
 
 
 async def _serve(websocket: WebSocket, room: Room, viewer: Viewer, settings: Settings, metrics: Metrics) -> None:
-    """Read and send until either side ends it."""
+    """Exchange frames until either side closes the connection."""
     _resume_from_address(websocket, room, viewer)
     reading = _read(websocket, room, viewer, settings, metrics)
     sending = viewer.run(websocket.send_text, websocket.scope["extensions"].get(DIRECT))
@@ -100,7 +100,7 @@ async def _serve(websocket: WebSocket, room: Room, viewer: Viewer, settings: Set
 
 
 def _resume_from_address(websocket: WebSocket, room: Room, viewer: Viewer) -> None:
-    """A browser that comes back may say in the address where it stopped: ?branch=main&position=412&life=c0ffee."""
+    """Resume a reconnecting viewer from the position in its URL: ?branch=main&position=412&life=c0ffee."""
     branch, position = websocket.query_params.get("branch"), websocket.query_params.get("position", "")
     if branch not in room.broadcast.streams or not (position.isascii() and position.isdigit()):
         return
@@ -114,7 +114,10 @@ def _resume_from_address(websocket: WebSocket, room: Room, viewer: Viewer) -> No
 
 
 async def _read(websocket: WebSocket, room: Room, viewer: Viewer, settings: Settings, metrics: Metrics) -> None:
-    """Take frames one by one; a bad one is answered and closes nothing. Raises WebSocketDisconnect at the end."""
+    """Handle incoming frames in order.
+
+    An invalid frame gets an error reply and leaves the connection open. Raises WebSocketDisconnect when it closes.
+    """
     while not room.is_over:
         await viewer.has_room()
         text = await received(websocket)

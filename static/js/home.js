@@ -1,7 +1,7 @@
 // Script of the text pages: the theme button, and the learner's locally saved progress in the catalogue.
 
 import { listenToLanguage } from "./page/language.js";
-import { forgetProgress, isUnderWay, listenToProgress, readProgress, underWay } from "./room/progress.js";
+import { clearProgress, isUnderWay, listenToProgress, readProgress, underWay } from "./room/progress.js";
 import { currentTheme, rememberTheme } from "./page/shell.js";
 import { catalogue as words } from "./words/en_pages.js";
 
@@ -76,14 +76,14 @@ function showProgress() {
 }
 
 /** Ask for a second click before deleting progress, because that cannot be undone. @param {Element} button */
-function listenToForgetting(button) {
+function listenToResetButton(button) {
   const plain = button.textContent;
   const calm = () => void (button.textContent = plain);
   button.addEventListener("blur", calm);
   button.addEventListener("click", () => {
     if (button.textContent === plain) return void (button.textContent = words.forgetSure);
     calm();
-    forgetProgress();
+    clearProgress();
     showProgress();
     const said = document.getElementById("said");
     if (said) said.textContent = words.forgotten;
@@ -97,7 +97,7 @@ function listen() {
     theme.addEventListener("click", () => rememberTheme(currentTheme() === "dark" ? "light" : "dark"));
   }
   const forget = document.querySelector("[data-does=forget]");
-  if (forget) listenToForgetting(forget);
+  if (forget) listenToResetButton(forget);
   listenToProgress(showProgress);
   listenToLanguage();
   // Refresh when the browser restores the page after Back.

@@ -2,7 +2,7 @@
 
 /** @import { Playhead } from "./state/playhead.js" */
 /** @import { Store } from "./state/store.js" */
-/** @import { Desk } from "./state/view_model.js" */
+/** @import { UiState } from "./state/view_model.js" */
 /** @import { BrowserFrame, ServerFrame } from "./frames.js" */
 /** @import { Action, Connection, FileFormat, MenuTarget, Send } from "./view_types.js" */
 
@@ -25,11 +25,11 @@
  * @property {(frame: BrowserFrame) => number|null} send return the request number, 0 for an unnumbered frame, or null if it cannot be sent
  * @property {(format: FileFormat, branch: string) => {href: string, name: string}} file return the download link for a branch
  * @property {number|null} begins the position to show first
- * @property {Doors|null} doors actions that share the run or open another room; null for a recording
+ * @property {PageActions|null} pageActions actions that share the run or open another room; null for a recording
  */
 
 /**
- * @typedef {object} Doors
+ * @typedef {object} PageActions
  * @property {(lab: Lab) => Promise<void>} copyScript
  * @property {(lab: Lab) => Promise<void>} copyLink
  * @property {(send: Send) => void} pickFile
@@ -44,18 +44,18 @@
  * @property {(connection: Connection) => void} connection
  */
 
-/** An action button in the lesson text: its ID, whether it expects a refusal, and its number of interventions. @typedef {{id: string, tries: boolean, lines: number}} Deed */
+/** An action button in the lesson text: its ID, whether it expects a refusal, and its number of interventions. @typedef {{id: string, tries: boolean, lines: number}} LessonAction */
 
 /**
  * The result of a lesson action: a range of a branch, or the notice of its refusal. `to` is set once playback stops.
- * @typedef {{branch: string, from: number, to?: number}|Notice} Done
+ * @typedef {{branch: string, from: number, to?: number}|Notice} ActionResult
  */
 
 /**
  * @typedef {object} Lab
  * @property {Store} store
  * @property {Playhead} playhead
- * @property {Desk} desk
+ * @property {UiState} uiState
  * @property {Source} source
  * @property {(action: Action) => void} send
  * @property {() => void} changed request a redraw
@@ -67,19 +67,19 @@
  * @property {(target: MenuTarget, at: {x: number, y: number}, prompt: import("./input/menus.js").Prompt) => void} openPrompt
  * @property {() => void} openHelp
  * @property {() => void} openPalette
- * @property {Map<number, string[]>} toFollow script lines to send once a request is accepted, by request number
- * @property {Map<number, Deed>} acting pending lesson actions, by request number
+ * @property {Map<number, string[]>} queuedLines script lines to send once a request is accepted, by request number
+ * @property {Map<number, LessonAction>} pendingActions pending lesson actions, by request number
  * @property {Action[]} deferred playback commands that wait for the server to confirm an answer
- * @property {Map<string, Deed>} deeds accepted lesson actions, by branch and position of their last line
- * @property {Map<string, Done>} done the result of each lesson action, by its ID
- * @property {{branch: string, position: number, deed: number|undefined}|null} rewound the position that the last lesson action rewound to, and the position of the last intervention at that time
+ * @property {Map<string, LessonAction>} acceptedActions accepted lesson actions, by branch and position of their last line
+ * @property {Map<string, ActionResult>} done the result of each lesson action, by its ID
+ * @property {{branch: string, position: number, intervention: number|undefined}|null} rewound the position that the last lesson action rewound to, and the position of the last intervention at that time
  * @property {number|null} evidence the position that a question, a goal, Why or Safety linked to; lesson actions do not fork there
  * @property {number|null} newRunFrom the position at which a lesson step was restarted; Play forks a new run there
  * @property {boolean} undoing whether the next branch comes from an undo
- * @property {number|null} sought a position requested from the server, shown when it arrives
- * @property {number|null} soughtTime_us a time whose history was requested from the server, shown when it arrives
+ * @property {number|null} requestedPosition a position requested from the server, shown when it arrives
+ * @property {number|null} requestedTime_us a time whose history was requested from the server, shown when it arrives
  * @property {number} joined the run's last position when this viewer joined
- * @property {boolean} playOn resume the live run when replay reaches the edge
+ * @property {boolean} resumeAtEdge resume the live run when replay reaches the edge
  * @property {{branch: string, position: number}|null} resumeFrom the last position received before the connection was lost
  */
 

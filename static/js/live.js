@@ -5,12 +5,12 @@
 
 import { at } from "./page/base.js";
 import { listenToDrops, pickFile } from "./input/files.js";
-import { createKeeper } from "./room/save_progress.js";
+import { createProgressSaver } from "./room/save_progress.js";
 import { landmark, openLab } from "./main.js";
-import { beginAnew, downloadUrl, leaveWithTheAddress, NoRoom, socketUrl, takeSeat } from "./room/session.js";
+import { beginAnew, downloadUrl, reloadOnRoomChange, NoRoom, socketUrl, takeSeat } from "./room/session.js";
 import { listenToLanguage } from "./page/language.js";
 import { offerLanguage } from "./room/reopening.js";
-import { askForRules } from "./raft/rulebook.js";
+import { setRulesLoader } from "./raft/rulebook.js";
 import { copyLink, copyScript, open, openLog } from "./room/sharing.js";
 import { Socket } from "./room/socket.js";
 import { goneOn } from "./words/en.js";
@@ -36,7 +36,7 @@ async function attend() {
 /** @param {Seat} seat @param {Attending|null} attending @returns {(lab: Lab, listeners: Listeners) => Source} */
 const roomOf = (seat, attending) => (lab, listeners) => {
   // In a class, the server saves progress.
-  const keep = attending ? () => {} : createKeeper(lab, seat);
+  const keep = attending ? () => {} : createProgressSaver(lab, seat);
   if (attending) listeners = attending.between(listeners);
   const frame = (/** @type {import("./frames.js").ServerFrame} */ frame) => {
     listeners.frame(frame);
@@ -46,14 +46,14 @@ const roomOf = (seat, attending) => (lab, listeners) => {
     // Reopening the run in another language would create a room outside the class.
     if (!attending) offerLanguage(lab, seat, frame);
   };
-  const socket = new Socket(() => socketUrl(seat, lab.resumeFrom, lab.desk.life), { ...listeners, frame });
+  const socket = new Socket(() => socketUrl(seat, lab.resumeFrom, lab.uiState.life), { ...listeners, frame });
   return {
     connect: () => socket.connect(),
     retry: () => socket.retry(),
     send: (frame) => socket.send(frame),
     file: (format, branch) => ({ href: downloadUrl(seat, format, branch), name: "" }),
     begins: seat.at ?? null,
-    doors: { copyScript, copyLink, pickFile, open, openLog, beginAnew: attending?.beginAnew ?? beginAnew },
+    pageActions: { copyScript, copyLink, pickFile, open, openLog, beginAnew: attending?.beginAnew ?? beginAnew },
   };
 };
 
@@ -65,7 +65,7 @@ async function fetchRules() {
 
 async function start() {
   listenToLanguage();
-  askForRules(fetchRules);
+  setRulesLoader(fetchRules);
   try {
     const attending = await attend();
     /** @type {Seat} */
@@ -74,7 +74,7 @@ async function start() {
     attending?.begin(lab);
     listenToDrops(lab.send);
     // A class URL contains no room ID.
-    if (!attending) leaveWithTheAddress(seat);
+    if (!attending) reloadOnRoomChange(seat);
     if (seat.resumed) lab.notify({ says: goneOn.back, action: { says: goneOn.anew, does: beginAnew } });
     if (seat.anew) lab.notify({ says: goneOn.over, action: { says: goneOn.before, does: () => history.back() }, stays: true });
   } catch (error) {

@@ -10,7 +10,7 @@ import { Narrator } from "./views/narrator.js";
 import { Playhead } from "./state/playhead.js";
 import { fit, isProjecting } from "./page/projector.js";
 import { createReceive } from "./room/receive.js";
-import { calmWanted, currentTheme, partsShown, showPanel } from "./page/shell.js";
+import { isMotionReduced, currentTheme, partsShown, showPanel } from "./page/shell.js";
 import { Store } from "./state/store.js";
 import { createBanner } from "./views/banner.js";
 import { createClientStrip } from "./views/client_strip.js";
@@ -39,8 +39,8 @@ export function landmark(id) {
   return node;
 }
 
-/** @param {Recorded|null} recorded @returns {Lab["desk"]} */
-function emptyDesk(recorded) {
+/** @param {Recorded|null} recorded @returns {Lab["uiState"]} */
+function initialUiState(recorded) {
   return {
     pace: { playing: false, speed: 1 },
     rests: false,
@@ -79,7 +79,7 @@ function emptyDesk(recorded) {
     client: "c1",
     connection: { state: "open", retry_at_ms: null, caught_up: null },
     ending: null,
-    calm: calmWanted(),
+    calm: isMotionReduced(),
     projector: isProjecting(),
     viewers: 1,
     // A recording has no unseen steps.
@@ -88,22 +88,22 @@ function emptyDesk(recorded) {
 }
 
 /** @param {Lab} lab @param {Connection} connection */
-function tellConnection(lab, connection) {
+function setConnection(lab, connection) {
   const { branch, edge } = lab.playhead;
   if (connection.state === "lost" && edge.position > 0) lab.resumeFrom ??= { branch, position: edge.position };
   if (connection.state !== "open") {
-    lab.desk.pace = { ...lab.desk.pace, playing: false };
+    lab.uiState.pace = { ...lab.uiState.pace, playing: false };
     // No reply will arrive, so the buttons must not wait for one.
-    lab.acting.clear();
+    lab.pendingActions.clear();
     lab.deferred = [];
-    lab.desk.syncRequest = null;
+    lab.uiState.syncRequest = null;
   }
-  lab.desk.connection = connection;
+  lab.uiState.connection = connection;
   lab.changed();
 }
 
 /** Create the views that also have methods for other code to call. @param {Send} send @param {boolean} acts */
-function makeServants(send, acts) {
+function createServiceViews(send, acts) {
   const overlay = landmark("overlay");
   return {
     toasts: createToasts(landmark("stage")),
@@ -134,11 +134,11 @@ const makeViews = (send) => [
 ];
 
 /** Track changes of the window size and of the reduced-motion preference. @param {Lab} lab */
-function followTheScreen(lab) {
+function watchScreen(lab) {
   const follow = () => {
     fit();
-    lab.desk.calm = calmWanted();
-    lab.desk.projector = isProjecting();
+    lab.uiState.calm = isMotionReduced();
+    lab.uiState.projector = isProjecting();
     lab.changed();
   };
   matchMedia("(prefers-reduced-motion: reduce)").addEventListener("change", follow);
@@ -157,12 +157,12 @@ export function openLab(makeSource, recorded = null, more = []) {
   const store = new Store();
   /** @type {Send} */
   const send = (action) => lab.send(action);
-  const { toasts, narrator, menu, help, palette } = makeServants(send, recorded === null);
+  const { toasts, narrator, menu, help, palette } = createServiceViews(send, recorded === null);
   /** @type {Lab} */
   const lab = {
     store,
     playhead: new Playhead(store),
-    desk: emptyDesk(recorded),
+    uiState: initialUiState(recorded),
     source: /** @type {Source} */ (/** @type {unknown} */ (null)),
     send: () => {},
     changed: () => {},
@@ -177,19 +177,19 @@ export function openLab(makeSource, recorded = null, more = []) {
     openPrompt: (target, at, prompt) => menu.openPrompt(target, at, prompt),
     openHelp: () => help.open(),
     openPalette: () => palette.open(),
-    toFollow: new Map(),
-    acting: new Map(),
+    queuedLines: new Map(),
+    pendingActions: new Map(),
     deferred: [],
-    deeds: new Map(),
+    acceptedActions: new Map(),
     done: new Map(),
     rewound: null,
     evidence: null,
     newRunFrom: null,
     undoing: false,
-    sought: null,
-    soughtTime_us: null,
+    requestedPosition: null,
+    requestedTime_us: null,
     joined: 0,
-    playOn: false,
+    resumeAtEdge: false,
     resumeFrom: null,
   };
   lab.source = makeSource(lab, {
@@ -197,7 +197,7 @@ export function openLab(makeSource, recorded = null, more = []) {
       loop.catchUp();
       receive(frame);
     },
-    connection: (connection) => tellConnection(lab, connection),
+    connection: (connection) => setConnection(lab, connection),
   });
   const act = createSend(lab);
   lab.send = (action) => {
@@ -209,7 +209,7 @@ export function openLab(makeSource, recorded = null, more = []) {
   lab.grown = () => loop.grown();
   const receive = createReceive(lab);
   listenToKeys(lab);
-  followTheScreen(lab);
+  watchScreen(lab);
   lab.source.connect();
   lab.changed();
   return lab;

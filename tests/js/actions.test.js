@@ -21,30 +21,30 @@ function openTestLab() {
   const notices = [];
   const store = new Store();
   const playhead = new Playhead(store);
-  const desk = { pace: { playing: false, speed: 1 }, role: "control", calm: true, selection: null, questions: new Map(), pick: null, tab: "state", acted: new Set(), actedAt: 0, began: [], syncRequest: null };
+  const uiState = { pace: { playing: false, speed: 1 }, role: "control", calm: true, selection: null, questions: new Map(), pick: null, tab: "state", acted: new Set(), actedAt: 0, began: [], syncRequest: null };
   const source = { send: (/** @type {BrowserFrame} */ frame) => frame.type === "sync" ? SYNC_REQUEST : sent.push(frame) };
   const lab = /** @type {Lab} */ (/** @type {unknown} */ ({
     store,
     playhead,
-    desk,
+    uiState,
     source,
     changed: () => {},
     notify: (/** @type {Notice} */ notice) => notices.push(notice),
     dismiss: () => {},
     speak: () => {},
-    toFollow: new Map(),
-    acting: new Map(),
+    queuedLines: new Map(),
+    pendingActions: new Map(),
     deferred: [],
-    deeds: new Map(),
+    acceptedActions: new Map(),
     done: new Map(),
     rewound: null,
     evidence: null,
     newRunFrom: null,
     undoing: false,
-    sought: null,
-    soughtTime_us: null,
+    requestedPosition: null,
+    requestedTime_us: null,
     joined: 0,
-    playOn: false,
+    resumeAtEdge: false,
     resumeFrom: null,
   }));
   const receive = /** @type {(frame: unknown) => void} */ (createReceive(lab));
@@ -121,10 +121,10 @@ Deno.test("stepping forward advances the run at the edge and only seeks in the p
 
 Deno.test("stepping back pauses a running cluster", () => {
   const { lab, send, sent } = openTestLab();
-  lab.desk.pace = { playing: true, speed: 1 };
+  lab.uiState.pace = { playing: true, speed: 1 };
   send({ type: "step", by: -1 });
   assert.deepEqual(sent, [{ type: "pause" }]);
-  assert.equal(lab.desk.pace.playing, false);
+  assert.equal(lab.uiState.pace.playing, false);
 });
 
 Deno.test("play in the past replays the history and then resumes the run", () => {
@@ -132,13 +132,13 @@ Deno.test("play in the past replays the history and then resumes the run", () =>
   send({ type: "seek", position: 2 });
   send({ type: "play" });
   assert.equal(lab.playhead.replaying, true);
-  assert.equal(lab.playOn, true);
+  assert.equal(lab.resumeAtEdge, true);
   assert.deepEqual(sent, []);
 });
 
 Deno.test("an open question blocks playback with a notice", () => {
   const { lab, send, sent, notices } = openTestLab();
-  lab.desk.questions = new Map([["q", /** @type {Question} */ ({ id: "q", state: "open", branch: null, picks: null })]]);
+  lab.uiState.questions = new Map([["q", /** @type {Question} */ ({ id: "q", state: "open", branch: null, picks: null })]]);
   send({ type: "play" });
   assert.deepEqual(sent, []);
   assert.match(notices[0].says, /Answer the question first/);
@@ -146,7 +146,7 @@ Deno.test("an open question blocks playback with a notice", () => {
 
 Deno.test("a viewer without control gets a notice and sends nothing", () => {
   const { lab, send, sent, notices } = openTestLab();
-  lab.desk.role = "watch";
+  lab.uiState.role = "watch";
   send({ type: "play" });
   send({ type: "directive", text: "crash S1" });
   send({ type: "branch", branch: "A" });
@@ -172,7 +172,7 @@ Deno.test("undo reverts the last intervention even if time has passed", () => {
   const { lab, send, sent, notices, receive, steps } = openTestLab();
   const acts = steps.filter(({ cause }) => cause.kind === "intervention").map(({ position }) => position);
   assert.ok(acts.length > 0 && (acts.at(-1) ?? 0) < lab.playhead.edge.position, "the run continues after the intervention");
-  lab.desk.pace.playing = true;
+  lab.uiState.pace.playing = true;
   send({ type: "undo" });
   assert.deepEqual(sent, [{ type: "pause" }, { type: "fork", branch: "main", position: (acts.at(-1) ?? 0) - 1 }]);
   assert.deepEqual(notices, []);
@@ -182,10 +182,10 @@ Deno.test("undo reverts the last intervention even if time has passed", () => {
   send({ type: "act", text: "crash S1; crash S2; play 2s", step: "one", id: "one/0" });
   receive({ type: "steps", branch: "main", steps: lines, time_us: 3_500_000 });
   receive({ type: "accepted", request: 3, branch: "main", position: 12 });
-  assert.ok(lab.desk.acted.has("one/0"));
+  assert.ok(lab.uiState.acted.has("one/0"));
   send({ type: "undo" });
   assert.deepEqual(sent.at(-1), { type: "fork", branch: "main", position: 10 }, "both lines of a button are one action");
-  assert.ok(!lab.desk.acted.has("one/0"), "and it can be pressed again");
+  assert.ok(!lab.uiState.acted.has("one/0"), "and it can be pressed again");
 });
 
 Deno.test("seeking to a missing position requests it and shows it on arrival", () => {
@@ -230,9 +230,9 @@ Deno.test("a lesson action applies at the displayed position and is done once ac
   const crash = /** @type {const} */ ({ type: "act", text: "crash {leader}; play until leaders = 1", step: "lose", id: "lose/0" });
   send(crash);
   assert.deepEqual(sent, [{ type: "act", text: crash.text, speed: 1, branch: "main", position: null }]);
-  assert.equal(lab.desk.acted.size, 0);
+  assert.equal(lab.uiState.acted.size, 0);
   receive({ type: "accepted", request: 1, branch: "main", position: 11 });
-  assert.deepEqual([...lab.desk.acted], ["lose/0"]);
+  assert.deepEqual([...lab.uiState.acted], ["lose/0"]);
   send({ type: "seek", position: 4 });
   send(crash);
   assert.deepEqual(sent.at(-1), { type: "act", text: crash.text, speed: 1, branch: "main", position: 4 });
@@ -249,8 +249,8 @@ Deno.test("a refused lesson action is not done, and an open question blocks acti
   const { lab, send, sent, notices, receive } = openTestLab();
   send({ type: "act", text: "crash S1", step: "lose", id: "lose/0" });
   receive({ type: "refused", request: 1, rule: "not_running", says: "S1 is down.", section: null });
-  assert.equal(lab.desk.acted.size, 0);
-  lab.desk.questions = new Map([["why", /** @type {Question} */ (/** @type {unknown} */ ({ id: "why", state: "open", branch: null }))]]);
+  assert.equal(lab.uiState.acted.size, 0);
+  lab.uiState.questions = new Map([["why", /** @type {Question} */ (/** @type {unknown} */ ({ id: "why", state: "open", branch: null }))]]);
   send({ type: "act", text: "crash S2", step: "lose", id: "lose/1" });
   assert.deepEqual([sent.length, notices.length], [1, 2]);
 });
@@ -258,13 +258,13 @@ Deno.test("a refused lesson action is not done, and an open question blocks acti
 Deno.test("a completed lesson action replays its result and returns to the previous position", () => {
   const { lab, send, sent, receive, steps } = openTestLab();
   lab.done.set("lose/0", { branch: "main", from: 4, to: 6 });
-  lab.desk.acted = new Set(["lose/0"]);
+  lab.uiState.acted = new Set(["lose/0"]);
   const crash = /** @type {const} */ ({ type: "act", text: "crash {leader}; play until leaders = 1", step: "lose", id: "lose/0" });
   send(crash);
   assert.deepEqual([sent.length, lab.playhead.position, lab.playhead.showing], [0, 4, "lose/0"]);
   const seen = new Set();
   for (let frame = 0; frame < 600 && lab.playhead.showing; frame++) {
-    lab.playhead.advance(16_667, lab.desk.pace);
+    lab.playhead.advance(16_667, lab.uiState.pace);
     if (lab.playhead.showing) seen.add(lab.playhead.position);
   }
   assert.deepEqual([...seen], [4, 5, 6]);
@@ -274,31 +274,31 @@ Deno.test("a completed lesson action replays its result and returns to the previ
   send({ type: "act", text: "restart S1", step: "lose", id: "lose/1" });
   assert.deepEqual(sent.at(-1), { type: "act", text: "restart S1", speed: 1, branch: "main", position: null }, "the next action applies at the live edge");
   receive({ type: "accepted", request: 1, branch: "main", position: 11 });
-  assert.deepEqual([...lab.desk.acted], ["lose/0", "lose/1"]);
+  assert.deepEqual([...lab.uiState.acted], ["lose/0", "lose/1"]);
 
   send({ type: "seek", position: 3 });
   send(crash);
   receive({ type: "accepted", request: 2, branch: "A", position: 4 });
-  assert.deepEqual([...lab.desk.acted], ["lose/0"], "repeating an action earlier unmarks later ones");
+  assert.deepEqual([...lab.uiState.acted], ["lose/0"], "repeating an action earlier unmarks later ones");
 });
 
 Deno.test("trying another design unmarks the lesson actions after the fork", () => {
   const { lab, receive } = openTestLab();
   lab.done.set("alone/0", { branch: "main", from: 2, to: 3 });
   lab.done.set("alone/1", { branch: "main", from: 5, to: 6 });
-  lab.desk.acted = new Set(["alone/0", "alone/1"]);
+  lab.uiState.acted = new Set(["alone/0", "alone/1"]);
   const design = { type: "question", id: "rule", kind: "design", state: "wrong", branch: "main" };
   receive(design);
-  assert.equal(lab.desk.acted.size, 2);
+  assert.equal(lab.uiState.acted.size, 2);
   const fork = { id: "A", name: "A", parent: "main", fork_position: 4, last_position: 4, time_us: 1_500_000 };
   receive({ type: "branches", branches: [branch, fork], branch: "A", because: null });
   receive({ ...design, state: "locked", branch: "A" });
-  assert.deepEqual([...lab.desk.acted], ["alone/0"]);
+  assert.deepEqual([...lab.uiState.acted], ["alone/0"]);
 });
 
 Deno.test("a lesson action applies at the live edge when the playhead is before its step", () => {
   const { lab, send, sent, receive } = openTestLab();
-  lab.desk.lesson = { id: "a", title: "A", languages: [], scenario: { steps: [{ id: "elect" }, { id: "lose" }] } };
+  lab.uiState.lesson = { id: "a", title: "A", languages: [], scenario: { steps: [{ id: "elect" }, { id: "lose" }] } };
   receive({ type: "goals", branch: "main", goals: [], step: 1, points: 0, possible_points: 0, began: [0, 6] });
   send({ type: "seek", position: 3 });
   send({ type: "act", text: "crash S1", step: "lose", id: "lose/0" });
@@ -312,32 +312,32 @@ Deno.test("navigating to another lesson step closes persistent notices", () => {
   send({ type: "read", step: "lose", turned: false });
   assert.equal(closed, 0);
   send({ type: "read", step: "lose", turned: true });
-  assert.deepEqual([closed, lab.desk.reading], [1, "lose"]);
+  assert.deepEqual([closed, lab.uiState.reading], [1, "lose"]);
 });
 
 Deno.test("rewind seeks to the start of the lesson step", () => {
   const { lab, send, receive } = openTestLab();
-  lab.desk.lesson = { id: "a", title: "A", languages: [], scenario: { steps: [{ id: "elect" }, { id: "lose" }] } };
+  lab.uiState.lesson = { id: "a", title: "A", languages: [], scenario: { steps: [{ id: "elect" }, { id: "lose" }] } };
   receive({ type: "goals", branch: "main", goals: [], step: 1, points: 0, possible_points: 0, began: [0, 6] });
   send({ type: "act", text: "rewind", step: "lose", id: "lose/1" });
-  assert.deepEqual([lab.playhead.position, lab.playhead.live, [...lab.desk.acted]], [6, false, ["lose/1"]]);
+  assert.deepEqual([lab.playhead.position, lab.playhead.live, [...lab.uiState.acted]], [6, false, ["lose/1"]]);
 });
 
 Deno.test("restarting a step also discards manual changes made before its first action", () => {
   const { lab, send, receive } = openTestLab();
-  lab.desk.lesson = { id: "a", title: "A", languages: [], scenario: { steps: [{ id: "elect" }, { id: "lose" }] } };
+  lab.uiState.lesson = { id: "a", title: "A", languages: [], scenario: { steps: [{ id: "elect" }, { id: "lose" }] } };
   receive({ type: "goals", branch: "main", goals: [], step: 1, points: 0, possible_points: 0, began: [0, 3] });
   lab.done.set("elect/0", { branch: "main", from: 1, to: 4 });
   lab.done.set("lose/0", { branch: "main", from: 7, to: 8 });
   send({ type: "act", text: "rewind", step: "lose", id: "" });
-  assert.deepEqual([lab.playhead.position, [...lab.desk.acted]], [4, []]);
+  assert.deepEqual([lab.playhead.position, [...lab.uiState.acted]], [4, []]);
 });
 
 Deno.test("a beginner's action applies at the live edge unless it follows a rewind", () => {
   const { lab, send, sent, receive } = openTestLab();
-  lab.desk.lesson = { id: "a", title: "A", languages: [], scenario: { steps: [{ id: "elect" }, { id: "lose" }] } };
+  lab.uiState.lesson = { id: "a", title: "A", languages: [], scenario: { steps: [{ id: "elect" }, { id: "lose" }] } };
   receive({ type: "goals", branch: "main", goals: [], step: 1, points: 0, possible_points: 0, began: [0, 6] });
-  lab.desk.shown = new Set(["stage", "timeline"]);
+  lab.uiState.shown = new Set(["stage", "timeline"]);
   const crash = /** @type {const} */ ({ type: "act", text: "crash S1", step: "lose", id: "lose/0" });
   send({ type: "seek", position: 3 });
   send(crash);
@@ -352,7 +352,7 @@ Deno.test("a beginner's action applies to the newest branch", () => {
   const { lab, send, sent, receive } = openTestLab();
   const fork = { id: "A", name: "A", parent: "main", fork_position: 4, last_position: 6, time_us: 1_500_000 };
   lab.store.setBranches([branch, fork]);
-  lab.desk.shown = new Set(["stage", "timeline"]);
+  lab.uiState.shown = new Set(["stage", "timeline"]);
   const write = /** @type {const} */ ({ type: "act", text: "client c1 put x 9; play until converged", step: "lose", id: "lose/1" });
   send(write);
   assert.deepEqual(sent, [
@@ -361,18 +361,18 @@ Deno.test("a beginner's action applies to the newest branch", () => {
   ]);
   receive({ type: "accepted", request: 2, branch: "A", position: 7 });
   receive({ type: "pace", playing: false, speed: 1, because: "in_vain" });
-  assert.equal(lab.desk.acted.size, 0, "an action that timed out is not done");
+  assert.equal(lab.uiState.acted.size, 0, "an action that timed out is not done");
 });
 
 Deno.test("after a reload, lesson actions found in the run are ticked", () => {
   const { lab, send, receive, steps } = openTestLab();
-  lab.desk.lesson = { id: "a", title: "A", languages: [], scenario: { steps: [{ id: "elect" }, { id: "lose" }] } };
+  lab.uiState.lesson = { id: "a", title: "A", languages: [], scenario: { steps: [{ id: "elect" }, { id: "lose" }] } };
   receive({ type: "goals", branch: "main", goals: [], step: 1, points: 0, possible_points: 0, began: [0, 10] });
-  const deed = (/** @type {number} */ position, /** @type {string} */ directive) => ({ ...steps[0], position, cause: { ...steps[0].cause, kind: "intervention", directive }, events: [] });
-  receive({ type: "steps", branch: "main", steps: [deed(11, "crash S2"), deed(12, "cut S1>S3"), deed(13, "cut S3>S1")], time_us: 3_600_000 });
+  const intervention = (/** @type {number} */ position, /** @type {string} */ directive) => ({ ...steps[0], position, cause: { ...steps[0].cause, kind: "intervention", directive }, events: [] });
+  receive({ type: "steps", branch: "main", steps: [intervention(11, "crash S2"), intervention(12, "cut S1>S3"), intervention(13, "cut S3>S1")], time_us: 3_600_000 });
   const acts = ["crash {leader}; play until leaders = 1", "play 2s", "cut S1>S3; cut S3>S1", "restart S2"].map((text, number) => ({ id: `lose/${number}`, text }));
   send({ type: "recall", step: "lose", acts });
-  assert.deepEqual([...lab.desk.acted], ["lose/0", "lose/1", "lose/2"]);
+  assert.deepEqual([...lab.uiState.acted], ["lose/0", "lose/1", "lose/2"]);
   assert.deepEqual(lab.done.get("lose/0"), { branch: "main", from: 10, to: 11 });
   assert.deepEqual(lab.done.get("lose/2"), { branch: "main", from: 11, to: 13 });
 });
@@ -380,10 +380,10 @@ Deno.test("after a reload, lesson actions found in the run are ticked", () => {
 Deno.test("branch notices appear only after the lesson has introduced the timeline", () => {
   const { lab, notices, receive } = openTestLab();
   const branches = [branch, { id: "A", name: "A", parent: "main", fork_position: 4, last_position: 4, time_us: 2_000_000 }];
-  lab.desk.shown = new Set(["stage"]);
+  lab.uiState.shown = new Set(["stage"]);
   receive({ type: "branches", branches, branch: "A", because: "This new run is branch A." });
   assert.deepEqual([lab.playhead.branch, notices.length], ["A", 0]);
-  lab.desk.shown = new Set(["stage", "timeline"]);
+  lab.uiState.shown = new Set(["stage", "timeline"]);
   receive({ type: "branches", branches, branch: "main", because: "This new run is main." });
   assert.equal(notices.length, 1);
 });

@@ -45,7 +45,7 @@ function quietLab(state = null) {
     reached_us: 0,
     quiet_us: 0,
     /** @param {string} _ @param {number} passed_us */
-    letTimePass: (_, passed_us) => void (track.reached_us = Math.max(track.reached_us, Math.min(track.reached_us + passed_us, track.quiet_us))),
+    advanceQuietTime: (_, passed_us) => void (track.reached_us = Math.max(track.reached_us, Math.min(track.reached_us + passed_us, track.quiet_us))),
     isQuiet: () => track.reached_us < track.quiet_us,
     branches: [],
     /** @param {string} _ */
@@ -57,8 +57,8 @@ function quietLab(state = null) {
     stateAt: () => state,
     stepsOf: () => [],
   };
-  const desk = { pace: { playing: false, speed: 1 }, seen: 0, calm: false, questions: new Map(), goals: [], compared: [], names: {}, connection: { state: "open" } };
-  const lab = /** @type {any} */ ({ playhead: new Playhead(track), store: track, desk, playOn: false, send: () => {} });
+  const uiState = { pace: { playing: false, speed: 1 }, seen: 0, calm: false, questions: new Map(), goals: [], compared: [], names: {}, connection: { state: "open" } };
+  const lab = /** @type {any} */ ({ playhead: new Playhead(track), store: track, uiState, resumeAtEdge: false, send: () => {} });
   let drawn = 0;
   let last_us = 0;
   const view = { update: (/** @type {any} */ vm) => (drawn++, last_us = vm.time_us, undefined) };
@@ -67,12 +67,12 @@ function quietLab(state = null) {
   const play = (for_ms) => {
     const end_ms = clock.now_ms + for_ms;
     while (clock.now_ms < end_ms) {
-      track.reached_us += 70_000 * desk.pace.speed;
+      track.reached_us += 70_000 * uiState.pace.speed;
       if (lab.playhead.rate === 0) loop.grown();
       clock.run(clock.now_ms + 70);
     }
   };
-  return { clock, track, desk, lab, loop, play, drawn: () => drawn, seen_us: () => last_us };
+  return { clock, track, uiState, lab, loop, play, drawn: () => drawn, seen_us: () => last_us };
 }
 
 Deno.test("a paused run is drawn once per change", () => {
@@ -86,8 +86,8 @@ Deno.test("a paused run is drawn once per change", () => {
 
 /** Measure the draws per second during playback. @param {number} speed @param {any} [state] */
 function drawsPerSecond(speed, state) {
-  const { desk, loop, play, drawn } = quietLab(state);
-  desk.pace = { playing: true, speed };
+  const { uiState, loop, play, drawn } = quietLab(state);
+  uiState.pace = { playing: true, speed };
   loop.changed();
   play(2_000);
   const before = drawn();
@@ -120,11 +120,11 @@ Deno.test("the draw rate increases when an election is imminent", () => {
 });
 
 Deno.test("after a pause, drawing stops once the playhead reaches the edge", () => {
-  const { clock, track, desk, loop, play, drawn, seen_us } = quietLab();
-  desk.pace = { playing: true, speed: 1 };
+  const { clock, track, uiState, loop, play, drawn, seen_us } = quietLab();
+  uiState.pace = { playing: true, speed: 1 };
   loop.changed();
   play(3_000);
-  desk.pace = { playing: false, speed: 1 };
+  uiState.pace = { playing: false, speed: 1 };
   loop.changed();
   clock.run(clock.now_ms + 1_500);
   assert.equal(seen_us(), track.reached_us);
@@ -134,8 +134,8 @@ Deno.test("after a pause, drawing stops once the playhead reaches the edge", () 
 });
 
 Deno.test("time advances locally up to the end of a quiet period", () => {
-  const { clock, track, desk, loop, seen_us } = quietLab();
-  desk.pace = { playing: true, speed: 1 };
+  const { clock, track, uiState, loop, seen_us } = quietLab();
+  uiState.pace = { playing: true, speed: 1 };
   track.quiet_us = 3_000_000;
   loop.changed();
   clock.run(2_000);

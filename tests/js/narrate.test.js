@@ -4,13 +4,13 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { describe } from "../../static/js/raft/describe.js";
 import { narrate } from "../../static/js/raft/narrate.js";
-import { learnPhrases } from "../../static/js/state/phrases.js";
+import { setPhrases } from "../../static/js/raft/phrases.js";
 import { electionStory, initialState } from "./fixtures/cluster_story.js";
 import { SENTENCES } from "./fixtures/event_sentences.js";
 
 /** @import { Cause, Event, Step } from "../../static/js/state_types.js" */
 
-learnPhrases(SENTENCES);
+setPhrases(SENTENCES);
 
 /** @param {Event[]} events @param {Partial<Cause>} [cause] @returns {Step} */
 function step(events, cause = {}) {

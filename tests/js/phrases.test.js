@@ -1,25 +1,25 @@
 // Translating the server's sentences in the browser. Steps are shared by all viewers, so they arrive in English.
 
 import assert from "node:assert/strict";
-import { learnPhrases, told } from "../../static/js/state/phrases.js";
+import { setPhrases, translate } from "../../static/js/raft/phrases.js";
 
 const VOTED = { says: "S1 voted for S2 and for S3 in term 4.", said: { key: "found.voted_twice", values: { server: "S1", first: "S2", second: "S3", term: 4 } } };
 
 Deno.test("templates are filled in, including nested sentences", () => {
-  learnPhrases({ "found.voted_twice": "{term}: {server} wählte {first}, {second}!", "found.put": "{before} vor {entry}", "phrases.nothing_at": "nichts bei {index}" }, "de");
-  assert.equal(told(VOTED), "4: S1 wählte S2, S3!");
+  setPhrases({ "found.voted_twice": "{term}: {server} wählte {first}, {second}!", "found.put": "{before} vor {entry}", "phrases.nothing_at": "nichts bei {index}" }, "de");
+  assert.equal(translate(VOTED), "4: S1 wählte S2, S3!");
   const nothing = { says: "nothing at index 7", said: { key: "phrases.nothing_at", values: { index: 7 } } };
-  assert.equal(told({ says: "put x 1 behind nothing at index 7", said: { key: "found.put", values: { entry: "put x 1", before: nothing } } }), "nichts bei 7 vor put x 1");
+  assert.equal(translate({ says: "put x 1 behind nothing at index 7", said: { key: "found.put", values: { entry: "put x 1", before: nothing } } }), "nichts bei 7 vor put x 1");
 });
 
 Deno.test("plural forms work in languages with more than two", () => {
-  const lost = (/** @type {number} */ count) => told({ says: "", said: { key: "lost", values: { count } } });
-  learnPhrases({ lost: "{count:wpis|wpisy|wpisów}" }, "pl");
+  const lost = (/** @type {number} */ count) => translate({ says: "", said: { key: "lost", values: { count } } });
+  setPhrases({ lost: "{count:wpis|wpisy|wpisów}" }, "pl");
   assert.deepEqual([1, 3, 5, 12, 22].map(lost), ["1 wpis", "3 wpisy", "5 wpisów", "12 wpisów", "22 wpisy"]);
 });
 
 Deno.test("untranslated sentences stay in English", () => {
-  learnPhrases({}, "en");
-  assert.equal(told(VOTED), VOTED.says);
-  assert.equal(told({ says: "The program stopped." }), "The program stopped.");
+  setPhrases({}, "en");
+  assert.equal(translate(VOTED), VOTED.says);
+  assert.equal(translate({ says: "The program stopped." }), "The program stopped.");
 });

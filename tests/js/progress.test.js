@@ -1,7 +1,7 @@
 // Saved progress: the best results of all runs, and the run to resume.
 
 import assert from "node:assert/strict";
-import { beforeDeed } from "../../static/js/views/lesson/goals.js";
+import { beforeIntervention } from "../../static/js/views/lesson/goals.js";
 import { isUnderWay, progressIn, taken, underWay } from "../../static/js/room/progress.js";
 
 /** @import { Goal } from "../../static/js/frames.js" */
@@ -65,6 +65,6 @@ Deno.test("invalid saved progress is ignored", () => {
 Deno.test("a missed goal links to the position before the intervention that caused it", () => {
   const step = (/** @type {number} */ position, /** @type {string} */ kind) => /** @type {any} */ ({ position, time_us: position * 1000, cause: { kind } });
   const steps = [step(1, "intervention"), step(2, "message"), step(3, "intervention"), step(4, "message"), step(5, "intervention")];
-  assert.deepEqual(beforeDeed(steps, 4), { position: 2, time_us: 3000 });
-  assert.equal(beforeDeed(steps.slice(1, 2), 4), null);
+  assert.deepEqual(beforeIntervention(steps, 4), { position: 2, time_us: 3000 });
+  assert.equal(beforeIntervention(steps.slice(1, 2), 4), null);
 });

@@ -61,27 +61,27 @@ function openTestLab() {
   const store = new Store();
   const playhead = new Playhead(store);
   const recording = new Recording(LINES.map((line) => JSON.stringify(line)).join("\n"));
-  const desk = { pace: { playing: false, speed: 1 }, role: "watch", recorded: recording.about, calm: true, selection: null, questions: new Map(), told: null, pick: null, tab: "state", compared: [], acted: new Set() };
+  const uiState = { pace: { playing: false, speed: 1 }, role: "watch", recorded: recording.about, calm: true, selection: null, questions: new Map(), told: null, pick: null, tab: "state", compared: [], acted: new Set() };
   const lab = /** @type {Lab} */ (/** @type {unknown} */ ({
     store,
     playhead,
-    desk,
+    uiState,
     changed: () => {},
     notify: (/** @type {Notice} */ notice) => notices.push(notice),
     speak: () => {},
     openPalette: () => assert.fail("there is nothing to type"),
-    toFollow: new Map(),
-    acting: new Map(),
-    deeds: new Map(),
+    queuedLines: new Map(),
+    pendingActions: new Map(),
+    acceptedActions: new Map(),
     done: new Map(),
     rewound: null,
     evidence: null,
     newRunFrom: null,
     undoing: false,
-    sought: null,
-    soughtTime_us: null,
+    requestedPosition: null,
+    requestedTime_us: null,
     joined: 0,
-    playOn: false,
+    resumeAtEdge: false,
     resumeFrom: null,
   }));
   const receive = createReceive(lab);
@@ -96,14 +96,14 @@ Deno.test("a recording's frames rebuild the room's history", () => {
   assert.equal(recording.about.source, "story.trace.jsonl");
   assert.deepEqual(lab.store.edge("main"), { position: last.position, time_us: last.time_us });
   assert.deepEqual(lab.store.edge("A").position, FORK + 1);
-  assert.equal(lab.desk.title, "Story");
+  assert.equal(lab.uiState.title, "Story");
   for (const { position } of steps) assert.ok(lab.store.stateAt("main", position));
 });
 
 Deno.test("a recording answers Why requests with the causal chain", () => {
   const { lab } = openTestLab();
   lab.send({ type: "explain", position: 3, server: null });
-  const { why } = lab.desk;
+  const { why } = lab.uiState;
   assert.equal(why?.headline, "Event 3.");
   assert.deepEqual(why?.verdicts, [verdict]);
   assert.deepEqual(why?.chain.map(({ position, says }) => [position, says]), [[1, "Event 1."], [2, "Event 2."], [3, "Event 3."]]);
@@ -114,13 +114,13 @@ Deno.test("a recording answers Why requests with the causal chain", () => {
 Deno.test("a recording explains both active and idle servers", () => {
   const { lab } = openTestLab();
   lab.send({ type: "explain", position: 2, server: "S2" });
-  assert.equal(lab.desk.why?.headline, "S2 did nothing.");
-  assert.deepEqual(lab.desk.why?.verdicts, []);
-  assert.equal(lab.desk.why?.bare, false);
+  assert.equal(lab.uiState.why?.headline, "S2 did nothing.");
+  assert.deepEqual(lab.uiState.why?.verdicts, []);
+  assert.equal(lab.uiState.why?.bare, false);
   lab.send({ type: "explain", position: 2, server: "S5" });
-  assert.equal(lab.desk.why?.headline, "Event 2.");
+  assert.equal(lab.uiState.why?.headline, "Event 2.");
   lab.send({ type: "explain", position: 0, server: null });
-  assert.equal(lab.desk.why?.headline, "Event 0.");
+  assert.equal(lab.uiState.why?.headline, "Event 0.");
 });
 
 Deno.test("explanations before a fork come from the parent branch", () => {
@@ -129,9 +129,9 @@ Deno.test("explanations before a fork come from the parent branch", () => {
   assert.equal(lab.playhead.branch, "A");
   assert.deepEqual(notices, []);
   lab.send({ type: "explain", position: FORK, server: null });
-  assert.deepEqual([lab.desk.why?.branch, lab.desk.why?.headline], ["A", `Event ${FORK}.`]);
+  assert.deepEqual([lab.uiState.why?.branch, lab.uiState.why?.headline], ["A", `Event ${FORK}.`]);
   lab.send({ type: "explain", position: FORK + 1, server: null });
-  const { why } = lab.desk;
+  const { why } = lab.uiState;
   assert.equal(why?.headline, "Someone acted.");
   assert.equal(why?.bare, true, "the page says that the reasons of this one are left out");
   assert.equal(why?.chain.length, FORK + 1);
@@ -165,14 +165,14 @@ Deno.test("stepping stops at the end of a recording, and play restarts it", () =
   lab.send({ type: "play" });
   assert.equal(lab.playhead.replaying, true);
   assert.equal(lab.playhead.position, 0);
-  assert.equal(lab.playOn, false);
+  assert.equal(lab.resumeAtEdge, false);
 });
 
 Deno.test("menus keep only read-only items, and open questions do not block playback", () => {
   const { lab } = openTestLab();
-  lab.desk.questions = new Map([["q", /** @type {any} */ ({ id: "q", state: "open", branch: null, picks: null })]]);
+  lab.uiState.questions = new Map([["q", /** @type {any} */ ({ id: "q", state: "open", branch: null, picks: null })]]);
   lab.send({ type: "seek", position: 1 });
-  const vm = viewModel(lab.store, lab.playhead, lab.desk, 0);
+  const vm = viewModel(lab.store, lab.playhead, lab.uiState, 0);
   assert.equal(vm.held, false);
   assert.equal(menuFor({ kind: "server", id: "S1" }, vm), null);
   assert.equal(menuFor({ kind: "link", id: "S1-S2" }, vm), null);

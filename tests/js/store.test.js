@@ -143,11 +143,11 @@ Deno.test("unsaved steps are dropped and can be replaced by different ones", () 
 Deno.test("time advances locally up to the next scheduled event", () => {
   const { store } = filled();
   const last_us = store.edge("main").time_us;
-  store.letTimePass("main", 1_000);
+  store.advanceQuietTime("main", 1_000);
   assert.equal(store.edge("main").time_us, last_us);
   store.addSteps("main", [], last_us, last_us + 5_000);
-  store.letTimePass("main", 1_000);
+  store.advanceQuietTime("main", 1_000);
   assert.equal(store.edge("main").time_us, last_us + 1_000);
-  store.letTimePass("main", 9_000);
+  store.advanceQuietTime("main", 9_000);
   assert.equal(store.edge("main").time_us, last_us + 4_999);
 });

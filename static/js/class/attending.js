@@ -274,8 +274,8 @@ export class Attending {
     const teaches = presents(this.known);
     const mayAct = (this.alone || teaches || me.control) && (teaches || !head.frozen) && !head.ended && !this.#over;
     const standing = standingOf(this.known, this.#place, this.#over, this.#ways);
-    lab.desk.role = mayAct ? "control" : "watch";
-    lab.desk.inClass = {
+    lab.uiState.role = mayAct ? "control" : "watch";
+    lab.uiState.inClass = {
       votes: this.follows && me.role === "learner" && !head.frozen && !head.ended,
       whyNot: this.#whyNot,
       begins: words.begins(head.presenter),
@@ -298,7 +298,7 @@ export class Attending {
     const question = open?.question ?? head.closing?.question ?? null;
     if (this.alone || question === null) return (this.#shownVote = null);
     this.#vote.update({ answered: open?.answered ?? 0, of: open?.of ?? 0, until_ms: head.closing?.question === question ? head.closing.until_ms : null, teaches: this.#polls });
-    if (this.#shownVote?.question !== question) this.#shownVote = { question, node: this.#vote.node, closes: this.#polls && this.#lab?.desk.questions.get(question)?.kind !== "design" };
+    if (this.#shownVote?.question !== question) this.#shownVote = { question, node: this.#vote.node, closes: this.#polls && this.#lab?.uiState.questions.get(question)?.kind !== "design" };
     return this.#shownVote;
   }
 

@@ -7,7 +7,7 @@ import { dash as words, grading, moving } from "../words/en_class.js";
 import { createSure } from "./sure.js";
 
 /** @param {Dash} dash */
-function seeing({ students, follow }) {
+function describeAudience({ students, follow }) {
   const many = (/** @type {string} */ place) => students.filter((one) => one.place === place).length;
   if (!follow && students.length > 0) return words.everyoneAlone;
   return words.seeing(many("following"), students.length, many("exploring"), many("away"));
@@ -33,7 +33,7 @@ function createBroadcast(ask) {
       node.hidden = dash.over;
       call.hidden = !dash.students.some(({ place }) => place === "exploring");
       setText(title, on ? words.followOn : words.followOff);
-      setText(says, seeing(dash));
+      setText(says, describeAudience(dash));
       setAttribute(toggle, "aria-checked", String(on));
     },
   };
@@ -62,7 +62,7 @@ function strips(dash, ask) {
  * @param {{lab: string, projector: string, traces: string, gradebook: string}} ways the URLs of its links
  * @returns {DashView}
  */
-export function createHead(root, ask, { lab, projector: wall, traces, gradebook }) {
+export function createHead(root, ask, { lab, projector: projectorUrl, traces, gradebook }) {
   const group = el("span", { class: "eyebrow" });
   const title = el("h1");
   const broadcast = createBroadcast(ask);
@@ -70,14 +70,14 @@ export function createHead(root, ask, { lab, projector: wall, traces, gradebook 
   const lock = el("button", { class: "btn", type: "button", title: words.lockSays }, icon("lock"), words.lock);
   const end = createSure(words.end, words.endSure, () => ask({ type: "end" }));
   const erase = createSure(words.erase, words.eraseSure, () => ask({ type: "delete" }));
-  const desk = el("a", { class: "btn primary", href: lab }, icon("play"), words.openLab);
+  const labLink = el("a", { class: "btn primary", href: lab }, icon("play"), words.openLab);
   const move = el("button", { class: "btn", type: "button", title: moving.openSays, "aria-haspopup": "dialog" }, icon("nexti"), moving.open);
   const grades = el("button", { class: "btn", type: "button", title: grading.openSays, "aria-haspopup": "dialog" }, grading.open);
-  const projector = el("a", { class: "btn", href: wall, target: "_blank" }, icon("cast"), words.projector);
+  const projector = el("a", { class: "btn", href: projectorUrl, target: "_blank" }, icon("cast"), words.projector);
   const ways = el(
     "div",
     { class: "cl-a" },
-    desk,
+    labLink,
     move,
     projector,
     grades,
@@ -110,7 +110,7 @@ export function createHead(root, ask, { lab, projector: wall, traces, gradebook 
       lock.hidden = dash.locked || dash.over;
       end.hidden = dash.over || !dash.owner;
       erase.hidden = !dash.over || !dash.owner;
-      desk.hidden = move.hidden = projector.hidden = dash.over;
+      labLink.hidden = move.hidden = projector.hidden = dash.over;
       const holder = dash.students.find(({ control }) => control)?.name;
       const look = JSON.stringify([dash.frozen, dash.locked, dash.over, dash.line, holder, dash.refused, dash.lowLimits]);
       if (look !== drawn) lines.replaceChildren(...strips(dash, ask));

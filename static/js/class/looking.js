@@ -34,7 +34,7 @@ export function lookedAt({ branch, position, live, selection, tab, view, reading
  * @param {Looked} looked
  */
 export function showLooked(lab, send, looked) {
-  const { desk, playhead, store } = lab;
+  const { uiState, playhead, store } = lab;
   if (!store.branches.some(({ id }) => id === looked.branch)) return;
   if (looked.branch !== playhead.branch) playhead.switchTo(looked.branch);
   // While live, the playhead may still be catching up with the edge.
@@ -42,9 +42,9 @@ export function showLooked(lab, send, looked) {
   if (looked.position === null ? !playhead.live : at !== looked.position) {
     send(looked.position === null ? { type: "live" } : { type: "seek", position: looked.position });
   }
-  if (nameOf(desk.selection) !== looked.selection) send({ type: "select", selection: selectionOf(looked.selection) });
-  if (looked.tab && TABS.includes(looked.tab) && looked.tab !== "compare" && looked.tab !== desk.tab) send({ type: "tab", tab: /** @type {Tab} */ (looked.tab) });
-  if ((looked.view === "ring" || looked.view === "spacetime") && looked.view !== desk.view) send({ type: "view", view: looked.view });
-  if (looked.step && looked.step !== desk.reading) send({ type: "read", step: looked.step, turned: false });
+  if (nameOf(uiState.selection) !== looked.selection) send({ type: "select", selection: selectionOf(looked.selection) });
+  if (looked.tab && TABS.includes(looked.tab) && looked.tab !== "compare" && looked.tab !== uiState.tab) send({ type: "tab", tab: /** @type {Tab} */ (looked.tab) });
+  if ((looked.view === "ring" || looked.view === "spacetime") && looked.view !== uiState.view) send({ type: "view", view: looked.view });
+  if (looked.step && looked.step !== uiState.reading) send({ type: "read", step: looked.step, turned: false });
   lab.changed();
 }

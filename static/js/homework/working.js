@@ -43,7 +43,7 @@ export class Working {
   begin(lab) {
     this.#lab = lab;
     this.#bar = createBar(/** @type {HTMLElement} */ (document.getElementById("top")), words.bar);
-    lab.desk.inClass = { votes: false, whyNot: "", begins: "", splits: new Map(), goOn: () => location.assign(this.#onward()), goOnSays: this.#next ? undefined : words.overview };
+    lab.uiState.inClass = { votes: false, whyNot: "", begins: "", splits: new Map(), goOn: () => location.assign(this.#onward()), goOnSays: this.#next ? undefined : words.overview };
     this.#tell();
   }
 

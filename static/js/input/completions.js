@@ -3,7 +3,7 @@
 /** @import { State } from "../state_types.js" */
 /** @import { Action } from "../view_types.js" */
 
-import { freeNames, standingOf } from "../raft/members.js";
+import { freeNames, membershipStatus } from "../raft/members.js";
 import { completions as words } from "../words/en_actions.js";
 
 /**
@@ -45,7 +45,7 @@ function everyLine(state) {
     add(`link ${a}-${b} loss=30%`, words.lossy(a, b));
   }
   for (const id of ids) {
-    const standing = standingOf(state, id);
+    const standing = membershipStatus(state, id);
     if (state.servers[id].up) add(`snapshot ${id}`, words.snapshot(id));
     if (standing === "voter" || standing === "joining") add(`transfer ${id}`, words.transfer(id));
     if (standing === "learner") add(`promote ${id}`, words.promote(id));

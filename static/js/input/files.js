@@ -7,7 +7,7 @@ import { el } from "../views/elements.js";
 import { textOf } from "./text_of_file.js";
 
 /** Maximum file sizes that the server accepts. */
-const LARGEST = { script: 3 * 1024 * 1024, trace: 3 * 1024 * 1024, log: 8 * 1024 * 1024 };
+const MAX_BYTES = { script: 3 * 1024 * 1024, trace: 3 * 1024 * 1024, log: 8 * 1024 * 1024 };
 /** The number of bytes read to detect a file's type. */
 const HEAD = 64 * 1024;
 
@@ -33,7 +33,7 @@ export async function openFile(file, send) {
   const head = await textOf(file.slice(0, HEAD)).catch(() => null);
   if (head === null) return send({ type: "toast", says: words.unreadable(file.name) });
   const kind = kindOf(head, file.name);
-  if (file.size > LARGEST[kind]) return send({ type: "toast", says: words.tooLarge(file.name, LARGEST[kind] / 1024 / 1024) });
+  if (file.size > MAX_BYTES[kind]) return send({ type: "toast", says: words.tooLarge(file.name, MAX_BYTES[kind] / 1024 / 1024) });
   const failed = (/** @type {string} */ says) => send({ type: "toast", says: `${file.name}: ${says}` });
   if (kind === "log") {
     send({ type: "toast", says: words.opening(file.name) });

@@ -3,18 +3,16 @@
 /** @import { Action, Selection, Tab } from "../view_types.js" */
 /** @import { Lab } from "../lab.js" */
 
-import { menuFor } from "./menus.js";
-import { isTyping, keysWanted } from "../page/shell.js";
+import { matchesShortcut, menuFor } from "./menus.js";
+import { isTyping, shortcutsEnabled, NEXT_ACTION_EVENT } from "../page/shell.js";
 import { viewModel } from "../state/view_model.js";
-import { NEXT_ACTION_EVENT } from "../views/lesson/acts.js";
-import { matchesShortcut } from "../views/menu.js";
 
 export const SPEEDS = [0.1, 0.25, 0.5, 1, 2, 5, 10, 20];
 const TABS = /** @type {Tab[]} */ (["state", "why", "safety", "metrics"]);
 
 /** @param {Lab} lab @param {1|-1} by @returns {Action} */
 function nextSpeed(lab, by) {
-  const { speed } = lab.desk.pace;
+  const { speed } = lab.uiState.pace;
   const faster = SPEEDS.find((one) => one > speed) ?? speed;
   const slower = SPEEDS.findLast((one) => one < speed) ?? speed;
   return { type: "speed", value: by > 0 ? faster : slower };
@@ -22,8 +20,8 @@ function nextSpeed(lab, by) {
 
 /** @param {Lab} lab @returns {Action} */
 function playOrPause(lab) {
-  const { playhead, desk } = lab;
-  return { type: (playhead.live ? desk.pace.playing : playhead.replaying) ? "pause" : "play" };
+  const { playhead, uiState } = lab;
+  return { type: (playhead.live ? uiState.pace.playing : playhead.replaying) ? "pause" : "play" };
 }
 
 /**
@@ -64,14 +62,14 @@ function everywhere(lab) {
  * @param {Lab} lab @returns {Action}
  */
 function leave(lab) {
-  const { side, projector, selection } = lab.desk;
+  const { side, projector, selection } = lab.uiState;
   if (side) return { type: "side", side: null };
   return projector && !selection ? { type: "projector" } : { type: "select", selection: null };
 }
 
 /** Return the action that explains the selected event, or else the current step. @param {Lab} lab @returns {Action} */
 function why(lab) {
-  const { selection } = lab.desk;
+  const { selection } = lab.uiState;
   const position = selection?.kind === "event" ? selection.position : lab.playhead.position;
   return { type: "select", selection: { kind: "event", id: String(position), position } };
 }
@@ -122,13 +120,13 @@ function pickServer(lab, key) {
 
 /** Run the item of the selection's menu that has this shortcut. @param {Lab} lab @param {KeyboardEvent} event */
 function doToSelection(lab, event) {
-  const { selection } = lab.desk;
+  const { selection } = lab.uiState;
   if (!selection) return false;
   if (event.key === "Enter" && selection.kind !== "event" && selection.kind !== "entry") {
     lab.openMenu(selection, middleOf(selection));
     return true;
   }
-  const menu = menuFor(selection, viewModel(lab.store, lab.playhead, lab.desk, performance.now()));
+  const menu = menuFor(selection, viewModel(lab.store, lab.playhead, lab.uiState, performance.now()));
   const item = menu?.groups.flat().find((one) => matchesShortcut(one.key, event));
   if (!item) return false;
   if (item.why) lab.notify({ says: `${item.why}.` });
@@ -159,10 +157,10 @@ function handle(lab, event) {
     lab.send({ type: "undo" });
     return true;
   }
-  if (!keysWanted()) return handleFocused(lab, event);
+  if (!shortcutsEnabled()) return handleFocused(lab, event);
   if (event.ctrlKey || event.metaKey) return false;
   if (event.altKey) {
-    const comparing = lab.desk.view === "spacetime" && lab.desk.compared.includes(lab.playhead.branch);
+    const comparing = lab.uiState.view === "spacetime" && lab.uiState.compared.includes(lab.playhead.branch);
     const tab = event.key === "1" && comparing ? "compare" : TABS[Number(event.key) - 1];
     if (tab) lab.send({ type: "tab", tab });
     return tab !== undefined;

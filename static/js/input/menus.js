@@ -6,7 +6,7 @@
 /** @import { Pair } from "../raft/links.js" */
 
 import { groupsOf, pairsOf } from "../raft/links.js";
-import { configurationFor, freeNames, leaderToAsk, standingOf } from "../raft/members.js";
+import { configurationFor, freeNames, leaderToAsk, membershipStatus } from "../raft/members.js";
 import { link as linkWords, roles, stage } from "../words/en.js";
 import { menus as words } from "../words/en_actions.js";
 
@@ -60,7 +60,7 @@ function times(usual, factors, script) {
 }
 
 /** @param {string} id @param {Server} server @returns {Item[]} */
-function lifeOf(id, server) {
+function lifecycleItems(id, server) {
   const down = server.up ? undefined : words.isDown(id);
   return [
     server.up
@@ -76,11 +76,11 @@ function lifeOf(id, server) {
 }
 
 /** Return why a server is not running, or undefined if it is. @param {string} id @param {Server} server */
-const stillness = (id, { up, paused }) => (!up ? words.isDown(id) : paused ? words.isPaused(id) : undefined);
+const whyNotRunning = (id, { up, paused }) => (!up ? words.isDown(id) : paused ? words.isPaused(id) : undefined);
 
 /** @param {string} id @param {Server} server @returns {Item[]} */
-function timersOf(id, server) {
-  const down = stillness(id, server);
+function timerItems(id, server) {
+  const down = whyNotRunning(id, server);
   const leads = server.role === "leader";
   return [
     { icon: "clock", says: words.timeout, key: "E", script: `timeout ${id}`, why: down ?? (leads ? words.leads(id) : undefined) },
@@ -98,7 +98,7 @@ function isolation(id, state) {
 }
 
 /** @param {string} id @param {State} state @returns {Item[]} */
-function surroundingsOf(id, state) {
+function environmentItems(id, state) {
   const usual = state.settings.fsync;
   const normal = { says: words.normal, script: `disk ${id} fsync=${scriptRange(usual)}` };
   return [
@@ -137,7 +137,7 @@ function surroundingsOf(id, state) {
 }
 
 /** Return why the membership cannot be changed now, or undefined if it can. @param {State} state */
-function noChange(state) {
+function whyNoReconfiguration(state) {
   const leader = leaderToAsk(state);
   if (!leader) return words.noLeader;
   const [, { log, commit_index, configuration }] = leader;
@@ -146,22 +146,22 @@ function noChange(state) {
 }
 
 /** @param {string} id @param {Server} server @param {State} state @returns {Item[]} */
-function practiceOf(id, server, state) {
+function maintenanceItems(id, server, state) {
   const down = server.up ? undefined : words.isDown(id);
   const leader = leaderToAsk(state);
-  const standing = standingOf(state, id);
+  const standing = membershipStatus(state, id);
   const nothing = server.last_applied <= server.log.snapshot.index ? words.nothingNew(id) : undefined;
   const noTransfer = leader ? (leader[0] === id ? words.leadsAlready(id) : standing === "voter" || standing === "joining" ? down : words.noVoter(id)) : words.noLeader;
   return [
-    { icon: "camera", says: words.snapshot, key: "S", script: `snapshot ${id}`, why: stillness(id, server) ?? nothing },
+    { icon: "camera", says: words.snapshot, key: "S", script: `snapshot ${id}`, why: whyNotRunning(id, server) ?? nothing },
     { icon: "transfer", says: words.transferHere, key: "T", script: `transfer ${id}`, why: noTransfer },
   ];
 }
 
 /** @param {string} id @param {State} state @returns {Item[]} */
-function membershipOf(id, state) {
-  const standing = standingOf(state, id);
-  const why = noChange(state);
+function membershipItems(id, state) {
+  const standing = membershipStatus(state, id);
+  const why = whyNoReconfiguration(state);
   const leader = leaderToAsk(state)?.[1];
   const lags = (leader?.progress[id]?.match_index ?? 0) < (leader?.commit_index ?? 0);
   /** @type {Item} */
@@ -218,11 +218,11 @@ function serverMenu(id, vm, state) {
     name: vm.names[id] ?? "",
     note: `${role}, T${server.term}`,
     groups: [
-      lifeOf(id, server),
-      timersOf(id, server),
-      practiceOf(id, server, state),
-      membershipOf(id, state),
-      surroundingsOf(id, state),
+      lifecycleItems(id, server),
+      timerItems(id, server),
+      maintenanceItems(id, server, state),
+      membershipItems(id, state),
+      environmentItems(id, state),
     ],
   };
 }
@@ -261,7 +261,7 @@ function linkMenu(id, state) {
     { icon: "transfer", says: words.cutOne(b, a), key: "<", script: `cut ${b}>${a}`, why: back.up ? undefined : words.isCutOne(b, a) },
   ];
   /** @type {Item[]} */
-  const ills = [
+  const faults = [
     {
       icon: "clock",
       says: words.slow,
@@ -287,7 +287,7 @@ function linkMenu(id, state) {
   ];
   /** @type {Item} */
   const heal = { icon: "check", says: words.heal, key: "H", script: healing(pair, state), why: pair.look === "up" ? words.isUp : undefined };
-  return { title: `${a} – ${b}`, name: "", note: linkNote(pair), groups: [cuts, ills, [heal]] };
+  return { title: `${a} – ${b}`, name: "", note: linkNote(pair), groups: [cuts, faults, [heal]] };
 }
 
 /**
@@ -370,7 +370,7 @@ function regionMenu(id, state) {
  * @param {Menu|null} menu
  * @returns {Menu|null}
  */
-function looking(menu) {
+function readOnly(menu) {
   const groups = menu?.groups.map((group) => group.filter(({ action }) => action)).filter(({ length }) => length > 0) ?? [];
   return menu && groups.length > 0 ? { ...menu, groups } : null;
 }
@@ -382,7 +382,7 @@ function looking(menu) {
  */
 export function menuFor(selection, vm) {
   const menu = fullMenu(selection, vm);
-  return vm.recorded ? looking(menu) : menu;
+  return vm.recorded ? readOnly(menu) : menu;
 }
 
 /**
@@ -397,4 +397,16 @@ function fullMenu(selection, vm) {
   if (selection.kind === "message") return messageMenu(selection.id, vm.state, Boolean(vm.recorded));
   if (selection.kind === "region") return regionMenu(selection.id, vm.state);
   return null;
+}
+
+/**
+ * Return whether a key event matches a shortcut label.
+ * @param {string} printed "C", "⇧C", ">"
+ * @param {KeyboardEvent} event
+ */
+export function matchesShortcut(printed, event) {
+  if (event.ctrlKey || event.metaKey || event.altKey) return false;
+  if (printed.startsWith("⇧")) return event.shiftKey && event.key.toUpperCase() === printed.slice(1);
+  if (/^[A-Z]$/.test(printed)) return !event.shiftKey && event.key.toUpperCase() === printed;
+  return event.key === printed;
 }

@@ -1,13 +1,13 @@
 // Completes a login without cookies by retrieving the secret that the platform stored for this browser.
 
-import { askPlatform, told } from "./storage.js";
+import { askPlatform, pageData } from "./storage.js";
 
-async function goOn() {
+async function completeLogin() {
   const form = /** @type {HTMLFormElement} */ (document.getElementById("lti"));
-  const { key, frame, origin } = told();
+  const { key, frame, origin } = pageData();
   const stored = /** @type {HTMLInputElement} */ (form.elements.namedItem("stored"));
   stored.value = (await askPlatform({ frame, origin }, "lti.get_data", { key })) ?? "";
   form.submit();
 }
 
-await goOn();
+await completeLogin();

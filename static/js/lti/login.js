@@ -1,7 +1,7 @@
 // Starts a login. The secret is also stored with the platform, in case the browser blocks our cookie.
 
 import { at } from "../page/base.js";
-import { askPlatform, told } from "./storage.js";
+import { askPlatform, pageData } from "./storage.js";
 
 function keepsCookies() {
   const probe = "orbital-probe=1";
@@ -13,12 +13,12 @@ function keepsCookies() {
   }
 }
 
-async function goOn() {
-  const { key, secret, frame, origin } = told();
+async function startLogin() {
+  const { key, secret, frame, origin } = pageData();
   const kept = askPlatform({ frame, origin }, "lti.put_data", { key, value: secret });
   if (!keepsCookies()) await kept;
   const onward = document.querySelector("main a");
   if (onward instanceof HTMLAnchorElement) location.replace(onward.href);
 }
 
-await goOn();
+await startLogin();

@@ -1,6 +1,6 @@
 // Platform storage for tools whose cookies are blocked (LTI Client Side postMessages).
 
-const PATIENCE_MS = 2_000;
+const TIMEOUT_MS = 2_000;
 
 /**
  * Send a storage request to the platform. Resolves to the value, or to null if there is none or the request times out.
@@ -25,11 +25,11 @@ export function askPlatform({ frame, origin }, subject, more) {
       if (from !== origin || data?.subject !== `${subject}.response` || data.message_id !== message_id) return;
       end(typeof data.value === "string" ? data.value : null);
     };
-    const timer = setTimeout(() => end(null), PATIENCE_MS);
+    const timer = setTimeout(() => end(null), TIMEOUT_MS);
     addEventListener("message", listen);
     target.postMessage({ subject, message_id, ...more }, origin);
   });
 }
 
 /** Return the data attributes that the server put in the page. @returns {DOMStringMap & Record<string, string>} */
-export const told = () => /** @type {any} */ (document.getElementById("lti")?.dataset ?? {});
+export const pageData = () => /** @type {any} */ (document.getElementById("lti")?.dataset ?? {});

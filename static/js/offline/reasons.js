@@ -3,7 +3,7 @@
 /** @import { Branch, ChainLink, Played, Verdict, Why } from "../frames.js" */
 /** @import { Store } from "../state/store.js" */
 
-const LONGEST_CHAIN = 40;
+const MAX_CHAIN_LENGTH = 40;
 
 /**
  * The explanation of a step, or of one server's part in it. `verdicts` is absent if the recording omits them.
@@ -48,7 +48,7 @@ export class Reasons {
   #chain(branch, position) {
     /** @type {ChainLink[]} */
     const links = [];
-    for (let at = /** @type {number|null} */ (position); at !== null && links.length < LONGEST_CHAIN;) {
+    for (let at = /** @type {number|null} */ (position); at !== null && links.length < MAX_CHAIN_LENGTH;) {
       const row = this.#row(branch, at);
       const step = this.store.stepAt(branch, at);
       if (!row || !step) break;

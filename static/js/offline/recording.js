@@ -67,7 +67,7 @@ export class Recording {
       send: (frame) => this.#answer(frame, reasons, listeners),
       file: (format, branch) => this.#file(format, branch),
       begins: null,
-      doors: null,
+      pageActions: null,
     };
   }
 

@@ -32,15 +32,15 @@ export function currentTheme() {
 export const rememberTheme = (theme) => remember("theme", theme);
 
 /** Return whether global keyboard shortcuts are on. Users of speech input or with limited dexterity can turn them off. */
-export const keysWanted = () => root().dataset.keys !== "off";
+export const shortcutsEnabled = () => root().dataset.keys !== "off";
 
 /** Return whether the system prefers reduced motion. The page's own setting cannot override this. */
-export const systemIsCalm = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
+export const systemReducesMotion = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
-export const calmWanted = () => systemIsCalm() || root().dataset.motion === "reduce";
+export const isMotionReduced = () => systemReducesMotion() || root().dataset.motion === "reduce";
 
 /** Return whether sounds are on. They are off by default. */
-export const soundWanted = () => root().dataset.sound === "on";
+export const soundEnabled = () => root().dataset.sound === "on";
 
 /** @param {Panel} panel */
 export function showPanel(panel) {
@@ -78,3 +78,6 @@ export function isTyping(target) {
   return target instanceof HTMLTextAreaElement || target instanceof HTMLSelectElement ||
     (target instanceof HTMLElement && target.isContentEditable);
 }
+
+/** The event, dispatched on the document, that presses the button of the next action. */
+export const NEXT_ACTION_EVENT = "nextaction";

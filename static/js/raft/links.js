@@ -23,7 +23,7 @@ const middle = (range) => (range[0] + range[1]) / 2;
  * @param {Settings} settings
  * @returns {Pair["odd"]}
  */
-function oddities(links, settings) {
+function deviations(links, settings) {
   const usual = middle(settings.latency);
   const latencies = links.flatMap((link) => (link.latency && middle(link.latency) !== usual ? [middle(link.latency)] : []));
   /** @param {"loss"|"duplicate"} what */
@@ -61,7 +61,7 @@ export function pairsOf(state) {
       const there = byEnds.get(`${a}>${b}`);
       const back = byEnds.get(`${b}>${a}`);
       if (!there || !back) continue;
-      const odd = oddities([there, back], state.settings);
+      const odd = deviations([there, back], state.settings);
       pairs.push({ id: `${a}-${b}`, a, b, there, back, look: lookOf(there, back, odd), odd });
     }
   });

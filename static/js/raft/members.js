@@ -2,7 +2,7 @@
 
 /** @import { Configuration, Server, State } from "../state_types.js" */
 
-/** @typedef {"voter"|"joining"|"leaving"|"learner"|"outside"} Standing */
+/** @typedef {"voter"|"joining"|"leaving"|"learner"|"outside"} Membership */
 
 /** Return the leaders that are up, highest term first. @param {State} state @returns {[string, Server][]} */
 export function leadersOf(state) {
@@ -25,8 +25,8 @@ export function configurationFor(state, id) {
   return others.find(({ voters, learners }) => voters.includes(id) || learners.includes(id)) ?? configuration;
 }
 
-/** @param {State} state @param {string} id @returns {Standing} */
-export function standingOf(state, id) {
+/** @param {State} state @param {string} id @returns {Membership} */
+export function membershipStatus(state, id) {
   const { voters, outgoing_voters, learners } = configurationFor(state, id);
   if (voters.includes(id)) return outgoing_voters.length > 0 && !outgoing_voters.includes(id) ? "joining" : "voter";
   if (outgoing_voters.includes(id)) return "leaving";

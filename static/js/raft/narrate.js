@@ -3,7 +3,7 @@
 /** @import { Event, MessageRef, State, Step } from "../state_types.js" */
 
 import { groupsOf } from "./links.js";
-import { say } from "../state/phrases.js";
+import { say } from "./phrases.js";
 import { joining, list, narrate as words } from "../words/en.js";
 
 /** @param {State} state @param {string} id */
@@ -17,7 +17,7 @@ function lastEntry(state, id) {
  * @param {string} voter
  * @param {string} candidate
  * @param {number} term
- * @param {Told} told
+ * @param {Context} context
  */
 function whyRefused(voter, candidate, term, { step, state, previous }) {
   const now = state?.servers[voter];
@@ -45,8 +45,8 @@ function termOf(state, id, first, last) {
 }
 
 /**
- * @typedef {{step: Step, state: State|null, previous: State|null}} Told
- * @typedef {{[Kind in Event["kind"]]?: (event: any, told: Told) => string|null}} Tellings
+ * @typedef {{step: Step, state: State|null, previous: State|null}} Context
+ * @typedef {{[Kind in Event["kind"]]?: (event: any, context: Context) => string|null}} Formatters
  */
 
 /** Format a range of log indices. @param {number} first @param {number} last */
@@ -64,9 +64,9 @@ const ofMessage = (key, { type, from, to }) => say(key, { message: type, source:
 /**
  * Return a formatter that fills a template with the event's fields.
  * @param {string} key
- * @returns {Tellings[Event["kind"]]}
+ * @returns {Formatters[Event["kind"]]}
  */
-const plainly = (key) => (event) => say(key, event);
+const fromTemplate = (key) => (event) => say(key, event);
 
 const LOST = { loss: "events.message_lost", cut: "events.message_cut_off", down: "events.message_to_stopped", dropped: "events.message_dropped" };
 const ENDED = { ok: "events.answered", refused: "events.refused", timeout: "events.gave_up" };
@@ -75,18 +75,18 @@ const READ = { index: "events.read_by_leader", follower: "events.read_by_followe
 /**
  * Formatters by event kind. The templates come from `raft_core/telling`. The browser uses its own text where it can add details from
  * the state.
- * @type {Tellings}
+ * @type {Formatters}
  */
-const tellings = {
+const formatters = {
   ElectionStarted: (event, { step }) =>
     step.cause.kind === "timer" || step.cause.kind === "intervention"
       ? words.and(words.timeout(event.server), say("events.stands", event))
       : say("events.stands", event),
   BecameLeader: (event) => say(event.votes.length ? "events.leads" : "events.leads_term", { ...event, votes: list(event.votes) }),
   SteppedDown: ({ server, reason, said }) => say("events.stepped_down", { server, reason: { says: reason, said } }),
-  VoteGranted: plainly("events.voted"),
-  VoteRefused: (event, told) =>
-    words.and(say("events.refused_vote", event), event.says ?? whyRefused(event.server, event.candidate, event.term, told)),
+  VoteGranted: fromTemplate("events.voted"),
+  VoteRefused: (event, context) =>
+    words.and(say("events.refused_vote", event), event.says ?? whyRefused(event.server, event.candidate, event.term, context)),
   VoteCounted: (event) => {
     if (!event.granted) return say("events.refusal_arrived", event);
     const counted = say(event.voter === event.server ? "events.has_own_vote" : "events.got_vote", event);
@@ -102,37 +102,37 @@ const tellings = {
       ? words.committed(old + 1, commit, termOf(state, server, old + 1, commit))
       : say("events.knows_committed", { server, indices: span(old + 1, commit) }),
   EntriesApplied: (event) => say("events.applied", { ...event, indices: span(event.first_index, event.last_index) }),
-  WriteCompleted: plainly("events.log_on_disk"),
+  WriteCompleted: fromTemplate("events.log_on_disk"),
   MessageDropped: ({ message, reason }) => ofMessage(LOST[/** @type {keyof LOST} */ (reason)], message),
   MessageDuplicated: ({ message }) => ofMessage("events.message_doubled", message),
   MessageDelayed: ({ message, by_us }) => words.delayed(message.type, message.from, message.to, by_us),
   MessageWaiting: ({ message }) => ofMessage("events.message_waits", message),
-  ClientInvoked: plainly("events.asked"),
+  ClientInvoked: fromTemplate("events.asked"),
   ClientRedirected: (event) => say(event.leader ? "events.redirected" : "events.knows_no_leader", event),
-  ClientRetried: plainly("events.asked_again"),
+  ClientRetried: fromTemplate("events.asked_again"),
   ClientCompleted: (event) => say(ENDED[/** @type {keyof ENDED} */ (event.outcome)], event),
   ServerCrashed: (event) => say(event.lost_entries ? "events.crashed_and_lost" : "events.crashed", event),
-  ServerRestarted: plainly("events.restarted"),
-  ServerPaused: plainly("events.paused"),
-  ServerResumed: plainly("events.resumed"),
-  DiskWiped: plainly("events.lost_disk"),
-  DiskChanged: plainly("events.disk_changed"),
+  ServerRestarted: fromTemplate("events.restarted"),
+  ServerPaused: fromTemplate("events.paused"),
+  ServerResumed: fromTemplate("events.resumed"),
+  DiskWiped: fromTemplate("events.lost_disk"),
+  DiskChanged: fromTemplate("events.disk_changed"),
   DiskStopped: (event) => say(event.how === "full" ? "events.disk_full" : "events.disk_hangs", event),
-  ClockChanged: plainly("events.clock_changed"),
-  PreVoteStarted: plainly("events.asks_for_pre_votes"),
+  ClockChanged: fromTemplate("events.clock_changed"),
+  PreVoteStarted: fromTemplate("events.asks_for_pre_votes"),
   PreVoteAnswered: (event) => say(event.granted ? "events.would_vote" : "events.would_not_vote", event),
-  CandidateIgnored: plainly("events.ignored_candidate"),
+  CandidateIgnored: fromTemplate("events.ignored_candidate"),
   ConfigurationAppended: (event) => say("events.configuration_appended", { ...event, members: members(event) }),
   ConfigurationRestored: (event) => say("events.configuration_restored", { ...event, members: members(event) }),
-  SnapshotTaken: plainly("events.snapshot_taken"),
-  SnapshotStarted: plainly("events.snapshot_sent"),
-  SnapshotChunkStored: plainly("events.chunk_stored"),
-  SnapshotInstalled: plainly("events.snapshot_installed"),
-  TransferStarted: plainly("events.hands_over"),
+  SnapshotTaken: fromTemplate("events.snapshot_taken"),
+  SnapshotStarted: fromTemplate("events.snapshot_sent"),
+  SnapshotChunkStored: fromTemplate("events.chunk_stored"),
+  SnapshotInstalled: fromTemplate("events.snapshot_installed"),
+  TransferStarted: fromTemplate("events.hands_over"),
   TransferEnded: ({ server, reason, said }) => say("events.leads_on", { server, reason: { says: reason, said } }),
-  ReadRegistered: plainly("events.read_registered"),
+  ReadRegistered: fromTemplate("events.read_registered"),
   ReadServed: (event) => say(READ[/** @type {keyof READ} */ (event.how)], event),
-  ServerAdded: plainly("events.added"),
+  ServerAdded: fromTemplate("events.added"),
   SettingChanged: ({ key, value }) => words.setting(key, value),
 };
 
@@ -215,15 +215,15 @@ function weight(event) {
  * @returns {string[]}
  */
 export function narrate(step, state = null, previous = null) {
-  const told = { step, state, previous };
+  const context = { step, state, previous };
   const sentences = [...step.events]
     .sort((one, two) => weight(one) - weight(two))
     .flatMap((event) => {
-      const telling = tellings[event.kind]?.(event, told);
-      return telling ? [{ kind: event.kind, telling }] : [];
+      const sentence = formatters[event.kind]?.(event, context);
+      return sentence ? [{ kind: event.kind, sentence }] : [];
     });
   const heavy = sentences.filter(({ kind }) => !LIGHT.has(kind));
   const links = LINK_EVENTS.flatMap((kind) => ofLinks(step.events, kind, state));
-  const chosen = [...links, ...(heavy.length ? heavy : sentences).map(({ telling }) => telling)];
+  const chosen = [...links, ...(heavy.length ? heavy : sentences).map(({ sentence }) => sentence)];
   return chosen.length ? [...new Set(chosen)] : [joining.closed(step.cause.says)];
 }

@@ -28,7 +28,7 @@ function what({ op, key, value, result, outcome }) {
  * @param {Operation} operation
  * @param {State} state
  */
-function spread({ index, server }, state) {
+function replicaNote({ index, server }, state) {
   const holder = server ? state.servers[server] : undefined;
   const entry = holder?.log.entries.find((one) => one.index === index);
   if (!holder || !entry) return "";
@@ -42,7 +42,7 @@ function spread({ index, server }, state) {
 /** @param {Operation} operation @param {State} state @returns {string} */
 function pendingNote(operation, state) {
   if (operation.index !== null) {
-    return [words.index(operation.index), spread(operation, state)].filter(Boolean).join(", ");
+    return [words.index(operation.index), replicaNote(operation, state)].filter(Boolean).join(", ");
   }
   if (!operation.server) return "";
   return operation.redirects > 0 ? words.redirected(operation.server) : words.asks(operation.server);
@@ -73,7 +73,7 @@ function lossOf(client, { index, serial }, state) {
 }
 
 /** @param {string} client @param {Operation} operation @param {State} state @returns {Pick<Outcome, "kind"|"note">} */
-function fate(client, operation, state) {
+function classify(client, operation, state) {
   const { outcome, op, result, index, read, expected, redirects } = operation;
   if (outcome === "pending") return { kind: redirects > 0 && index === null ? "redirected" : "pend", note: pendingNote(operation, state) };
   // A read has no effect, so a timeout leaves nothing uncertain.
@@ -100,7 +100,7 @@ export function outcomesOf(state, atMost) {
   for (const [client, { operation, recent }] of Object.entries(state.clients)) {
     for (const one of operation ? [operation, ...recent] : recent) {
       const key = `${client} ${one.serial} ${one.invoked_at_us}`;
-      if (!found.has(key)) found.set(key, { key, client, what: what(one), operation: one, ...fate(client, one, state) });
+      if (!found.has(key)) found.set(key, { key, client, what: what(one), operation: one, ...classify(client, one, state) });
     }
   }
   // Break ties by client order.

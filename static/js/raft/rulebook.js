@@ -22,7 +22,7 @@ let coming = null;
 const variants = new Map();
 
 /** @param {() => Promise<Box[]>} from */
-export function askForRules(from) {
+export function setRulesLoader(from) {
   ask = from;
 }
 

@@ -24,7 +24,7 @@ export function timerPart(timer, time_us) {
  * @param {State} state
  * @param {number} time_us
  */
-export function isTense({ servers }, time_us) {
+export function isElectionImminent({ servers }, time_us) {
   const up = Object.values(servers).filter((server) => server.up && !server.paused);
   const led = up.some(({ role }) => role === "leader");
   return up.some(({ timer }) => {

@@ -1,6 +1,6 @@
 // Tracks which lesson actions are done. An action's ID consists of its step and its number within the step.
 
-import { deedsOf } from "./lines.js";
+import { interventionLines } from "./lines.js";
 
 /** @import { Step } from "../state_types.js" */
 
@@ -54,15 +54,15 @@ function asDone(line) {
  * @returns {{id: string, from: number, to: number}[]} the position at which each action began, and at which the next one began
  */
 export function doneBefore(acts, steps) {
-  const deeds = steps.filter(({ cause }) => cause.kind === "intervention");
+  const interventions = steps.filter(({ cause }) => cause.kind === "intervention");
   /** @type {{id: string, from: number, to: number}[]} */
   const found = [];
   let next = 0;
   for (const { id, text } of acts) {
-    const lines = deedsOf(text).map(asDone);
-    const at = lines.length === 0 ? -1 : deeds.findIndex((_, i) => i >= next && lines.every((line, n) => line.test(deeds[i + n]?.cause.directive ?? "")));
+    const lines = interventionLines(text).map(asDone);
+    const at = lines.length === 0 ? -1 : interventions.findIndex((_, i) => i >= next && lines.every((line, n) => line.test(interventions[i + n]?.cause.directive ?? "")));
     if (at < 0) continue;
-    const from = deeds[at].position - 1;
+    const from = interventions[at].position - 1;
     const before = found.at(-1);
     if (before) before.to = from;
     found.push({ id, from, to: steps.at(-1)?.position ?? from });

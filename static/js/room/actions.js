@@ -8,17 +8,17 @@ import { foldPanel, remember, showPanel, showParts } from "../page/shell.js";
 import { openQuestion } from "../state/view_model.js";
 import { share } from "../words/en_side.js";
 import { compare, goTo, undo } from "./actions/branches.js";
-import { askOrSay, sayUnasked } from "./actions/guards.js";
+import { sendOrNotify, notifyUnavailable } from "./actions/guards.js";
 import { act, answer, recall, showEnd } from "./actions/lesson.js";
-import { changeMotion, changeProjector, changeTheme, download, openSide, select, showView, tellAll } from "./actions/page.js";
+import { changeMotion, changeProjector, changeTheme, download, openSide, select, showView, describeCluster } from "./actions/page.js";
 import { interesting, pause, play, seek, seekTime, setSpeed, step } from "./actions/playback.js";
 import { explain, findBreak, fork, intervene, switchBranch } from "./actions/requests.js";
 
 const PLAYBACK = new Set(["play", "pause", "step", "interesting"]);
 
 /** Check whether an action would be refused only because the answer to a question is not confirmed yet. @param {Lab} lab @param {Action} action */
-function mustWait({ desk, playhead }, { type }) {
-  return desk.syncRequest !== null && PLAYBACK.has(type) && openQuestion(desk, playhead.branch) !== null;
+function mustWait({ uiState, playhead }, { type }) {
+  return uiState.syncRequest !== null && PLAYBACK.has(type) && openQuestion(uiState, playhead.branch) !== null;
 }
 
 /**
@@ -26,26 +26,26 @@ function mustWait({ desk, playhead }, { type }) {
  * @returns {(action: Action) => void}
  */
 export function createSend(lab) {
-  const { desk, playhead } = lab;
+  const { uiState, playhead } = lab;
   /** @type {{[Type in Action["type"]]: (action: Extract<Action, {type: Type}>) => void}} */
-  const doings = {
+  const handlers = {
     directive: ({ text }) => intervene(lab, text),
     act: (wanted) => act(lab, wanted),
     recall: ({ step, acts }) => recall(lab, step, acts),
     show_end: ({ step }) => showEnd(lab, step),
     shows: ({ parts }) => {
-      desk.shown = parts && new Set(parts);
+      uiState.shown = parts && new Set(parts);
       showParts(parts);
     },
     select: ({ selection }) => select(lab, selection),
     read: ({ step, turned }) => {
-      desk.reading = step;
+      uiState.reading = step;
       if (!turned) return;
       lab.dismiss();
       // Otherwise Why would keep explaining the evidence of the previous step.
-      if (desk.selection?.kind === "event" && desk.selection.position === lab.evidence) desk.selection = null;
+      if (uiState.selection?.kind === "event" && uiState.selection.position === lab.evidence) uiState.selection = null;
     },
-    hover: ({ selection }) => void (desk.hover = selection),
+    hover: ({ selection }) => void (uiState.hover = selection),
     seek: ({ position, evidence }) => {
       lab.evidence = evidence ? position : null;
       seek(lab, position);
@@ -58,12 +58,12 @@ export function createSend(lab) {
     speed: ({ value }) => setSpeed(lab, value),
     live: () => playhead.toEdge(),
     branch: ({ branch }) => switchBranch(lab, branch),
-    rename: ({ branch, name }) => askOrSay(lab, { type: "rename_branch", branch, name }),
+    rename: ({ branch, name }) => sendOrNotify(lab, { type: "rename_branch", branch, name }),
     fork: ({ position }) => fork(lab, position ?? playhead.target),
     undo: () => undo(lab),
-    tab: ({ tab }) => void (desk.tab = tab),
+    tab: ({ tab }) => void (uiState.tab = tab),
     view: ({ view }) => showView(lab, view),
-    tool: ({ tool }) => void (desk.tool = tool),
+    tool: ({ tool }) => void (uiState.tool = tool),
     compare: ({ branch }) => compare(lab, branch),
     explain: ({ position, server }) => explain(lab, position, server),
     answer: ({ question, choice }) => answer(lab, question, choice),
@@ -71,42 +71,42 @@ export function createSend(lab) {
     export: ({ format }) => download(lab, format),
     theme: () => changeTheme(lab),
     help: () => lab.openHelp(),
-    palette: () => (desk.recorded ? sayUnasked(lab) : lab.openPalette()),
-    describe: () => tellAll(lab),
+    palette: () => (uiState.recorded ? notifyUnavailable(lab) : lab.openPalette()),
+    describe: () => describeCluster(lab),
     projector: () => changeProjector(lab),
     keys: ({ on }) => remember("keys", on ? null : "off"),
     sound: ({ on }) => remember("sound", on ? "on" : null),
     motion: ({ calm }) => changeMotion(lab, calm),
     toast: ({ says }) => lab.notify({ says }),
-    client: ({ client }) => void (desk.client = client),
+    client: ({ client }) => void (uiState.client = client),
     panel: ({ panel }) => {
       showPanel(panel);
-      if (panel === "state" || panel === "why" || panel === "safety") desk.tab = panel;
+      if (panel === "state" || panel === "why" || panel === "safety") uiState.tab = panel;
     },
     rail: ({ side }) => foldPanel(side),
     retry: () => lab.source.retry(),
     copy: ({ text }) => void copy(lab, text, share.copied),
-    copy_script: () => void lab.source.doors?.copyScript(lab),
-    copy_link: () => void lab.source.doors?.copyLink(lab),
-    begin_anew: () => lab.source.doors?.beginAnew(),
-    pick_file: () => lab.source.doors?.pickFile(lab.send),
-    open: ({ wanted, failed }) => void lab.source.doors?.open(wanted, failed),
-    open_log: ({ file, failed }) => void lab.source.doors?.openLog(file, failed),
-    side: ({ side }) => (desk.recorded ? sayUnasked(lab) : openSide(lab, side)),
+    copy_script: () => void lab.source.pageActions?.copyScript(lab),
+    copy_link: () => void lab.source.pageActions?.copyLink(lab),
+    begin_anew: () => lab.source.pageActions?.beginAnew(),
+    pick_file: () => lab.source.pageActions?.pickFile(lab.send),
+    open: ({ wanted, failed }) => void lab.source.pageActions?.open(wanted, failed),
+    open_log: ({ file, failed }) => void lab.source.pageActions?.openLog(file, failed),
+    side: ({ side }) => (uiState.recorded ? notifyUnavailable(lab) : openSide(lab, side)),
     find_break: ({ variant, seed }) => findBreak(lab, variant, seed),
-    cancel_search: () => askOrSay(lab, { type: "cancel_search" }),
+    cancel_search: () => sendOrNotify(lab, { type: "cancel_search" }),
     play_branch: ({ branch }) => {
       goTo(lab, branch, 0);
       playhead.replay();
     },
     show_break: ({ branch, position }) => {
       goTo(lab, branch, position);
-      desk.tab = "safety";
+      uiState.tab = "safety";
     },
   };
   return (action) => {
     if (mustWait(lab, action)) lab.deferred.push(action);
-    else /** @type {(action: any) => void} */ (doings[action.type])(action);
+    else /** @type {(action: any) => void} */ (handlers[action.type])(action);
     lab.changed();
   };
 }

@@ -4,4 +4,4 @@
 export const linesOf = (text) => (text.match(/(?:"(?:\\.|[^"\\])*"|(?!; ).)+/gs) ?? [text]).map((line) => line.trim());
 
 /** Return the lines that change the cluster, leaving out `play` and `rewind`. @param {string} text */
-export const deedsOf = (text) => linesOf(text).filter((line) => !/^(play|rewind)\b/.test(line));
+export const interventionLines = (text) => linesOf(text).filter((line) => !/^(play|rewind)\b/.test(line));

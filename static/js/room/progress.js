@@ -6,7 +6,7 @@ const KEY = "orbital-raft.progress";
 const TRACE_KEY = "orbital-raft.run.";
 const VERSION = 1;
 /** Maximum length of a saved trace. A longer run can only be resumed while its room exists. */
-const LONGEST_TRACE = 400_000;
+const MAX_TRACE_LENGTH = 400_000;
 
 /**
  * Progress in one scenario. `met`, `points` and `done` are the best results so far; the other fields describe the run to resume.
@@ -94,7 +94,7 @@ export function readProgress() {
 }
 
 /** @param {(progress: Progress) => Progress} change */
-export function keepProgress(change) {
+export function saveProgress(change) {
   try {
     localStorage.setItem(KEY, JSON.stringify(change(readProgress())));
   } catch {
@@ -115,16 +115,16 @@ export function readRun(scenario) {
 }
 
 /** @param {string} scenario @param {string|null} trace */
-export function keepRun(scenario, trace) {
+export function saveRun(scenario, trace) {
   try {
-    if (trace === null || trace.length > LONGEST_TRACE) localStorage.removeItem(TRACE_KEY + scenario);
+    if (trace === null || trace.length > MAX_TRACE_LENGTH) localStorage.removeItem(TRACE_KEY + scenario);
     else localStorage.setItem(TRACE_KEY + scenario, trace);
   } catch {
     // Storage is full or disabled.
   }
 }
 
-export function forgetProgress() {
+export function clearProgress() {
   try {
     for (const key of Object.keys(localStorage)) if (key === KEY || key.startsWith(TRACE_KEY)) localStorage.removeItem(key);
   } catch {

@@ -7,41 +7,41 @@ import { isBeginner } from "./actions/lesson.js";
 import { interveneAt } from "./actions/requests.js";
 import { withAct } from "./acted.js";
 import { ask, WAIT } from "../lab.js";
-import { learnPhrases, told } from "../state/phrases.js";
+import { setPhrases, translate } from "../raft/phrases.js";
 import { banner, toast as words } from "../words/en.js";
 import { safety } from "../words/en_inspector.js";
 import { rules } from "../words/en_side.js";
 
-const LAST_WORDS = new Set(["fault", "idle", "stopping", "evicted", "room_over", "unknown_room", "bad_key"]);
+const FATAL_ERRORS = new Set(["fault", "idle", "stopping", "evicted", "room_over", "unknown_room", "bad_key"]);
 
 /**
  * Handle a server restart. Steps that the server had not saved are dropped, and may happen differently now.
  * @param {Lab} lab @param {Record<string, number>} kept
  */
-function begunAnew(lab, kept) {
-  const { desk, store, playhead } = lab;
+function handleRestart(lab, kept) {
+  const { uiState, store, playhead } = lab;
   store.cut(kept);
-  desk.questions = new Map();
-  desk.standing = null;
+  uiState.questions = new Map();
+  uiState.standing = null;
   if (!(playhead.branch in kept)) lab.resumeFrom = null;
   else if (playhead.live || playhead.position > playhead.edge.position) playhead.toEdge();
 }
 
 /** @param {Lab} lab @param {Extract<ServerFrame, {type: "welcome"}>} frame */
 function welcome(lab, frame) {
-  const { desk, store, playhead } = lab;
-  if (frame.kept) begunAnew(lab, frame.kept);
-  learnPhrases({ ...frame.phrases, ...frame.sentences }, globalThis.document?.documentElement.lang);
+  const { uiState, store, playhead } = lab;
+  if (frame.kept) handleRestart(lab, frame.kept);
+  setPhrases({ ...frame.phrases, ...frame.sentences }, globalThis.document?.documentElement.lang);
   store.setBranches(frame.branches);
-  desk.life = frame.life;
-  desk.role = frame.role;
-  desk.lesson = frame.lesson;
-  desk.title = frame.title;
-  desk.names = frame.stage_names;
-  desk.pace = frame.pace;
-  desk.replay = frame.replay;
-  desk.played = frame.is_played ?? false;
-  desk.edition = { own: frame.edition, newest: frame.newest_edition };
+  uiState.life = frame.life;
+  uiState.role = frame.role;
+  uiState.lesson = frame.lesson;
+  uiState.title = frame.title;
+  uiState.names = frame.stage_names;
+  uiState.pace = frame.pace;
+  uiState.replay = frame.replay;
+  uiState.played = frame.is_played ?? false;
+  uiState.edition = { own: frame.edition, newest: frame.newest_edition };
   const last = frame.branches.find(({ id }) => id === frame.branch)?.last_position ?? 0;
   const back = lab.resumeFrom !== null;
   // After a reconnect, keep the current position unless the room has switched to another branch.
@@ -51,25 +51,25 @@ function welcome(lab, frame) {
   if (back) return;
   const { begins } = lab.source;
   if (begins === null || begins >= last) return;
-  lab.sought = begins;
+  lab.requestedPosition = begins;
   ask(lab, { type: "seek", branch: frame.branch, position: begins });
 }
 
 /**
  * Translate violation messages into the page's language, in place.
- * @param {import("../state/phrases.js").Spoken[]|undefined} violations
+ * @param {import("../raft/phrases.js").Spoken[]|undefined} violations
  */
-function tellAll(violations) {
-  for (const violation of violations ?? []) violation.says = told(violation);
+function translateViolations(violations) {
+  for (const violation of violations ?? []) violation.says = translate(violation);
 }
 
 /** @param {Lab} lab @param {Extract<ServerFrame, {type: "keyframe"}>} frame */
 function keyframe(lab, frame) {
   const { playhead, store } = lab;
-  tellAll(frame.state.violations);
+  translateViolations(frame.state.violations);
   store.addKeyframe(frame.branch, frame.state, frame.time_us);
-  if (lab.sought === frame.position) {
-    lab.sought = null;
+  if (lab.requestedPosition === frame.position) {
+    lab.requestedPosition = null;
     playhead.seek(frame.position);
     // The position precedes the history sent on joining, so request the steps that follow it.
     if (!store.stepAt(frame.branch, frame.position + 1)) {
@@ -81,14 +81,14 @@ function keyframe(lab, frame) {
 /** @param {Lab} lab @param {Extract<ServerFrame, {type: "steps"}>} frame */
 function steps(lab, frame) {
   const { playhead } = lab;
-  for (const { delta } of frame.steps) tellAll(delta.violations);
+  for (const { delta } of frame.steps) translateViolations(delta.violations);
   const fresh = lab.store.addSteps(frame.branch, frame.steps, frame.time_us, frame.quiet_us);
-  if (lab.soughtTime_us !== null && playhead.seekTime(lab.soughtTime_us)) lab.soughtTime_us = null;
+  if (lab.requestedTime_us !== null && playhead.seekTime(lab.requestedTime_us)) lab.requestedTime_us = null;
   // Skip the steps that happened before this viewer joined.
-  if (playhead.position < lab.joined && playhead.live && !lab.desk.pace.playing) playhead.toEdge();
+  if (playhead.position < lab.joined && playhead.live && !lab.uiState.pace.playing) playhead.toEdge();
   if (lab.resumeFrom === null) return;
   lab.resumeFrom = null;
-  lab.desk.connection = { state: "open", retry_at_ms: null, caught_up: fresh.length };
+  lab.uiState.connection = { state: "open", retry_at_ms: null, caught_up: fresh.length };
   lab.speak(banner.back(fresh.length));
 }
 
@@ -104,7 +104,7 @@ function branches(lab, frame) {
     if (!isBeginner(lab)) tickActs(lab, frame.branch);
   }
   // Until the lesson introduces the timeline, users do not know about branches: they have only restarted a step.
-  if (!frame.because || (lab.desk.shown && !lab.desk.shown.has("timeline"))) return;
+  if (!frame.because || (lab.uiState.shown && !lab.uiState.shown.has("timeline"))) return;
   const goBack = () => {
     ask(lab, { type: "select_branch", branch: came.branch });
     forgetActs(lab, came.branch);
@@ -118,7 +118,7 @@ function branches(lab, frame) {
 }
 
 /** Show which violated property stopped playback, with a link to the Safety tab. @param {Lab} lab */
-function tellViolation(lab) {
+function notifyViolation(lab) {
   const { store, playhead } = lab;
   const found = store.stateAt(playhead.branch, playhead.edge.position)?.violations.at(-1);
   const does = () => {
@@ -131,35 +131,35 @@ function tellViolation(lab) {
 
 /** @param {Lab} lab @param {Extract<ServerFrame, {type: "pace"}>} frame */
 function pace(lab, frame) {
-  lab.desk.pace = { playing: frame.playing, speed: frame.speed };
-  lab.desk.rests = frame.rests === true;
-  lab.desk.paused = null;
+  lab.uiState.pace = { playing: frame.playing, speed: frame.speed };
+  lab.uiState.rests = frame.rests === true;
+  lab.uiState.paused = null;
   const [id, last] = [...lab.done].at(-1) ?? [];
   if (id && last && "from" in last && last.to === undefined && !frame.playing) {
     // An action ends when playback stops as planned, not when a question or a pause interrupts it.
     if (!frame.rests) last.to = lab.store.edge(last.branch).position;
-    else if (frame.because === null) lab.desk.paused = { id, branch: last.branch };
+    else if (frame.because === null) lab.uiState.paused = { id, branch: last.branch };
   }
   if (frame.because === "limit") lab.notify({ says: banner.limit });
-  if (frame.because === "in_vain") endInVain(lab);
-  if (frame.because === "violation") tellViolation(lab);
+  if (frame.because === "in_vain") handleActionTimeout(lab);
+  if (frame.because === "violation") notifyViolation(lab);
 }
 
 /** Unmark the last lesson action because the event that it waited for did not happen. @param {Lab} lab */
-function endInVain(lab) {
+function handleActionTimeout(lab) {
   const last = [...lab.done.keys()].at(-1);
   lab.done.delete(last ?? "");
-  lab.desk.acted = new Set([...lab.desk.acted].filter((id) => id !== last));
+  lab.uiState.acted = new Set([...lab.uiState.acted].filter((id) => id !== last));
   // The run has changed, so allow the step to be restarted.
-  lab.desk.actedAt = 0;
+  lab.uiState.actedAt = 0;
   lab.notify({ says: banner.inVain, about: WAIT, stays: true });
 }
 
 /** Mark exactly those lesson actions as done that are in a branch's history. @param {Lab} lab @param {string} branch */
-function tickActs({ desk, done, store }, branch) {
-  const elsewhere = [...desk.acted].filter((id) => !("from" in (done.get(id) ?? {})));
+function tickActs({ uiState, done, store }, branch) {
+  const elsewhere = [...uiState.acted].filter((id) => !("from" in (done.get(id) ?? {})));
   const here = [...done].filter(([, one]) => "from" in one && store.isShared(branch, one.branch, one.from + 1));
-  desk.acted = new Set([...elsewhere, ...here.map(([id]) => id)]);
+  uiState.acted = new Set([...elsewhere, ...here.map(([id]) => id)]);
 }
 
 /**
@@ -167,16 +167,16 @@ function tickActs({ desk, done, store }, branch) {
  * repeated.
  * @param {Lab} lab @param {string} branch
  */
-function forgetActs({ desk, done, store }, branch) {
-  desk.acted = new Set([...desk.acted].filter((id) => {
+function forgetActs({ uiState, done, store }, branch) {
+  uiState.acted = new Set([...uiState.acted].filter((id) => {
     const one = done.get(id);
     return !one || !("from" in one) || store.isShared(branch, one.branch, one.from + 1);
   }));
 }
 
-/** @param {Lab} lab @param {string} id @param {import("../lab.js").Done} done */
+/** @param {Lab} lab @param {string} id @param {import("../lab.js").ActionResult} done */
 function noteDone(lab, id, done) {
-  lab.desk.acted = withAct(lab.desk.acted, id);
+  lab.uiState.acted = withAct(lab.uiState.acted, id);
   lab.done.delete(id);
   lab.done.set(id, done);
 }
@@ -186,18 +186,18 @@ function noteDone(lab, id, done) {
  * @param {Lab} lab @param {Extract<ServerFrame, {type: "search"}>} frame
  */
 function searched(lab, frame) {
-  const { desk, playhead } = lab;
-  const before = desk.search;
-  if (frame.says) frame.says = told({ says: frame.says, said: frame.said });
-  desk.search = frame;
+  const { uiState, playhead } = lab;
+  const before = uiState.search;
+  if (frame.says) frame.says = translate({ says: frame.says, said: frame.said });
+  uiState.search = frame;
   if (frame.state === "running" || before?.state !== "running") return;
   if (frame.state === "found" && frame.branch !== null) {
     playhead.switchTo(frame.branch);
-    desk.seen = playhead.edge.position;
+    uiState.seen = playhead.edge.position;
     lab.send({ type: "seek", position: 0 });
     lab.speak(rules.spoken(frame.says ?? ""));
   }
-  if (desk.side !== "rules") lab.notify({ says: rules.done(frame), action: { says: rules.look, does: () => lab.send({ type: "side", side: "rules" }) } });
+  if (uiState.side !== "rules") lab.notify({ says: rules.done(frame), action: { says: rules.look, does: () => lab.send({ type: "side", side: "rules" }) } });
 }
 
 /** @param {string|string[]|null} legal */
@@ -208,11 +208,11 @@ function legalWords(legal) {
 
 /** @param {Lab} lab @param {Extract<ServerFrame, {type: "error"}>} frame */
 function error(lab, frame) {
-  lab.toFollow.delete(frame.request ?? -1);
-  lab.acting.delete(frame.request ?? -1);
+  lab.queuedLines.delete(frame.request ?? -1);
+  lab.pendingActions.delete(frame.request ?? -1);
   // The final error of a room that has ended or does not exist.
-  if (frame.request === null && LAST_WORDS.has(frame.code)) {
-    lab.desk.ending = { says: frame.says, script: frame.script ?? null };
+  if (frame.request === null && FATAL_ERRORS.has(frame.code)) {
+    lab.uiState.ending = { says: frame.says, script: frame.script ?? null };
     return;
   }
   lab.notify({ says: frame.says, rule: [frame.where, legalWords(frame.legal)].filter(Boolean).join(" ") });
@@ -223,62 +223,62 @@ function error(lab, frame) {
  * @returns {(frame: ServerFrame) => void}
  */
 export function createReceive(lab) {
-  const { desk } = lab;
+  const { uiState } = lab;
   /** @type {{[Type in ServerFrame["type"]]: (frame: Extract<ServerFrame, {type: Type}>) => void}} */
-  const doings = {
+  const handlers = {
     welcome: (frame) => welcome(lab, frame),
     keyframe: (frame) => keyframe(lab, frame),
     steps: (frame) => steps(lab, frame),
     branches: (frame) => branches(lab, frame),
     pace: (frame) => pace(lab, frame),
-    standing: (frame) => void (desk.standing = frame.reason === null ? null : frame),
+    standing: (frame) => void (uiState.standing = frame.reason === null ? null : frame),
     accepted: ({ request, branch, position }) => {
-      if (request === desk.syncRequest) {
-        desk.syncRequest = null;
+      if (request === uiState.syncRequest) {
+        uiState.syncRequest = null;
         for (const action of lab.deferred.splice(0)) lab.send(action);
         return;
       }
-      const act = lab.acting.get(request);
-      lab.acting.delete(request);
+      const act = lab.pendingActions.get(request);
+      lab.pendingActions.delete(request);
       // An action that a question interrupted ends no later than where the next one begins.
       const last = [...lab.done.values()].at(-1);
       if (act && last && "from" in last) last.to ??= Math.max(last.from, position - act.lines);
       if (act?.id) noteDone(lab, act.id, { branch, from: position - act.lines });
-      if (act) Object.assign(desk, { actedAt: position, paused: null });
-      if (act?.lines) lab.deeds.set(`${branch} ${position}`, act);
-      const rest = lab.toFollow.get(request);
-      lab.toFollow.delete(request);
+      if (act) Object.assign(uiState, { actedAt: position, paused: null });
+      if (act?.lines) lab.acceptedActions.set(`${branch} ${position}`, act);
+      const rest = lab.queuedLines.get(request);
+      lab.queuedLines.delete(request);
       if (rest) interveneAt(lab, rest, branch, null);
     },
     refused: (frame) => {
-      const act = lab.acting.get(frame.request);
-      lab.acting.delete(frame.request);
+      const act = lab.pendingActions.get(frame.request);
+      lab.pendingActions.delete(frame.request);
       // A `try` action is expected to be refused, so it counts as done.
       const notice = { says: frame.says, rule: frame.section ?? undefined };
       if (act?.tries && act.id) noteDone(lab, act.id, notice);
-      lab.toFollow.delete(frame.request);
+      lab.queuedLines.delete(frame.request);
       lab.notify(notice);
     },
     error: (frame) => error(lab, frame),
-    why: (frame) => void (desk.why = frame),
+    why: (frame) => void (uiState.why = frame),
     goals: (frame) => {
-      desk.goals = frame.goals;
-      desk.judged = frame.branch;
-      desk.began = frame.began ?? [];
+      uiState.goals = frame.goals;
+      uiState.judged = frame.branch;
+      uiState.began = frame.began ?? [];
     },
     question: (frame) => {
-      const before = desk.questions.get(frame.id)?.branch;
+      const before = uiState.questions.get(frame.id)?.branch;
       if (before && frame.branch && before !== frame.branch) forgetActs(lab, frame.branch);
-      desk.questions = new Map(desk.questions).set(frame.id, frame);
-      desk.told = frame.id;
+      uiState.questions = new Map(uiState.questions).set(frame.id, frame);
+      uiState.told = frame.id;
     },
-    viewers: (frame) => void (desk.viewers = frame.count),
+    viewers: (frame) => void (uiState.viewers = frame.count),
     search: (frame) => searched(lab, frame),
   };
   return (frame) => {
     // During playback, new steps are drawn when the playhead reaches them.
-    const grows = frame.type === "steps" && lab.playhead.live && desk.pace.playing && lab.resumeFrom === null;
-    /** @type {(frame: any) => void} */ (doings[frame.type])(frame);
+    const grows = frame.type === "steps" && lab.playhead.live && uiState.pace.playing && lab.resumeFrom === null;
+    /** @type {(frame: any) => void} */ (handlers[frame.type])(frame);
     if (!grows) lab.changed();
     else if (frame.steps.length > 0 || lab.playhead.rate === 0) lab.grown();
   };

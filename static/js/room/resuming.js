@@ -13,11 +13,11 @@ export const ANEW = "#anew";
  * @param {(wanted: Record<string, unknown>) => Promise<Seat>} openRoom
  * @returns {Promise<Seat|null>} null when there is nothing to resume
  */
-export async function seatToGoOnWith(wanted, openRoom) {
+export async function findSeatToResume(wanted, openRoom) {
   const scenario = `${wanted.lesson}/${wanted.scenario}`;
   const taken = readProgress().scenarios[scenario];
   if (!wanted.lesson || !wanted.scenario || !isUnderWay(taken)) return null;
-  if (taken.seat && await isThere(taken.seat, scenario)) return taken.seat;
+  if (taken.seat && await roomExists(taken.seat, scenario)) return taken.seat;
   const trace = readRun(scenario);
   // If the lesson has changed since the trace was saved, start over.
   return trace === null ? null : await openRoom({ trace, resume: true }).catch(() => null);
@@ -27,7 +27,7 @@ export async function seatToGoOnWith(wanted, openRoom) {
  * @param {Seat} seat
  * @param {string} scenario
  */
-async function isThere({ room, key }, scenario) {
+async function roomExists({ room, key }, scenario) {
   const address = at(`/api/rooms/${encodeURIComponent(room)}?${new URLSearchParams({ key })}`);
   const answer = await fetch(address).catch(() => null);
   const found = answer?.ok ? await answer.json().catch(() => null) : null;

@@ -4,7 +4,7 @@
 /** @import { Lab } from "../lab.js" */
 /** @import { Seat } from "./session.js" */
 
-import { keepProgress, keepRun, taken } from "./progress.js";
+import { saveProgress, saveRun, taken } from "./progress.js";
 
 /** Delay between a change and the download of the trace. Further changes do not postpone it. */
 const FETCH_AFTER_MS = 3000;
@@ -14,7 +14,7 @@ const FETCH_AFTER_MS = 3000;
  * @param {Seat} seat
  * @returns {(frame: ServerFrame) => void} must be called with every frame
  */
-export function createKeeper(lab, seat) {
+export function createProgressSaver(lab, seat) {
   /** @type {ReturnType<typeof setTimeout>|undefined} */
   let timer;
   let scenario = "";
@@ -34,18 +34,18 @@ export function createKeeper(lab, seat) {
   function note({ goals, step, points, possible_points }) {
     const { room, key } = seat;
     over = step >= steps;
-    keepProgress((progress) => {
+    saveProgress((progress) => {
       const now = taken(progress.scenarios[scenario], { all: goals, step, steps, points, of: possible_points, at_ms: Date.now(), seat: over ? null : { room, key } });
       return { ...progress, last: scenario, scenarios: { ...progress.scenarios, [scenario]: now } };
     });
-    if (over) keepRun(scenario, null);
+    if (over) saveRun(scenario, null);
   }
 
   async function fetchRun() {
     timer = undefined;
     if (over) return;
     const answer = await fetch(lab.source.file("trace", lab.playhead.branch).href).catch(() => null);
-    if (answer?.ok && !over) keepRun(scenario, await answer.text());
+    if (answer?.ok && !over) saveRun(scenario, await answer.text());
   }
 
   return (frame) => {

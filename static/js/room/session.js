@@ -1,7 +1,7 @@
 // Finds the room for this page: the one in the URL, one created from a share link, or a new one.
 
 import { at } from "../page/base.js";
-import { ANEW, seatToGoOnWith } from "./resuming.js";
+import { ANEW, findSeatToResume } from "./resuming.js";
 import { BadLink, sharedIn } from "./share.js";
 import { noRoom as words } from "../words/en.js";
 
@@ -43,7 +43,7 @@ export function seatIn(fragment) {
  * @param {string} search such as "?lesson=02-elections&scenario=an-election"
  * @returns {Record<string, string>}
  */
-export function wish(search) {
+export function parseLessonQuery(search) {
   const fields = new URLSearchParams(search);
   /** @type {Record<string, string>} */
   const asked = {};
@@ -87,9 +87,9 @@ export async function takeSeat() {
   const shared = await sharedIn(location.hash).catch((error) => {
     throw error instanceof BadLink ? new NoRoom(words.badLink[error.why]) : error;
   });
-  const wanted = wish(location.search);
+  const wanted = parseLessonQuery(location.search);
   const anew = location.hash === ANEW;
-  const left = shared || anew ? null : await seatToGoOnWith(wanted, openRoom);
+  const left = shared || anew ? null : await findSeatToResume(wanted, openRoom);
   const taken = left ?? await openRoom(shared ? { script: shared.script, edition: shared.edition } : wanted);
   history.replaceState(history.state, "", fragmentFor(taken));
   return { ...taken, at: shared?.at, resumed: left !== null, anew };
@@ -114,7 +114,7 @@ export function beginAnew() {
 }
 
 /** Reload when Back or a pasted link changes the room or key in the URL fragment. @param {Seat} seat */
-export function leaveWithTheAddress(seat) {
+export function reloadOnRoomChange(seat) {
   addEventListener("popstate", () => {
     const fields = new URLSearchParams(location.hash.replace(/^#/, ""));
     // Links within the page, such as the skip link, do not change the room.

@@ -4,9 +4,9 @@
 
 const VERSION = 1;
 /** Maximum length of a link. Some chat and mail programs truncate longer ones. */
-export const LONGEST_LINK = 8_000;
+export const MAX_LINK_LENGTH = 8_000;
 /** Maximum size of a decompressed script. The server rejects larger ones. */
-const LONGEST_SCRIPT = 1_048_576;
+const MAX_SCRIPT_BYTES = 1_048_576;
 
 /** A link that cannot be opened. `why` is the key of the error message. */
 export class BadLink extends Error {
@@ -18,21 +18,21 @@ export class BadLink extends Error {
 }
 
 /** Compute the FNV-1a checksum that detects truncated links. @param {string} text */
-function sumOf(text) {
+function checksum(text) {
   let sum = 0x811c9dc5;
   for (const byte of new TextEncoder().encode(text)) sum = Math.imul(sum ^ byte, 0x01000193);
   return (sum >>> 0).toString(36);
 }
 
-/** @param {Uint8Array<ArrayBuffer>} bytes @param {CompressionStream|DecompressionStream} through @param {number} most */
-async function passed(bytes, through, most) {
+/** @param {Uint8Array<ArrayBuffer>} bytes @param {CompressionStream|DecompressionStream} through @param {number} maxBytes */
+async function transform(bytes, through, maxBytes) {
   /** @type {Uint8Array[]} */
   const parts = [];
   let length = 0;
   const reader = /** @type {ReadableStream<Uint8Array>} */ (new Blob([bytes]).stream().pipeThrough(through)).getReader();
   for (let part = await reader.read(); !part.done; part = await reader.read()) {
     length += part.value.length;
-    if (length > most) throw new RangeError("too long");
+    if (length > maxBytes) throw new RangeError("too long");
     parts.push(part.value);
   }
   const whole = new Uint8Array(length);
@@ -51,9 +51,9 @@ async function passed(bytes, through, most) {
  * @param {number|null} at the position to be shown, null for the end
  */
 export async function fragmentOf(script, edition, at) {
-  const small = await passed(new TextEncoder().encode(script), new CompressionStream("deflate-raw"), Infinity);
+  const small = await transform(new TextEncoder().encode(script), new CompressionStream("deflate-raw"), Infinity);
   const text = btoa(Array.from(small, (byte) => String.fromCharCode(byte)).join("")).replaceAll("+", "-").replaceAll("/", "_").replace(/=+$/, "");
-  return `#edition=${edition}&open=${VERSION}.${sumOf(script)}.${text}${at === null ? "" : `&at=${at}`}`;
+  return `#edition=${edition}&open=${VERSION}.${checksum(script)}.${text}${at === null ? "" : `&at=${at}`}`;
 }
 
 /**
@@ -71,17 +71,17 @@ export async function sharedIn(fragment) {
   if (version === undefined) throw new BadLink("damaged");
   if (Number(version) > VERSION) throw new BadLink("newer");
   const [sum, text = ""] = rest.split(".");
-  const script = await unfolded(text);
-  if (sumOf(script) !== sum) throw new BadLink("damaged");
+  const script = await decompress(text);
+  if (checksum(script) !== sum) throw new BadLink("damaged");
   const at = fields.get("at") ?? "";
   return { script, edition: Number(fields.get("edition") ?? 1), at: /^\d{1,9}$/.test(at) ? Number(at) : null };
 }
 
 /** @param {string} text @throws {BadLink} */
-async function unfolded(text) {
+async function decompress(text) {
   try {
     const small = Uint8Array.from(atob(text.replaceAll("-", "+").replaceAll("_", "/")), (letter) => letter.charCodeAt(0));
-    return new TextDecoder("utf-8", { fatal: true }).decode(await passed(small, new DecompressionStream("deflate-raw"), LONGEST_SCRIPT));
+    return new TextDecoder("utf-8", { fatal: true }).decode(await transform(small, new DecompressionStream("deflate-raw"), MAX_SCRIPT_BYTES));
   } catch {
     throw new BadLink("damaged");
   }

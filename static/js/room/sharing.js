@@ -5,7 +5,7 @@
 import { at } from "../page/base.js";
 import { copy } from "../input/clipboard.js";
 import { enter, NoRoom, openRoom } from "./session.js";
-import { fragmentOf, LONGEST_LINK } from "./share.js";
+import { fragmentOf, MAX_LINK_LENGTH } from "./share.js";
 import { toast } from "../words/en.js";
 import { share as words } from "../words/en_side.js";
 
@@ -29,8 +29,8 @@ export async function copyLink(lab) {
   const { position } = playhead;
   const script = await scriptOf(lab);
   if (script === null) return;
-  const link = `${location.origin}${at("/lab")}${await fragmentOf(script, lab.desk.edition.own, position < playhead.edge.position ? position : null)}`;
-  if (link.length > LONGEST_LINK) return lab.notify({ says: words.tooLong(link.length) });
+  const link = `${location.origin}${at("/lab")}${await fragmentOf(script, lab.uiState.edition.own, position < playhead.edge.position ? position : null)}`;
+  if (link.length > MAX_LINK_LENGTH) return lab.notify({ says: words.tooLong(link.length) });
   await copy(lab, link, words.linkCopied(position));
 }
 

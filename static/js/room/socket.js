@@ -14,8 +14,8 @@ const RESTARTS = 1012;
 /** Maximum random delay after a restart, so that clients do not all reconnect at once. */
 const SPREAD_MS = 1000;
 /** The highest index into `RETRY_S` that is used while the server restarts. */
-const RESTARTING_AT_MOST = 2;
-const ASKED_AT_MOST = 200;
+const MAX_RESTART_RETRY_INDEX = 2;
+const MAX_PENDING_REQUESTS = 200;
 
 /**
  * @typedef {object} Listeners
@@ -77,7 +77,7 @@ export class Socket {
       return;
     }
     this.#restarting ||= code === RESTARTS;
-    const longest = this.#restarting ? RESTARTING_AT_MOST : RETRY_S.length - 1;
+    const longest = this.#restarting ? MAX_RESTART_RETRY_INDEX : RETRY_S.length - 1;
     const spread_ms = this.#restarting ? Math.round(SPREAD_MS * Math.random()) : 0;
     const wait_ms = 1000 * RETRY_S[Math.min(this.#tries, longest)] + spread_ms;
     this.#tries += 1;
@@ -109,7 +109,7 @@ export class Socket {
     }
     const request = ++this.#request;
     this.#asked.set(request, frame);
-    this.#asked.delete(request - ASKED_AT_MOST);
+    this.#asked.delete(request - MAX_PENDING_REQUESTS);
     this.#socket.send(JSON.stringify({ ...frame, request }));
     return request;
   }

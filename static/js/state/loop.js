@@ -5,19 +5,19 @@
 /** @import { View, ViewModel } from "../view_types.js" */
 /** @import { Lab } from "../lab.js" */
 
-import { AHEAD_US } from "../views/stage/motion.js";
-import { isTense } from "../raft/timers.js";
+import { AHEAD_US } from "./playhead.js";
+import { isElectionImminent } from "../raft/timers.js";
 import { viewModel } from "./view_model.js";
 
 /** Maximum duration counted for one frame. Longer gaps occur in background tabs. */
-const LONGEST_FRAME_MS = 250;
+const MAX_FRAME_MS = 250;
 /** Redraw interval for timers and the clock while nothing happens. It is shorter at high playback speeds. */
 const QUIET_MS = 250;
 const QUIET_AT_SPEED_MS = 100;
 /** Redraw interval while an election is imminent, when users watch the timers. */
-const TENSE_MS = 40;
+const ELECTION_MS = 40;
 /** Minimum interval between draws. Steps that are closer together share a draw. */
-const LEAST_MS = 40;
+const MIN_INTERVAL_MS = 40;
 /** A draw that is due within this time happens now. */
 const SOON_MS = 2;
 
@@ -35,7 +35,7 @@ function updateView(view, vm) {
 }
 
 export class Loop {
-  #asked = 0;
+  #frameRequest = 0;
   /** @type {ReturnType<typeof setTimeout>|undefined} */
   #timer;
   /** The page clock time up to which the playhead has been advanced. */
@@ -43,9 +43,9 @@ export class Loop {
   #drawn = { ms: 0, position: -1, time_us: -1, ahead_us: -1 };
   #dirty = true;
   /** The current redraw interval for timers and the clock, at 1× speed. */
-  #patience_ms = QUIET_MS;
+  #interval_ms = QUIET_MS;
   /** Views that requested the next frame. @type {View[]} */
-  #movers = [];
+  #animating = [];
 
   /** @param {Lab} lab @param {View[]} views */
   constructor(lab, views) {
@@ -70,33 +70,33 @@ export class Loop {
   }
 
   #request() {
-    if (this.#asked) return;
+    if (this.#frameRequest) return;
     clearTimeout(this.#timer);
     // Avoid a jump when playback resumes.
-    if (!this.lab.playhead.moving(this.lab.desk.pace)) this.#moved_ms = performance.now();
-    this.#asked = requestAnimationFrame((now_ms) => this.#frame(now_ms));
+    if (!this.lab.playhead.moving(this.lab.uiState.pace)) this.#moved_ms = performance.now();
+    this.#frameRequest = requestAnimationFrame((now_ms) => this.#frame(now_ms));
   }
 
   /** @param {number} now_ms */
   #advance(now_ms) {
-    const { playhead, desk, store } = this.lab;
-    const passed_ms = Math.max(0, Math.min(now_ms - this.#moved_ms, LONGEST_FRAME_MS));
+    const { playhead, uiState, store } = this.lab;
+    const passed_ms = Math.max(0, Math.min(now_ms - this.#moved_ms, MAX_FRAME_MS));
     this.#moved_ms = Math.max(this.#moved_ms, now_ms);
-    if (desk.pace.playing) store.letTimePass(playhead.branch, passed_ms * 1000 * desk.pace.speed);
-    playhead.advance(passed_ms * 1000, desk.pace);
+    if (uiState.pace.playing) store.advanceQuietTime(playhead.branch, passed_ms * 1000 * uiState.pace.speed);
+    playhead.advance(passed_ms * 1000, uiState.pace);
   }
 
   /** @param {number} now_ms */
   #frame(now_ms) {
-    this.#asked = 0;
+    this.#frameRequest = 0;
     const { lab } = this;
     this.#advance(now_ms);
-    if (lab.playOn && lab.playhead.live) {
-      lab.playOn = false;
+    if (lab.resumeAtEdge && lab.playhead.live) {
+      lab.resumeAtEdge = false;
       lab.send({ type: "play" });
     }
     if (this.#dirty || this.#isDue(now_ms)) this.#draw(now_ms);
-    else this.#drawMovers(now_ms);
+    else this.#drawAnimating(now_ms);
     this.#schedule(now_ms);
   }
 
@@ -110,48 +110,48 @@ export class Loop {
 
   /** @param {number} now_ms */
   #draw(now_ms) {
-    const { playhead, desk } = this.lab;
+    const { playhead, uiState } = this.lab;
     this.#dirty = false;
     const { position, time_us, rate, edge } = playhead;
     this.#drawn = { ms: now_ms, position, time_us, ahead_us: Math.min(edge.time_us, time_us + AHEAD_US * rate) };
-    desk.seen = Math.max(desk.seen, playhead.live ? playhead.edge.position : playhead.position);
-    const vm = viewModel(this.lab.store, playhead, desk, this.#moved_ms);
-    this.#patience_ms = vm.state && !desk.calm && isTense(vm.state, time_us) ? TENSE_MS : QUIET_MS;
-    this.#movers = this.views.filter((view) => updateView(view, vm));
+    uiState.seen = Math.max(uiState.seen, playhead.live ? playhead.edge.position : playhead.position);
+    const vm = viewModel(this.lab.store, playhead, uiState, this.#moved_ms);
+    this.#interval_ms = vm.state && !uiState.calm && isElectionImminent(vm.state, time_us) ? ELECTION_MS : QUIET_MS;
+    this.#animating = this.views.filter((view) => updateView(view, vm));
   }
 
   /** @param {number} now_ms */
-  #drawMovers(now_ms) {
-    if (this.#movers.length === 0) return;
-    const vm = viewModel(this.lab.store, this.lab.playhead, this.lab.desk, now_ms);
-    this.#movers = this.#movers.filter((view) => updateView(view, vm));
+  #drawAnimating(now_ms) {
+    if (this.#animating.length === 0) return;
+    const vm = viewModel(this.lab.store, this.lab.playhead, this.lab.uiState, now_ms);
+    this.#animating = this.#animating.filter((view) => updateView(view, vm));
   }
 
   /** Schedule the next draw. @param {number} now_ms */
   #schedule(now_ms) {
-    if (this.#asked) return;
+    if (this.#frameRequest) return;
     clearTimeout(this.#timer);
-    const left_ms = this.#dirty || this.#movers.length > 0 ? 0 : this.#left(now_ms);
+    const left_ms = this.#dirty || this.#animating.length > 0 ? 0 : this.#left(now_ms);
     if (left_ms <= SOON_MS) this.#request();
     else if (left_ms < Infinity) this.#timer = setTimeout(() => this.#schedule(performance.now()), Math.ceil(left_ms));
   }
 
   /** Return the number of milliseconds until the next draw is due. @param {number} now_ms */
   #left(now_ms) {
-    const { playhead, desk } = this.lab;
-    if (!playhead.moving(desk.pace)) return Infinity;
+    const { playhead, uiState } = this.lab;
+    if (!playhead.moving(uiState.pace)) return Infinity;
     if (playhead.rate === 0) return this.#isStarved() ? Infinity : 0;
     const since_ms = now_ms - this.#drawn.ms;
-    const patience_ms = this.#patience_ms;
-    const quiet_ms = Math.min(patience_ms, Math.max(QUIET_AT_SPEED_MS, patience_ms / Math.max(1, playhead.rate)));
-    return Math.max(LEAST_MS - since_ms, Math.min(quiet_ms - since_ms, this.#untilStep(now_ms)));
+    const interval_ms = this.#interval_ms;
+    const quiet_ms = Math.min(interval_ms, Math.max(QUIET_AT_SPEED_MS, interval_ms / Math.max(1, playhead.rate)));
+    return Math.max(MIN_INTERVAL_MS - since_ms, Math.min(quiet_ms - since_ms, this.#untilStep(now_ms)));
   }
 
   /** Return whether playback has shown everything received and is waiting for the server. */
   #isStarved() {
-    const { playhead, desk, store } = this.lab;
+    const { playhead, uiState, store } = this.lab;
     const { edge, live, time_us, position } = playhead;
-    return live && desk.pace.playing && !store.isQuiet(playhead.branch) && time_us >= edge.time_us && position >= edge.position && position === this.#drawn.position;
+    return live && uiState.pace.playing && !store.isQuiet(playhead.branch) && time_us >= edge.time_us && position >= edge.position && position === this.#drawn.position;
   }
 
   /** @param {number} now_ms */
@@ -163,12 +163,12 @@ export class Loop {
 
   /** Return the next step that needs a draw of its own. */
   #nextToShow() {
-    const { playhead, store, desk } = this.lab;
-    const patient = !desk.calm && this.#movers.length === 0;
+    const { playhead, store, uiState } = this.lab;
+    const canSkip = !uiState.calm && this.#animating.length === 0;
     const { ahead_us } = this.#drawn;
     for (let position = this.#drawn.position + 1;; position++) {
       const step = store.stepAt(playhead.branch, position);
-      if (!step || !patient || step.time_us > ahead_us || !isQuiet(step)) return step;
+      if (!step || !canSkip || step.time_us > ahead_us || !isQuiet(step)) return step;
     }
   }
 }

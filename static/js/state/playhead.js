@@ -4,6 +4,8 @@
 
 /** How far a live viewer stays behind the server, in real microseconds. */
 export const TRAIL_US = 130_000;
+/** The look-ahead for message animations, in real time. It must extend past the next update. */
+export const AHEAD_US = 290_000;
 /** A viewer that is further behind than this, such as a background tab, jumps ahead. */
 const JUMP_US = 2_500_000;
 /** After a pause, the playhead reaches the edge in about this time. */
@@ -11,16 +13,16 @@ const RUN_OUT_US = 180_000;
 const GLIDE_US = 260_000;
 const FRAME_US = 16_667;
 /** Rate corrections for a live viewer: a fraction for small drift, and a factor when it is far behind. */
-const MORE = 0.12;
-const HURRY = 3;
+const CORRECTION = 0.12;
+const CATCH_UP_FACTOR = 3;
 /** Correction starts when the drift exceeds the first fraction of `TRAIL_US`, and stops below the second. */
-const OFF = 0.5;
-const MADE_UP = 0.1;
+const MAX_DRIFT = 0.5;
+const SETTLED_DRIFT = 0.1;
 /** The multiple of `TRAIL_US` beyond which a viewer counts as far behind. */
-const FAR = 3;
+const FAR_BEHIND = 3;
 /** Pauses before and after a replayed segment. */
-const LOOK_US = 600_000;
-const REST_US = 1_200_000;
+const LEAD_IN_US = 600_000;
+const LEAD_OUT_US = 1_200_000;
 
 /**
  * The queries that the playhead makes on the history.
@@ -54,7 +56,7 @@ export class Playhead {
   /** Whether the live playhead was still behind the edge after the last advance. */
   #underWay = false;
   /** The speed factor that corrects drift from the trailing distance. */
-  #makeUp = 1;
+  #correction = 1;
   /** @type {{from_us: number, to_us: number, position: number, done_us: number, length_us: number, live: boolean}|null} */
   #glide = null;
   /** @type {Showing|null} */
@@ -125,11 +127,11 @@ export class Playhead {
    */
   #pace(behind, trail) {
     const off = (behind - trail) / trail;
-    const over = Math.sign(off) !== Math.sign(this.#makeUp - 1);
-    if (off > FAR - 1) this.#makeUp = HURRY;
-    else if (Math.abs(off) > OFF || this.#makeUp === HURRY) this.#makeUp = 1 + MORE * Math.sign(off);
-    else if (Math.abs(off) < MADE_UP || over) this.#makeUp = 1;
-    return this.#makeUp;
+    const over = Math.sign(off) !== Math.sign(this.#correction - 1);
+    if (off > FAR_BEHIND - 1) this.#correction = CATCH_UP_FACTOR;
+    else if (Math.abs(off) > MAX_DRIFT || this.#correction === CATCH_UP_FACTOR) this.#correction = 1 + CORRECTION * Math.sign(off);
+    else if (Math.abs(off) < SETTLED_DRIFT || over) this.#correction = 1;
+    return this.#correction;
   }
 
   /** @param {number} time_us @param {{position: number, time_us: number}} edge */
@@ -168,7 +170,7 @@ export class Playhead {
   showAgain(what, from, to) {
     const back = this.#showing?.back ?? { position: this.target, live: this.live };
     if (!this.seek(from)) return false;
-    this.#showing = { what, to: Math.min(to, this.edge.position), back, waits_us: LOOK_US };
+    this.#showing = { what, to: Math.min(to, this.edge.position), back, waits_us: LEAD_IN_US };
     this.live = false;
     this.replaying = true;
     return true;
@@ -199,7 +201,7 @@ export class Playhead {
     this.position = showing.to;
     this.rate = 0;
     if (isLast && showing.back.live) this.stopShowing();
-    else showing.waits_us = REST_US;
+    else showing.waits_us = LEAD_OUT_US;
   }
 
   /** @param {number} passed_us */

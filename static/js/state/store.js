@@ -4,7 +4,7 @@
 /** @import { Branch } from "../frames.js" */
 /** @import { Delta, Link, Log, LogChange, Server, ServerChange, State, Step } from "../state_types.js" */
 
-import { passMark } from "./unchanged.js";
+import { carryMarker } from "./unchanged.js";
 
 const CHECKPOINT_EVERY = 256;
 const RECENT_STATES = 96;
@@ -76,7 +76,7 @@ export function applyDelta(state, position, time_us, delta) {
     for (const [id, change] of Object.entries(delta.servers)) {
       next.servers[id] = appliedServer(state.servers[id], change);
     }
-    passMark(state.servers, next.servers, delta.servers);
+    carryMarker(state.servers, next.servers, delta.servers);
   }
   if (delta.links) next.links = appliedLinks(state.links, delta.links);
   if (delta.messages) {
@@ -234,7 +234,7 @@ export class Store {
    * Advance time locally through a period in which the server has announced that nothing happens.
    * @param {string} branch @param {number} passed_us
    */
-  letTimePass(branch, passed_us) {
+  advanceQuietTime(branch, passed_us) {
     const history = this.#history(branch);
     history.time_us = Math.max(history.time_us, Math.min(history.time_us + passed_us, history.quiet_us - 1));
   }

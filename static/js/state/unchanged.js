@@ -13,7 +13,7 @@ const marks = new WeakMap();
  * @param {Servers} servers
  * @returns {object}
  */
-export function steadyMark(servers) {
+export function changeMarker(servers) {
   let mark = marks.get(servers);
   if (!mark) marks.set(servers, mark = {});
   return mark;
@@ -34,6 +34,6 @@ function isQuiet(server, { timer: _, progress, ...rest }) {
  * @param {Servers} after
  * @param {Record<string, ServerChange>} changes
  */
-export function passMark(before, after, changes) {
-  if (Object.entries(changes).every(([id, change]) => isQuiet(before[id], change))) marks.set(after, steadyMark(before));
+export function carryMarker(before, after, changes) {
+  if (Object.entries(changes).every(([id, change]) => isQuiet(before[id], change))) marks.set(after, changeMarker(before));
 }

@@ -9,7 +9,7 @@ import { pickingOf } from "../raft/picking.js";
 
 /**
  * The lab's state other than the history and the playhead. `ViewModel` describes the fields that the two types share.
- * @typedef {object} Desk
+ * @typedef {object} UiState
  * @property {Pace} pace
  * @property {Selection|null} selection
  * @property {Selection|null} hover
@@ -71,7 +71,7 @@ function stoppedTime(playhead, store) {
  * Return the branch that the current one is being compared with, if any.
  * @param {Store} store
  * @param {string} branch
- * @param {Desk} desk
+ * @param {UiState} uiState
  * @returns {ViewModel["compare"]}
  */
 function comparedWith(store, branch, { view, compared }) {
@@ -82,13 +82,13 @@ function comparedWith(store, branch, { view, compared }) {
 
 /**
  * Return whether the user may answer questions. The controller answers for the room, but in a class each student answers.
- * @param {Pick<Desk, "role"|"inClass">} desk
+ * @param {Pick<UiState, "role"|"inClass">} uiState
  */
 export const mayAnswer = ({ role, inClass }) => (role === "control" && !inClass?.vote?.closes) || inClass?.votes === true;
 
 /**
  * Return the question that blocks playback. A design question only blocks its own branch.
- * @param {Pick<Desk, "questions">} desk
+ * @param {Pick<UiState, "questions">} uiState
  * @param {string} branch
  * @returns {Question|null}
  */
@@ -102,21 +102,21 @@ export function openQuestion({ questions }, branch) {
 /**
  * @param {Store} store
  * @param {Playhead} playhead
- * @param {Desk} desk
+ * @param {UiState} uiState
  * @param {number} at_ms the page clock time that corresponds to the playhead's time
  * @returns {ViewModel}
  */
-export function viewModel(store, playhead, desk, at_ms) {
+export function viewModel(store, playhead, uiState, at_ms) {
   const { branch, position } = playhead;
   const state = store.stateAt(branch, position);
   const edge = store.edge(branch);
   const steps = store.stepsOf(branch);
-  const open = openQuestion(desk, branch);
+  const open = openQuestion(uiState, branch);
   return {
     state,
     previous: position > 0 ? store.stateAt(branch, position - 1) : null,
-    time_us: desk.calm ? stoppedTime(playhead, store) : playhead.time_us,
-    rate: desk.calm ? 0 : playhead.rate,
+    time_us: uiState.calm ? stoppedTime(playhead, store) : playhead.time_us,
+    rate: uiState.calm ? 0 : playhead.rate,
     at_ms,
     position,
     branch,
@@ -125,57 +125,57 @@ export function viewModel(store, playhead, desk, at_ms) {
     steps,
     origin: store.stateAt(branch, steps.length > 0 ? steps[0].position - 1 : position),
     edge,
-    playing: playhead.live ? desk.pace.playing : playhead.replaying,
-    speed: desk.pace.speed,
-    rests: desk.rests,
-    pending: desk.syncRequest !== null,
-    paused: playhead.replaying ? null : pausedAct(desk, branch),
-    shown: desk.shown,
-    acted: desk.acted,
+    playing: playhead.live ? uiState.pace.playing : playhead.replaying,
+    speed: uiState.pace.speed,
+    rests: uiState.rests,
+    pending: uiState.syncRequest !== null,
+    paused: playhead.replaying ? null : pausedAct(uiState, branch),
+    shown: uiState.shown,
+    acted: uiState.acted,
     showing: playhead.showing,
-    actedAt: desk.actedAt,
-    began: desk.began,
+    actedAt: uiState.actedAt,
+    began: uiState.began,
     live: playhead.live,
-    held: open !== null && !desk.recorded,
-    selection: desk.selection,
-    hover: desk.hover,
+    held: open !== null && !uiState.recorded,
+    selection: uiState.selection,
+    hover: uiState.hover,
     // In projector mode, the inspector only shows Why.
-    tab: desk.projector ? "why" : desk.tab,
-    view: desk.view,
-    reading: desk.reading,
-    tool: desk.tool,
-    compare: comparedWith(store, branch, desk),
-    side: desk.side,
-    search: desk.search,
-    replay: desk.replay,
-    played: desk.played,
-    edition: desk.edition,
-    standing: desk.standing,
-    why: desk.why,
-    goals: desk.goals,
-    judged: desk.judged,
-    question: open ?? desk.questions.get(desk.told ?? "") ?? null,
-    questions: desk.questions,
-    picking: mayAnswer(desk) ? pickingOf(open, desk.pick) : null,
-    lesson: desk.lesson,
-    title: desk.title,
-    names: desk.names,
-    role: desk.role,
-    recorded: desk.recorded,
-    theme: desk.theme,
-    client: desk.client,
-    connection: desk.connection,
-    ending: desk.ending,
+    tab: uiState.projector ? "why" : uiState.tab,
+    view: uiState.view,
+    reading: uiState.reading,
+    tool: uiState.tool,
+    compare: comparedWith(store, branch, uiState),
+    side: uiState.side,
+    search: uiState.search,
+    replay: uiState.replay,
+    played: uiState.played,
+    edition: uiState.edition,
+    standing: uiState.standing,
+    why: uiState.why,
+    goals: uiState.goals,
+    judged: uiState.judged,
+    question: open ?? uiState.questions.get(uiState.told ?? "") ?? null,
+    questions: uiState.questions,
+    picking: mayAnswer(uiState) ? pickingOf(open, uiState.pick) : null,
+    lesson: uiState.lesson,
+    title: uiState.title,
+    names: uiState.names,
+    role: uiState.role,
+    recorded: uiState.recorded,
+    theme: uiState.theme,
+    client: uiState.client,
+    connection: uiState.connection,
+    ending: uiState.ending,
     violations: state?.violations ?? [],
-    calm: desk.calm,
-    projector: desk.projector,
-    viewers: desk.viewers,
-    inClass: desk.inClass,
-    behind: playhead.live ? 0 : Math.max(0, edge.position - desk.seen),
+    calm: uiState.calm,
+    projector: uiState.projector,
+    viewers: uiState.viewers,
+    inClass: uiState.inClass,
+    behind: playhead.live ? 0 : Math.max(0, edge.position - uiState.seen),
   };
 }
 
-/** Return the ID of the paused lesson action, unless it has been undone. @param {Desk} desk @param {string} branch */
+/** Return the ID of the paused lesson action, unless it has been undone. @param {UiState} uiState @param {string} branch */
 export function pausedAct({ paused, acted }, branch) {
   return paused?.branch === branch && acted.has(paused.id) ? paused.id : null;
 }

@@ -7,7 +7,7 @@
 import { createJoin } from "./keyed.js";
 import { outcomesOf, stepOf } from "../raft/outcomes.js";
 import { leaderOf } from "../raft/members.js";
-import { steadyMark } from "../state/unchanged.js";
+import { changeMarker } from "../state/unchanged.js";
 import { client as words, toast } from "../words/en.js";
 import { el, icon, setAttribute, setHidden, setText } from "./elements.js";
 import { createPopup } from "./popup.js";
@@ -217,7 +217,7 @@ class ClientStrip {
     // Imported server logs contain no client requests.
     this.#root.hidden = Boolean(vm.recorded?.imported);
     if (!vm.state) return;
-    const same = before?.state?.clients === vm.state.clients && steadyMark(before.state.servers) === steadyMark(vm.state.servers);
+    const same = before?.state?.clients === vm.state.clients && changeMarker(before.state.servers) === changeMarker(vm.state.servers);
     if (same && before.client === vm.client && this.#submitButton.dataset.only === String(this.#fixedTarget)) return;
     this.#submitButton.dataset.only = String(this.#fixedTarget);
     const target = this.#fixedTarget ?? defaultTarget(vm.state.clients[vm.client], vm.state);

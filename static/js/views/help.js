@@ -2,7 +2,7 @@
 
 /** @import { Send } from "../view_types.js" */
 
-import { calmWanted, keysWanted, soundWanted, systemIsCalm } from "../page/shell.js";
+import { isMotionReduced, shortcutsEnabled, soundEnabled, systemReducesMotion } from "../page/shell.js";
 import { help as words } from "../words/en_actions.js";
 import { el, icon, setText } from "./elements.js";
 import { pictureKey } from "./picture_key.js";
@@ -46,11 +46,11 @@ function makeDialog(send, acts) {
   return {
     node,
     refresh() {
-      keys.input.checked = keysWanted();
-      motion.input.checked = calmWanted();
-      sound.input.checked = soundWanted();
-      motion.input.disabled = systemIsCalm();
-      setText(motion.note, systemIsCalm() ? words.calmBySystem : words.calmNote);
+      keys.input.checked = shortcutsEnabled();
+      motion.input.checked = isMotionReduced();
+      sound.input.checked = soundEnabled();
+      motion.input.disabled = systemReducesMotion();
+      setText(motion.note, systemReducesMotion() ? words.calmBySystem : words.calmNote);
     },
   };
 }

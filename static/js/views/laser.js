@@ -3,7 +3,7 @@
 /** @import { ViewModel } from "../view_types.js" */
 
 import { scale } from "../page/projector.js";
-import { isTyping, keysWanted } from "../page/shell.js";
+import { isTyping, shortcutsEnabled } from "../page/shell.js";
 import { el } from "./elements.js";
 
 const KEY = ".";
@@ -32,7 +32,7 @@ export function createLaser(root) {
   });
   addEventListener("keydown", (event) => {
     if (event.key !== KEY || event.ctrlKey || event.altKey || event.metaKey) return;
-    if (!allowed || !keysWanted() || isTyping(event.target)) return;
+    if (!allowed || !shortcutsEnabled() || isTyping(event.target)) return;
     place();
     ring.hidden = false;
     held = event.code;

@@ -4,23 +4,11 @@
 /** @import { MenuTarget, Send, ViewModel } from "../view_types.js" */
 /** @import { Item, Menu, Prompt } from "../input/menus.js" */
 
-import { menuFor } from "../input/menus.js";
+import { matchesShortcut, menuFor } from "../input/menus.js";
 import { onPhone } from "../page/shell.js";
 import { menus as words } from "../words/en_actions.js";
 import { el, icon, setText } from "./elements.js";
 import { createPopup } from "./popup.js";
-
-/**
- * Return whether a key event matches a shortcut label.
- * @param {string} printed "C", "⇧C", ">"
- * @param {KeyboardEvent} event
- */
-export function matchesShortcut(printed, event) {
-  if (event.ctrlKey || event.metaKey || event.altKey) return false;
-  if (printed.startsWith("⇧")) return event.shiftKey && event.key.toUpperCase() === printed.slice(1);
-  if (/^[A-Z]$/.test(printed)) return !event.shiftKey && event.key.toUpperCase() === printed;
-  return event.key === printed;
-}
 
 class ContextMenu {
   #line = el("p", { class: "menu-script mono" });

@@ -4,7 +4,7 @@
 /** @import { ViewModel } from "../view_types.js" */
 
 import { passedSteps } from "./narrator.js";
-import { soundWanted } from "../page/shell.js";
+import { soundEnabled } from "../page/shell.js";
 
 /** @typedef {{hertz: number, seconds: number, loud: number}} Tone */
 
@@ -42,7 +42,7 @@ class Sounds {
     const before = this.#before;
     this.#before = vm;
     const advanced = before?.state && vm.state && vm.branch === before.branch && vm.position > before.position;
-    if (!advanced || !soundWanted() || vm.position - before.position > MAX_STEPS) return;
+    if (!advanced || !soundEnabled() || vm.position - before.position > MAX_STEPS) return;
     const leads = (/** @type {string} */ id) => vm.state?.servers[id]?.role === "leader";
     for (const step of passedSteps(vm, before)) for (const tone of tonesOf(step, leads)) this.#play(tone);
   }

@@ -9,23 +9,23 @@ import { pause, seek } from "./playback.js";
 import { fork, switchBranch } from "./requests.js";
 
 /** Return the position of the last intervention on a branch. @param {import("../../state/store.js").Store} store @param {string} branch */
-export const lastDeed = (store, branch) => store.stepsOf(branch).findLast(({ cause }) => cause.kind === "intervention")?.position;
+export const lastIntervention = (store, branch) => store.stepsOf(branch).findLast(({ cause }) => cause.kind === "intervention")?.position;
 
 /**
  * Undo the last intervention, even if time has passed since. Its results remain on the old branch.
  * @param {Lab} lab
  */
 export function undo(lab) {
-  const { playhead, store, desk } = lab;
+  const { playhead, store, uiState } = lab;
   const { branch } = playhead;
-  const last = lastDeed(store, branch);
+  const last = lastIntervention(store, branch);
   if (last === undefined) return lab.notify({ says: words.nothingToUndo });
   if (!mayAct(lab)) return;
-  if (desk.pace.playing) pause(lab);
+  if (uiState.pace.playing) pause(lab);
   // Undo all lines of a lesson action together, and let its button be pressed again.
-  const deed = lab.deeds.get(`${branch} ${last}`);
-  if (deed) desk.acted = new Set([...desk.acted].filter((id) => id !== deed.id));
-  const before = last - (deed?.lines ?? 1);
+  const action = lab.acceptedActions.get(`${branch} ${last}`);
+  if (action) uiState.acted = new Set([...uiState.acted].filter((id) => id !== action.id));
+  const before = last - (action?.lines ?? 1);
   lab.undoing = true;
   const here = store.branches.find(({ id }) => id === branch);
   if (here?.parent && before === here.fork_position) goTo(lab, here.parent, before);
@@ -38,20 +38,20 @@ export function undo(lab) {
  * @param {string|"previous"|null} branch
  */
 export function compare(lab, branch) {
-  const { desk, playhead, store } = lab;
+  const { uiState, playhead, store } = lab;
   const { branches } = store;
   const here = branches.find(({ id }) => id === playhead.branch);
   const before = here?.parent ?? branches.findLast(({ id }) => id !== playhead.branch)?.id;
-  const ends = branch === null || (branch === "previous" && desk.compared.includes(playhead.branch));
+  const ends = branch === null || (branch === "previous" && uiState.compared.includes(playhead.branch));
   const other = ends ? null : branch === "previous" ? before : branch;
   if (!ends && !other) return lab.notify({ says: words.nothingToCompare });
-  desk.compared = other ? [playhead.branch, other] : [];
+  uiState.compared = other ? [playhead.branch, other] : [];
   if (!other) {
-    if (desk.tab === "compare") desk.tab = "state";
+    if (uiState.tab === "compare") uiState.tab = "state";
     return;
   }
-  desk.tab = "compare";
-  desk.view = "spacetime";
+  uiState.tab = "compare";
+  uiState.view = "spacetime";
   // Viewers who joined later have only received the current branch.
   const known = store.edge(other).position;
   const last = branches.find(({ id }) => id === other)?.last_position ?? 0;

@@ -12,25 +12,25 @@ import { toast as words } from "../../words/en.js";
  * @returns {boolean}
  */
 export function mayAct(lab) {
-  if (lab.desk.role === "control") return true;
-  lab.notify({ says: lab.desk.recorded ? words.recorded : lab.desk.inClass?.whyNot || words.watching });
+  if (lab.uiState.role === "control") return true;
+  lab.notify({ says: lab.uiState.recorded ? words.recorded : lab.uiState.inClass?.whyNot || words.watching });
   return false;
 }
 
 /** Return whether the run can advance beyond its edge, and show a notice if not. @param {Lab} lab */
-export function mayGoOn(lab) {
-  const { desk, playhead } = lab;
-  if (desk.recorded) lab.notify({ says: words.recordedEnd });
-  if (desk.recorded || !mayAct(lab)) return false;
-  const asked = openQuestion(desk, playhead.branch);
+export function mayAdvance(lab) {
+  const { uiState, playhead } = lab;
+  if (uiState.recorded) lab.notify({ says: words.recordedEnd });
+  if (uiState.recorded || !mayAct(lab)) return false;
+  const asked = openQuestion(uiState, playhead.branch);
   if (asked) lab.notify({ says: words.held });
   return !asked;
 }
 
 /** @param {Lab} lab */
-export const sayUnasked = (lab) => lab.notify({ says: lab.desk.recorded ? words.recorded : words.offline });
+export const notifyUnavailable = (lab) => lab.notify({ says: lab.uiState.recorded ? words.recorded : words.offline });
 
 /** @param {Lab} lab @param {Parameters<typeof ask>[1]} frame */
-export function askOrSay(lab, frame) {
-  if (!ask(lab, frame)) sayUnasked(lab);
+export function sendOrNotify(lab, frame) {
+  if (!ask(lab, frame)) notifyUnavailable(lab);
 }

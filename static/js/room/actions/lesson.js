@@ -6,9 +6,9 @@ import { ask, WAIT } from "../../lab.js";
 import { openQuestion, pausedAct } from "../../state/view_model.js";
 import { toast as words } from "../../words/en.js";
 import { countDone, doneBefore, withAct } from "../acted.js";
-import { deedsOf } from "../lines.js";
-import { lastDeed } from "./branches.js";
-import { mayAct, sayUnasked } from "./guards.js";
+import { interventionLines } from "../lines.js";
+import { lastIntervention } from "./branches.js";
+import { mayAct, notifyUnavailable } from "./guards.js";
 import { leaveEdge, play, seek } from "./playback.js";
 import { switchBranch, sync } from "./requests.js";
 
@@ -19,31 +19,31 @@ import { switchBranch, sync } from "./requests.js";
  */
 export function act(lab, { text, step: id, id: done }) {
   if (!mayAct(lab)) return;
-  const { desk, playhead } = lab;
-  if (goOn(lab, done) || showAgain(lab, done)) return;
+  const { uiState, playhead } = lab;
+  if (resumePaused(lab, done) || showAgain(lab, done)) return;
   playhead.stopShowing();
   lab.dismiss(WAIT);
   backToNewest(lab);
   // Ignore the second click of a double click.
-  if (done && [...lab.acting.values()].some(({ id }) => id === done)) return;
+  if (done && [...lab.pendingActions.values()].some(({ id }) => id === done)) return;
   if (text === "rewind") return rewind(lab, id, done);
   backToRewound(lab);
   const position = playhead.target;
   const atEdge = playhead.live || position === playhead.edge.position || text.startsWith("play") || isBefore(lab, id) || position === lab.evidence;
   // An open question does not block actions in the past, which fork a new branch.
-  if (atEdge && openQuestion(desk, playhead.branch)) return lab.notify({ says: words.held });
+  if (atEdge && openQuestion(uiState, playhead.branch)) return lab.notify({ says: words.held });
   if (atEdge) playhead.toEdge();
-  const request = lab.source.send({ type: "act", text, speed: desk.pace.speed, branch: playhead.branch, position: atEdge ? null : position });
-  if (request === null) return sayUnasked(lab);
-  const lines = deedsOf(text).length;
-  lab.acting.set(request, { id: done, tries: /(^|; )try /.test(text), lines });
+  const request = lab.source.send({ type: "act", text, speed: uiState.pace.speed, branch: playhead.branch, position: atEdge ? null : position });
+  if (request === null) return notifyUnavailable(lab);
+  const lines = interventionLines(text).length;
+  lab.pendingActions.set(request, { id: done, tries: /(^|; )try /.test(text), lines });
   sync(lab);
 }
 
 /** @param {Lab} lab @param {string} question @param {string|null} choice */
 export function answer(lab, question, choice) {
   if (ask(lab, { type: "answer", question, choice })) sync(lab);
-  else sayUnasked(lab);
+  else notifyUnavailable(lab);
 }
 
 /**
@@ -51,8 +51,8 @@ export function answer(lab, question, choice) {
  * @param {Lab} lab @param {string} id
  * @returns {boolean} whether it was paused
  */
-function goOn(lab, id) {
-  if (id !== pausedAct(lab.desk, lab.playhead.branch)) return false;
+function resumePaused(lab, id) {
+  if (id !== pausedAct(lab.uiState, lab.playhead.branch)) return false;
   lab.playhead.toEdge();
   play(lab);
   return true;
@@ -62,7 +62,7 @@ function goOn(lab, id) {
 function backToRewound(lab) {
   const { rewound, playhead, store } = lab;
   lab.rewound = null;
-  if (rewound?.branch === playhead.branch && rewound.deed === lastDeed(store, playhead.branch)) seek(lab, rewound.position);
+  if (rewound?.branch === playhead.branch && rewound.intervention === lastIntervention(store, playhead.branch)) seek(lab, rewound.position);
 }
 
 /** Switch beginners to the newest branch. They can view older branches, but not act on them. @param {Lab} lab */
@@ -76,14 +76,14 @@ function backToNewest(lab) {
 }
 
 /** Return whether the lesson has not introduced the lab's tools yet. @param {Lab} lab */
-export const isBeginner = ({ desk }) => Boolean(desk.shown && !desk.shown.has("tools"));
+export const isBeginner = ({ uiState }) => Boolean(uiState.shown && !uiState.shown.has("tools"));
 
 /**
  * Return whether the playhead is before the start of a lesson step. The step's actions then apply at the live edge.
  * @param {Lab} lab @param {string} step
  */
 function isBefore(lab, step) {
-  return lab.playhead.target < (lab.desk.began[placeOf(lab, step)] ?? 0);
+  return lab.playhead.target < (lab.uiState.began[stepIndex(lab, step)] ?? 0);
 }
 
 /**
@@ -93,8 +93,8 @@ function isBefore(lab, step) {
  * @returns {boolean} whether the action was handled
  */
 function showAgain(lab, id) {
-  const { desk, playhead, store } = lab;
-  const done = desk.acted.has(id) ? lab.done.get(id) : undefined;
+  const { uiState, playhead, store } = lab;
+  const done = uiState.acted.has(id) ? lab.done.get(id) : undefined;
   if (!done) return false;
   if ("says" in done) {
     lab.notify(done);
@@ -104,11 +104,11 @@ function showAgain(lab, id) {
   const at = playhead.showing ? Infinity : playhead.target;
   const goesBack = at <= done.from && !(isBeginner(lab) && isBefore(lab, id.slice(0, id.lastIndexOf("/"))));
   if (goesBack || !store.isShared(playhead.branch, done.branch, done.from + 1)) return false;
-  const ran = playhead.live && desk.pace.playing;
+  const ran = playhead.live && uiState.pace.playing;
   leaveEdge(lab);
   const later = [...lab.done.values()].flatMap((one) => "from" in one && one.branch === done.branch && one.from > done.from ? one.from : []);
   playhead.showAgain(id, done.from, Math.min(done.to ?? Infinity, ...later));
-  lab.playOn = ran;
+  lab.resumeAtEdge = ran;
   return true;
 }
 
@@ -117,19 +117,19 @@ function showAgain(lab, id) {
  * @param {Lab} lab @param {string} step @param {{id: string, text: string, ticked?: boolean}[]} acts
  */
 export function recall(lab, step, acts) {
-  const { desk, playhead, store } = lab;
-  const place = placeOf(lab, step);
-  const [began = 0, ended = Infinity] = desk.began.slice(place);
+  const { uiState, playhead, store } = lab;
+  const place = stepIndex(lab, step);
+  const [began = 0, ended = Infinity] = uiState.began.slice(place);
   const found = doneBefore(acts, store.stepsOf(playhead.branch).filter(({ position }) => position > began && position <= ended));
   const done = countDone(acts, found.at(-1)?.id);
   if (done === 0) return;
   for (const { id, from, to } of found) lab.done.set(id, { branch: playhead.branch, from, to });
-  desk.acted = new Set([...desk.acted, ...acts.slice(0, done).map(({ id }) => id)]);
+  uiState.acted = new Set([...uiState.acted, ...acts.slice(0, done).map(({ id }) => id)]);
 }
 
 /** Return the index of a lesson step. @param {Lab} lab @param {string} step */
-function placeOf({ desk }, step) {
-  const steps = /** @type {{steps: {id: string}[]}|undefined} */ (desk.lesson?.scenario)?.steps ?? [];
+function stepIndex({ uiState }, step) {
+  const steps = /** @type {{steps: {id: string}[]}|undefined} */ (uiState.lesson?.scenario)?.steps ?? [];
   return steps.findIndex(({ id }) => id === step);
 }
 
@@ -138,9 +138,9 @@ function placeOf({ desk }, step) {
  * @param {Lab} lab @param {string} step @param {string} done the ID of the `rewind` action, or "" to restart the step
  */
 function rewind(lab, step, done) {
-  const { desk, playhead, store } = lab;
-  const began = desk.began[placeOf(lab, step)] ?? 0;
-  if (done) lab.rewound = { branch: playhead.branch, position: began, deed: lastDeed(store, playhead.branch) };
+  const { uiState, playhead, store } = lab;
+  const began = uiState.began[stepIndex(lab, step)] ?? 0;
+  if (done) lab.rewound = { branch: playhead.branch, position: began, intervention: lastIntervention(store, playhead.branch) };
   // Keep the previous step's actions: they may have run after this step began, for example if that step had no goals.
   const acts = actsHere(lab);
   const first = Math.min(...acts.filter((act) => act.step === step).map(({ from }) => from));
@@ -149,13 +149,13 @@ function rewind(lab, step, done) {
   seek(lab, position);
   lab.newRunFrom = done ? null : position;
   // Restarting a step unmarks all of its actions.
-  desk.acted = done ? withAct(desk.acted, done) : new Set([...desk.acted].filter((one) => !one.startsWith(`${step}/`)));
+  uiState.acted = done ? withAct(uiState.acted, done) : new Set([...uiState.acted].filter((one) => !one.startsWith(`${step}/`)));
 }
 
 /** Seek to the end of a lesson step. @param {Lab} lab @param {string} step */
 export function showEnd(lab, step) {
   const own = actsHere(lab).filter((act) => act.step === step).map(({ to }) => to);
-  seek(lab, Math.max(lab.desk.began[placeOf(lab, step) + 1] ?? 0, ...own));
+  seek(lab, Math.max(lab.uiState.began[stepIndex(lab, step) + 1] ?? 0, ...own));
 }
 
 /** Return the completed lesson actions in the current branch's history. @param {Lab} lab */

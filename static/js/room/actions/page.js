@@ -4,7 +4,7 @@
 /** @import { Lab } from "../../lab.js" */
 
 import { isProjecting, mayProject, project } from "../../page/projector.js";
-import { calmWanted, foldPanel, remember, rememberTheme, showPanel } from "../../page/shell.js";
+import { isMotionReduced, foldPanel, remember, rememberTheme, showPanel } from "../../page/shell.js";
 import { describe } from "../../raft/describe.js";
 import { pickedBy, pickingOf } from "../../raft/picking.js";
 import { mayAnswer, openQuestion } from "../../state/view_model.js";
@@ -13,12 +13,12 @@ import { explain } from "./requests.js";
 
 /** @param {Lab} lab @param {Selection|null} selection */
 export function select(lab, selection) {
-  const { desk, playhead } = lab;
-  desk.selection = selection;
+  const { uiState, playhead } = lab;
+  uiState.selection = selection;
   // Selecting a candidate also picks it as the answer to the open question.
-  if (mayAnswer(desk)) desk.pick = pickedBy(pickingOf(openQuestion(desk, playhead.branch), desk.pick), selection) ?? desk.pick;
+  if (mayAnswer(uiState)) uiState.pick = pickedBy(pickingOf(openQuestion(uiState, playhead.branch), uiState.pick), selection) ?? uiState.pick;
   if (selection?.kind !== "event") return;
-  desk.tab = "why";
+  uiState.tab = "why";
   explain(lab, selection.position, null);
 }
 
@@ -39,7 +39,7 @@ export function download(lab, format) {
  * @param {Lab} lab @param {import("../../view_types.js").Side|null} side
  */
 export function openSide(lab, side) {
-  lab.desk.side = side;
+  lab.uiState.side = side;
   if (side === null) return;
   showPanel("lesson");
   if ((document.body.dataset.fold ?? "").includes("lesson")) foldPanel("lesson");
@@ -49,32 +49,32 @@ export function openSide(lab, side) {
  * Switch the stage's view. Only the space-time view can compare branches, so the ring shows the State tab instead.
  * @param {Lab} lab @param {"ring"|"spacetime"|"other"} view
  */
-export function showView({ desk }, view) {
-  desk.view = view !== "other" ? view : desk.view === "ring" ? "spacetime" : "ring";
-  if (desk.view === "ring" && desk.tab === "compare") desk.tab = "state";
+export function showView({ uiState }, view) {
+  uiState.view = view !== "other" ? view : uiState.view === "ring" ? "spacetime" : "ring";
+  if (uiState.view === "ring" && uiState.tab === "compare") uiState.tab = "state";
 }
 
 /** @param {Lab} lab */
 export function changeTheme(lab) {
-  lab.desk.theme = lab.desk.theme === "dark" ? "light" : "dark";
-  rememberTheme(lab.desk.theme);
+  lab.uiState.theme = lab.uiState.theme === "dark" ? "light" : "dark";
+  rememberTheme(lab.uiState.theme);
 }
 
 /** @param {Lab} lab */
-export function tellAll(lab) {
+export function describeCluster(lab) {
   const state = lab.store.stateAt(lab.playhead.branch, lab.playhead.position);
   if (state) lab.notify({ says: describe(state), stays: true });
 }
 
 /** @param {Lab} lab */
 export function changeProjector(lab) {
-  if (!lab.desk.projector && !mayProject()) return lab.notify({ says: words.tooNarrow });
-  project(!lab.desk.projector);
-  lab.desk.projector = isProjecting();
+  if (!lab.uiState.projector && !mayProject()) return lab.notify({ says: words.tooNarrow });
+  project(!lab.uiState.projector);
+  lab.uiState.projector = isProjecting();
 }
 
 /** @param {Lab} lab @param {boolean} calm */
 export function changeMotion(lab, calm) {
   remember("motion", calm ? "reduce" : null);
-  lab.desk.calm = calmWanted();
+  lab.uiState.calm = isMotionReduced();
 }

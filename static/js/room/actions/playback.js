@@ -5,69 +5,69 @@
 import { ask } from "../../lab.js";
 import { openQuestion } from "../../state/view_model.js";
 import { toast as words } from "../../words/en.js";
-import { askOrSay, mayAct, mayGoOn, sayUnasked } from "./guards.js";
+import { sendOrNotify, mayAct, mayAdvance, notifyUnavailable } from "./guards.js";
 import { fork, sync } from "./requests.js";
 
 /** Pause a running cluster when its controller seeks into the past, because the live edge is then off screen. @param {Lab} lab */
 export function leaveEdge(lab) {
-  lab.playOn = false;
-  if (!lab.playhead.live || !lab.desk.pace.playing || lab.desk.role !== "control") return;
-  lab.desk.pace = { ...lab.desk.pace, playing: false };
+  lab.resumeAtEdge = false;
+  if (!lab.playhead.live || !lab.uiState.pace.playing || lab.uiState.role !== "control") return;
+  lab.uiState.pace = { ...lab.uiState.pace, playing: false };
   ask(lab, { type: "pause" });
 }
 
 /** @param {Lab} lab @param {number} position @param {boolean} [glide] */
 export function seek(lab, position, glide = false) {
   const { playhead } = lab;
-  lab.soughtTime_us = null;
+  lab.requestedTime_us = null;
   if (position < playhead.edge.position) leaveEdge(lab);
   // A viewer who just joined can seek back before the rest of the run has arrived.
-  if (playhead.seek(position, { glide: glide && !lab.desk.calm, past: position < lab.joined })) return;
-  lab.sought = position;
-  askOrSay(lab, { type: "seek", branch: playhead.branch, position });
+  if (playhead.seek(position, { glide: glide && !lab.uiState.calm, past: position < lab.joined })) return;
+  lab.requestedPosition = position;
+  sendOrNotify(lab, { type: "seek", branch: playhead.branch, position });
 }
 
 /** Seek to a time. If its history has not been received, request it and seek when it arrives. @param {Lab} lab @param {number} time_us */
 export function seekTime(lab, time_us) {
   const { playhead } = lab;
   if (time_us < playhead.edge.time_us) leaveEdge(lab);
-  const fetching = lab.soughtTime_us !== null;
-  lab.soughtTime_us = null;
+  const fetching = lab.requestedTime_us !== null;
+  lab.requestedTime_us = null;
   if (playhead.seekTime(time_us)) return;
   const { branch } = playhead;
-  if (!fetching && !(ask(lab, { type: "seek", branch, position: 0 }) && ask(lab, { type: "resume", branch, position: 0 }))) return sayUnasked(lab);
-  lab.soughtTime_us = time_us;
+  if (!fetching && !(ask(lab, { type: "seek", branch, position: 0 }) && ask(lab, { type: "resume", branch, position: 0 }))) return notifyUnavailable(lab);
+  lab.requestedTime_us = time_us;
 }
 
 /** @param {Lab} lab */
 export function play(lab) {
-  const { playhead, desk } = lab;
+  const { playhead, uiState } = lab;
   // At the end of a recording, restart from the beginning.
-  if (desk.recorded && playhead.live) playhead.seek(0);
+  if (uiState.recorded && playhead.live) playhead.seek(0);
   if (!playhead.live && playhead.target === lab.newRunFrom && mayAct(lab)) {
     fork(lab, playhead.target);
-    lab.playOn = true;
+    lab.resumeAtEdge = true;
     return;
   }
   if (!playhead.live) {
     // A replayed lesson action stops at its own end.
-    if (!playhead.showing) lab.playOn = desk.role === "control";
+    if (!playhead.showing) lab.resumeAtEdge = uiState.role === "control";
     playhead.replay();
     return;
   }
   if (!mayAct(lab)) return;
-  if (openQuestion(desk, playhead.branch)) return lab.notify({ says: words.held });
-  desk.pace = { ...desk.pace, playing: true };
-  askOrSay(lab, { type: "play", speed: desk.pace.speed });
+  if (openQuestion(uiState, playhead.branch)) return lab.notify({ says: words.held });
+  uiState.pace = { ...uiState.pace, playing: true };
+  sendOrNotify(lab, { type: "play", speed: uiState.pace.speed });
 }
 
 /** @param {Lab} lab */
 export function pause(lab) {
-  lab.playOn = false;
+  lab.resumeAtEdge = false;
   if (!lab.playhead.live) return lab.playhead.hold();
   if (!mayAct(lab)) return;
-  lab.desk.pace = { ...lab.desk.pace, playing: false };
-  askOrSay(lab, { type: "pause" });
+  lab.uiState.pace = { ...lab.uiState.pace, playing: false };
+  sendOrNotify(lab, { type: "pause" });
   sync(lab);
 }
 
@@ -79,7 +79,7 @@ export function step(lab, by) {
   if (position < 0) return lab.notify({ says: words.nothingBefore });
   if (position <= playhead.edge.position) return seek(lab, position, true);
   playhead.toEdge();
-  if (mayGoOn(lab)) askOrSay(lab, { type: "step", count: 1 });
+  if (mayAdvance(lab)) sendOrNotify(lab, { type: "step", count: 1 });
 }
 
 /** @param {Lab} lab @param {1|-1} by */
@@ -93,12 +93,12 @@ export function interesting(lab, by) {
   if (found) return seek(lab, found.position);
   if (by < 0) return seek(lab, 0);
   playhead.toEdge();
-  if (mayGoOn(lab)) askOrSay(lab, { type: "next_interesting" });
+  if (mayAdvance(lab)) sendOrNotify(lab, { type: "next_interesting" });
 }
 
 /** @param {Lab} lab @param {number} speed */
 export function setSpeed(lab, speed) {
-  const { desk, playhead } = lab;
-  desk.pace = { ...desk.pace, speed };
-  if (desk.pace.playing && playhead.live && desk.role === "control") askOrSay(lab, { type: "play", speed });
+  const { uiState, playhead } = lab;
+  uiState.pace = { ...uiState.pace, speed };
+  if (uiState.pace.playing && playhead.live && uiState.role === "control") sendOrNotify(lab, { type: "play", speed });
 }

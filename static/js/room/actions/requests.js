@@ -4,7 +4,7 @@
 
 import { ask } from "../../lab.js";
 import { linesOf } from "../lines.js";
-import { askOrSay, mayAct, sayUnasked } from "./guards.js";
+import { sendOrNotify, mayAct, notifyUnavailable } from "./guards.js";
 
 /** Send script lines one at a time, each after the previous one was accepted. @param {Lab} lab @param {string} text */
 export function intervene(lab, text) {
@@ -23,8 +23,8 @@ export function intervene(lab, text) {
  */
 export function interveneAt(lab, [directive, ...rest], branch, position) {
   const request = lab.source.send({ type: "intervene", directive, branch, position });
-  if (request === null) return sayUnasked(lab);
-  if (rest.length > 0) lab.toFollow.set(request, rest);
+  if (request === null) return notifyUnavailable(lab);
+  if (rest.length > 0) lab.queuedLines.set(request, rest);
 }
 
 /** @param {Lab} lab @param {number} position @param {string|null} server */
@@ -35,20 +35,20 @@ export function explain(lab, position, server) {
 /** @param {Lab} lab @param {string} branch */
 export function switchBranch(lab, branch) {
   // In a room, switching branches affects all viewers and needs control. In a recording, it is local.
-  if (lab.desk.recorded || mayAct(lab)) askOrSay(lab, { type: "select_branch", branch });
+  if (lab.uiState.recorded || mayAct(lab)) sendOrNotify(lab, { type: "select_branch", branch });
 }
 
 /** Create an empty branch at a position. @param {Lab} lab @param {number} position */
 export function fork(lab, position) {
-  if (mayAct(lab)) askOrSay(lab, { type: "fork", branch: lab.playhead.branch, position });
+  if (mayAct(lab)) sendOrNotify(lab, { type: "fork", branch: lab.playhead.branch, position });
 }
 
 /** @param {Lab} lab @param {string} variant @param {number} seed */
 export function findBreak(lab, variant, seed) {
-  if (mayAct(lab)) askOrSay(lab, { type: "find_break", variant, seed });
+  if (mayAct(lab)) sendOrNotify(lab, { type: "find_break", variant, seed });
 }
 
 /** Mark the lab as pending until all effects of the last request have arrived. @param {Lab} lab */
 export function sync(lab) {
-  lab.desk.syncRequest = lab.source.send({ type: "sync" });
+  lab.uiState.syncRequest = lab.source.send({ type: "sync" });
 }

@@ -1,6 +1,6 @@
 // The State tab: one server's state, in the boxes of the paper's Figure 2.
 
-import { steadyMark } from "../../state/unchanged.js";
+import { changeMarker } from "../../state/unchanged.js";
 import { words } from "../../words/en_panels.js";
 import { el, roleGlyph, setAttribute, setText } from "../elements.js";
 import { countUpTo, createFold } from "../fold.js";
@@ -77,7 +77,7 @@ export class StateTab {
     const same = shown.server === server && shown.previous === previous && shown.id === this.#server;
     if (same && Math.abs(vm.time_us - shown.time_us) < REFRESH_US) return;
     const now_ms = performance.now();
-    const mark = steadyMark(vm.state.servers);
+    const mark = changeMarker(vm.state.servers);
     if (vm.rate && shown.id === this.#server && mark === this.#mark && now_ms - this.#drawn_ms < REFRESH_MS) return;
     this.#drawn_ms = now_ms;
     this.#mark = mark;

@@ -1,12 +1,10 @@
 // The action buttons in a lesson's text. Tracks which action is next, which is running, and which are done.
 
+import { NEXT_ACTION_EVENT } from "../../page/shell.js";
 import { words } from "../../words/en_panels.js";
 import { el, icon, setAttribute, setText } from "../elements.js";
 
 /** @import { Send, ViewModel } from "../../view_types.js" */
-
-/** The event, dispatched on the document, that presses the button of the next action. */
-export const NEXT_ACTION_EVENT = "nextaction";
 
 /** @typedef {{id: string, says: string, button: HTMLButtonElement, mark: Element, label: Element}} Act */
 

@@ -16,9 +16,9 @@ import { el, icon, setAttribute } from "../elements.js";
  * @param {number} position
  * @returns {{position: number, time_us: number}|null}
  */
-export function beforeDeed(steps, position) {
-  const deed = steps.findLast((step) => step.position <= position && step.cause.kind === "intervention");
-  return deed ? { position: deed.position - 1, time_us: deed.time_us } : null;
+export function beforeIntervention(steps, position) {
+  const intervention = steps.findLast((step) => step.position <= position && step.cause.kind === "intervention");
+  return intervention ? { position: intervention.position - 1, time_us: intervention.time_us } : null;
 }
 
 /**
@@ -77,7 +77,7 @@ function drawGoal(goal, state, wasOpen, { position, steps }, send) {
   const item = el("li", { class: look.filter(Boolean).join(" "), "data-goal": goal.id, "data-state": state });
   item.append(box, el("span", { class: "vh" }, words.lesson.goalState[state]), title(goal, send), note(goal, state));
   if ((goal.late || state === "lost") && goal.missed_at_position) {
-    const place = beforeDeed(steps, goal.missed_at_position) ?? { position: goal.missed_at_position - 1, time_us: goal.missed_at_us ?? 0 };
+    const place = beforeIntervention(steps, goal.missed_at_position) ?? { position: goal.missed_at_position - 1, time_us: goal.missed_at_us ?? 0 };
     item.append(unreachableNote(goal.late || null, place, send));
   }
   return item;

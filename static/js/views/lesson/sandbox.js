@@ -11,11 +11,11 @@ import { createFold } from "../fold.js";
  * @import { Send, ViewModel } from "../../view_types.js"
  */
 
-/** @typedef {"elect"|"write"|"crash"|"split"|"stale"|"heal"|"break"} Deed */
+/** @typedef {"elect"|"write"|"crash"|"split"|"stale"|"heal"|"break"} Activity */
 
 /**
  * @typedef {object} Tried
- * @property {Map<Deed, number>} done the position at which each was first done
+ * @property {Map<Activity, number>} done the position at which each was first done
  * @property {Map<string, number>} leaders the term of each server that considers itself leader
  * @property {Map<number, Set<string>>} candidates the candidates of each term
  * @property {Set<number>} led terms that had a leader
@@ -27,8 +27,8 @@ import { createFold } from "../fold.js";
 /** @returns {Tried} */
 const begin = () => ({ done: new Map(), leaders: new Map(), candidates: new Map(), led: new Set(), reading: new Set(), leaderCrashed: false, cut: false });
 
-/** @type {{[Kind in import("../../state_types.js").Event["kind"]]?: (tried: Tried, event: any) => Deed[]}} */
-const deeds = {
+/** @type {{[Kind in import("../../state_types.js").Event["kind"]]?: (tried: Tried, event: any) => Activity[]}} */
+const detectors = {
   BecameLeader: (tried, { server, term }) => {
     const stale = [...tried.leaders.values()].some((older) => older < term);
     tried.leaders.set(server, term);
@@ -70,7 +70,7 @@ const deeds = {
  */
 function take(tried, step) {
   for (const event of step.events) {
-    for (const deed of deeds[event.kind]?.(tried, event) ?? []) if (!tried.done.has(deed)) tried.done.set(deed, step.position);
+    for (const activity of detectors[event.kind]?.(tried, event) ?? []) if (!tried.done.has(activity)) tried.done.set(activity, step.position);
   }
 }
 
@@ -101,7 +101,7 @@ export class SandboxPanel {
   /** @param {ViewModel} vm */
   update(vm) {
     const { done } = this.#fold.sync(vm.branch, vm.steps);
-    for (const deed of done.keys()) this.#met.add(deed);
+    for (const activity of done.keys()) this.#met.add(activity);
     if (vm.selection?.kind === "event") this.#met.add("why");
     if (vm.branches.length > 1) this.#met.add("fork");
     if (vm.compare) this.#met.add("compare");

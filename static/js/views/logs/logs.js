@@ -1,7 +1,7 @@
 // The log matrix: one row per server and one column per index. Only the visible cells are rendered.
 
-import { keysWanted } from "../../page/shell.js";
-import { steadyMark } from "../../state/unchanged.js";
+import { shortcutsEnabled } from "../../page/shell.js";
+import { changeMarker } from "../../state/unchanged.js";
 import { words } from "../../words/en_panels.js";
 import { el, icon, setAttribute, setHidden, setProperty, setText } from "../elements.js";
 import { createBar } from "./bar.js";
@@ -87,7 +87,7 @@ class LogMatrix {
     });
     this.#wrap.addEventListener("wheel", (event) => this.#wheel(event), { passive: false });
     document.addEventListener("keydown", (event) => {
-      if (event.key.toLowerCase() !== "g" || !keysWanted() || event.ctrlKey || event.altKey || event.metaKey || event.defaultPrevented) return;
+      if (event.key.toLowerCase() !== "g" || !shortcutsEnabled() || event.ctrlKey || event.altKey || event.metaKey || event.defaultPrevented) return;
       if (event.target instanceof Element && event.target.closest("input, select, textarea, dialog")) return;
       event.preventDefault();
       this.#bar.open();
@@ -114,7 +114,7 @@ class LogMatrix {
   /** Return whether a step changed nothing that the matrix shows. @param {ViewModel} vm @param {ViewModel} before */
   #isSteady(vm, before) {
     const watched = (vm.hover ?? vm.selection)?.kind === "message";
-    return !watched && vm.state !== null && before.state !== null && steadyMark(vm.state.servers) === steadyMark(before.state.servers);
+    return !watched && vm.state !== null && before.state !== null && changeMarker(vm.state.servers) === changeMarker(before.state.servers);
   }
 
   #measure() {

@@ -6,7 +6,7 @@
 
 import { HUB, hubSegments } from "./layout.js";
 import { countingIn, questionsOf } from "../../raft/quorum.js";
-import { steadyMark } from "../../state/unchanged.js";
+import { changeMarker } from "../../state/unchanged.js";
 import { stage as words } from "../../words/en.js";
 import { setAttribute, svg, termClass } from "../elements.js";
 
@@ -116,7 +116,7 @@ export class Hub {
   update(state, ring) {
     const before = this.#state;
     const same = before?.links === state.links && this.#ring === ring;
-    if (same && steadyMark(before.servers) === steadyMark(state.servers)) return;
+    if (same && changeMarker(before.servers) === changeMarker(state.servers)) return;
     this.#state = state;
     this.#ring = ring;
     this.#redraw();

@@ -7,8 +7,9 @@
 /** @import { MessageStyle } from "./motion.js" */
 /** @import { Passage } from "./outlook.js" */
 
+import { AHEAD_US } from "../../state/playhead.js";
 import { flightPoint, wayBetween } from "./layout.js";
-import { AHEAD_US, canMoveLinearly, messageStyleOf, placeMessages } from "./motion.js";
+import { canMoveLinearly, messageStyleOf, placeMessages } from "./motion.js";
 import { link as linkWords, server as serverWords } from "../../words/en.js";
 import { setAttribute, svg, termClass } from "../elements.js";
 import { LinearAnimation } from "./message_animation.js";

@@ -17,8 +17,6 @@ const FRAME_MS = 16.7;
 export const TAIL = 38;
 /** With reduced motion, a message jumps between five fixed positions. */
 const STOPS = 4;
-/** The look-ahead for message animations, in real time. It must extend past the next update. */
-export const AHEAD_US = 290_000;
 /** The start and spacing of the queue of messages that await manual delivery, in pixels. */
 const QUEUE_START = 10;
 const QUEUE_STEP = 30;

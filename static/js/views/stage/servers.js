@@ -7,9 +7,9 @@
 /** @import { Tag } from "./tag_places.js" */
 
 import { createJoin } from "../keyed.js";
-import { standingOf } from "../../raft/members.js";
+import { membershipStatus } from "../../raft/members.js";
 import { pickLook } from "../../raft/picking.js";
-import { steadyMark } from "../../state/unchanged.js";
+import { changeMarker } from "../../state/unchanged.js";
 import { timerPart } from "../../raft/timers.js";
 import { roles, server as words, stage } from "../../words/en.js";
 import { words as panels } from "../../words/en_panels.js";
@@ -171,7 +171,7 @@ const tenth = (part) => Math.round((part ?? -1) * 10);
 function ariaLabel(id, server, state, vm) {
   const part = timerPart(server.timer, vm.time_us);
   const flying = state.messages.filter(({ from, to }) => from === id || to === id).length;
-  const standing = standingOf(state, id);
+  const standing = membershipStatus(state, id);
   const learner = standing === "learner";
   return [
     vm.names[id] ? `${id} ${vm.names[id]}` : id,
@@ -223,7 +223,7 @@ export class Servers {
     const picks = vm.picking?.of === "servers" ? `${vm.picking.candidates} ${vm.picking.chosen}` : "";
     const sameLook = shown.ring === ring && shown.names === vm.names && shown.state?.settings === state.settings && shown.picks === picks;
     const same = sameLook && shown.selected === selected && shown.state?.servers === state.servers;
-    if (!same && sameLook && shown.selected === selected && shown.state && steadyMark(shown.state.servers) === steadyMark(state.servers)) {
+    if (!same && sameLook && shown.selected === selected && shown.state && changeMarker(shown.state.servers) === changeMarker(state.servers)) {
       for (const [id, drawn] of this.#all) drawn.server = state.servers[id] ?? null;
     } else if (!same) {
       this.#join(Object.keys(state.servers));
@@ -245,7 +245,7 @@ export class Servers {
 
   /** @param {Drawn} drawn @param {string} id @param {Server} server @param {Ring} ring @param {ViewModel} vm */
   #updateServer(drawn, id, server, ring, vm) {
-    const standing = vm.state ? standingOf(vm.state, id) : "voter";
+    const standing = vm.state ? membershipStatus(vm.state, id) : "voter";
     const learner = standing === "learner";
     const lost = !server.up && server.wiped;
     const role = learner ? "learner" : server.role === "pre_candidate" ? "precandidate" : server.role;

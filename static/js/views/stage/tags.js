@@ -5,7 +5,7 @@
 /** @import { Ring, Spot, FontSizes } from "./layout.js" */
 /** @import { Box, Widths } from "./tag_places.js" */
 
-import { standingOf } from "../../raft/members.js";
+import { membershipStatus } from "../../raft/members.js";
 import { onPhone } from "../../page/shell.js";
 import { roles, server as short, stage as words } from "../../words/en.js";
 import { textWidth } from "./measure.js";
@@ -44,7 +44,7 @@ function hardwareFaults(server, settings) {
 /**
  * Return the short tag for projector mode: a hardware fault, or else the vote. The term is already shown in the body.
  * @param {Server} server
- * @param {ReturnType<typeof standingOf>} standing
+ * @param {ReturnType<typeof membershipStatus>} standing
  * @param {string[]} odd
  * @returns {Tag}
  */
@@ -102,7 +102,7 @@ export function tagOf(id, vm, server) {
   const odd = hardwareFaults(server, state.settings);
   // Only one of the two fits, and a fault matters more than the station name.
   const name = odd.join(" ") || (vm.names[id] ?? "");
-  const standing = standingOf(state, id);
+  const standing = membershipStatus(state, id);
   const vote = words.standing[standing] || (server.voted_for ? words.voted(server.voted_for, server.term) : words.noVote(server.term));
   if (vm.projector) return projectorTag(server, standing, odd);
   if (!server.up) {

@@ -17,25 +17,25 @@ let counted = counting("en");
  * Store the templates from a room's first frame.
  * @param {Record<string, string>} phrases @param {string} [language] the page's language
  */
-export function learnPhrases(phrases, language = "en") {
+export function setPhrases(phrases, language = "en") {
   known = phrases;
   counted = counting(language);
 }
 
 /** Format the template with the given key. Returns "" before the first frame. @param {string} key @param {Said["values"]} values */
-export const say = (key, values) => told({ says: "", said: { key, values } });
+export const say = (key, values) => translate({ says: "", said: { key, values } });
 
 /**
  * Return a sentence in the page's language, falling back to English.
  * @param {Spoken} spoken
  * @returns {string}
  */
-export function told({ says, said }) {
+export function translate({ says, said }) {
   const text = said ? known[said.key] : undefined;
   if (!said || text === undefined) return says;
   return text.replaceAll(FIELD, (_, name, forms) => {
     const value = said.values[name];
-    if (typeof value === "object") return told(value);
+    if (typeof value === "object") return translate(value);
     return forms === undefined ? String(value) : counted(Number(value), ...forms.split("|"));
   });
 }

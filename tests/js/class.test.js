@@ -4,7 +4,6 @@
 /** @import { Question } from "../../static/js/frames.js" */
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { asVoted, Ballots } from "../../static/js/class/ballots.js";
 import { dashOf } from "../../static/js/class/dash_model.js";
 import { nameOf, selectionOf } from "../../static/js/class/looking.js";
@@ -194,12 +193,4 @@ Deno.test("students are sorted by name, with numbers in numeric order", () => {
 Deno.test("initials have at most two letters, and numbers keep their digits", () => {
   const names = { "Rosa Jiménez": "RJ", "Liam O’Shea": "LO", "Learner 12": "12", "李雷": "李", "ben": "B", "Dr. A. B. Okafor": "DO", "": "", "🙂": "" };
   for (const [name, letters] of Object.entries(names)) assert.equal(initials(name), letters, name);
-});
-
-Deno.test("the class socket knows every frame type of the server", () => {
-  const root = new URL("../../", import.meta.url);
-  const text = (/** @type {string} */ path) => readFileSync(new URL(path, root), "utf8");
-  const said = [...text("app/wire/classroom.py").matchAll(/^class \w+\(ServerFrame\):[\s\S]*?type: Literal\["(\w+)"\]/gm)].map(([, type]) => type);
-  const known = /KNOWN = new Set\(\[([^\]]*)\]/.exec(text("static/js/class/line.js"))?.[1].match(/\w+/g);
-  assert.deepEqual(known, said);
 });

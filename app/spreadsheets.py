@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import Final
 
 DELIMITERS: Final = (",", ";", "\t")
-_LOOKED_AT: Final = 50
+_SAMPLE_ROWS: Final = 50
 """The number of rows sampled to detect the delimiter."""
 
 
@@ -66,7 +66,7 @@ def _widths(text: str, delimiter: str) -> Sequence[int]:
     """Return the cell counts of the sampled rows, ignoring rows with a single cell."""
     widths = []
     try:
-        for row, _ in zip(csv.reader(io.StringIO(text), delimiter=delimiter), range(_LOOKED_AT), strict=False):
+        for row, _ in zip(csv.reader(io.StringIO(text), delimiter=delimiter), range(_SAMPLE_ROWS), strict=False):
             if len(row) > 1:
                 widths.append(len(row))
     except csv.Error:

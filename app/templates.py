@@ -13,7 +13,7 @@ from app.texts import Pages, Report
 from raft_core.phrase import Text, Texts
 
 
-class Spoken:
+class TranslatedTexts:
     """A template's view of a group of texts in one language: `{{ page.begin(title) }}`."""
 
     def __init__(self, area: type[Texts], words: Words) -> None:
@@ -55,8 +55,8 @@ class Templates:
         """Render a template to a string."""
         return self._environment.get_template(template).render(
             t=words,
-            page=Spoken(Pages, words),
-            report=Spoken(Report, words),
+            page=TranslatedTexts(Pages, words),
+            report=TranslatedTexts(Report, words),
             files=self._base + self._files(),
             languages=self._languages.offered,
             spoken=self._spoken,

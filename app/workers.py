@@ -24,14 +24,14 @@ class Workers:
         self.count = max(1, (os.cpu_count() or 1) - 1)
         self._pool: ProcessPoolExecutor | None = None
 
-    def submit(self, work: Callable[[Unpack[Ts]], T], *given: *Ts) -> asyncio.Future[T]:
+    def submit(self, work: Callable[[Unpack[Ts]], T], *args: *Ts) -> asyncio.Future[T]:
         """Run `work` in a worker process.
 
         The function and its arguments must be picklable. The future raises BrokenExecutor if the worker dies.
         """
         if self._pool is None:
-            self._pool = ProcessPoolExecutor(self.count, get_context("spawn"), _begin)
-        return asyncio.wrap_future(self._pool.submit(work, *given))
+            self._pool = ProcessPoolExecutor(self.count, get_context("spawn"), _initialize)
+        return asyncio.wrap_future(self._pool.submit(work, *args))
 
     def close(self) -> None:
         """Cancel pending work without waiting for running work to finish."""
@@ -40,7 +40,7 @@ class Workers:
             self._pool = None
 
 
-def _begin() -> None:
+def _initialize() -> None:
     """Initialize a worker: tune the garbage collector, and exit when the server does.
 
     A killed server cannot shut down its pool, so the workers would otherwise wait forever.

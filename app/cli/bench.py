@@ -24,35 +24,35 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     parser.set_defaults(execute=execute)
 
 
-def execute(chosen: argparse.Namespace) -> int:
+def execute(args: argparse.Namespace) -> int:
     """Run the selected benchmark and return the exit code."""
-    if chosen.against is not None:
-        if chosen.grading is not None or chosen.program is not None:
+    if args.against is not None:
+        if args.grading is not None or args.program is not None:
             complain("orbital-raft: --against goes with neither --grading nor --program")
             return BAD_INPUT
         from app.bench.against import NoRevisionError
         from app.bench.against import main as compare
 
         try:
-            return compare(chosen.against, chosen.rounds)
+            return compare(args.against, args.rounds)
         except NoRevisionError as error:
-            complain(f"orbital-raft: cannot compare with {chosen.against}: {error}")
+            complain(f"orbital-raft: cannot compare with {args.against}: {error}")
             return BAD_INPUT
-    if chosen.grading is not None:
+    if args.grading is not None:
         from app.bench.grading import main as grade
 
-        return grade(chosen.grading)
-    if chosen.program is not None:
+        return grade(args.grading)
+    if args.program is not None:
         from app.bench.programs import main as play
 
         try:
-            return play(chosen.program)
+            return play(args.program)
         except OSError as error:
-            complain(f"orbital-raft: {not_started(chosen.program, error)}")
+            complain(f"orbital-raft: {not_started(args.program, error)}")
             return BAD_INPUT
     from app.bench.report import main
 
-    return main(chosen.rounds)
+    return main(args.rounds)
 
 
 def _sessions(text: str) -> int:

@@ -6,7 +6,7 @@ import argparse
 import time
 from typing import TYPE_CHECKING, Final
 
-from app.cli.client_history import MOST_BYTES, BadLineError, read_history
+from app.cli.client_history import MAX_BYTES, BadLineError, read_history
 from app.cli.explore import seconds_above_zero
 from app.cli.files import FileTrouble, complain, read_text, tell
 
@@ -34,29 +34,29 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     parser.set_defaults(execute=execute)
 
 
-def execute(chosen: argparse.Namespace) -> int:
+def execute(args: argparse.Namespace) -> int:
     """Check the history and return the exit code."""
     from raft_core.check import linearizable
     from raft_core.check.window import smallest_window
 
     try:
-        calls = read_history(read_text(chosen.file, MOST_BYTES))
-    except FileTrouble as trouble:
-        complain(f"orbital-raft: {trouble}")
+        calls = read_history(read_text(args.file, MAX_BYTES))
+    except FileTrouble as error:
+        complain(f"orbital-raft: {error}")
         return BAD_INPUT
     except BadLineError as error:
-        complain(f"{chosen.file}:{error}")
+        complain(f"{args.file}:{error}")
         return BAD_INPUT
     if not calls:
-        complain(f"{chosen.file}: it has no operations")
-    deadline = time.monotonic() + chosen.seconds
+        complain(f"{args.file}: it has no operations")
+    deadline = time.monotonic() + args.seconds
     verdict = linearizable(calls, budget=2**62, stop=lambda: time.monotonic() >= deadline)
     count = f"{len(calls):,} operation{'' if len(calls) == 1 else 's'}"
     if verdict == "yes":
         print(f"linearizable: {count}")
         return 0
     if verdict == "unknown":
-        print(f"unknown: {count}, and {chosen.seconds:g} s were not enough")
+        print(f"unknown: {count}, and {args.seconds:g} s were not enough")
         return UNKNOWN
     window = smallest_window(calls)
     print(f"not linearizable: {count}; these operations on {window[0].command.key!r} fit no order:\n")

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any, Final
 if TYPE_CHECKING:
     from raft_core.check import Call
 
-MOST_BYTES: Final = 256 * 1024 * 1024
+MAX_BYTES: Final = 256 * 1024 * 1024
 FIELDS: Final = ("client", "op", "key", "value", "expected", "result", "invoke_us", "complete_us")
 EXAMPLES: Final = {
     "put": '{"client":"c1","op":"put","key":"x","value":"1","invoke_us":0,"complete_us":1}',
@@ -44,11 +44,11 @@ def _operation(line: str) -> Call:
     op = fields.get("op")
     op = op.lower() if isinstance(op, str) else op
     if op not in EXAMPLES:
-        raise _wrong(f"op is {_shown(op)}; legal are {', '.join(EXAMPLES)}")
+        raise _bad_line(f"op is {_shown(op)}; legal are {', '.join(EXAMPLES)}")
     try:
         return _call(op, fields)
     except BadLineError as error:
-        raise _wrong(str(error), op) from None
+        raise _bad_line(str(error), op) from None
 
 
 def _fields(line: str) -> dict[str, Any]:
@@ -56,21 +56,21 @@ def _fields(line: str) -> dict[str, Any]:
     try:
         found = json.loads(line)
     except (ValueError, RecursionError):
-        raise _wrong(f"this is not a JSON object{_why_no_json(line)}") from None
+        raise _bad_line(f"this is not a JSON object{_json_hint(line)}") from None
     if not isinstance(found, dict):
-        raise _wrong(f"found {_shown(found)}; legal is one JSON object per line")
+        raise _bad_line(f"found {_shown(found)}; legal is one JSON object per line")
     fields: dict[str, Any] = {}
     for written, value in found.items():
         name = written.lower()
         if name not in FIELDS:
-            raise _wrong(f"found the field {written!r}; legal are {', '.join(FIELDS)}")
+            raise _bad_line(f"found the field {written!r}; legal are {', '.join(FIELDS)}")
         if name in fields:
-            raise _wrong(f"{name} is there twice")
+            raise _bad_line(f"{name} is there twice")
         fields[name] = value
     return fields
 
 
-def _why_no_json(line: str) -> str:
+def _json_hint(line: str) -> str:
     if line in ("[", "]") or line.endswith(","):
         return ": write one object a line, without [ ] around them and without commas between them"
     if line in ("{", "}"):
@@ -169,7 +169,7 @@ def _refuse_overlaps(calls: list[tuple[int, Call]]) -> None:
             busy[call.client] = call.completed, line
 
 
-def _wrong(says: str, op: str = "get") -> BadLineError:
+def _bad_line(says: str, op: str = "get") -> BadLineError:
     return BadLineError(f"{says}. A correct line: {EXAMPLES[op]}")
 
 

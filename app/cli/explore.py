@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 BAD_INPUT: Final = 2
 FOUND: Final = 1
-BAR: Final = 30
+BAR_WIDTH: Final = 30
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
@@ -51,78 +51,78 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     parser.set_defaults(execute=execute)
 
 
-def execute(chosen: argparse.Namespace) -> int:
+def execute(args: argparse.Namespace) -> int:
     """Run the search and return the exit code."""
     from raft_core.explore import STRATEGIES, Plan, search
     from raft_core.variant import find
 
-    names = () if chosen.variant == "none" else tuple(chosen.variant.split(","))
+    names = () if args.variant == "none" else tuple(args.variant.split(","))
     try:
         names = tuple(find(name).name for name in names)
     except ValueError as error:
         complain(f"orbital-raft: --variant: {error}")
         return BAD_INPUT
-    if chosen.strategy not in (*STRATEGIES, "portfolio"):
-        complain(f"orbital-raft: --strategy: {chosen.strategy!r} is none of {', '.join(STRATEGIES)}")
+    if args.strategy not in (*STRATEGIES, "portfolio"):
+        complain(f"orbital-raft: --strategy: {args.strategy!r} is none of {', '.join(STRATEGIES)}")
         return BAD_INPUT
-    if chosen.out is not None:
+    if args.out is not None:
         try:
-            chosen.out.mkdir(parents=True, exist_ok=True)
+            args.out.mkdir(parents=True, exist_ok=True)
         except OSError as error:
-            complain(f"orbital-raft: --out: cannot make {chosen.out}: {error.strerror}")
+            complain(f"orbital-raft: --out: cannot make {args.out}: {error.strerror}")
             return BAD_INPUT
-    if chosen.flp is not None:
-        return play(chosen)
-    if chosen.exhaustive:
-        return _exhaust(names, chosen)
+    if args.flp is not None:
+        return play(args)
+    if args.exhaustive:
+        return _run_exhaustive(names, args)
     plan = Plan(
-        seed=chosen.seed,
+        seed=args.seed,
         variant=names,
-        servers=chosen.servers,
-        schedules=chosen.schedules,
-        seconds=chosen.seconds,
-        workers=chosen.workers,
-        steps=chosen.steps,
-        strategy=chosen.strategy,
+        servers=args.servers,
+        schedules=args.schedules,
+        seconds=args.seconds,
+        workers=args.workers,
+        steps=args.steps,
+        strategy=args.strategy,
     )
     tune_garbage_collector()
     try:
-        report = search(plan, chosen.first, _progress if sys.stderr.isatty() else None, tune_garbage_collector)
+        report = search(plan, args.first, _progress if sys.stderr.isatty() else None, tune_garbage_collector)
     except BrokenProcessPool:
         complain("orbital-raft: a worker ended unexpectedly; try --workers 1")
         return BAD_INPUT
     if sys.stderr.isatty():
         print(file=sys.stderr)
-    return _tell(report, chosen)
+    return _print_report(report, args)
 
 
-def _tell(report: Report, chosen: argparse.Namespace) -> int:
-    count = report.schedules - chosen.first
-    print(f"{count:,} schedules of seed {chosen.seed}, {report.steps:,} steps, {report.seconds:.1f} s.")
+def _print_report(report: Report, args: argparse.Namespace) -> int:
+    count = report.schedules - args.first
+    print(f"{count:,} schedules of seed {args.seed}, {report.steps:,} steps, {report.seconds:.1f} s.")
     for number, found in enumerate(report.found, 1):
         print(f"\n{found.property}: schedule {found.schedule} ({found.strategy}), {found.interventions} interventions.")
         print(f"  {found.finding.says}")
-        if chosen.out is not None:
-            path = chosen.out / f"{found.property}-{number}.raft"
+        if args.out is not None:
+            path = args.out / f"{found.property}-{number}.raft"
             try:
                 path.write_text(found.script, encoding="utf-8")
             except OSError as error:
                 complain(f"orbital-raft: --out: cannot write {path}: {error.strerror}")
                 return BAD_INPUT
             tell(f"  written to {path}")
-    if report.found and chosen.out is None:
+    if report.found and args.out is None:
         shortest = min(report.found, key=lambda found: found.interventions)
         print(f"\n{shortest.script}", end="")
     if not report.found:
         print("Nothing broke.")
-    print(f"\nContinue with: --seed {chosen.seed} --from {report.next_schedule}")
+    print(f"\nContinue with: --seed {args.seed} --from {report.next_schedule}")
     return FOUND if report.found else 0
 
 
-def _exhaust(names: tuple[str, ...], chosen: argparse.Namespace) -> int:
+def _run_exhaustive(names: tuple[str, ...], args: argparse.Namespace) -> int:
     from raft_core.explore.small_world import Bounds, explore
 
-    result = explore(Bounds(servers=chosen.servers or 3), names, chosen.seconds)
+    result = explore(Bounds(servers=args.servers or 3), names, args.seconds)
     how = "all of them" if result.complete else "not all of them: time ran out"
     print(
         f"{result.states:,} distinct states, {how}; depth {result.depth}, {result.seconds:.1f} s, "
@@ -138,13 +138,13 @@ def _exhaust(names: tuple[str, ...], chosen: argparse.Namespace) -> int:
 
 
 def _progress(done: int, of: int, found: list[Found]) -> None:
-    filled = BAR * done // max(1, of)
-    bar = "#" * filled + "." * (BAR - filled)
+    filled = BAR_WIDTH * done // max(1, of)
+    bar = "#" * filled + "." * (BAR_WIDTH - filled)
     names = ", ".join(one.property for one in found)
     print(f"\r[{bar}] {done:,} of {of:,} {names}", end="", file=sys.stderr, flush=True)
 
 
-def _whole(text: str, lowest: int, highest: int) -> int:
+def _integer(text: str, lowest: int, highest: int) -> int:
     if not (text.isascii() and text.isdigit() and lowest <= int(text) <= highest):
         raise argparse.ArgumentTypeError(f"{text!r} is not a whole number from {lowest} to {highest:,}")
     return int(text)
@@ -158,19 +158,19 @@ def _bound(text: str) -> int:
 
 
 def _servers(text: str) -> int:
-    return _whole(text, 1, 7)
+    return _integer(text, 1, 7)
 
 
 def _count(text: str) -> int:
-    return _whole(text, 1, 100_000_000)
+    return _integer(text, 1, 100_000_000)
 
 
 def _seed(text: str) -> int:
-    return _whole(text, 0, 2**40)
+    return _integer(text, 0, 2**40)
 
 
 def _workers(text: str) -> int:
-    return _whole(text, 1, 64)
+    return _integer(text, 1, 64)
 
 
 def seconds_above_zero(text: str) -> float:

@@ -11,33 +11,33 @@ from app.cli.files import complain, tell
 if TYPE_CHECKING:
     from raft_core.explore.flp import FlpRun
 
-SHOWN: Final = 12
+MAX_CHOICES_SHOWN: Final = 12
 """The maximum number of adversary choices to print."""
 
-KEPT_FROM_DECIDING: Final = 1
+NO_LEADER: Final = 1
 
 
-def play(chosen: argparse.Namespace) -> int:
+def play(args: argparse.Namespace) -> int:
     """Run the adversary and print its choices. Return 0 if a leader was elected, otherwise 1."""
     from raft_core.explore.flp import equal, randomized, run_flp, script_of
 
-    servers = chosen.servers or 5
-    scenario = randomized(servers, chosen.seed) if chosen.randomized else equal(servers)
-    run = run_flp(scenario, chosen.flp, chosen.bound)
-    for choice in run.choices[:SHOWN]:
+    servers = args.servers or 5
+    scenario = randomized(servers, args.seed) if args.randomized else equal(servers)
+    run = run_flp(scenario, args.flp, args.bound)
+    for choice in run.choices[:MAX_CHOICES_SHOWN]:
         print(f"{choice.time_us / 1_000_000:8.3f} s  {choice.why}")
-    if len(run.choices) > SHOWN:
-        print(f"... and {len(run.choices) - SHOWN:,} more choices.")
+    if len(run.choices) > MAX_CHOICES_SHOWN:
+        print(f"... and {len(run.choices) - MAX_CHOICES_SHOWN:,} more choices.")
     print(f"\n{_summary(run)}")
-    if chosen.out is not None:
-        path: Path = chosen.out / "flp.raft"
+    if args.out is not None:
+        path: Path = args.out / "flp.raft"
         try:
             path.write_text(script_of(run), encoding="utf-8")
         except OSError as error:
             complain(f"orbital-raft: --out: cannot write {path}: {error.strerror}")
             return 2
         tell(f"Written to {path}, with the reason of every choice.")
-    return 0 if run.leader else KEPT_FROM_DECIDING
+    return 0 if run.leader else NO_LEADER
 
 
 def _summary(run: FlpRun) -> str:

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 DIFFERS: Final = 1
 BAD_INPUT: Final = 2
 FORMATS: Final = ("script", "jsonl", "shiviz", "tla", "mermaid", "svg", "perfetto", "html")
-BAR: Final = 30
+BAR_WIDTH: Final = 30
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
@@ -37,61 +37,61 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     parser.set_defaults(execute=execute)
 
 
-def execute(chosen: argparse.Namespace) -> int:
+def execute(args: argparse.Namespace) -> int:
     """Export the trace and return the exit code."""
     from raft_core.trace.read import MAX_TRACE_BYTES, TraceError, read_trace
 
     try:
-        check_writable(chosen.out)
-        _check_name(chosen.form, chosen.out)
-        text = read_text(chosen.trace, MAX_TRACE_BYTES)
+        check_writable(args.out)
+        _check_name(args.form, args.out)
+        text = read_text(args.trace, MAX_TRACE_BYTES)
         trace = read_trace(text)
-        return _page(chosen, trace, text) if chosen.form == "html" else _convert(chosen, trace)
-    except FileTrouble as trouble:
-        complain(str(trouble))
+        return _page(args, trace, text) if args.form == "html" else _convert(args, trace)
+    except FileTrouble as error:
+        complain(str(error))
         return BAD_INPUT
     except TraceError as error:
-        complain(f"{chosen.trace}: {error}")
+        complain(f"{args.trace}: {error}")
         return BAD_INPUT
 
 
-def _convert(chosen: argparse.Namespace, trace: Trace) -> int:
+def _convert(args: argparse.Namespace, trace: Trace) -> int:
     """Write the trace in another tool's format. Raises FileTrouble."""
     from raft_core.export.forms import DiffersError, converted
     from raft_core.export.tla import configuration_text, module_name
 
     try:
-        text = converted(trace, chosen.form, module_name(Path(chosen.out or "Trace").stem))
+        text = converted(trace, args.form, module_name(Path(args.out or "Trace").stem))
     except DiffersError as error:
-        complain(f"{chosen.trace}: {error}")
+        complain(f"{args.trace}: {error}")
         return DIFFERS
-    _write(chosen.out, text, configuration_text() if chosen.form == "tla" else "")
+    _write(args.out, text, configuration_text() if args.form == "tla" else "")
     return 0
 
 
-def _page(chosen: argparse.Namespace, trace: Trace, text: str) -> int:
+def _page(args: argparse.Namespace, trace: Trace, text: str) -> int:
     """Write the trace as an offline page, even if the replay differs. Raises FileTrouble."""
     from app.offline import LONGEST, page_of_trace
 
     if trace.end["position"] > LONGEST:
         steps = trace.end["position"]
-        raise FileTrouble(f"{chosen.trace}: a page holds at most {LONGEST:,} events; this trace has {steps:,}")
-    page, difference = page_of_trace(
-        trace, text, Path(chosen.trace).name, progress_bar if sys.stderr.isatty() else None
-    )
+        raise FileTrouble(f"{args.trace}: a page holds at most {LONGEST:,} events; this trace has {steps:,}")
+    page, difference = page_of_trace(trace, text, Path(args.trace).name, progress_bar if sys.stderr.isatty() else None)
     if sys.stderr.isatty():
         print(file=sys.stderr)
-    _write(chosen.out, page, "")
+    _write(args.out, page, "")
     if difference is None:
         return 0
-    complain(f"{chosen.trace}: differs at position {difference.position}: {difference.says}")
+    complain(f"{args.trace}: differs at position {difference.position}: {difference.says}")
     return DIFFERS
 
 
 def progress_bar(done: int, of: int) -> None:
     """Draw a terminal progress bar while a page is generated."""
-    filled = BAR * done // max(1, of)
-    print(f"\r[{'#' * filled}{'.' * (BAR - filled)}] {done:,} of {of:,} events", end="", file=sys.stderr, flush=True)
+    filled = BAR_WIDTH * done // max(1, of)
+    print(
+        f"\r[{'#' * filled}{'.' * (BAR_WIDTH - filled)}] {done:,} of {of:,} events", end="", file=sys.stderr, flush=True
+    )
 
 
 def _check_name(form: str, out: str | None) -> None:

@@ -16,10 +16,10 @@ if TYPE_CHECKING:
     from app.grading.assignment import Assignment
 
 BAD_INPUT: Final = 2
-LARGEST_SEED: Final = 2**32
+SEED_LIMIT: Final = 2**32
 NO_KEY: Final = "signatures will not be checked: give --data-dir or --key to put the server's key into the archive"
 KEY_INSIDE: Final = "the archive holds the server's key: keep it from students"
-WHOSE: Final = (
+OWNERSHIP_NOTE: Final = (
     "traces that were recorded outside of a class do not say whose they are: they count for the student who hands "
     "them in, and the result says so"
 )
@@ -77,25 +77,25 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     parser.set_defaults(execute=execute)
 
 
-def execute(chosen: argparse.Namespace) -> int:
+def execute(args: argparse.Namespace) -> int:
     """Write the archive and return the exit code."""
-    if chosen.lesson is None and not chosen.program:
+    if args.lesson is None and not args.program:
         complain("orbital-raft: name a lesson, or say --program to grade what students wrote")
         return BAD_INPUT
     from app.grading.formats.telling import number
     from app.grading.naming import RosterError
     from app.grading.rubric import RubricError
 
-    out = chosen.out or f"{'own-raft' if chosen.program else chosen.lesson}-autograder.zip"
+    out = args.out or f"{'own-raft' if args.program else args.lesson}-autograder.zip"
     try:
         check_writable(out)
-        assignment, content, notes = _of_programs(chosen) if chosen.program else _of_lesson(chosen)
+        assignment, content, notes = _of_programs(args) if args.program else _of_lesson(args)
         Path(out).write_bytes(content)
-    except (FileTrouble, RosterError) as trouble:
-        complain(f"orbital-raft: {trouble}")
+    except (FileTrouble, RosterError) as error:
+        complain(f"orbital-raft: {error}")
         return BAD_INPUT
     except RubricError as error:
-        complain(f"orbital-raft: {chosen.rubric or 'the rubric of the lesson'}: {error}")
+        complain(f"orbital-raft: {args.rubric or 'the rubric of the lesson'}: {error}")
         return BAD_INPUT
     except OSError as error:
         complain(f"orbital-raft: cannot write {out}: {error.strerror or error}")
@@ -106,33 +106,33 @@ def execute(chosen: argparse.Namespace) -> int:
     return 0
 
 
-def _of_lesson(chosen: argparse.Namespace) -> tuple[Assignment, bytes, Sequence[str]]:
+def _of_lesson(args: argparse.Namespace) -> tuple[Assignment, bytes, Sequence[str]]:
     """Build an autograder for a lesson's traces. Return the assignment, the archive and notes for the instructor."""
     from app.grading.package import grade_package
 
-    assignment = assignments_for(chosen)[chosen.lesson]
-    key = key_of(chosen)
-    content = grade_package(assignment, key, roster_in(chosen.roster))
-    return assignment, content, (NO_KEY if key is None else KEY_INSIDE, WHOSE)
+    assignment = assignments_for(args)[args.lesson]
+    key = key_of(args)
+    content = grade_package(assignment, key, roster_in(args.roster))
+    return assignment, content, (NO_KEY if key is None else KEY_INSIDE, OWNERSHIP_NOTE)
 
 
-def _of_programs(chosen: argparse.Namespace) -> tuple[Assignment, bytes, Sequence[str]]:
+def _of_programs(args: argparse.Namespace) -> tuple[Assignment, bytes, Sequence[str]]:
     """Build an autograder for students' programs. Return the same triple as `_of_lesson`."""
     from app.grading.compile import rubric_in
     from app.grading.package import program_package
     from app.grading.program_autograder import Course, course_document
     from app.grading.stages import assignment_of_stages
 
-    known = LANGUAGES[chosen.language] if chosen.language else Toolchain("true", "", "")
+    known = LANGUAGES[args.language] if args.language else Toolchain("true", "", "")
     build, run, packages = (
         given if given is not None else usual
-        for given, usual in zip((chosen.build, chosen.run, chosen.packages), known, strict=True)
+        for given, usual in zip((args.build, args.run, args.packages), known, strict=True)
     )
-    if chosen.lesson is not None or chosen.key is not None or chosen.data_dir is not None or chosen.roster:
+    if args.lesson is not None or args.key is not None or args.data_dir is not None or args.roster:
         raise FileTrouble("--program takes no lesson, roster or key: student code runs beside what is in the archive")
     if not run:
         raise FileTrouble("--program: say with --language or --run how a server is started")
-    assignment = assignment_of_stages(rubric_in(chosen.rubric) if chosen.rubric is not None else None)
-    seed = chosen.seed if chosen.seed is not None else secrets.randbelow(LARGEST_SEED)
-    course = course_document(Course(build, run, seed, chosen.schedules))
+    assignment = assignment_of_stages(rubric_in(args.rubric) if args.rubric is not None else None)
+    seed = args.seed if args.seed is not None else secrets.randbelow(SEED_LIMIT)
+    course = course_document(Course(build, run, seed, args.schedules))
     return assignment, program_package(assignment, course, packages), ()

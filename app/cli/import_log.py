@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 FOUND: Final = 1
 BAD_INPUT: Final = 2
 STDIN: Final = "-"
-LONGEST_PATTERN: Final = 100_000
+MAX_PATTERN_LENGTH: Final = 100_000
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
@@ -49,40 +49,40 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     parser.set_defaults(execute=execute)
 
 
-def execute(chosen: argparse.Namespace) -> int:
+def execute(args: argparse.Namespace) -> int:
     """Import the log and return the exit code."""
     from raft_core.observe.observation import MOST_BYTES, LogError
     from raft_core.observe.read import read_runs
     from raft_core.observe.verdict import judged
 
     try:
-        check_writable(chosen.out)
-        text = read_text(chosen.log, MOST_BYTES)
-        file = read_runs(text, _pattern(chosen), is_one_run=chosen.one_run)
-        if chosen.run is not None and not 1 <= chosen.run <= len(file.runs):
-            raise FileTrouble(f"{chosen.log}: there is no run {chosen.run}; the log has {_runs(len(file.runs))}")
-        runs = {number: judged(log) for number, log in enumerate(file.runs, 1) if chosen.run in (None, number)}
-        if chosen.check or chosen.out is None:
+        check_writable(args.out)
+        text = read_text(args.log, MOST_BYTES)
+        file = read_runs(text, _pattern(args), is_one_run=args.one_run)
+        if args.run is not None and not 1 <= args.run <= len(file.runs):
+            raise FileTrouble(f"{args.log}: there is no run {args.run}; the log has {_runs(len(file.runs))}")
+        runs = {number: judged(log) for number, log in enumerate(file.runs, 1) if args.run in (None, number)}
+        if args.check or args.out is None:
             _print(file, runs)
-        if chosen.out is not None:
-            _write(chosen, file, runs)
-    except FileTrouble as trouble:
-        complain(str(trouble))
+        if args.out is not None:
+            _write(args, file, runs)
+    except FileTrouble as error:
+        complain(str(error))
         return BAD_INPUT
     except LogError as error:
-        complain(f"{chosen.log}: {error}")
-        _suggest(chosen.log, error.pattern)
+        complain(f"{args.log}: {error}")
+        _suggest(args.log, error.pattern)
         return BAD_INPUT
     return FOUND if any(run.findings for run in runs.values()) else 0
 
 
-def _pattern(chosen: argparse.Namespace) -> Pattern | None:
+def _pattern(args: argparse.Namespace) -> Pattern | None:
     """Build the log pattern from the command-line options, if any. Raises FileTrouble."""
     from raft_core.observe.pattern import PatternError, pattern_from
 
-    lines = chosen.pattern[:]
-    if chosen.pattern_file is not None:
-        lines.append(read_text(chosen.pattern_file, LONGEST_PATTERN))
+    lines = args.pattern[:]
+    if args.pattern_file is not None:
+        lines.append(read_text(args.pattern_file, MAX_PATTERN_LENGTH))
     try:
         return pattern_from("\n".join(lines)) if lines else None
     except PatternError as error:
@@ -104,19 +104,19 @@ def _runs(count: int) -> str:
     return "1 run" if count == 1 else f"{count:,} runs"
 
 
-def _write(chosen: argparse.Namespace, file: LogFile, runs: dict[int, Observed]) -> None:
+def _write(args: argparse.Namespace, file: LogFile, runs: dict[int, Observed]) -> None:
     """Write the page for the first run with a violation, or else for the first run. Raises FileTrouble."""
     from app.cli.export import progress_bar
     from app.offline.imported_log import page_of_run
 
     number = next((number for number, run in runs.items() if run.findings), min(runs))
-    name = "stdin" if chosen.log == STDIN else Path(chosen.log).name
+    name = "stdin" if args.log == STDIN else Path(args.log).name
     page, _ = page_of_run(file.runs[number - 1], name, progress_bar if sys.stderr.isatty() else None)
     if sys.stderr.isatty():
         print(file=sys.stderr)
-    write_text(chosen.out, page)
+    write_text(args.out, page)
     if len(runs) > 1:
-        complain(f"{chosen.out} shows run {number} of {len(runs)}; --run NUMBER shows another one")
+        complain(f"{args.out} shows run {number} of {len(runs)}; --run NUMBER shows another one")
 
 
 def _print(file: LogFile, runs: dict[int, Observed]) -> None:

@@ -15,11 +15,11 @@ def add_key_options(parser: argparse.ArgumentParser) -> None:
     options.add_argument("--data-dir", metavar="DIR", type=Path, help="the server's data folder, which holds that key")
 
 
-def key_of(chosen: argparse.Namespace) -> bytes | None:
+def key_of(args: argparse.Namespace) -> bytes | None:
     """Read the signing key, or return None if neither option was given. Raises FileTrouble."""
     from app.grading.signature import read_key
 
-    path: Path | None = chosen.key or chosen.data_dir
+    path: Path | None = args.key or args.data_dir
     if path is None:
         return None
     try:

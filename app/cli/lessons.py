@@ -43,14 +43,16 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     new.add_argument(
         "--lesson", metavar="DIR", type=Path, help="the folder of its lesson, such as lessons/04-mine (a new lesson)"
     )
-    new.set_defaults(execute=begin)
-    noted = tasks.add_parser(
+    new.set_defaults(execute=execute_new)
+    translated = tasks.add_parser(
         "translated",
         help="mark translations as up to date",
         description="Marks each translation as matching the current original.",
     )
-    noted.add_argument("files", metavar="FILE", nargs="+", type=Path, help="such as 01-an-election/scenario.zh-CN.md")
-    noted.set_defaults(execute=note)
+    translated.add_argument(
+        "files", metavar="FILE", nargs="+", type=Path, help="such as 01-an-election/scenario.zh-CN.md"
+    )
+    translated.set_defaults(execute=execute_translated)
     record = tasks.add_parser(
         "record",
         help="turn a trace into a scenario",
@@ -60,53 +62,53 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     record.add_argument(
         "--out", metavar="DIR", type=Path, required=True, help="its folder, such as lessons/04-mine/02-what-i-did"
     )
-    record.set_defaults(execute=take_down)
+    record.set_defaults(execute=execute_record)
 
 
-def execute(chosen: argparse.Namespace) -> int:
+def execute(args: argparse.Namespace) -> int:
     """Check the lessons and return the exit code."""
     from app.data import data_folder
     from app.lesson_tools.check import main
 
-    return main(chosen.folder if chosen.folder is not None else data_folder("lessons"), only=chosen.only)
+    return main(args.folder if args.folder is not None else data_folder("lessons"), only=args.only)
 
 
-def begin(chosen: argparse.Namespace) -> int:
+def execute_new(args: argparse.Namespace) -> int:
     """Create a scenario from the template and return the exit code."""
     from app.lesson_tools.scaffold import ScaffoldError, place_for, template
 
     try:
-        place = place_for(chosen.slug, chosen.lesson)
+        place = place_for(args.slug, args.lesson)
         return _write(place, template(place.slug))
     except ScaffoldError as error:
         complain(f"orbital-raft: {error}")
         return BAD_INPUT
 
 
-def take_down(chosen: argparse.Namespace) -> int:
+def execute_record(args: argparse.Namespace) -> int:
     """Create a scenario from a trace and return the exit code."""
     from app.lesson_tools.record import RecordError, scenario_files
     from app.lesson_tools.scaffold import ScaffoldError, check_place
     from raft_core.trace.read import MAX_TRACE_BYTES, TraceError, read_trace
 
     try:
-        place = check_place(chosen.out)
-        trace = read_trace(read_text(chosen.trace, MAX_TRACE_BYTES))
+        place = check_place(args.out)
+        trace = read_trace(read_text(args.trace, MAX_TRACE_BYTES))
         return _write(place, scenario_files(trace, place.slug))
     except (TraceError, RecordError) as error:
-        complain(f"orbital-raft: {chosen.trace}: {error}")
+        complain(f"orbital-raft: {args.trace}: {error}")
     except (FileTrouble, ScaffoldError) as error:
         complain(f"orbital-raft: {error}")
     return BAD_INPUT
 
 
-def note(chosen: argparse.Namespace) -> int:
+def execute_translated(args: argparse.Namespace) -> int:
     """Mark translations as matching their originals and return the exit code."""
     from app.lessons.error import ScriptError
     from app.lessons.load import note_translation
 
     try:
-        for path in chosen.files:
+        for path in args.files:
             missing = note_translation(path)
             tell(f"{path}: {'complete' if not missing else 'in English are ' + ', '.join(missing)}")
     except ScriptError as error:

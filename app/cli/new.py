@@ -35,19 +35,19 @@ def languages() -> list[str]:
     return sorted(path.name for path in (data_folder(STARTERS) / "starters").iterdir() if path.is_dir())
 
 
-def execute(chosen: argparse.Namespace) -> int:
+def execute(args: argparse.Namespace) -> int:
     """Copy the starter project and return the exit code."""
     from app.data import data_folder
 
-    if chosen.language not in languages():
-        complain(f"orbital-raft: there is no project in {chosen.language!r}; there is one in {', '.join(languages())}")
+    if args.language not in languages():
+        complain(f"orbital-raft: there is no project in {args.language!r}; there is one in {', '.join(languages())}")
         return BAD_INPUT
-    folder: Path = chosen.folder
+    folder: Path = args.folder
     if folder.exists() and (not folder.is_dir() or any(folder.iterdir())):
         complain(f"orbital-raft: {folder} is there already, and not empty; name a new folder")
         return BAD_INPUT
     try:
-        shutil.copytree(data_folder(STARTERS) / "starters" / chosen.language, folder, dirs_exist_ok=True)
+        shutil.copytree(data_folder(STARTERS) / "starters" / args.language, folder, dirs_exist_ok=True)
     except OSError as error:
         complain(f"orbital-raft: cannot write {folder}: {error.strerror or error}")
         return BAD_INPUT

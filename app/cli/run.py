@@ -31,24 +31,24 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     parser.set_defaults(execute=execute)
 
 
-def execute(chosen: argparse.Namespace) -> int:
+def execute(args: argparse.Namespace) -> int:
     """Run the script and return the exit code."""
     from raft_core.script import MAX_BYTES, ScriptError, decode, parse, run, with_seed
 
-    name = "<stdin>" if chosen.file == "-" else chosen.file
+    name = "<stdin>" if args.file == "-" else args.file
     try:
-        check_writable(chosen.state, chosen.trace)
-        script = parse(decode(read_bytes(chosen.file, MAX_BYTES), name), name)
-        if chosen.seed is not None:
-            script = with_seed(script, chosen.seed)
-        outcome = run(script, None if chosen.json else print)
+        check_writable(args.state, args.trace)
+        script = parse(decode(read_bytes(args.file, MAX_BYTES), name), name)
+        if args.seed is not None:
+            script = with_seed(script, args.seed)
+        outcome = run(script, None if args.json else print)
         code = 0 if outcome.passed else 1
-        if chosen.json:
+        if args.json:
             print(json.dumps(_result(name, code, script, outcome), indent=2))
-        _write(chosen, outcome)
+        _write(args, outcome)
     except (ScriptError, FileTrouble) as error:
         complain(str(error))
-        if chosen.json and isinstance(error, ScriptError):
+        if args.json and isinstance(error, ScriptError):
             print(json.dumps(_bad_input(name, error), indent=2))
         return 2
     return code
@@ -60,20 +60,20 @@ def _seed(text: str) -> int:
     return int(text)
 
 
-def _write(chosen: argparse.Namespace, outcome: Outcome) -> None:
+def _write(args: argparse.Namespace, outcome: Outcome) -> None:
     """Write the final state and the trace, if requested. Raises FileTrouble."""
     from raft_core.trace.document import state_document
     from raft_core.trace.record import Header, write_trace
 
     session, branch = outcome.session, outcome.branch
-    if chosen.state is not None:
+    if args.state is not None:
         checks = session.checks(branch)
         document = state_document(session.world(branch), checks.findings, checks.linearizable)
         # The clock may have advanced since the last step.
         document["time_us"] = branch.now_us
-        write_text(chosen.state, json.dumps(document, indent=2) + "\n")
-    if chosen.trace is not None:
-        write_text(chosen.trace, write_trace(session, branch, Header()))
+        write_text(args.state, json.dumps(document, indent=2) + "\n")
+    if args.trace is not None:
+        write_text(args.trace, write_trace(session, branch, Header()))
 
 
 def _result(name: str, code: int, script: Script, outcome: Outcome) -> dict[str, Any]:

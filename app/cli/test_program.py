@@ -47,7 +47,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     parser.set_defaults(execute=execute)
 
 
-def execute(chosen: argparse.Namespace) -> int:
+def execute(args: argparse.Namespace) -> int:
     """Run the stages and return the exit code."""
     from app.own_raft.process import Patience
     from app.own_raft.report import document
@@ -56,32 +56,32 @@ def execute(chosen: argparse.Namespace) -> int:
     from app.own_raft.trial import Program
 
     names = [stage.name for stage in STAGES]
-    if chosen.stage is not None and chosen.stage not in names:
-        complain(f"orbital-raft: --stage: {chosen.stage!r} is no stage; stages are {', '.join(names)}")
+    if args.stage is not None and args.stage not in names:
+        complain(f"orbital-raft: --stage: {args.stage!r} is no stage; stages are {', '.join(names)}")
         return BAD_INPUT
-    stages = STAGES[: names.index(chosen.stage) + 1] if chosen.stage is not None else STAGES
-    command = (chosen.program, *chosen.arguments)
-    plan = Plan(Program(command, Patience()), stages, chosen.seed, chosen.schedules, chosen.workers)
-    if chosen.replay is not None:
-        return _replay(chosen.replay, plan.program, chosen.out)
+    stages = STAGES[: names.index(args.stage) + 1] if args.stage is not None else STAGES
+    command = (args.program, *args.arguments)
+    plan = Plan(Program(command, Patience()), stages, args.seed, args.schedules, args.workers)
+    if args.replay is not None:
+        return _replay(args.replay, plan.program, args.out)
     reports: list[StageReport] = []
-    told: set[str] = set()
+    printed: set[str] = set()
     try:
-        check_writable(chosen.json)
-        if chosen.out is not None:
-            chosen.out.mkdir(parents=True, exist_ok=True)
+        check_writable(args.json)
+        if args.out is not None:
+            args.out.mkdir(parents=True, exist_ok=True)
         progress = Progress()
-        for report in Running(plan, progress.begins).stages():
+        for report in Running(plan, progress.start).stages():
             reports.append(report)
             progress.clear()
-            _tell(report, chosen, command, told)
-        if chosen.json is not None:
-            write_text(chosen.json, json.dumps(document(command, chosen.seed, reports), ensure_ascii=False, indent=1))
-    except FileTrouble as trouble:
-        complain(f"orbital-raft: {trouble}")
+            _print_report(report, args, command, printed)
+        if args.json is not None:
+            write_text(args.json, json.dumps(document(command, args.seed, reports), ensure_ascii=False, indent=1))
+    except FileTrouble as error:
+        complain(f"orbital-raft: {error}")
         return BAD_INPUT
     except OSError as error:
-        complain(f"orbital-raft: {not_started(chosen.program, error)}")
+        complain(f"orbital-raft: {not_started(args.program, error)}")
         return BAD_INPUT
     return FAILED if any(report.state == "failed" for report in reports) else 0
 
@@ -92,7 +92,7 @@ class Progress:
     def __init__(self) -> None:
         self._rewrites = sys.stderr.isatty()
 
-    def begins(self, stage: Stage, check: str) -> None:
+    def start(self, stage: Stage, check: str) -> None:
         """Show that a check has started."""
         says = f"{stage.name}: {check} .."
         print(f"\r{says}\x1b[K" if self._rewrites else says, end="" if self._rewrites else "\n", file=sys.stderr)
@@ -118,14 +118,14 @@ def _replay(name: str, program: Program, out: Path | None) -> int:
             out.mkdir(parents=True, exist_ok=True)
             keep = partial(write_text, str(out / f"{Path(name).stem}.jsonl"))
         return 0 if replay(program, script, print, keep) else FAILED
-    except (FileTrouble, ScriptError) as trouble:
-        complain(f"orbital-raft: {trouble}")
+    except (FileTrouble, ScriptError) as error:
+        complain(f"orbital-raft: {error}")
     except OSError as error:
         complain(f"orbital-raft: {not_started(program.command[0], error)}")
     return BAD_INPUT
 
 
-def _tell(report: StageReport, chosen: argparse.Namespace, command: tuple[str, ...], told: set[str]) -> None:
+def _print_report(report: StageReport, args: argparse.Namespace, command: tuple[str, ...], printed: set[str]) -> None:
     """Print a stage's result and its failures. Repeated failures are shortened to one line."""
     stage = report.stage
     print(f"{stage.name:<12} {WORDS[report.state]:<14} {stage.title}")
@@ -134,15 +134,15 @@ def _tell(report: StageReport, chosen: argparse.Namespace, command: tuple[str, .
             f'    It needs an input for which the program did not ask: "wants":["{stage.needs}"] in its first answer.'
         )
     for check in report.checks:
-        if check.state == "failed" and check.says in told:
+        if check.state == "failed" and check.says in printed:
             print(f"    {check.name}: {check.says}")
         elif check.state == "failed":
-            told.add(check.says)
-            _tell_failure(report, check, chosen, command)
+            printed.add(check.says)
+            _print_failure(report, check, args, command)
     sys.stdout.flush()
 
 
-def _tell_failure(report: StageReport, check: Check, chosen: argparse.Namespace, command: tuple[str, ...]) -> None:
+def _print_failure(report: StageReport, check: Check, args: argparse.Namespace, command: tuple[str, ...]) -> None:
     print(f"\n  {check.name}: {check.says}")
     if check.waits:
         print(f"  Why nothing more happens: {check.waits}")
@@ -155,13 +155,13 @@ def _tell_failure(report: StageReport, check: Check, chosen: argparse.Namespace,
         "--stage",
         report.stage.name,
         "--seed",
-        str(chosen.seed),
+        str(args.seed),
         "--out",
         "found",
         *command,
     ]
-    if chosen.out is not None and check.script is not None:
-        path = chosen.out / f"{report.stage.name}-{check.name.replace(' ', '-')}.raft"
+    if args.out is not None and check.script is not None:
+        path = args.out / f"{report.stage.name}-{check.name.replace(' ', '-')}.raft"
         write_text(str(path), check.script)
         again = ["orbital-raft", "test", "--replay", str(path), *command]
         if check.log:
@@ -178,15 +178,15 @@ def _tell_failure(report: StageReport, check: Check, chosen: argparse.Namespace,
     print(f"  Again: {shlex.join(again)}\n")
 
 
-def _whole(text: str, lowest: int, highest: int) -> int:
+def _integer(text: str, lowest: int, highest: int) -> int:
     if not (text.isascii() and text.isdigit() and lowest <= int(text) <= highest):
         raise argparse.ArgumentTypeError(f"{text!r} is not a whole number from {lowest} to {highest:,}")
     return int(text)
 
 
 def _number(text: str) -> int:
-    return _whole(text, 0, 2**32)
+    return _integer(text, 0, 2**32)
 
 
 def _count(text: str) -> int:
-    return _whole(text, 1, 1_000_000)
+    return _integer(text, 1, 1_000_000)

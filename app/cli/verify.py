@@ -42,16 +42,16 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     parser.set_defaults(execute=execute)
 
 
-def execute(chosen: argparse.Namespace) -> int:
+def execute(args: argparse.Namespace) -> int:
     """Verify every trace and return the highest exit code."""
     try:
-        key = key_of(chosen)
-    except FileTrouble as trouble:
-        complain(str(trouble))
+        key = key_of(args)
+    except FileTrouble as error:
+        complain(str(error))
         return BAD_INPUT
-    codes = [_verify(name, content, key) for name, content in _contents(chosen.traces)]
+    codes = [_verify(name, content, key) for name, content in _contents(args.traces)]
     if not codes:
-        complain(f"no traces in {', '.join(chosen.traces)}; their names end in .trace.jsonl")
+        complain(f"no traces in {', '.join(args.traces)}; their names end in .trace.jsonl")
     return max(codes, default=BAD_INPUT)
 
 

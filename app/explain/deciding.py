@@ -123,31 +123,31 @@ TIMERS: Final = {
 """The rule that is evaluated when each timer expires."""
 
 
-def reason(step: Step, server: ServerId | None, heard: list[Verdict]) -> Reason | None:
+def reason(step: Step, server: ServerId | None, decisions: list[Verdict]) -> Reason | None:
     """Return the decision that explains the headline of a step, or of one server's part in it, if there is one."""
     event = about(step, server)
     if event is not None:
         actor = getattr(event, "server", server)
-        of = heard if actor is None else _by(actor, heard)
+        of = decisions if actor is None else _by(actor, decisions)
         return _first(EVENTS.get(type(event), ()), of, step.events.index(event))
     flight, actor = step.cause.flight, step.cause.server
     if flight is not None:
         names: Iterable[str] = MESSAGES.get(type(flight.message), ())
     else:
         names = [TIMERS[step.cause.timer]] if step.cause.kind == BY_TIMER and step.cause.timer in TIMERS else []
-    return _first([_either(name) for name in names], _by(actor, heard), len(step.events))
+    return _first([_either(name) for name in names], _by(actor, decisions), len(step.events))
 
 
-def _by(server: ServerId, heard: list[Verdict]) -> list[Verdict]:
-    return [verdict for verdict in heard if verdict.server == SERVER_NAMES[server]]
+def _by(server: ServerId, decisions: list[Verdict]) -> list[Verdict]:
+    return [verdict for verdict in decisions if verdict.server == SERVER_NAMES[server]]
 
 
-def _first(grounds: Iterable[Ground], heard: list[Verdict], position: int) -> Reason | None:
+def _first(grounds: Iterable[Ground], decisions: list[Verdict], position: int) -> Reason | None:
     """Return the decision nearest to `position` for the first of `grounds` that has a match."""
     for ground in grounds:
         fitting = [
             verdict
-            for verdict in (heard if ground.follows else reversed(heard))
+            for verdict in (decisions if ground.follows else reversed(decisions))
             if verdict.rule == ground.rule
             and (verdict.events_before > position) == ground.follows
             and ground.holds in (None, verdict.holds)

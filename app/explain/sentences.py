@@ -43,7 +43,7 @@ class Timers(Texts):
     transfer = Text("transfer")
 
 
-def weightiest(events: list[Event]) -> Event | None:
+def main_event(events: list[Event]) -> Event | None:
     """Return the most significant event, or None if no event is suitable for a headline."""
     told = [event for event in events if type(event) in WEIGHT]
     return min(told, key=lambda event: WEIGHT[type(event)], default=None)
@@ -56,7 +56,7 @@ def about(step: Step, server: ServerId | None = None) -> Event | None:
     """
     actor = step.cause.server
     own = [event for event in step.events if server is None or getattr(event, "server", actor) == server]
-    event = weightiest(own)
+    event = main_event(own)
     if isinstance(event, happened.WriteCompleted | happened.MessageDuplicated) and _sent(step, server):
         return None
     return event

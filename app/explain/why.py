@@ -28,7 +28,7 @@ from raft_core.telling.table import tell
 from raft_core.telling.texts import Events
 from raft_core.telling.values import opening
 
-LONGEST_CHAIN: Final = 40
+MAX_CHAIN_LENGTH: Final = 40
 
 
 class Reasons(Texts):
@@ -109,17 +109,17 @@ def _played(session: Session, branch: Branch, step: Step | None, number: ServerI
 
 
 def account(
-    world: World, step: Step | None, number: ServerId | None, heard: list[RuleVerdict], t: Words = ENGLISH
+    world: World, step: Step | None, number: ServerId | None, decisions: list[RuleVerdict], t: Words = ENGLISH
 ) -> Account:
-    """Explain the step that produced `world`, or one server's part in it. `heard` holds all the step's decisions."""
+    """Explain the step that produced `world`, or one server's part in it, given all of the step's decisions."""
     server = server_name(number) if number is not None else None
     if number is not None and (step is None or number not in actors(step)):
         return Account(server, t(Reasons.did_nothing(server_name(number))), t(_waits_for(world, world.server(number))))
     if step is None:
         waits = Reasons.timers_by_hand if world.settings.timers == "manual" else Reasons.timers_drawn
         return Account(None, t(Steps.begins()), t(waits()))
-    verdicts = _once([verdict for verdict in heard if server is None or verdict.server in ("", server)])
-    why = reason(step, number, heard)
+    verdicts = _unique([verdict for verdict in decisions if server is None or verdict.server in ("", server)])
+    why = reason(step, number, decisions)
     head = t(headline(step, number))
     return Account(
         server or (server_name(step.cause.server) if step.cause.server else None),
@@ -164,16 +164,18 @@ def actors(step: Step) -> set[ServerId]:
     return actors
 
 
-def sole_actor(step: Step, heard: list[RuleVerdict]) -> ServerId | None:
+def sole_actor(step: Step, decisions: list[RuleVerdict]) -> ServerId | None:
     """Return the only server that acted or evaluated rules in a step, or None. Its account equals the step's."""
     server, event = step.cause.server, about(step, None)
     if actors(step) != {server} or event is not about(step, server):
         return None
     is_its_event = event is None or hasattr(event, "server")
-    return server if is_its_event and all(verdict.server in ("", server_name(server)) for verdict in heard) else None
+    return (
+        server if is_its_event and all(verdict.server in ("", server_name(server)) for verdict in decisions) else None
+    )
 
 
-def _once(verdicts: list[RuleVerdict]) -> list[RuleVerdict]:
+def _unique(verdicts: list[RuleVerdict]) -> list[RuleVerdict]:
     """Remove duplicate decisions. A leader evaluates the same rule once for each follower."""
     seen: dict[tuple[str, ...], RuleVerdict] = {}
     for verdict in verdicts:
@@ -191,7 +193,7 @@ def _text(step: Step, why: Reason | None, head: str, t: Words) -> str:
     verdict, clause = why
     told, where = _clause(clause, t), cite(clause.citation, t)
     if verdict.value:
-        decided = t(Reasons.value(question=told.question, says=_begun(told.says), where=where))
+        decided = t(Reasons.value(question=told.question, says=_capitalized(told.says), where=where))
     else:
         decided = t((Reasons.yes if clause.holds else Reasons.no)(question=told.question, says=told.says, where=where))
     return decided if cause == head else t(Reasons.then(first=cause, second=decided))
@@ -216,7 +218,7 @@ def _state_of_disk(server: Server) -> str:
     return (Events.disk_full if server.disk == FULL else Events.disk_hangs)(server.node.name)
 
 
-def _begun(says: str) -> str:
+def _capitalized(says: str) -> str:
     """Capitalize the first word, unless it is an identifier from the paper such as matchIndex."""
     first = says.split(" ", 1)[0]
     return says[:1].upper() + says[1:] if first.islower() else says
@@ -284,7 +286,7 @@ def _timer(world: World, server: Server) -> Phrase:
 def _chain(session: Session, branch: Branch, step: Step | None, t: Words) -> list[ChainLink]:
     """Return the chain of causes that ends with this step, oldest first."""
     links: list[ChainLink] = []
-    while step is not None and len(links) < LONGEST_CHAIN:
+    while step is not None and len(links) < MAX_CHAIN_LENGTH:
         kind = CAUSE_KINDS[step.cause.kind]
         links.append(ChainLink(position=step.position, time_us=step.time_us, kind=kind, says=t(headline(step))))
         before = led_by(step)

@@ -31,10 +31,10 @@ from raft_core.trace.delta import DeltaWriter
 from raft_core.trace.document import state_document
 from raft_core.trace.events import step_document
 
-LARGEST_FRAME: Final = 200
+MAX_FRAME_STEPS: Final = 200
 REPORT_EVERY: Final = 100
-LONGEST_LINE: Final = 600
-LONGEST_NAME: Final = 14
+MAX_LINE_LENGTH: Final = 600
+MAX_NAME_LENGTH: Final = 14
 UNKNOWN: Final = "unknown"
 """The linearizability verdict for imported logs, which do not record the responses to clients."""
 
@@ -54,7 +54,7 @@ class LogReasons:
 
 
 @dataclass(slots=True, frozen=True)
-class ToldLog:
+class RenderedLog:
     """An imported run, rendered for `offline_page`."""
 
     title: str
@@ -86,7 +86,7 @@ def page_of_run(
 ) -> tuple[str, Observed]:
     """Return the page for a run, and the checked run. Raises LogError."""
     observed = Observed(log)
-    told = tell_log(observed, name, progress)
+    told = render_log(observed, name, progress)
     nodes = {SERVER_NAMES[number]: node for node, number in observed.servers.items() if number <= MAX_SERVERS}
     findings, servers = len(observed.findings), len(observed.servers)
     # A failed test cuts the run short, so the cluster only looks stuck. `failed` gives the real reason.
@@ -95,7 +95,7 @@ def page_of_run(
     return offline_page(told, Origin(name, 0, int(time()), imported), []), observed
 
 
-def tell_log(observed: Observed, title: str, progress: Progress | None = None) -> ToldLog:
+def render_log(observed: Observed, title: str, progress: Progress | None = None) -> RenderedLog:
     """Render each line of a log as a step, in a single pass. Raises LogError."""
     start, steps = observed.start, len(observed.lines)
     drawn = Drawn([SERVER_NAMES[number] for number in observed.servers.values()])
@@ -111,12 +111,12 @@ def tell_log(observed: Observed, title: str, progress: Progress | None = None) -
         document["delta"] = writer.delta(seen.world, seen.found, None)
         pending.append(drawn.of(document))
         rows.append(_row(seen, is_played))
-        if len(pending) == LARGEST_FRAME or seen.step.position == steps:
+        if len(pending) == MAX_FRAME_STEPS or seen.step.position == steps:
             frames.append(_frame(pending, seen.world.time_us))
             pending = []
         if progress is not None and seen.step.position % REPORT_EVERY == 0:
             progress(seen.step.position, steps)
-    return ToldLog(title, frames, LogReasons(rows), steps)
+    return RenderedLog(title, frames, LogReasons(rows), steps)
 
 
 def _frame(steps: list[dict[str, Any]], time_us: int) -> str:
@@ -148,21 +148,21 @@ def _stage_names(observed: Observed) -> dict[str, str]:
     """Return the log's own node names as stage labels, truncated to fit."""
     names = {SERVER_NAMES[number]: node for node, number in observed.servers.items()}
     return {
-        server: shortened(node, LONGEST_NAME)
+        server: shortened(node, MAX_NAME_LENGTH)
         for server, node in names.items()
         if node != server and server in SIMULATED
     }
 
 
-def shortened(text: str, most: int) -> str:
-    """Truncate a text to at most `most` characters, ending it with an ellipsis."""
-    return text if len(text) <= most else f"{text[: most - 1]}…"
+def shortened(text: str, limit: int) -> str:
+    """Truncate a text to at most `limit` characters, ending it with an ellipsis."""
+    return text if len(text) <= limit else f"{text[: limit - 1]}…"
 
 
 def _row(seen: Seen, is_played: bool) -> Row:
     """Build the Why tab row for a step. `is_played` is true for logs that the lab wrote while running a program."""
     line, step = seen.line, seen.step
-    text = shortened(line.text, LONGEST_LINE)
+    text = shortened(line.text, MAX_LINE_LENGTH)
     server = SERVER_NAMES[step.cause.server]
     says = headline(step)
     played = _played(line.note)

@@ -18,15 +18,15 @@ from raft_core.observe.read import read_runs
 from raft_core.observe.verdict import Verdict, judged, notes_on, verdict_on
 from raft_core.text import TextError, text_of
 
-LONGEST_PATTERN: Final = 20_000
+MAX_PATTERN_LENGTH: Final = 20_000
 SAMPLE_LINES: Final = 12
 SAMPLE_WIDTH: Final = 160
-PATIENCE_S: Final = 60
+TIMEOUT_S: Final = 60
 """The time limit for parsing, because a user's regular expression can backtrack indefinitely."""
 
 
 @dataclass(slots=True, frozen=True)
-class Answer:
+class ParsedLog:
     """The result of parsing a log: its verdicts, or an error with its line number.
 
     Errors are returned as data because exceptions with fields do not pickle reliably. `wants_pattern` is true if no
@@ -43,51 +43,51 @@ class Answer:
     sample: str = ""
 
 
-def read_first(content: bytes) -> Answer:
+def read_first(content: bytes) -> ParsedLog:
     """Decode and parse an uploaded log, and check every run in it."""
     try:
         text = text_of(content)
     except TextError as error:
-        return Answer(line=error.line, says=error.says)
+        return ParsedLog(line=error.line, says=error.says)
     return _read(text, zlib.compress(text.encode(), 1), "")
 
 
-def read_again(packed: bytes, pattern: str) -> Answer:
+def read_again(packed: bytes, pattern: str) -> ParsedLog:
     """Parse a compressed log again with a pattern."""
     return _read(zlib.decompress(packed).decode(), packed, pattern)
 
 
-def page_of(answer: Answer, name: str, number: int) -> str:
+def page_of(answer: ParsedLog, name: str, number: int) -> str:
     """Return the page for one run of a previously parsed log."""
-    with _patiently():
+    with _time_limit():
         runs = read_runs(zlib.decompress(answer.packed).decode(), _pattern(answer.pattern)).runs
     return page_of_run(runs[number - 1], name)[0]
 
 
-def _read(text: str, packed: bytes, pattern: str) -> Answer:
+def _read(text: str, packed: bytes, pattern: str) -> ParsedLog:
     sample = "\n".join(line[:SAMPLE_WIDTH] for _, line in islice(lines_of(text), SAMPLE_LINES))
     try:
-        with _patiently():
+        with _time_limit():
             file = read_runs(text, _pattern(pattern))
         verdicts = [verdict_on(judged(run)) for run in file.runs]
     except LogError as error:
         lines = pattern or "\n".join(error.pattern)
         wants = error.wants_pattern or bool(pattern)
-        return Answer(packed, lines, line=error.line, says=error.says, wants_pattern=wants, sample=sample)
+        return ParsedLog(packed, lines, line=error.line, says=error.says, wants_pattern=wants, sample=sample)
     except PatternError as error:
-        return Answer(packed, pattern, line=1, says=str(error), wants_pattern=True, sample=sample)
+        return ParsedLog(packed, pattern, line=1, says=str(error), wants_pattern=True, sample=sample)
     except TimeoutError:
-        says = f"the pattern took more than {PATIENCE_S} s on this log; try a simpler one"
-        return Answer(packed, pattern, line=1, says=says, wants_pattern=True, sample=sample)
-    return Answer(packed, pattern, verdicts, notes_on(file))
+        says = f"the pattern took more than {TIMEOUT_S} s on this log; try a simpler one"
+        return ParsedLog(packed, pattern, line=1, says=says, wants_pattern=True, sample=sample)
+    return ParsedLog(packed, pattern, verdicts, notes_on(file))
 
 
 def _pattern(text: str) -> Pattern | None:
-    return pattern_from(text[:LONGEST_PATTERN]) if text.strip() else None
+    return pattern_from(text[:MAX_PATTERN_LENGTH]) if text.strip() else None
 
 
 @contextmanager
-def _patiently() -> Iterator[None]:
+def _time_limit() -> Iterator[None]:
     """Raise TimeoutError if the block exceeds the time limit. This has no effect on platforms without SIGALRM."""
 
     def stop(_number: int, _frame: object) -> None:
@@ -97,7 +97,7 @@ def _patiently() -> Iterator[None]:
         yield
         return
     before = signal.signal(signal.SIGALRM, stop)
-    signal.alarm(PATIENCE_S)
+    signal.alarm(TIMEOUT_S)
     try:
         yield
     finally:

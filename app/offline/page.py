@@ -27,7 +27,7 @@ POLICY: Final = (
     "base-uri 'none'; form-action 'none'"
 )
 """The page's Content Security Policy. It allows the embedded scripts, loaded from blob: URLs, and no network access."""
-PACKING: Final = 9
+COMPRESSION_LEVEL: Final = 9
 AS_GZIP: Final = 16 + zlib.MAX_WBITS
 
 
@@ -94,19 +94,19 @@ class SavedFile:
     text: str
 
 
-def offline_page(told: RenderedSession, origin: Origin, files: Sequence[SavedFile]) -> str:
+def offline_page(session: RenderedSession, origin: Origin, files: Sequence[SavedFile]) -> str:
     """Return the HTML of an offline page."""
     static = data_folder("static")
-    modules = _packed([offline_script(static / "js", told.words.tag).encode()])
-    recording = _packed(_lines(told, origin, files))
+    modules = _packed([offline_script(static / "js", session.words.tag).encode()])
+    recording = _packed(_lines(session, origin, files))
     # Derive the nonce from the content, so that the output is reproducible.
     nonce = b64encode(sha256(recording.encode()).digest()[:18]).decode()
     languages = Languages(data_folder("templates") / "words")
     return Templates(data_folder("templates"), languages, static / "js" / "words").text(
         "offline.html",
-        told.words,
+        session.words,
         offline=True,
-        title=told.title,
+        title=session.title,
         policy=POLICY.format(nonce=nonce),
         nonce=nonce,
         icon=b64encode((static / "icon.svg").read_bytes()).decode(),
@@ -133,9 +133,9 @@ def offline_script(folder: Path, tag: str) -> str:
     return link_standalone(lambda path: _text(folder / path), entries).code
 
 
-def _lines(told: RenderedSession, origin: Origin, files: Sequence[SavedFile]) -> Iterator[bytes]:
+def _lines(session: RenderedSession, origin: Origin, files: Sequence[SavedFile]) -> Iterator[bytes]:
     """Yield the recording as JSON lines. Frames have the same form as on the WebSocket."""
-    difference = told.difference
+    difference = session.difference
     about = {
         "type": "recorded",
         "source": origin.source,
@@ -143,7 +143,7 @@ def _lines(told: RenderedSession, origin: Origin, files: Sequence[SavedFile]) ->
         "recorded_s": origin.recorded,
         "exported_s": origin.exported,
         "engine": ENGINE_VERSION,
-        "steps": told.steps,
+        "steps": session.steps,
     }
     if origin.imported is not None:
         about["imported"] = asdict(origin.imported)
@@ -152,14 +152,14 @@ def _lines(told: RenderedSession, origin: Origin, files: Sequence[SavedFile]) ->
         for file in files
     ]
     yield orjson.dumps(about)
-    yield from map(str.encode, told.frames)
-    yield from told.reasons.lines()
+    yield from map(str.encode, session.frames)
+    yield from session.reasons.lines()
     yield from map(orjson.dumps, saved)
 
 
 def _packed(lines: Iterable[bytes]) -> str:
     """Compress lines incrementally with gzip and encode them as Base64, which is safe to embed in HTML."""
-    packer = zlib.compressobj(PACKING, wbits=AS_GZIP)
+    packer = zlib.compressobj(COMPRESSION_LEVEL, wbits=AS_GZIP)
     parts: list[bytes] = []
     for line in lines:
         parts += [packer.compress(b"\n" if parts else b""), packer.compress(line)]

@@ -47,13 +47,13 @@ class Reasons:
             rows.append(_encoded(bare))
             return
         self._told += 1
-        heard = listen() if step is not None else []
-        row = self._row(account(world, step, None, heard, words))
+        decisions = listen() if step is not None else []
+        row = self._row(account(world, step, None, decisions, words))
         # Usually only one server acts. Its explanation equals the step's, so it need not be computed.
-        alone = sole_actor(step, heard) if step is not None else None
+        alone = sole_actor(step, decisions) if step is not None else None
         others: dict[str, Row] = {}
         for server in world.members():
-            if server.id != alone and (said := self._row(account(world, step, server.id, heard, words))) != row:
+            if server.id != alone and (said := self._row(account(world, step, server.id, decisions, words))) != row:
                 others[server.node.name] = said
         rows.append(_encoded({**row, "led": led_by(step) if step is not None else None, "of": others}))
 

@@ -66,7 +66,7 @@ class Recording:
     @property
     def steps(self) -> int:
         """The total number of steps on all branches."""
-        return sum(strand.last_position - strand.fork_position for strand in self.strands)
+        return sum(branch.last_position - branch.fork_position for branch in self.strands)
 
 
 def recording_of_room(room: Room, shown: str, words: Words = ENGLISH) -> Recording:

@@ -23,7 +23,7 @@ from raft_core.sim.timeline import Branch
 from raft_core.trace.digest import Digest
 from raft_core.trace.replay import ReplayError, replay
 
-KEPT_WORLDS: Final = 600
+CACHED_WORLDS: Final = 600
 """The number of recent worlds that a branch caches without gaps: enough for the steps of one frame."""
 REPORT_EVERY: Final = 100
 
@@ -46,14 +46,14 @@ class RenderedSession:
 
 def tell(recording: Recording, progress: Progress | None = None) -> RenderedSession:
     """Replay a recording, collecting its frames and an explanation of each step."""
-    return _Telling(recording, progress).run()
+    return _Renderer(recording, progress).run()
 
 
-class _Telling:
+class _Renderer:
     def __init__(self, recording: Recording, progress: Progress | None) -> None:
         self.recording = recording
         self.progress = progress
-        self.session = Session(recording.setup, keep=KEPT_WORLDS)
+        self.session = Session(recording.setup, keep=CACHED_WORLDS)
         self.broadcast = Broadcast(self.session)
         self.reasons = Reasons(recording.words)
         self.difference = recording.difference
@@ -64,21 +64,21 @@ class _Telling:
         start = self.broadcast.keyframe(main, 0)
         frames: list[str] = []
         branches = {main.id: main}
-        for strand in self.recording.strands:
-            if strand.parent is not None:
+        for recorded in self.recording.strands:
+            if recorded.parent is not None:
                 if self.difference is not None:
                     break  # the replay diverged, so the fork point may not exist
-                branches[strand.id] = self.session.fork(branches[strand.parent], strand.fork_position)
-                self.broadcast.open(branches[strand.id])
-            branch = branches[strand.id]
-            branch.name = strand.name
-            frames += self._play(strand, branch, self.broadcast.stream(branch.id))
+                branches[recorded.id] = self.session.fork(branches[recorded.parent], recorded.fork_position)
+                self.broadcast.open(branches[recorded.id])
+            branch = branches[recorded.id]
+            branch.name = recorded.name
+            frames += self._play(recorded, branch, self.broadcast.stream(branch.id))
         frames = [self._welcome(), start, *frames, *self.recording.notices]
         return RenderedSession(
             self.session, self.recording.title, frames, self.reasons, self.taken, self.difference, self.recording.words
         )
 
-    def _play(self, strand: BranchRecording, branch: Branch, stream: Stream) -> list[str]:
+    def _play(self, recorded: BranchRecording, branch: Branch, stream: Stream) -> list[str]:
         """Replay one branch and return its frames."""
         timeline = self.session.timeline
         frames: list[str] = []
@@ -86,7 +86,7 @@ class _Telling:
         if branch.parent is None:
             self.reasons.add(branch.id, timeline.start, None, list)
         try:
-            for step in replay(self.session, branch, strand.records, strand.last_position, strand.now_us):
+            for step in replay(self.session, branch, recorded.records, recorded.last_position, recorded.now_us):
                 stream.add(step)
                 if len(stream.frames) > len(frames):
                     # Serialize the frame now, while its worlds are still cached.
@@ -95,8 +95,8 @@ class _Telling:
                 self._count()
         except ReplayError as error:
             self.difference = self.difference or Difference(error.position, error.says)
-        if strand.steps is not None:
-            self.difference = self.difference or _compare(strand.steps, branch.steps[:])
+        if recorded.steps is not None:
+            self.difference = self.difference or _compare(recorded.steps, branch.steps[:])
         stream.flush()
         frames += [frame.text for frame in stream.frames[len(frames) :]]
         if not stream.frames or stream.frames[-1].reached_us != stream.reached_us:

@@ -34,18 +34,18 @@ class RoomPages:
                 says = Errors.too_long_for_page(f"{recording.steps:,}")
                 legal = Legal.most_steps_of_page(f"{LONGEST:,}")
                 raise RequestError("too_long", says, where="branch", legal=legal, status=413)
-            known = _identity(recording)
+            known = _cache_key(recording)
             if self._newest[0] != known:
-                traces = {branch.id: _beginning(room, branch) for branch in room.session.timeline.branches.values()}
+                traces = {branch.id: _trace_header(room, branch) for branch in room.session.timeline.branches.values()}
                 self._newest = known, await asyncio.to_thread(page_of_room, recording, traces, self._signer)
             return self._newest[1]
 
 
-def _beginning(room: Room, branch: Branch) -> tuple[Header, Extras]:
+def _trace_header(room: Room, branch: Branch) -> tuple[Header, Extras]:
     return room.header(branch), room.guide.extras(branch) if room.guide is not None else Extras()
 
 
-def _identity(recording: Recording) -> object:
+def _cache_key(recording: Recording) -> object:
     """Return the cache key for a recording's page."""
-    strands = [(strand.id, strand.name, strand.last_position, strand.now_us) for strand in recording.strands]
+    strands = [(branch.id, branch.name, branch.last_position, branch.now_us) for branch in recording.strands]
     return recording.room, recording.shown, recording.words.tag, strands, list(recording.notices)

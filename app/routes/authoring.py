@@ -14,7 +14,7 @@ from app.lesson_tools.check import check_scenario
 from app.lessons import BrokenLesson
 from app.lessons.load import load_lesson
 
-KEPT = 100
+MAX_CACHED = 100
 """The maximum number of cached check results."""
 
 
@@ -37,7 +37,7 @@ def authoring_router(context: Context) -> APIRouter:
         elif any(scenario.id == scenario_id for scenario in lesson.scenarios):
             key = (revision, scenario_id)
             if key not in found:
-                if len(found) >= KEPT:
+                if len(found) >= MAX_CACHED:
                     found.clear()
                 found[key] = await context.workers.submit(problems_of, lesson.folder, scenario_id)
             document["problems"] = found[key]

@@ -18,16 +18,16 @@ from app.errors import RequestError
 from app.http.own_pages import check_origin, check_type
 from app.http.rate_limits import Allowance, address_of, too_many
 from app.http.request_body import read_body
-from app.offline.log_reading import LONGEST_PATTERN, Answer, page_of, read_again, read_first
+from app.offline.log_reading import MAX_PATTERN_LENGTH, ParsedLog, page_of, read_again, read_first
 from app.offline.page import policy_of
 from app.security import new_token
 from app.texts import Errors, Legal
 
-MOST_BYTES: Final = 8 * 1024 * 1024
+MAX_LOG_BYTES: Final = 8 * 1024 * 1024
 """The upload size limit. `orbital-raft import` accepts larger logs."""
-KEPT: Final = 16
+MAX_CACHED: Final = 16
 """The maximum number of cached logs, and of cached pages. The oldest is evicted first."""
-LONGEST_NAME: Final = 80
+MAX_NAME_LENGTH: Final = 80
 LOG_TYPE: Final = "application/x-ndjson"
 
 
@@ -36,7 +36,7 @@ class Imports:
 
     def __init__(self, context: Context) -> None:
         self._context = context
-        self._logs: OrderedDict[str, tuple[str, Answer]] = OrderedDict()
+        self._logs: OrderedDict[str, tuple[str, ParsedLog]] = OrderedDict()
         self._pages: OrderedDict[tuple[str, int], str] = OrderedDict()
 
     async def take(self, content: bytes, name: str) -> str:
@@ -47,11 +47,11 @@ class Imports:
             raise RequestError("bad_log", f"{where}: {answer.says}.", where=where, status=422)
         token = new_token()
         self._logs[token] = name, answer
-        if len(self._logs) > KEPT:
+        if len(self._logs) > MAX_CACHED:
             self._logs.popitem(last=False)
         return token
 
-    async def read(self, token: str, pattern: str) -> Answer:
+    async def read(self, token: str, pattern: str) -> ParsedLog:
         """Parse a stored log again with a pattern. Raises RequestError."""
         name, before = self.log(token)
         answer = await self._context.workers.submit(read_again, before.packed, pattern)
@@ -59,7 +59,7 @@ class Imports:
             self._logs[token] = name, answer
         return answer
 
-    def log(self, token: str) -> tuple[str, Answer]:
+    def log(self, token: str) -> tuple[str, ParsedLog]:
         """Return the name and parse result of a stored log. Raises RequestError."""
         found = self._logs.get(token)
         if found is None:
@@ -76,7 +76,7 @@ class Imports:
         if page is None:
             page = await self._context.workers.submit(page_of, answer, name, number)
             self._pages[token, number] = page
-            if len(self._pages) > KEPT:
+            if len(self._pages) > MAX_CACHED:
                 self._pages.popitem(last=False)
         return page
 
@@ -87,7 +87,7 @@ def imports_router(context: Context) -> APIRouter:
     imports = Imports(context)
     allowance = Allowance(context.settings.max_openings)
 
-    def check_pace(request: Request) -> None:
+    def check_rate(request: Request) -> None:
         wait_s = allowance.take(address_of(request))
         if wait_s:
             says = Errors.too_many_logs()
@@ -97,8 +97,8 @@ def imports_router(context: Context) -> APIRouter:
     async def take(request: Request, name: str = "log") -> JSONResponse:
         """Accept a log upload and return the URL of its page."""
         _check_sender(context, request)
-        check_pace(request)
-        token = await imports.take(await _log(request), name[:LONGEST_NAME])
+        check_rate(request)
+        token = await imports.take(await _log(request), name[:MAX_NAME_LENGTH])
         return JSONResponse({"page": f"/imports/{token}"}, 201)
 
     @router.get("/imports/{token}")
@@ -113,9 +113,9 @@ def imports_router(context: Context) -> APIRouter:
     @router.post("/imports/{token}")
     async def read(request: Request, token: str) -> Response:
         """Parse a log with the submitted pattern. The token is the only authorization needed."""
-        check_pace(request)
+        check_rate(request)
         name, _ = imports.log(token)
-        form = parse_qs((await read_body(request, 3 * LONGEST_PATTERN)).decode("utf-8", "replace"))
+        form = parse_qs((await read_body(request, 3 * MAX_PATTERN_LENGTH)).decode("utf-8", "replace"))
         answer = await imports.read(token, form.get("pattern", [""])[0])
         if not answer.line:
             return RedirectResponse(f"{context.settings.root_path}/imports/{token}", HTTPStatus.SEE_OTHER)
@@ -143,9 +143,9 @@ def _check_sender(context: Context, request: Request) -> None:
 async def _log(request: Request) -> bytes:
     """Read the uploaded log, enforcing the size limit. Raises RequestError."""
     try:
-        return await read_body(request, MOST_BYTES)
+        return await read_body(request, MAX_LOG_BYTES)
     except RequestError as error:
         if error.status != HTTPStatus.REQUEST_ENTITY_TOO_LARGE:
             raise
-        legal = Legal.most_bytes_of_log(f"{MOST_BYTES:,}")
+        legal = Legal.most_bytes_of_log(f"{MAX_LOG_BYTES:,}")
         raise RequestError("too_large", Errors.log_too_large(), where="body", legal=legal, status=413) from None

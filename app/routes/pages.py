@@ -18,7 +18,7 @@ from app.lessons.words import words
 from app.security import HEADERS
 from app.texts import Errors, Legal, Pages
 
-FOR_PROGRAMS = ("/api/", "/schema/", "/ws/", "/static/", "/healthz", "/metrics")
+API_PREFIXES = ("/api/", "/schema/", "/ws/", "/static/", "/healthz", "/metrics")
 
 
 def pages_router(context: Context) -> APIRouter:
@@ -60,11 +60,11 @@ def pages_router(context: Context) -> APIRouter:
     return router
 
 
-def _first_parts(context: Context, wish: Mapping[str, str]) -> str:
+def _first_parts(context: Context, query: Mapping[str, str]) -> str:
     """Return the lab parts that a scenario's first step shows, or an empty string to show all of them."""
     try:
-        lesson = context.catalogue.lesson(wish.get("lesson", ""))
-        scenario = lesson.scenario(wish["scenario"]) if wish.get("scenario") else lesson.scenarios[0]
+        lesson = context.catalogue.lesson(query.get("lesson", ""))
+        scenario = lesson.scenario(query["scenario"]) if query.get("scenario") else lesson.scenarios[0]
     except KeyError:
         return ""
     return " ".join(scenario.steps[0].shows)
@@ -73,38 +73,38 @@ def _first_parts(context: Context, wish: Mapping[str, str]) -> str:
 def tell_errors(app: FastAPI, context: Context) -> None:
     """Install the error handlers, which respond with JSON to API clients and with HTML to browsers."""
 
-    def answer(request: Request, error: RequestError, status: int, title: str) -> Response:
+    def respond(request: Request, error: RequestError, status: int, title: str) -> Response:
         words = context.words(request)
         error = error.spoken(words)
-        if path_of(request.scope).startswith(FOR_PROGRAMS) or "text/html" not in request.headers.get("accept", "*/*"):
+        if path_of(request.scope).startswith(API_PREFIXES) or "text/html" not in request.headers.get("accept", "*/*"):
             return JSONResponse(error.document(), status, error.headers)
         legal = ", ".join(error.legal) if isinstance(error.legal, list) else error.legal
         page = context.templates.page("error.html", words, status, title=title, says=error.says, legal=legal)
         page.headers.update(error.headers)
         return page
 
-    async def asked_wrongly(request: Request, error: Exception) -> Response:
+    async def on_request_error(request: Request, error: Exception) -> Response:
         if not isinstance(error, RequestError):
             raise error
         context.metrics.errors.labels(error.code).inc()
-        return answer(request, error, error.status, HTTPStatus(error.status).phrase)
+        return respond(request, error, error.status, HTTPStatus(error.status).phrase)
 
-    async def not_there(request: Request, error: Exception) -> Response:
+    async def on_http_error(request: Request, error: Exception) -> Response:
         status = error.status_code if isinstance(error, HTTPException) else 404
         if status == HTTPStatus.NOT_FOUND:
             base = context.settings.root_path
             legal = Legal.lessons_or_sandbox(home=f"{base}/", lab=f"{base}/lab")
             told = RequestError("not_found", Errors.nothing_at(request.url.path), where="path", legal=legal)
-            return answer(request, told, status, Pages.nothing_here())
+            return respond(request, told, status, Pages.nothing_here())
         phrase = HTTPStatus(status).phrase
-        return answer(request, RequestError(phrase.lower().replace(" ", "_"), f"{phrase}."), status, phrase)
+        return respond(request, RequestError(phrase.lower().replace(" ", "_"), f"{phrase}."), status, phrase)
 
-    async def our_mistake(request: Request, error: Exception) -> Response:
+    async def on_server_error(request: Request, error: Exception) -> Response:
         says = Errors.fault()
-        response = answer(request, RequestError("fault", says), 500, Pages.something_went_wrong())
+        response = respond(request, RequestError("fault", says), 500, Pages.something_went_wrong())
         response.headers.update(HEADERS)
         return response
 
-    app.add_exception_handler(RequestError, asked_wrongly)
-    app.add_exception_handler(HTTPException, not_there)
-    app.add_exception_handler(Exception, our_mistake)
+    app.add_exception_handler(RequestError, on_request_error)
+    app.add_exception_handler(HTTPException, on_http_error)
+    app.add_exception_handler(Exception, on_server_error)

@@ -57,11 +57,11 @@ def socket_router(context: Context) -> APIRouter:
             await websocket.send_denial_response(JSONResponse(denial.document(), denial.status, denial.headers))
             return
         try:
-            await stay(websocket, room_id)
+            await serve_viewer(websocket, room_id)
         finally:
             presence.leave(address)
 
-    async def stay(websocket: WebSocket, room_id: str) -> None:
+    async def serve_viewer(websocket: WebSocket, room_id: str) -> None:
         await websocket.accept(subprotocol=PROTOCOL)
         try:
             await rooms.wake(room_id, websocket.query_params.get("key", ""))

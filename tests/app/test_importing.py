@@ -1,4 +1,4 @@
-"""Logs of other implementations over HTTP, and the forms of a room's branch."""
+"""Uploading the logs of other implementations, and exporting branches in other formats."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ import pytest
 from markupsafe import escape
 
 from app.offline.log_reading import read_again
-from app.routes.log_imports import KEPT, MOST_BYTES
+from app.routes.log_imports import MAX_CACHED, MAX_LOG_BYTES
 from raft_core.export.forms import FORMS
 from raft_core.observe.read import read_runs
 from raft_core.observe.verdict import judged, verdict_on
@@ -26,7 +26,7 @@ LOG = {"content-type": "application/x-ndjson"}
 
 
 @pytest.mark.slow
-def test_a_log_becomes_a_page_that_may_run_its_own_scripts_and_nothing_else(client: Browser) -> None:
+def test_uploaded_log_is_served_with_a_strict_policy(client: Browser) -> None:
     answer = client.post("/api/imports?name=mine.jsonl", content=text_of(*GOOD), headers=LOG)
     assert answer.status_code == 201
     page = client.get(answer.json()["page"])
@@ -41,7 +41,7 @@ def test_a_log_becomes_a_page_that_may_run_its_own_scripts_and_nothing_else(clie
 
 
 @pytest.mark.slow
-def test_a_lesson_has_the_recording_of_another_program(client: Browser) -> None:
+def test_lesson_recording_is_served(client: Browser) -> None:
     page = client.get("/recordings/capstone/etcd-beside-the-paper/a-leader-alone")
     assert "<title>etcd: a leader alone | Orbital Raft</title>" in page.text
     assert page.headers["content-security-policy"].startswith("default-src 'none'; script-src 'nonce-")
@@ -49,7 +49,7 @@ def test_a_lesson_has_the_recording_of_another_program(client: Browser) -> None:
 
 
 @pytest.mark.slow
-def test_a_bad_line_is_named(client: Browser) -> None:
+def test_invalid_line_is_reported_with_its_number(client: Browser) -> None:
     answer = client.post("/api/imports", content='{"node":"n1"}\n{"node":7.5}\n', headers=LOG)
     assert answer.status_code == 422
     told = trouble(answer)
@@ -58,17 +58,17 @@ def test_a_bad_line_is_named(client: Browser) -> None:
 
 
 @pytest.mark.slow
-def test_what_is_no_log_is_refused_before_it_is_read(client: Browser) -> None:
+def test_invalid_uploads_are_rejected(client: Browser) -> None:
     assert client.post("/api/imports", content="{}").status_code == 415
     assert client.post("/api/imports", content=b"\xff", headers=LOG).status_code == 422
-    assert client.post("/api/imports", content=b" " * (MOST_BYTES + 1), headers=LOG).status_code == 413
+    assert client.post("/api/imports", content=b" " * (MAX_LOG_BYTES + 1), headers=LOG).status_code == 413
     foreign = {**LOG, "origin": "https://elsewhere.example"}
     assert trouble(client.post("/api/imports", content="{}", headers=foreign))["code"] == "bad_origin"
     assert trouble(client.get("/imports/nothing"))["code"] == "unknown_page"
 
 
 @pytest.mark.slow
-def test_of_several_runs_each_has_its_page_and_what_the_command_says(client: Browser) -> None:
+def test_log_with_several_runs_lists_verdicts_and_links_to_each(client: Browser) -> None:
     second = text_of({"node": "n1", "term": 1, "role": "leader"}, {"node": "n2", "term": 1, "role": "leader"})
     content = f"Test (3A): one ...\n{text_of(*GOOD)}  ... Passed\nTest (3B): <two> ...\n{second}FAIL\n"
     page = client.post("/api/imports?name=out.txt", content=content.encode("utf-16"), headers=LOG).json()["page"]
@@ -81,7 +81,7 @@ def test_of_several_runs_each_has_its_page_and_what_the_command_says(client: Bro
 
 
 @pytest.mark.slow
-def test_a_log_in_its_own_words_asks_for_a_pattern_and_is_read_by_it(client: Browser) -> None:
+def test_log_in_an_unknown_format_is_parsed_with_a_pattern(client: Browser) -> None:
     text = "12:00:01 [S1 T1] became leader\n12:00:02 [S2 T1] became leader\n"
     page = client.post("/api/imports?name=out.txt", content=text, headers=LOG).json()["page"]
     asked = client.get(page).text
@@ -95,8 +95,8 @@ def test_a_log_in_its_own_words_asks_for_a_pattern_and_is_read_by_it(client: Bro
 
 
 @pytest.mark.slow
-def test_a_pattern_that_never_ends_is_broken_off(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("app.offline.log_reading.PATIENCE_S", 1)
+def test_slow_pattern_times_out(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("app.offline.log_reading.TIMEOUT_S", 1)
     text = "a" * 60 + "!\nend"
     answer = read_again(zlib.compress(text.encode()), r"(?<node>(a+)+)$")
     assert answer.wants_pattern
@@ -104,19 +104,21 @@ def test_a_pattern_that_never_ends_is_broken_off(monkeypatch: pytest.MonkeyPatch
 
 
 @pytest.mark.slow
-def test_a_name_is_no_way_into_the_page(client: Browser) -> None:
+def test_log_name_is_html_escaped(client: Browser) -> None:
     answer = client.post("/api/imports?name=<script>alert(1)</script>", content=text_of(*GOOD), headers=LOG)
     assert "<script>alert" not in client.get(answer.json()["page"]).text
 
 
 @pytest.mark.slow
-def test_the_oldest_pages_go_first(client: Browser) -> None:
-    pages = [client.post("/api/imports", content=text_of(*GOOD), headers=LOG).json()["page"] for _ in range(KEPT + 1)]
+def test_oldest_log_is_evicted_first(client: Browser) -> None:
+    pages = [
+        client.post("/api/imports", content=text_of(*GOOD), headers=LOG).json()["page"] for _ in range(MAX_CACHED + 1)
+    ]
     assert client.get(pages[0]).status_code == 404
     assert client.get(pages[1]).status_code == 200
 
 
-def test_a_branch_can_be_had_in_every_form(client: Browser) -> None:
+def test_branch_can_be_exported_in_every_format(client: Browser) -> None:
     seat = opened(client, script="cluster S1 S2 S3 seed=7\ntimeout S2\nrun 300ms\n")
     for form in FORMS:
         answer = client.get(f"/api/rooms/{seat['room']}/export/{form}?key={seat['watch']}")
@@ -128,12 +130,12 @@ def test_a_branch_can_be_had_in_every_form(client: Browser) -> None:
                 assert archive.namelist() == ["Session.tla", "Session.cfg"]
                 assert b"MODULE Session" in archive.read("Session.tla")
         elif form == "svg":
-            assert ET.fromstring(answer.text).tag.endswith("svg")  # noqa: S314 - made here
+            assert ET.fromstring(answer.text).tag.endswith("svg")  # noqa: S314 - trusted input
         elif form == "perfetto":
             assert json.loads(answer.text)["traceEvents"]
 
 
-def test_a_form_that_there_is_not_is_answered_with_those_there_are(client: Browser) -> None:
+def test_unknown_format_error_lists_the_valid_ones(client: Browser) -> None:
     seat = opened(client)
     answer = client.get(f"/api/rooms/{seat['room']}/export/word?key={seat['watch']}")
     assert answer.status_code == 404

@@ -1,4 +1,4 @@
-"""What the manual of the server shows is legal, and what it names is there."""
+"""The operating manuals and their example files match the code."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from app.cli import serve
-from app.routes.log_imports import MOST_BYTES
+from app.routes.log_imports import MAX_LOG_BYTES
 from app.settings import Settings, read_settings
 from tests.app.browser import Browser
 
@@ -19,12 +19,12 @@ EXAMPLES = DOCS / "operating"
 MANUALS = (DOCS / "operating.md", DOCS / "running-a-course.md")
 
 
-def test_the_example_of_a_file_is_legal() -> None:
+def test_example_settings_file_is_valid() -> None:
     settings = read_settings({}, config=EXAMPLES / "orbital-raft.toml")
     assert (settings.root_path, settings.trusted_proxies) == ("/raft", ("127.0.0.1", "::1"))
 
 
-def test_the_unit_starts_the_server_with_options_that_are_there() -> None:
+def test_systemd_unit_uses_valid_options() -> None:
     unit = (EXAMPLES / "orbital-raft.service").read_text(encoding="utf-8")
     started = re.search(r"^ExecStart=(.*)$", unit, re.MULTILINE)
     assert started is not None
@@ -38,7 +38,7 @@ def test_the_unit_starts_the_server_with_options_that_are_there() -> None:
 
 
 @pytest.mark.parametrize("name", ["nginx.conf", "Caddyfile"])
-def test_the_proxies_serve_where_the_settings_say(name: str) -> None:
+def test_proxy_examples_match_the_example_settings(name: str) -> None:
     settings = read_settings({}, config=EXAMPLES / "orbital-raft.toml")
     text = (EXAMPLES / name).read_text(encoding="utf-8")
     assert f"{settings.host}:{settings.port}" in text
@@ -46,14 +46,14 @@ def test_the_proxies_serve_where_the_settings_say(name: str) -> None:
     assert text.count("{") == text.count("}")
 
 
-def test_the_figures_that_the_manual_names_are_there(client: Browser) -> None:
+def test_documented_metrics_exist(client: Browser) -> None:
     told = client.get("/metrics").text
     for manual in MANUALS:
         for name in re.findall(r"`(orbital_\w+)`", manual.read_text(encoding="utf-8")):
             assert f"# HELP {name} " in told, f"{manual.name} names {name}"
 
 
-def test_the_settings_that_the_page_for_courses_names_are_legal(tmp_path: Path) -> None:
+def test_settings_in_the_course_guide_are_valid(tmp_path: Path) -> None:
     page = MANUALS[1].read_text(encoding="utf-8")
     named = re.findall(r"`(\w+ = [^`]+)`", page)
     assert named
@@ -63,10 +63,10 @@ def test_the_settings_that_the_page_for_courses_names_are_legal(tmp_path: Path) 
         read_settings({}, config=file)
 
 
-def test_caddy_answers_for_the_figures_before_it_passes_anything_on() -> None:
+def test_caddyfile_blocks_metrics_and_allows_log_uploads() -> None:
     text = (EXAMPLES / "Caddyfile").read_text(encoding="utf-8")
     # Caddy sorts directives: a `respond` beside a `handle` is never reached.
     assert re.search(r"handle /raft/metrics \{\s*respond 404\s*\}", text)
     most = re.search(r"max_size (\d+)MiB", text)
     assert most is not None
-    assert int(most[1]) * 1024**2 > MOST_BYTES, "the lab itself says what is too large"
+    assert int(most[1]) * 1024**2 > MAX_LOG_BYTES, "the lab itself says what is too large"

@@ -1,4 +1,4 @@
-"""A client of an application in the same process, without a network."""
+"""An in-process HTTP client for the application."""
 
 from __future__ import annotations
 
@@ -10,21 +10,21 @@ from starlette.applications import Starlette
 
 
 class Browser:
-    """Asks an application over HTTP as a browser would."""
+    """An HTTP client that calls an ASGI application directly."""
 
     def __init__(self, app: Starlette) -> None:
         self._app = app
 
     def get(self, path: str, **options: Any) -> httpx.Response:
-        """The answer to a GET."""
+        """Send a GET request."""
         return asyncio.run(self.ask("GET", path, **options))
 
     def post(self, path: str, **options: Any) -> httpx.Response:
-        """The answer to a POST."""
+        """Send a POST request."""
         return asyncio.run(self.ask("POST", path, **options))
 
     async def ask(self, method: str, path: str, **options: Any) -> httpx.Response:
-        """The answer to a request."""
+        """Send a request and return the response."""
         transport = httpx.ASGITransport(self._app, raise_app_exceptions=False)
         async with httpx.AsyncClient(transport=transport, base_url="http://lab.example") as client:
             return await client.request(method, path, **options)

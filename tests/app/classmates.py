@@ -1,4 +1,4 @@
-"""People in a class, each with a browser of their own, against a server that runs."""
+"""Clients that act as the members of a class on a running server."""
 
 from __future__ import annotations
 
@@ -21,26 +21,26 @@ from tests.app.line import NO_CERTIFICATES, Frame, Line, Served
 LESSON = "the-raft-algorithm"
 SCENARIO = "an-election"
 QUESTION = "what-a-timeout-does"
-"""The first question of that scenario, asked at once."""
+"""The scenario's first question, which is asked immediately."""
 
 
 @dataclass
 class Person:
-    """A browser with its cookies, and what it knows of the class it is in."""
+    """A class member's HTTP client, with its cookies and the response it received on joining."""
 
     served: Served
     client: httpx.Client
     course: dict[str, Any] = field(default_factory=dict)
 
     def ask(self, method: str, path: str, body: object = None, status: int = 200) -> Any:
-        """The answer to a request, which is to have a status."""
+        """Send a request, assert its status and return its JSON body."""
         options: dict[str, Any] = {"json": body} if body is not None else {}
         answer = self.client.request(method, path, **options)
         assert answer.status_code == status, f"{answer.status_code} {answer.text}"
         return answer.json()
 
     def refused(self, method: str, path: str, body: object = None) -> tuple[int, str]:
-        """The status and the code of an answer that says no."""
+        """Send a request that should fail, and return its status and error code."""
         answer = self.client.request(method, path, json=body)
         document = answer.json()
         assert document.keys() == {"code", "says", "where", "legal"}, answer.text
@@ -49,40 +49,40 @@ class Person:
 
     @property
     def path(self) -> str:
-        """Where the class is."""
+        """The API path of the class."""
         return f"/api/classes/{self.course['class']}"
 
     @property
     def id(self) -> str:
-        """Who one is in it."""
+        """The member's ID."""
         identity: str = self.course["member"]
         return identity
 
     def join(self, code: str, name: str, **more: object) -> Person:
-        """Come into a class."""
+        """Join a class."""
         answer = self.client.post("/api/classes/join", json={"code": code, "name": name, **more})
         assert answer.status_code in (200, 201), answer.text
         self.course = answer.json()
         return self
 
     def whole(self) -> Frame:
-        """The class as one sees it."""
+        """Fetch the class document as this member sees it."""
         frame: Frame = self.ask("GET", self.path)
         return frame
 
     def watch(self) -> Line:
-        """The socket of the class."""
+        """Connect to the class WebSocket."""
         return self._line(f"/ws/classes/{self.course['class']}")
 
     def enter(self, seat: dict[str, str] | None = None) -> Line:
-        """A room: the presenter's, if no other is named."""
+        """Connect to a room, by default the presenter's."""
         seat = seat if seat is not None else self.course["seat"]
         line = self._line(f"/ws/rooms/{seat['room']}?key={seat['key']}")
         line.until("welcome")
         return line
 
     def explore(self, status: int = 201, **wish: object) -> dict[str, str]:
-        """The seat of one's own room."""
+        """Open the member's private room and return its ID and key."""
         seat: dict[str, str] = self.ask("POST", f"{self.path}/explore", wish, status)["seat"]
         return seat
 
@@ -100,20 +100,20 @@ class Person:
 
 
 def person(served: Served) -> Person:
-    """Somebody with a browser that has never been here."""
+    """Create a client without cookies."""
     client = httpx.Client(base_url=served.http, timeout=120, verify=NO_CERTIFICATES)
     return Person(served, served.lines.enter_context(client))
 
 
 def instructor(served: Served) -> Person:
-    """Who knows the instructor key."""
+    """Create a client that is signed in with the instructor key."""
     who = person(served)
     who.ask("POST", "/api/instructor", {"key": served.context.classes.instructor.fresh})
     return who
 
 
 def presenter(served: Served, lesson: str | None = LESSON, scenario: str | None = SCENARIO, **more: str) -> Person:
-    """Who has opened a class."""
+    """Create a class and return its owner's client."""
     who = instructor(served)
     wish = {"title": "Tuesday group", "name": "Dr. Okafor", "lesson": lesson, "scenario": scenario, **more}
     who.course = who.ask("POST", "/api/classes", wish, 201)
@@ -121,12 +121,12 @@ def presenter(served: Served, lesson: str | None = LESSON, scenario: str | None 
 
 
 def student(owner: Person, name: str) -> Person:
-    """Who has joined that class."""
+    """Join the owner's class with a new client."""
     return person(owner.served).join(owner.course["code"], name)
 
 
 def of(line: Line, part: str, where: Callable[[Any], bool]) -> Any:
-    """A part of the class as soon as it fits: it may have come to that before the whole was sent, or in the news."""
+    """Wait until a part of the class document satisfies `where`, in either a full or an incremental frame."""
     while True:
         frame = line.receive()
         if frame["type"] in ("class", "changes") and frame.get(part) and where(frame[part]):
@@ -134,14 +134,14 @@ def of(line: Line, part: str, where: Callable[[Any], bool]) -> Any:
 
 
 def row_of(who: Person, student: Person) -> Frame:
-    """A student's row on somebody's dashboard."""
+    """Return a student's row from the dashboard of `who`."""
     (row,) = [row for row in who.whole()["rows"] if row["id"] == student.id]
     found: Frame = row
     return found
 
 
 def act(line: Line, directive: str, branch: str = "main", position: int | None = None) -> Frame:
-    """What is answered to a line of script."""
+    """Send a directive and return the reply."""
     line.send(type="intervene", request=7, directive=directive, branch=branch, position=position)
     while True:
         frame = line.receive()
@@ -150,7 +150,7 @@ def act(line: Line, directive: str, branch: str = "main", position: int | None =
 
 
 def end_of(who: Person, seat: dict[str, str], branch: str = "main") -> Frame:
-    """The last line of a room's trace, without its signature: what its state comes to."""
+    """Download and verify a room's trace, and return its end record."""
     answer = httpx.get(
         f"{who.served.http}/api/rooms/{seat['room']}/trace", params={"key": seat["key"], "branch": branch}
     )
@@ -162,12 +162,12 @@ def end_of(who: Person, seat: dict[str, str], branch: str = "main") -> Frame:
 
 
 def ask_class(lead: Line) -> None:
-    """Wait until the presenter sees the first question."""
+    """Wait until the presenter receives the first question."""
     lead.until("question", lambda frame: frame["id"] == QUESTION and frame["state"] == "open")
 
 
 def vote(line: Line, choice: str | None, question: str = QUESTION) -> Frame:
-    """What is answered to an answer."""
+    """Answer a question and return the reply."""
     line.send(type="answer", request=5, question=question, choice=choice)
     while True:
         frame = line.receive()
@@ -176,7 +176,7 @@ def vote(line: Line, choice: str | None, question: str = QUESTION) -> Frame:
 
 
 def forget_room(served: Served, identity: str) -> None:
-    """Let nothing be left of a room, as its owner might, or a disk."""
+    """Delete a room and its saved data directly on the server."""
     rooms = served.context.rooms
     loop = served.server.servers[0].get_loop()
     asyncio.run_coroutine_threadsafe(rooms.forget(rooms.find(identity)), loop).result(10)

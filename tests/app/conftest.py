@@ -1,4 +1,4 @@
-"""What the tests of the application ask for: settings in a folder of their own, an application, a running server."""
+"""Fixtures for application tests: isolated settings, an in-process application and running servers."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ Serve = Callable[..., Served]
 
 @pytest.fixture
 def make_settings(tmp_path: Path) -> MakeSettings:
-    """Settings whose data lie in the test's own folder."""
+    """Return a factory for settings that use the test's temporary directory."""
 
     def make(**values: Any) -> Settings:
         return Settings(**{"data_dir": tmp_path / "data", "port": 0, **values})
@@ -33,7 +33,7 @@ def make_settings(tmp_path: Path) -> MakeSettings:
 
 @pytest.fixture
 def app(make_settings: MakeSettings) -> Iterator[FastAPI]:
-    """An application. What it computes with ends with the test."""
+    """Create an application, and shut down its workers after the test."""
     application = create_app(make_settings())
     yield application
     application.state.context.workers.close()
@@ -41,13 +41,13 @@ def app(make_settings: MakeSettings) -> Iterator[FastAPI]:
 
 @pytest.fixture
 def client(app: FastAPI) -> Browser:
-    """A client of the application, in process."""
+    """Return an in-process client for the application."""
     return Browser(app)
 
 
 @pytest.fixture
 def serve(make_settings: MakeSettings) -> Iterator[Serve]:
-    """Starts servers on free ports of the loopback; they stop with the test."""
+    """Return a function that starts a server on a free loopback port. Servers stop after the test."""
     running: list[Served] = []
 
     def start(**values: Any) -> Served:

@@ -1,4 +1,4 @@
-"""A class whose server is killed (-9) in the middle of it, and what each of its students was told was done."""
+"""A class workload for the SIGKILL test, which records everything that the server acknowledged."""
 
 from __future__ import annotations
 
@@ -18,13 +18,13 @@ from app.wire import PROTOCOL
 from tests.app.line import Line
 
 PATIENCE_S: Final = 120.0
-"""A server that starts on a busy machine takes its time."""
+"""A generous timeout, because servers start slowly on a busy machine."""
 STUDENTS: Final = 5
 LINES: Final = ("crash S1", "restart S1", "isolate S2", "heal", "pause S3", "resume S3")
 
 
 class Server(Protocol):
-    """Where a server can be reached, in each of its lives."""
+    """A server address that stays the same across restarts."""
 
     port: int
 
@@ -34,7 +34,7 @@ class Server(Protocol):
 
 @dataclass
 class Told:
-    """What a student was told was done."""
+    """The actions that the server acknowledged to one student."""
 
     course: dict[str, Any] = field(default_factory=dict)
     cookies: dict[str, str] = field(default_factory=dict)
@@ -44,28 +44,28 @@ class Told:
 
 
 class Student(threading.Thread):
-    """Joins, answers, explores and acts alone, until the line breaks."""
+    """A thread that joins the class, votes, explores and sends directives until the connection drops."""
 
     def __init__(self, server: Server, code: str, told: Told, seed: int) -> None:
         super().__init__(daemon=True)
         self.server = server
         self.code = code
         self.told = told
-        self.dice = random.Random(seed)  # noqa: S311 - no secret
+        self.dice = random.Random(seed)  # noqa: S311 - test data
         self.faults: list[BaseException] = []
 
     def run(self) -> None:
-        """Act until there is nobody left who answers."""
+        """Act until the server is killed."""
         try:
             with httpx.Client(base_url=self.server.http, timeout=PATIENCE_S, cookies=self.told.cookies) as client:
                 self.take_part(client)
         except (WebSocketException, OSError, EOFError, httpx.TransportError):
             pass
-        except BaseException as fault:  # noqa: BLE001 - the test is to hear of it
+        except BaseException as fault:  # noqa: BLE001 - reported by the test
             self.faults.append(fault)
 
     def take_part(self, client: httpx.Client) -> None:
-        """All that a student does."""
+        """Join, vote, and then send random directives in a private room."""
         told = self.told
         answer = client.post("/api/classes/join", json={"code": self.code, "name": "Sam"})
         assert answer.status_code in (200, 201), answer.text
@@ -91,12 +91,12 @@ class Student(threading.Thread):
                     told.acts.append((reply["position"], directive))
 
     def line(self, seat: dict[str, str]) -> Any:
-        """The socket of a room."""
+        """Connect to a room."""
         address = f"ws://127.0.0.1:{self.server.port}/ws/rooms/{seat['room']}?key={seat['key']}"
         return connect(address, subprotocols=[Subprotocol(PROTOCOL)], max_size=None, compression=None)
 
     def asked(self, line: Line, **frame: object) -> dict[str, Any]:
-        """The answer to a request."""
+        """Send a request and return the reply."""
         line.send(request=1, **frame)
         while True:
             answer = line.receive(PATIENCE_S)
@@ -105,7 +105,7 @@ class Student(threading.Thread):
 
 
 def check(server: Server, told: Told) -> None:
-    """Everything that a student was told is there."""
+    """Assert that every action acknowledged to a student was saved."""
     if not told.course:
         return
     with httpx.Client(base_url=server.http, timeout=PATIENCE_S, cookies=told.cookies) as client:
@@ -124,11 +124,11 @@ def check(server: Server, told: Told) -> None:
 
 
 class Class:
-    """A class of which somebody new is there in each life of the server."""
+    """A class that gains a new student after each server restart."""
 
     def __init__(self, server: Server, instructor_key: str) -> None:
         self.server = server
-        self.dice = random.Random(7)  # noqa: S311 - no secret
+        self.dice = random.Random(7)  # noqa: S311 - test data
         self.owner = httpx.Client(base_url=server.http, timeout=PATIENCE_S)
         self.owner.post("/api/instructor", json={"key": instructor_key})
         wish = {"title": "T", "name": "Ada", "lesson": "every-kind", "scenario": "pick-a-server"}
@@ -137,7 +137,7 @@ class Class:
         self.hidden = False
 
     def begin(self, life: int) -> list[Student]:
-        """Some students take part, each in a thread, while the presenter changes something."""
+        """Start some student threads, and change a class setting while they run."""
         self.students.append(Told())
         here = self.dice.sample(self.students, min(STUDENTS, len(self.students)))
         threads = [Student(self.server, self.course["code"], told, 100 * life + n) for n, told in enumerate(here)]
@@ -149,12 +149,12 @@ class Class:
         return threads
 
     def check(self) -> None:
-        """Nobody is lost, no ballot, and nothing that was done alone."""
+        """Assert that no member, ballot or private room action was lost."""
         found = self.owner.get(f"/api/classes/{self.course['class']}").json()
         assert found["head"]["names_hidden"] == self.hidden
         for told in self.students:
             check(self.server, told)
 
     def close(self) -> None:
-        """The presenter leaves."""
+        """Close the presenter's client."""
         self.owner.close()

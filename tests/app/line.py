@@ -1,4 +1,4 @@
-"""A line to a running server: what a browser does, step by step and without a browser."""
+"""A synchronous WebSocket client, and a handle for a running test server."""
 
 from __future__ import annotations
 
@@ -29,13 +29,13 @@ T = TypeVar("T")
 
 
 def anything(_: Frame) -> bool:
-    """Every frame will do."""
+    """Match any frame."""
     return True
 
 
 @dataclass
 class Line:
-    """A websocket and every frame that came over it."""
+    """A WebSocket connection that records the frames it receives."""
 
     socket: ClientConnection
     seen: list[Frame] = field(default_factory=list)
@@ -45,14 +45,14 @@ class Line:
         self.socket.send(json.dumps(frame))
 
     def receive(self, timeout_s: float = PATIENCE_S) -> Frame:
-        """The next frame."""
+        """Receive the next frame."""
         text = self.socket.recv(timeout=timeout_s)
         frame: Frame = json.loads(text)
         self.seen.append(frame)
         return frame
 
     def until(self, kind: str, where: Callable[[Frame], bool] = anything) -> Frame:
-        """The next frame of a type that fits."""
+        """Receive frames until one has the given type and satisfies `where`, and return it."""
         deadline = monotonic() + PATIENCE_S
         while monotonic() < deadline:
             frame = self.receive()
@@ -61,7 +61,7 @@ class Line:
         raise AssertionError(f"no {kind} came; {[frame['type'] for frame in self.seen[-20:]]}")
 
     def until_position(self, position: int, branch: str = "main") -> None:
-        """Wait until the steps up to a position have come."""
+        """Wait until the steps up to a position have arrived."""
 
         def reaches(frame: Frame) -> bool:
             return frame["branch"] == branch and any(step["position"] >= position for step in frame["steps"])
@@ -70,12 +70,12 @@ class Line:
             self.until("steps", reaches)
 
     def positions(self, branch: str = "main") -> list[int]:
-        """The positions of all steps of a branch that came, in the order in which they came."""
+        """Return the positions of a branch's received steps, in order of arrival."""
         frames = [frame for frame in self.seen if frame["type"] == "steps" and frame["branch"] == branch]
         return [step["position"] for frame in frames for step in frame["steps"]]
 
     def ended_with(self) -> int:
-        """The close code, after everything was read."""
+        """Read until the connection closes, and return the close code."""
         try:
             while True:
                 self.receive()
@@ -85,7 +85,7 @@ class Line:
 
 @dataclass
 class Served:
-    """A server that runs."""
+    """A running test server."""
 
     port: int
     context: Context
@@ -95,28 +95,28 @@ class Served:
 
     @property
     def http(self) -> str:
-        """Its address."""
+        """The server's base URL."""
         return f"http://127.0.0.1:{self.port}"
 
     def run(self, work: Coroutine[Any, Any, T]) -> T:
-        """Let the server do something in its own loop."""
+        """Run a coroutine on the server's event loop and return its result."""
         return asyncio.run_coroutine_threadsafe(work, self.server.servers[0].get_loop()).result(PATIENCE_S)
 
     def stop(self) -> None:
-        """End it as Ctrl+C does; what it keeps stays."""
+        """Shut the server down gracefully and wait for it to exit."""
         self.lines.close()
         self.server.should_exit = True
         self.thread.join(timeout=PATIENCE_S)
 
     def open_room(self, **wish: str) -> dict[str, str]:
-        """A new room and its keys."""
+        """Create a room and return its ID and keys."""
         answer = httpx.post(f"{self.http}/api/rooms", json=wish, verify=NO_CERTIFICATES)
         assert answer.status_code == 201, answer.text
         seat: dict[str, str] = answer.json()
         return seat
 
     def address(self, seat: dict[str, str], role: str = "control", resume: str = "") -> str:
-        """The address of a room's socket."""
+        """Return the WebSocket URL of a room."""
         return f"ws://127.0.0.1:{self.port}/ws/rooms/{seat['room']}?key={seat[role]}{resume}"
 
     def join(
@@ -127,7 +127,7 @@ class Served:
         origin: str | None = None,
         **options: Any,
     ) -> Line:
-        """Enter a room."""
+        """Connect to a room."""
         connection = connect(
             self.address(seat, role, resume),
             subprotocols=[Subprotocol(PROTOCOL)],

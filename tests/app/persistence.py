@@ -1,4 +1,4 @@
-"""Rooms that are kept in a journal, and what is to be the same when they are done again."""
+"""Helpers for saving rooms in a journal, restoring them and comparing the results."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from tests.lessons.samples import KINDS
 
 
 def house_of(settings: Settings, journal: Journal | None = None) -> RoomStore:
-    """A house whose lessons are the samples of every kind of question."""
+    """Create a room store that uses the sample lessons."""
     return RoomStore(
         journal if journal is not None else MemoryJournal(),
         Signer(settings.data_dir),
@@ -37,12 +37,12 @@ def house_of(settings: Settings, journal: Journal | None = None) -> RoomStore:
 
 
 def rooms_of(house: RoomStore) -> Rooms:
-    """The rooms of a server that has just started."""
+    """Create the room registry of a freshly started server."""
     return Rooms(house.settings, house.metrics, house)
 
 
 def image(room: Room) -> dict[str, Any]:
-    """Everything that a person could see of a room, its viewers apart."""
+    """Return all user-visible state of a room except its viewers, for comparison."""
     welcome = encoded(room.welcome("control"))
     branches = {branch.id: branch for branch in room.session.timeline.branches.values()}
     newest = {
@@ -80,7 +80,7 @@ async def opened(rooms: Rooms, settings: Settings, **wish: object) -> tuple[Room
 
 
 async def again(room: Room, settings: Settings, journal: MemoryJournal) -> Room:
-    """The room as another server finds it."""
+    """Restore a room from the journal, as a restarted server would."""
     rooms = rooms_of(house_of(settings, journal))
     await rooms.wake(room.id, room.control)
     return rooms.find(room.id)

@@ -1,7 +1,7 @@
-"""Everything that Why says of whole runs, held against what happened.
+"""A checker that compares the Why tab's explanations with the events of whole runs.
 
-`python -m tests.app.saying 3000` does it for every scenario of the tests and for so many random schedules, half of them
-with a variant; `--samples` prints each sentence once, beside the state of the server that it is about.
+`python -m tests.app.saying 3000` checks every test scenario and 3,000 random schedules, half of them with a variant.
+`--samples` prints each sentence once, next to the state of the server that it describes.
 """
 
 from __future__ import annotations
@@ -36,23 +36,23 @@ Told: TypeAlias = "tuple[World, Step, list[Verdict]]"
 SCENARIOS: Final = Path(__file__).parents[1] / "scenarios"
 
 RAW: Final = re.compile(
-    r"[{}\[\]]"  # a template that was not filled in; a list or dictionary
+    r"[{}\[\]]"  # an unfilled template, a list or a dictionary
     r"|\b(?:None|True|False|nan)\b"
     r"|<\w|\bobject at\b"
-    r"|\(\)|\(\(|\(\d+,|,\)|\('"  # a tuple; a place in a log is written (term 2, index 5)
-    r"|(?<![\w.,])-\d"  # a number that stands for never
-    r"|[a-z]_[a-z]"  # a name of the code
-    r"|  |^ | $| [.,;:?]|^$"  # something was filled in with nothing
+    r"|\(\)|\(\(|\(\d+,|,\)|\('"  # a tuple; log positions are written as (term 2, index 5)
+    r"|(?<![\w.,])-\d"  # a negative sentinel value
+    r"|[a-z]_[a-z]"  # a Python identifier
+    r"|  |^ | $| [.,;:?]|^$"  # an empty placeholder value
     r"|\b(?P<answer>yes|no|Yes|No): (?i:(?P=answer))\b"
 )
-"""What no sentence holds."""
+"""Patterns that must not appear in any sentence."""
 
 SETTING: Final = re.compile(r"\b(?:set|setting) \w+")
-"""The settings of a script have the names that people write there."""
+"""Setting names, which may contain underscores because users write them that way in scripts."""
 
 
 def explained(outcome: Outcome) -> Iterator[Told]:
-    """A schedule that ran, step by step once more, this time with explanations."""
+    """Replay a schedule, yielding each step with its decisions."""
     world = first_world(outcome.scenario)
     listener = world.listener = Listener()
     deeds = {deed.position: deed for deed in outcome.deeds}
@@ -68,7 +68,7 @@ def explained(outcome: Outcome) -> Iterator[Told]:
 
 
 def scripted(script: Path) -> Iterator[Told]:
-    """A script that ran, step by step with explanations."""
+    """Run a script, yielding each step with its decisions."""
     session = run(parse(script.read_text(encoding="utf-8"), script.name)).session
     timeline, branch = session.timeline, session.main
     for step in timeline.steps(branch):
@@ -76,7 +76,7 @@ def scripted(script: Path) -> Iterator[Told]:
 
 
 def faults(told: Told) -> Iterator[str]:
-    """What is wrong with what is said of a step, of what each server did in it, and of one that did nothing."""
+    """Yield the faults in the explanations of a step, of each acting server, and of one idle server."""
     world, step, heard = told
     idle = [member.id for member in world.members() if member.id not in actors(step)]
     for server in (None, *actors(step), *idle[:1]):
@@ -92,13 +92,13 @@ def faults(told: Told) -> Iterator[str]:
 
 @cache
 def raw(sentence: str) -> str:
-    """What a sentence holds that none should; "" for a proper one."""
+    """Return the first forbidden fragment of a sentence, or an empty string if there is none."""
     found = RAW.search(SETTING.sub("it", sentence))
     return found[0] or "nothing" if found is not None else ""
 
 
 def sentences(said: Account) -> Iterator[str]:
-    """All that is shown of an account."""
+    """Yield every displayed text of an explanation."""
     yield said.headline
     yield said.text
     for verdict in said.verdicts:
@@ -110,10 +110,10 @@ def sentences(said: Account) -> Iterator[str]:
 
 
 def belongs(event: Event, why: Reason | None, heard: list[Verdict]) -> bool:
-    """Whether a decision is the one behind an event, going by what both say themselves."""
+    """Return whether the decision cited for an event is consistent with the event's own data."""
     fits = BELONGS.get(type(event))
     if why is None:
-        # A variant may have left out every clause of the rule, and then nothing decided.
+        # A variant can remove every clause of a rule, which leaves no deciding clause.
         return fits is None or type(event) in MAYBE or any(verdict.deciding is None for verdict in heard)
     server = getattr(event, "server", None)
     if server is not None and why.verdict.server != SERVER_NAMES[server]:
@@ -122,7 +122,7 @@ def belongs(event: Event, why: Reason | None, heard: list[Verdict]) -> bool:
 
 
 def _ruled(verdict: Verdict, holds: bool | None = True, **named: object) -> bool:
-    """Whether a verdict is by one of the named rules: each name stands for itself or for a value that it must have."""
+    """Return whether a verdict comes from one of the named rules and involves the given value, unless that is ANY."""
     if verdict.rule not in named or holds not in (None, verdict.holds):
         return False
     wanted = named[verdict.rule]
@@ -131,18 +131,18 @@ def _ruled(verdict: Verdict, holds: bool | None = True, **named: object) -> bool
 
 ANY: Final = object()
 MAYBE: Final = {
-    happened.SteppedDown,  # for a snapshot of its term's leader, without a rule
-    happened.ClientInvoked,  # to nobody, or with a read
+    happened.SteppedDown,  # on a snapshot from the current term's leader
+    happened.ClientInvoked,  # sent to no server, or a read
     happened.ClientRetried,
-    happened.ClientCompleted,  # when it gave up, or the entry was applied
-    happened.ClientRedirected,  # with a read
-    happened.ReadServed,  # from the own state
+    happened.ClientCompleted,  # the client gave up, or the entry was applied
+    happened.ClientRedirected,  # a read
+    happened.ReadServed,  # a local read
     happened.MatchAdvanced,
     happened.WriteCompleted,
     happened.ServerCrashed,
     happened.EntriesAppended,
 }
-"""Events that sometimes rest on no rule."""
+"""Event types that do not always have an explaining rule."""
 
 BELONGS: Final[dict[type[Any], Callable[[Any, Verdict], bool]]] = {
     happened.BecameLeader: lambda e, v: _ruled(v, wins_election=e.term),
@@ -192,11 +192,11 @@ BELONGS: Final[dict[type[Any], Callable[[Any, Verdict], bool]]] = {
     happened.EntriesApplied: lambda e, v: _ruled(v, applies_until=ANY),
     happened.WriteCompleted: lambda e, v: _ruled(v, holds=False, may_commit=ANY, counts_own_vote=ANY),
 }
-"""For events that rest on a rule: which, with which outcome, and what it must have looked at or come to."""
+"""For each event type, a check that a verdict has the expected rule, outcome and operands."""
 
 
 def main(count: int, samples: bool) -> int:
-    """Go through all scenarios and so many schedules; print each kind of fault when it is there for the first time."""
+    """Check all scenarios and `count` schedules, printing each kind of fault once."""
     kinds: set[str] = set()
     shown: set[str] = set()
     steps = 0
@@ -226,7 +226,7 @@ def _runs(count: int) -> Iterator[tuple[str, Iterator[Told]]]:
 
 
 def _new_samples(told: Told, shown: set[str]) -> Iterator[str]:
-    """The sentences of a step whose templates were not shown yet, each with the state after the step."""
+    """Yield the sentences whose templates have not been printed yet, each with the server's state after the step."""
     world, step, heard = told
     for verdict in heard:
         for clause in verdict.clauses:

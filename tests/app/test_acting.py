@@ -1,4 +1,4 @@
-"""Actions in the text of a lesson, done in a room: time runs up to the moment that matters."""
+"""Actions embedded in a lesson's text, executed in a room."""
 
 from __future__ import annotations
 
@@ -33,11 +33,11 @@ async def act(room: Room, viewer: Viewer, text: str, position: int | None = None
 
 
 async def rest(room: Room) -> None:
-    while room.clock.playing:  # noqa: ASYNC110 - a room tells its viewers, and this is none
+    while room.clock.playing:  # noqa: ASYNC110 - the clock has no event to wait for
         await asyncio.sleep(0.02)
 
 
-def test_time_comes_to_rest_at_the_moment_that_was_asked_for(make_settings: MakeSettings) -> None:
+def test_playback_stops_at_the_requested_condition_or_time(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = await lesson_room(make_settings())
         learner = room.enter("control")
@@ -53,7 +53,7 @@ def test_time_comes_to_rest_at_the_moment_that_was_asked_for(make_settings: Make
     timed(story())
 
 
-def test_what_does_not_happen_is_not_awaited_for_ever(
+def test_playback_gives_up_on_a_condition_that_never_holds(
     make_settings: MakeSettings, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(lesson_actions, "PATIENCE_US", 3_000_000)
@@ -67,7 +67,7 @@ def test_what_does_not_happen_is_not_awaited_for_ever(
     timed(story())
 
 
-def test_a_broken_property_does_not_stop_what_a_lesson_plays(make_settings: MakeSettings) -> None:
+def test_violation_does_not_pause_a_lesson_action(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = await lesson_room(make_settings())
         await act(room, room.enter("control"), "timeout S5; play until converged")
@@ -78,7 +78,7 @@ def test_a_broken_property_does_not_stop_what_a_lesson_plays(make_settings: Make
     timed(story())
 
 
-def test_after_the_answer_time_runs_on_to_where_it_was_going(make_settings: MakeSettings) -> None:
+def test_action_resumes_after_a_question_is_answered(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = await lesson_room(make_settings())
         learner = room.enter("control")
@@ -98,7 +98,7 @@ def test_after_the_answer_time_runs_on_to_where_it_was_going(make_settings: Make
     timed(story())
 
 
-def test_an_action_in_the_past_begins_a_branch(make_settings: MakeSettings) -> None:
+def test_action_in_the_past_forks_a_branch(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = await lesson_room(make_settings())
         learner = room.enter("control")
@@ -110,7 +110,7 @@ def test_an_action_in_the_past_begins_a_branch(make_settings: MakeSettings) -> N
     timed(story())
 
 
-def test_what_cannot_be_done_now_is_told(make_settings: MakeSettings) -> None:
+def test_impossible_action_is_rejected_with_a_reason(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = await lesson_room(make_settings())
         learner = room.enter("control")
@@ -125,7 +125,7 @@ def test_what_cannot_be_done_now_is_told(make_settings: MakeSettings) -> None:
     timed(story())
 
 
-def test_what_a_learner_has_done_by_hand_is_not_asked_for_again(make_settings: MakeSettings) -> None:
+def test_action_skips_directives_that_are_already_satisfied(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = await lesson_room(make_settings())
         learner = room.enter("control")

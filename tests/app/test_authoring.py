@@ -1,4 +1,4 @@
-"""While a lesson is written, the server reads it again, and says what is wrong with it."""
+"""In authoring mode, the server reloads edited lessons and reports their problems."""
 
 from __future__ import annotations
 
@@ -11,17 +11,17 @@ from tests.app.conftest import Serve
 from tests.lessons.samples import KINDS, SCENARIO, replaced, with_kind_changed, write_lesson
 
 PATIENCE_S = 120
-"""A lesson is proved in a process of its own, which has to start first."""
+"""A generous timeout, because lessons are checked in a worker process that must start first."""
 
 
-def test_without_authoring_nothing_is_told(serve: Serve, tmp_path: Path) -> None:
+def test_authoring_endpoint_is_disabled_by_default(serve: Serve, tmp_path: Path) -> None:
     served = serve(lessons_dir=write_lesson(tmp_path))
     assert httpx.get(f"{served.http}/api/authoring/small/first", timeout=PATIENCE_S).status_code == 404
     assert "data-authoring" not in httpx.get(f"{served.http}/lab", timeout=PATIENCE_S).text
 
 
 @pytest.mark.slow
-def test_a_change_is_a_new_revision_and_a_mistake_is_told_with_its_place(serve: Serve, tmp_path: Path) -> None:
+def test_edit_changes_the_revision_and_errors_include_their_location(serve: Serve, tmp_path: Path) -> None:
     served = serve(lessons_dir=write_lesson(tmp_path), authoring=True)
     address = f"{served.http}/api/authoring/small/first"
     assert 'data-authoring="yes"' in httpx.get(f"{served.http}/lab", timeout=PATIENCE_S).text
@@ -46,7 +46,7 @@ def test_a_change_is_a_new_revision_and_a_mistake_is_told_with_its_place(serve: 
 
 
 @pytest.mark.slow
-def test_what_only_a_run_shows_is_told_as_well(serve: Serve, tmp_path: Path) -> None:
+def test_problems_found_by_running_the_solution_are_reported(serve: Serve, tmp_path: Path) -> None:
     good = serve(lessons_dir=KINDS, authoring=True)
     assert httpx.get(f"{good.http}/api/authoring/every-kind/a-number", timeout=PATIENCE_S).json()["problems"] == []
     folder = with_kind_changed(tmp_path, "a-number", "answer: 3", "answer: 4")
@@ -57,7 +57,7 @@ def test_what_only_a_run_shows_is_told_as_well(serve: Serve, tmp_path: Path) -> 
     ]
 
 
-def test_a_lesson_that_is_not_there_is_told(serve: Serve, tmp_path: Path) -> None:
+def test_unknown_lesson_returns_404(serve: Serve, tmp_path: Path) -> None:
     served = serve(lessons_dir=write_lesson(tmp_path), authoring=True)
     assert httpx.get(f"{served.http}/api/authoring/large/first", timeout=PATIENCE_S).status_code == 404
     assert httpx.get(f"{served.http}/api/authoring/small/second", timeout=PATIENCE_S).json()["problems"] == []

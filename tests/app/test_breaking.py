@@ -1,4 +1,4 @@
-"""Find a break: a search in other processes, its progress, its end, and the branch that shows what it found."""
+"""The "Find a break" search: its progress, cancellation, and the branch that shows its result."""
 
 from __future__ import annotations
 
@@ -25,14 +25,14 @@ def ends(frame: dict[str, Any]) -> bool:
 
 
 def find(line: Line, variant: str, seed: int = 1) -> dict[str, Any]:
-    """Look for a break and wait for the last word."""
+    """Start a search and return its final frame."""
     line.send(type="find_break", request=1, variant=variant, seed=seed)
     line.until("accepted")
     return line.until("search", ends)
 
 
 @pytest.mark.slow
-def test_a_break_opens_as_a_branch_of_the_same_cluster(serve: Serve) -> None:
+def test_counterexample_opens_as_a_new_branch(serve: Serve) -> None:
     served = serve()
     seat = served.open_room(script=CLASSROOM)
     line = served.join(seat)
@@ -51,7 +51,7 @@ def test_a_break_opens_as_a_branch_of_the_same_cluster(serve: Serve) -> None:
 
 
 @pytest.mark.slow
-def test_the_same_seed_finds_the_same_break(serve: Serve) -> None:
+def test_search_is_deterministic_for_a_seed(serve: Serve) -> None:
     served = serve()
     keys = ("property", "interventions", "position", "says")
     first, second = (find(served.join(served.open_room(script=CLASSROOM)), "votes_for_any_log") for _ in range(2))
@@ -59,7 +59,7 @@ def test_the_same_seed_finds_the_same_break(serve: Serve) -> None:
 
 
 @pytest.mark.slow
-def test_a_search_can_be_cancelled_and_begun_again(serve: Serve) -> None:
+def test_search_can_be_cancelled_and_restarted(serve: Serve) -> None:
     served = serve()
     line = served.join(served.open_room(script=CLASSROOM))
     line.send(type="find_break", request=1, variant="refuses_repeated_request")
@@ -76,14 +76,14 @@ def test_a_search_can_be_cancelled_and_begun_again(serve: Serve) -> None:
     ("variant", "code"),
     [("forgets_everything", "unknown_variant"), ("backs_up_one_by_one", "harmless"), ("counts_old_terms", "too_small")],
 )
-def test_what_no_search_will_find_is_refused_at_once(serve: Serve, variant: str, code: str) -> None:
+def test_hopeless_search_is_rejected_immediately(serve: Serve, variant: str, code: str) -> None:
     served = serve()
     line = served.join(served.open_room(script="cluster S1 S2 S3"))
     line.send(type="find_break", request=1, variant=variant)
     assert line.until("error", lambda frame: frame["request"] == 1)["code"] == code
 
 
-def test_a_room_that_ends_ends_its_search(make_settings: MakeSettings) -> None:
+def test_closing_a_room_cancels_its_search(make_settings: MakeSettings) -> None:
     async def end_while_it_searches() -> None:
         room = room_of(make_settings(), CLASSROOM)
         try:
@@ -99,7 +99,7 @@ def test_a_room_that_ends_ends_its_search(make_settings: MakeSettings) -> None:
     timed(end_while_it_searches())
 
 
-def test_the_rulebook_has_every_rule_and_every_variant_once() -> None:
+def test_rulebook_lists_every_rule_and_variant_once() -> None:
     rules = [rule for box in rulebook() for rule in box["rules"]]
     assert {rule["name"] for rule in rules} == set(RAFT.__dataclass_fields__)
     names = [variant["name"] for rule in rules for variant in rule["variants"]]
@@ -116,5 +116,5 @@ def test_the_rulebook_has_every_rule_and_every_variant_once() -> None:
         ("Does {node.name} win term {node.current_term}?", "Does a server win the term?"),
     ],
 )
-def test_a_rule_is_told_without_the_names_of_one_occasion(title: str, asks: str) -> None:
+def test_rule_titles_replace_placeholders_with_generic_words(title: str, asks: str) -> None:
     assert asked_of_any_server(title) == asks

@@ -1,4 +1,4 @@
-"""A room that is opened from a checkpoint is the room that it was, and the journal has the last word."""
+"""Restoring from a checkpoint gives the same room as replaying the journal, which stays authoritative."""
 
 from __future__ import annotations
 
@@ -27,13 +27,13 @@ if TYPE_CHECKING:
 
 
 async def saved(room: Room, settings: Settings, journal: MemoryJournal) -> None:
-    """Let the room have a checkpoint."""
+    """Save a checkpoint of the room."""
     await house_of(settings, journal).save_checkpoint(room)
 
 
 @pytest.fixture
 def replayed(monkeypatch: pytest.MonkeyPatch) -> list[int]:
-    """How many steps each room took that was opened: all of them, or those after its checkpoint."""
+    """Return a list that records how many steps each restored room had to replay."""
     counts: list[int] = []
     taken = Room.take
     rebuild = RoomStore.rebuild
@@ -53,9 +53,11 @@ def replayed(monkeypatch: pytest.MonkeyPatch) -> list[int]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(6))
-def test_whatever_was_done_before_and_after_it(make_settings: MakeSettings, replayed: list[int], seed: int) -> None:
+def test_random_session_is_restored_from_a_checkpoint(
+    make_settings: MakeSettings, replayed: list[int], seed: int
+) -> None:
     async def story() -> None:
-        dice, journal, settings = random.Random(seed), MemoryJournal(), make_settings()  # noqa: S311 - no secret
+        dice, journal, settings = random.Random(seed), MemoryJournal(), make_settings()  # noqa: S311 - test data
         room, viewer = await opened(rooms_of(house_of(settings, journal)), settings)
         viewer.rate.take = lambda: True  # type: ignore[method-assign]
         for _ in range(30):
@@ -69,7 +71,7 @@ def test_whatever_was_done_before_and_after_it(make_settings: MakeSettings, repl
         assert other.standing is None
         assert image(other) == image(room)
         assert other.steps_taken == room.steps_taken
-        # without the checkpoint, the journal comes to the same
+        # The journal alone gives the same result.
         house_of(settings, journal)._files.forget(room.id)
         assert image(await again(other, settings, journal)) == image(room)
 
@@ -78,9 +80,11 @@ def test_whatever_was_done_before_and_after_it(make_settings: MakeSettings, repl
 
 @pytest.mark.slow
 @pytest.mark.parametrize("scenario", ["pick-a-server", "order-the-steps", "a-number", "a-design"])
-def test_in_the_middle_of_a_lesson(make_settings: MakeSettings, replayed: list[int], scenario: str) -> None:
+def test_lesson_progress_is_restored_from_a_checkpoint(
+    make_settings: MakeSettings, replayed: list[int], scenario: str
+) -> None:
     async def story() -> None:
-        dice, journal, settings = random.Random(3), MemoryJournal(), make_settings()  # noqa: S311 - no secret
+        dice, journal, settings = random.Random(3), MemoryJournal(), make_settings()  # noqa: S311 - test data
         rooms = rooms_of(house_of(settings, journal))
         room, viewer = await opened(rooms, settings, lesson="every-kind", scenario=scenario)
         guide = room.guide
@@ -102,7 +106,7 @@ def test_in_the_middle_of_a_lesson(make_settings: MakeSettings, replayed: list[i
     asyncio.run(story())
 
 
-def test_everything_that_can_be_saved_of_it_is_the_same(make_settings: MakeSettings) -> None:
+def test_restored_room_exports_the_same_trace_and_script(make_settings: MakeSettings) -> None:
     async def story() -> None:
         journal, settings = MemoryJournal(), make_settings()
         room, viewer = await opened(rooms_of(house_of(settings, journal)), settings)
@@ -127,12 +131,12 @@ async def room_with_a_checkpoint(settings: Settings, journal: MemoryJournal) -> 
 
 
 def foreign(room: Room) -> bytes:
-    """A checkpoint that belongs to other notes."""
+    """Return a checkpoint that does not match the room's journal."""
     return checkpoint.packed(checkpoint.written(room, Place(1, "x")))
 
 
 @pytest.mark.parametrize("damage", ["cut off", "changed", "of another room", "of another program", "of other notes"])
-def test_one_that_does_not_fit_is_ignored(
+def test_invalid_checkpoint_is_ignored(
     make_settings: MakeSettings, replayed: list[int], monkeypatch: pytest.MonkeyPatch, damage: str
 ) -> None:
     async def story() -> None:
@@ -160,7 +164,7 @@ def test_one_that_does_not_fit_is_ignored(
     asyncio.run(story())
 
 
-def test_it_can_name_nothing_but_the_classes_of_a_room(make_settings: MakeSettings) -> None:
+def test_checkpoint_cannot_unpickle_arbitrary_functions(make_settings: MakeSettings) -> None:
     async def story() -> None:
         journal, settings = MemoryJournal(), make_settings()
         room = await room_with_a_checkpoint(settings, journal)
@@ -171,7 +175,7 @@ def test_it_can_name_nothing_but_the_classes_of_a_room(make_settings: MakeSettin
     asyncio.run(story())
 
 
-def test_it_goes_with_its_room(make_settings: MakeSettings) -> None:
+def test_checkpoint_is_deleted_with_its_room(make_settings: MakeSettings) -> None:
     async def story() -> None:
         journal, settings = MemoryJournal(), make_settings()
         room = await room_with_a_checkpoint(settings, journal)

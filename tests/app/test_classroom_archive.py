@@ -1,4 +1,4 @@
-"""Everything of a class in one archive: signed, verified, and without names unless they are wanted."""
+"""The class archive and gradebook: signed traces, pseudonymous unless names are requested."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ def index_of(files: Files) -> list[dict[str, str]]:
 
 
 def a_class(serve: Serve) -> tuple[Person, Person, Person]:
-    """Ben explores alone and meets a goal; Ada follows and answers."""
+    """Create a class in which Ben explores and meets a goal, while Ada follows and votes."""
     owner = presenter(serve())
     ben, ada = student(owner, "=Ben/.."), student(owner, "Ada")
     lead, follow = owner.enter(), ada.enter()
@@ -62,7 +62,7 @@ def a_class(serve: Serve) -> tuple[Person, Person, Person]:
     return owner, ben, ada
 
 
-def test_every_trace_of_the_archive_is_signed_and_verified(serve: Serve) -> None:
+def test_archived_traces_are_signed_and_replay_identically(serve: Serve) -> None:
     owner, _, _ = a_class(serve)
     files = archive_of(owner)
     traces = {name: text for name, text in files.items() if name.endswith(".trace.jsonl")}
@@ -73,7 +73,7 @@ def test_every_trace_of_the_archive_is_signed_and_verified(serve: Serve) -> None
 
 
 @pytest.mark.slow
-def test_the_archive_names_nobody_unless_it_is_wanted(serve: Serve) -> None:
+def test_archive_uses_pseudonyms_unless_names_are_requested(serve: Serve) -> None:
     owner, ben, _ = a_class(serve)
     files = archive_of(owner)
     pseudonym = ben.whole()["me"]["pseudonym"]
@@ -94,7 +94,7 @@ def test_the_archive_names_nobody_unless_it_is_wanted(serve: Serve) -> None:
     assert (entry["name"], entry["file"]) == ("'=Ben/..", own)
 
 
-def test_the_index_tells_what_was_done_alone_and_what_was_answered_while_following(serve: Serve) -> None:
+def test_index_lists_private_rooms_and_followed_sessions(serve: Serve) -> None:
     owner, ben, ada = a_class(serve)
     files = archive_of(owner)
     entries = {(entry["participant"], entry["kind"]): entry for entry in index_of(files)}
@@ -112,27 +112,27 @@ def test_the_index_tells_what_was_done_alone_and_what_was_answered_while_followi
     assert (answer.choice, answer.correct) == ("asks", False)
 
 
-def test_of_a_private_room_the_branch_with_the_most_points_is_taken(serve: Serve) -> None:
+def test_archive_includes_the_best_branch_of_a_private_room(serve: Serve) -> None:
     owner, _, _ = a_class(serve)
     (own,) = [name for name in archive_of(owner) if "/own-" in name]
     assert own.endswith("-main.trace.jsonl")
 
 
-def test_an_archive_of_nobody_holds_the_class_alone(serve: Serve) -> None:
+def test_archive_without_students_contains_only_the_class_trace(serve: Serve) -> None:
     owner = presenter(serve(), None, None)
     owner.ask("POST", f"{owner.path}/end", {})
     files = archive_of(owner)
     assert [name.partition("/")[2].partition("-")[0] for name in files if name != "members.csv"] == ["class"]
 
 
-def test_who_saves_a_trace_alone_is_in_it_by_a_pseudonym(serve: Serve) -> None:
+def test_downloaded_private_trace_uses_the_pseudonym(serve: Serve) -> None:
     _, ben, _ = a_class(serve)
     seat = ben.whole()["me"]["own"]
     text = ben.client.get(f"/api/rooms/{seat['room']}/trace", params={"key": seat["key"]}).text
     assert read_trace(text).header.participant == ben.whole()["me"]["pseudonym"]
 
 
-def test_who_asks_to_be_forgotten_is_in_no_archive_and_out_of_the_class(serve: Serve) -> None:
+def test_forgotten_student_is_removed_from_the_class_and_archive(serve: Serve) -> None:
     owner, ben, ada = a_class(serve)
     seat = ben.whole()["me"]["own"]
     ben.ask("POST", f"{ben.path}/forget", {})
@@ -148,7 +148,7 @@ def test_who_asks_to_be_forgotten_is_in_no_archive_and_out_of_the_class(serve: S
 
 
 @pytest.mark.slow
-def test_who_has_done_nothing_is_in_the_gradebook_without_a_point(serve: Serve) -> None:
+def test_inactive_student_has_zero_points_in_the_gradebook(serve: Serve) -> None:
     owner = presenter(serve())
     student(owner, "Dana")
     told = owner.client.get(f"{owner.path}/gradebook", params={"names": 1}).text
@@ -158,7 +158,7 @@ def test_who_has_done_nothing_is_in_the_gradebook_without_a_point(serve: Serve) 
 
 
 @pytest.mark.slow
-def test_the_gradebook_is_what_the_runs_are_worth_done_again(serve: Serve) -> None:
+def test_gradebook_lists_each_students_graded_answers(serve: Serve) -> None:
     owner, ben, _ = a_class(serve)
     told = owner.client.get(f"{owner.path}/gradebook", params={"names": 1})
     assert (told.status_code, told.headers["content-type"]) == (200, "text/csv; charset=utf-8")
@@ -174,7 +174,7 @@ def test_the_gradebook_is_what_the_runs_are_worth_done_again(serve: Serve) -> No
 
 
 def goals_in(owner: Person) -> dict[str, list[tuple[str, str, str]]]:
-    """Of each student, the goals that the gradebook lists: which, how it stands, and its points."""
+    """Return each student's goals from the gradebook as (goal, state, points)."""
     told = owner.client.get(f"{owner.path}/gradebook", params={"names": 1}).text
     goals: dict[str, list[tuple[str, str, str]]] = {}
     for row in csv.DictReader(StringIO(told.removeprefix("\ufeff"))):
@@ -184,7 +184,7 @@ def goals_in(owner: Person) -> dict[str, list[tuple[str, str, str]]]:
 
 
 @pytest.mark.slow
-def test_what_the_class_had_met_already_counts_for_nobody_but_who_did_it(serve: Serve) -> None:
+def test_goals_met_by_the_presenter_earn_students_no_points(serve: Serve) -> None:
     owner = presenter(serve())
     ben, ada = student(owner, "Ben"), student(owner, "Ada")
     lead, follow = owner.enter(), ada.enter()
@@ -202,7 +202,7 @@ def test_what_the_class_had_met_already_counts_for_nobody_but_who_did_it(serve: 
     assert read_trace(alone).header.given_until == left
 
 
-def test_the_traces_in_an_offline_page_tell_whose_they_are_as_well(serve: Serve) -> None:
+def test_traces_in_an_offline_page_identify_their_student(serve: Serve) -> None:
     _, ben, _ = a_class(serve)
     me = ben.whole()["me"]
     place, key = f"/api/rooms/{me['own']['room']}", {"key": me["own"]["key"]}
@@ -214,14 +214,14 @@ def test_the_traces_in_an_offline_page_tell_whose_they_are_as_well(serve: Serve)
         assert (told.participant, told.given_until) == (me["pseudonym"], header.given_until)
 
 
-def test_a_room_that_has_ended_is_told_to_be_lost(serve: Serve) -> None:
+def test_deleted_room_is_listed_as_lost(serve: Serve) -> None:
     owner, ben, _ = a_class(serve)
     forget_room(owner.served, ben.whole()["me"]["own"]["room"])
     (entry,) = [entry for entry in index_of(archive_of(owner)) if entry["kind"] == "own, lost"]
     assert (entry["file"], entry["left_class_at"]) == ("", "0")
 
 
-def test_the_index_names_a_file_as_it_is_called(serve: Serve) -> None:
+def test_index_file_names_match_the_archive(serve: Serve) -> None:
     owner = presenter(serve())
     student(owner, "-5").explore()
     files = archive_of(owner, names=1)

@@ -1,4 +1,4 @@
-"""Questions that a whole class answers: ballots, what the run makes of them, and what is told when."""
+"""Class-wide questions: ballots, how the run grades them, and when results become visible."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ if TYPE_CHECKING:
     from tests.app.conftest import Serve
 
 
-def test_everybody_answers_the_question_and_the_run_judges_each(serve: Serve) -> None:
+def test_every_ballot_is_graded_by_the_run(serve: Serve) -> None:
     owner = presenter(serve())
     names = ("Ada", "Ben", "Cy", "Dora")
     people = [student(owner, name) for name in names]
@@ -45,7 +45,7 @@ def test_everybody_answers_the_question_and_the_run_judges_each(serve: Serve) ->
     }
 
 
-def test_how_the_class_answered_is_told_when_it_is_revealed(serve: Serve) -> None:
+def test_results_are_hidden_from_students_until_revealed(serve: Serve) -> None:
     owner = presenter(serve())
     ben = student(owner, "Ben")
     lead, told = owner.enter(), ben.watch()
@@ -60,7 +60,7 @@ def test_how_the_class_answered_is_told_when_it_is_revealed(serve: Serve) -> Non
     assert owner.refused("POST", f"{owner.path}/reveal", {"question": "two-leaders"}) == (404, "unknown_question")
 
 
-def test_a_ballot_comes_before_the_run_goes_on_or_not_at_all(serve: Serve) -> None:
+def test_ballot_is_rejected_after_the_presenter_answers(serve: Serve) -> None:
     owner = presenter(serve())
     ben = student(owner, "Ben")
     lead, follow = owner.enter(), ben.enter()
@@ -70,7 +70,7 @@ def test_a_ballot_comes_before_the_run_goes_on_or_not_at_all(serve: Serve) -> No
     assert ben.whole()["me"]["ballots"] == []
 
 
-def test_who_has_the_control_answers_for_the_run_and_for_themselves(serve: Serve) -> None:
+def test_controlling_students_answer_counts_for_the_room_and_as_a_ballot(serve: Serve) -> None:
     owner = presenter(serve())
     ben = student(owner, "Ben")
     lead, follow = owner.enter(), ben.enter()
@@ -81,7 +81,7 @@ def test_who_has_the_control_answers_for_the_run_and_for_themselves(serve: Serve
     assert ben.whole()["me"]["ballots"][0]["choice"] == "stands"
 
 
-def test_one_takes_ones_own_answers_along_when_one_explores(serve: Serve) -> None:
+def test_ballot_carries_over_to_the_private_room(serve: Serve) -> None:
     owner = presenter(serve())
     ben, ada = student(owner, "Ben"), student(owner, "Ada")
     lead, follow = owner.enter(), ben.enter()
@@ -97,14 +97,14 @@ def test_one_takes_ones_own_answers_along_when_one_explores(serve: Serve) -> Non
     assert vote(hers, "stands")["type"] == "accepted"
 
 
-def test_goals_that_the_class_had_met_are_given_and_those_met_alone_count(serve: Serve) -> None:
+def test_only_goals_met_in_the_private_room_earn_points(serve: Serve) -> None:
     owner = presenter(serve())
     ben = student(owner, "Ben")
     lead = owner.enter()
     ask_class(lead)
     vote(lead, "stands")
     act(lead, "timeout S4")
-    # What an intervention brought about may be told before it is acknowledged, which waits for the disk.
+    # The goals frame can arrive before the acknowledgement, which waits for the disk.
     is_met = [frame["goals"][0]["met"] for frame in lead.seen if frame["type"] == "goals"]
     assert True in is_met or lead.until("goals", lambda frame: frame["goals"][0]["met"])
     alone = ben.enter(ben.explore())

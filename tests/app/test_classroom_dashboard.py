@@ -1,4 +1,4 @@
-"""The dashboard: who is where and how far, who needs a look, and that it is told neither late nor too often."""
+"""The class dashboard: student progress, attention flags and the rate of updates."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ if TYPE_CHECKING:
     from tests.app.line import Frame
 
 
-def test_every_frame_is_as_its_model_says(serve: Serve) -> None:
+def test_class_frames_match_their_models(serve: Serve) -> None:
     owner = presenter(serve())
     ben = student(owner, "Ben")
     lead, dashboard, told = owner.enter(), owner.watch(), ben.watch()
@@ -53,7 +53,7 @@ def test_every_frame_is_as_its_model_says(serve: Serve) -> None:
             CLASS_UNION.validate_python(frame)
 
 
-def test_the_dashboard_tells_where_everybody_is(serve: Serve) -> None:
+def test_dashboard_shows_each_students_location(serve: Serve) -> None:
     owner = presenter(serve(), None, None)
     ben = student(owner, "Ben")
     dashboard = owner.watch()
@@ -71,7 +71,7 @@ def test_the_dashboard_tells_where_everybody_is(serve: Serve) -> None:
     assert of(dashboard, "rows", lambda rows: rows[0]["where"] == "away")
 
 
-def test_a_new_student_has_a_row_and_one_who_is_taken_out_has_none(serve: Serve) -> None:
+def test_rows_appear_and_disappear_with_students(serve: Serve) -> None:
     owner = presenter(serve(), None, None)
     dashboard = owner.watch()
     dashboard.until("class")
@@ -81,7 +81,7 @@ def test_a_new_student_has_a_row_and_one_who_is_taken_out_has_none(serve: Serve)
     assert of(dashboard, "gone", bool) == [ben.id]
 
 
-def test_the_results_of_an_earlier_scenario_are_still_there(serve: Serve) -> None:
+def test_results_of_earlier_scenarios_remain_available(serve: Serve) -> None:
     owner = presenter(serve())
     ben = student(owner, "Ben")
     lead = owner.enter()
@@ -100,7 +100,7 @@ def test_the_results_of_an_earlier_scenario_are_still_there(serve: Serve) -> Non
     assert ben.refused("GET", f"{ben.path}/rounds/0") == (403, "not_allowed")
 
 
-def test_hidden_names_are_not_even_sent(serve: Serve) -> None:
+def test_hidden_names_are_not_sent(serve: Serve) -> None:
     owner = presenter(serve(), None, None)
     ben = student(owner, "Ben Kowalski")
     ben.enter()
@@ -116,7 +116,7 @@ def test_hidden_names_are_not_even_sent(serve: Serve) -> None:
     assert owner.whole()["presence"]["others"][0]["initials"] == "BK"
 
 
-def test_forks_at_one_spot_ask_for_a_look(serve: Serve) -> None:
+def test_repeated_forks_at_one_position_are_flagged(serve: Serve) -> None:
     owner = presenter(serve(), None, None)
     ben = student(owner, "Ben")
     dashboard, alone = owner.watch(), ben.enter(ben.explore())
@@ -127,7 +127,7 @@ def test_forks_at_one_spot_ask_for_a_look(serve: Serve) -> None:
     assert row["needs"] == [{"reason": "forks_at_one_spot", "value": 4}]
 
 
-def test_whoever_goes_back_from_each_try_to_the_same_spot_is_seen_too(serve: Serve) -> None:
+def test_repeated_forks_are_flagged_across_nested_branches(serve: Serve) -> None:
     owner = presenter(serve(), None, None)
     ben = student(owner, "Ben")
     dashboard, alone = owner.watch(), ben.enter(ben.explore())
@@ -139,7 +139,7 @@ def test_whoever_goes_back_from_each_try_to_the_same_spot_is_seen_too(serve: Ser
 
 
 def course_of(*steps: dict[str, Any]) -> ClassState:
-    """A class with Ben in it, who explores, and steps that others have taken."""
+    """Build a class state with three exploring students and the given progress records."""
     state = ClassState("c")
     records: list[tuple[str, dict[str, Any]]] = [
         ("opened", {"at": 0, "code": "AAAAAA", "title": "T"}),
@@ -161,7 +161,7 @@ def reasons(state: ClassState, now: float, where: Where = "exploring", wrong: in
     return [(look.reason, look.value) for look in looks(state, state.members["ben"], where, wrong, now)]
 
 
-def test_who_does_nothing_for_five_minutes_needs_a_look_unless_there_is_nothing_to_do() -> None:
+def test_exploring_student_is_flagged_after_five_idle_minutes() -> None:
     state = course_of()
     assert reasons(state, 300) == []
     assert reasons(state, 361) == [("idle", 6)]
@@ -169,7 +169,7 @@ def test_who_does_nothing_for_five_minutes_needs_a_look_unless_there_is_nothing_
     assert reasons(state, 361, "away") == []
 
 
-def test_who_takes_twice_as_long_as_the_others_for_a_step_needs_a_look() -> None:
+def test_student_twice_as_slow_as_the_others_is_flagged() -> None:
     state = course_of({"at": 100, "member": "ada", "step": 1}, {"at": 140, "member": "cy", "step": 1})
     state.members["ben"].last_act = 240
     assert reasons(state, 240) == []
@@ -181,15 +181,15 @@ def test_who_takes_twice_as_long_as_the_others_for_a_step_needs_a_look() -> None
     assert reasons(alone, 10_000) == []
 
 
-def test_three_wrong_predictions_need_a_look() -> None:
+def test_three_wrong_predictions_are_flagged() -> None:
     assert reasons(course_of(), 1, "following", 2) == []
     assert reasons(course_of(), 1, "following", 3) == [("wrong_predictions", 3)]
 
 
-# How it is told.
+# Delivery of updates.
 
 
-def test_changes_come_at_most_four_a_second_and_only_when_there_are_any(serve: Serve) -> None:
+def test_updates_are_sent_only_on_change_and_at_most_four_times_a_second(serve: Serve) -> None:
     owner = presenter(serve(), None, None)
     ben = student(owner, "Ben")
     alone = ben.enter(ben.explore())
@@ -206,11 +206,11 @@ def test_changes_come_at_most_four_a_second_and_only_when_there_are_any(serve: S
     for _ in range(2):
         with suppress(TimeoutError):
             dashboard.receive(1.0)
-    # At most what was still under way when the last run ended.
+    # Allow for one update that was already in flight.
     assert len(dashboard.seen) - seen <= 1
 
 
-def test_a_watcher_that_takes_nothing_is_dropped_and_one_that_lags_gets_the_whole_anew() -> None:
+def test_stalled_watcher_is_dropped_and_lagging_watcher_is_resynchronized() -> None:
     async def never(_: str) -> None:
         await asyncio.sleep(60)
 
@@ -232,7 +232,7 @@ def test_a_watcher_that_takes_nothing_is_dropped_and_one_that_lags_gets_the_whol
     assert not watcher.is_behind
 
 
-def test_the_last_frame_of_a_watcher_is_its_last() -> None:
+def test_final_frame_discards_queued_frames() -> None:
     sent: list[str] = []
 
     async def keep(text: str) -> None:
@@ -249,7 +249,7 @@ def test_the_last_frame_of_a_watcher_is_its_last() -> None:
     assert [json.loads(text)["type"] for text in sent] == ["over"]
 
 
-def test_one_member_opens_a_class_in_so_many_tabs_and_no_more(serve: Serve) -> None:
+def test_connections_per_member_are_limited(serve: Serve) -> None:
     owner = presenter(serve(), None, None)
     for _ in range(6):
         owner.watch().until("class")
@@ -258,7 +258,7 @@ def test_one_member_opens_a_class_in_so_many_tabs_and_no_more(serve: Serve) -> N
     assert seventh.ended_with() == 1013
 
 
-def test_bad_frames_are_answered_and_close_nothing(serve: Serve) -> None:
+def test_invalid_frames_get_errors_without_closing_the_connection(serve: Serve) -> None:
     owner = presenter(serve(), None, None)
     line = owner.watch()
     for text in ("", "{", "[]", '"x"', '{"type":"view"}', '{"type":"view","branch":7,"position":null}', "🦆"):
@@ -275,7 +275,7 @@ def answers_of(owner: Person, who: Person) -> Frame:
     return found
 
 
-def test_an_answer_given_alone_shows_and_is_the_one_that_counts(serve: Serve) -> None:
+def test_answer_in_a_private_room_is_shown_and_final(serve: Serve) -> None:
     owner = presenter(serve())
     ben = student(owner, "Ben")
     lead, follow = owner.enter(), ben.enter()
@@ -284,6 +284,6 @@ def test_an_answer_given_alone_shows_and_is_the_one_that_counts(serve: Serve) ->
     vote(alone, "asks")
     row = of(dashboard, "rows", lambda rows: rows[0]["answers"])[0]
     assert row["answers"] == {QUESTION: {"choice": "asks", "right": None}}
-    # Who has answered alone may have seen the outcome.
+    # A student who answered privately may already have seen the outcome.
     assert vote(follow, "stands")["code"] == "bad_answer"
     assert answers_of(owner, ben) == {QUESTION: {"choice": "asks", "right": None}}

@@ -1,4 +1,4 @@
-"""Grades from the dashboard: totals, files for learning platforms, and the class list that says who is who."""
+"""Class grades: totals, LMS exports, and matching students to the class list."""
 
 from __future__ import annotations
 
@@ -16,11 +16,11 @@ if TYPE_CHECKING:
     from tests.app.conftest import Serve
 
 LIST = "Name\tID\tEmail\nBen Stone\tS1\tben@example.edu\nAda Lovelace\tS2\tada@example.edu\nGrace Hopper\tS3\t\n"
-"""As it is copied from a spreadsheet."""
+"""A class list as pasted from a spreadsheet."""
 
 
 def a_class(serve: Serve) -> tuple[Person, Person, Person]:
-    """Ben answers in class, and meets the first goal alone; Ada only answers, and wrongly."""
+    """Create a class in which Ben answers correctly and meets a goal, while Ada only answers wrongly."""
     owner = presenter(serve())
     ben, ada = student(owner, "Ben Stone"), student(owner, "Ada Lovelace")
     lead, follow = owner.enter(), ada.enter()
@@ -44,7 +44,7 @@ def table(file: dict[str, Any]) -> list[dict[str, str]]:
 
 
 @pytest.mark.slow
-def test_the_dashboard_shows_what_everybody_has(serve: Serve) -> None:
+def test_totals_include_every_student(serve: Serve) -> None:
     owner, _, _ = a_class(serve)
     told = grades(owner, "totals")
     assert {one["student"]: one["score"] for one in told["students"]} == {"Ben Stone": 2, "Ada Lovelace": 0}
@@ -54,7 +54,7 @@ def test_the_dashboard_shows_what_everybody_has(serve: Serve) -> None:
 
 
 @pytest.mark.slow
-def test_a_class_list_makes_the_files_of_learning_platforms(serve: Serve) -> None:
+def test_class_list_enables_lms_exports(serve: Serve) -> None:
     owner, ben, _ = a_class(serve)
     assert owner.refused("POST", f"{owner.path}/grades", {"form": "moodle-csv"}) == (422, "bad_grades")
     listed = owner.ask("PUT", f"{owner.path}/list", {"text": LIST})
@@ -75,7 +75,7 @@ def test_a_class_list_makes_the_files_of_learning_platforms(serve: Serve) -> Non
 
 
 @pytest.mark.slow
-def test_who_joined_twice_can_be_made_one_student(serve: Serve) -> None:
+def test_duplicate_members_can_be_merged(serve: Serve) -> None:
     owner, ben, _ = a_class(serve)
     again = student(owner, "Benny")
     assert act(again.enter(again.explore()), "crash S5")["type"] == "accepted"
@@ -89,7 +89,7 @@ def test_who_joined_twice_can_be_made_one_student(serve: Serve) -> None:
 
 
 @pytest.mark.slow
-def test_who_joined_twice_can_be_made_one_student_without_a_class_list(serve: Serve) -> None:
+def test_duplicate_members_can_be_merged_without_a_class_list(serve: Serve) -> None:
     owner, _, _ = a_class(serve)
     again = student(owner, "Ben Stone")
     assert again.course["name"] == "Ben Stone (2)"
@@ -102,7 +102,7 @@ def test_who_joined_twice_can_be_made_one_student_without_a_class_list(serve: Se
     assert sorted(scores) == [("Ada Lovelace", 0), ("Ben Stone", 2)]
 
 
-def test_who_asks_to_be_forgotten_is_on_no_class_list(serve: Serve) -> None:
+def test_forgotten_student_is_removed_from_the_class_list(serve: Serve) -> None:
     owner = presenter(serve())
     ben = student(owner, "Ben Stone")
     owner.ask("PUT", f"{owner.path}/list", {"text": LIST})
@@ -114,6 +114,6 @@ def test_who_asks_to_be_forgotten_is_on_no_class_list(serve: Serve) -> None:
     assert "Ben Stone" not in kept
 
 
-def test_what_is_no_class_list_is_refused(serve: Serve) -> None:
+def test_invalid_class_list_is_rejected(serve: Serve) -> None:
     owner = presenter(serve())
     assert owner.refused("PUT", f"{owner.path}/list", {"text": "1,2\n3,4\n"}) == (422, "bad_list")

@@ -1,4 +1,4 @@
-"""Coming into a class: the instructor key, codes, names, cookies, and everything that does not let one in."""
+"""Joining a class: the instructor key, join codes, names, cookies and access control."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ def with_token(owner: Person, token: str) -> Person:
 # The instructor.
 
 
-def test_the_instructor_key_is_made_once_and_kept_as_a_hash(tmp_path: Path) -> None:
+def test_instructor_key_is_generated_once_and_stored_hashed(tmp_path: Path) -> None:
     first = Instructor(tmp_path)
     assert first.fresh is not None
     assert first.fresh not in (tmp_path / "instructor.key").read_text(encoding="ascii")
@@ -59,7 +59,7 @@ def test_the_instructor_key_is_made_once_and_kept_as_a_hash(tmp_path: Path) -> N
         Instructor(tmp_path)
 
 
-def test_the_first_start_prints_the_key_and_no_other_start_does(
+def test_instructor_key_is_printed_only_on_first_start(
     make_settings: MakeSettings, capsys: pytest.CaptureFixture[str]
 ) -> None:
     settings = make_settings()
@@ -71,7 +71,7 @@ def test_the_first_start_prints_the_key_and_no_other_start_does(
     assert capsys.readouterr().out == ""
 
 
-def test_a_class_is_opened_by_who_knows_the_instructor_key(serve: Serve) -> None:
+def test_creating_a_class_requires_the_instructor_key(serve: Serve) -> None:
     served = serve()
     anybody = person(served)
     wish = {"title": "Mine", "name": "Mallory"}
@@ -89,7 +89,7 @@ def test_a_class_is_opened_by_who_knows_the_instructor_key(serve: Serve) -> None
     assert who.refused("POST", "/api/classes", wish) == (403, "instructor_only")
 
 
-def test_an_owner_gets_the_class_back_in_another_browser(serve: Serve) -> None:
+def test_owner_can_reclaim_a_class_in_another_browser(serve: Serve) -> None:
     owner = presenter(serve())
     elsewhere = instructor(owner.served)
     again = elsewhere.ask("POST", f"{owner.path}/owner", {})
@@ -112,16 +112,14 @@ def test_an_owner_gets_the_class_back_in_another_browser(serve: Serve) -> None:
         ({"title": "A", "name": "Ada", "rooms": 3}, 422, "bad_body"),
     ],
 )
-def test_a_class_that_cannot_be_opened_is_told_why(
-    serve: Serve, wish: dict[str, object], status: int, code: str
-) -> None:
+def test_invalid_class_request_is_rejected(serve: Serve, wish: dict[str, object], status: int, code: str) -> None:
     who = instructor(serve())
     assert who.refused("POST", "/api/classes", wish) == (status, code)
     assert who.ask("GET", "/api/classes") == []
     assert len(who.served.context.rooms) == 0
 
 
-def test_a_server_has_only_so_many_classes_until_one_ends(serve: Serve) -> None:
+def test_number_of_open_classes_is_limited(serve: Serve) -> None:
     owner = presenter(serve(max_classes=1))
     wish = {"title": "Another", "name": "Ada"}
     assert owner.refused("POST", "/api/classes", wish) == (503, "classes_limit")
@@ -132,7 +130,7 @@ def test_a_server_has_only_so_many_classes_until_one_ends(serve: Serve) -> None:
 # Codes and names.
 
 
-def test_a_code_has_no_letters_that_are_taken_for_others() -> None:
+def test_join_codes_avoid_ambiguous_characters() -> None:
     assert not set(LETTERS) & set("0OQI1L5S8BZ") - {"Q"}
     code = new_code()
     assert len(code) == 6
@@ -141,7 +139,7 @@ def test_a_code_has_no_letters_that_are_taken_for_others() -> None:
     assert read_code(" k7f-2qx ") == read_code("K7F 2QX") == "K7F2QX"
 
 
-def test_names_are_cleaned_and_told_apart() -> None:
+def test_names_are_normalized_and_made_unique() -> None:
     assert read_name("  Ines   Kovač ") == "Ines Kovač"
     assert read_name("\u0646\u06cc\u200c\u0645\u0627") == "\u0646\u06cc\u200c\u0645\u0627"
     for bad in ("", "   ", "\u200c", "a\nb\x00", "x" * 41):
@@ -160,7 +158,7 @@ def test_names_are_cleaned_and_told_apart() -> None:
     assert len(taken) == 900
 
 
-def test_somebody_joins_by_a_code_and_is_the_same_when_joining_twice(serve: Serve) -> None:
+def test_joining_twice_returns_the_same_member(serve: Serve) -> None:
     owner = presenter(serve())
     ben = student(owner, "Ben")
     assert (ben.course["role"], ben.course["name"], ben.course["renamed"]) == ("learner", "Ben", False)
@@ -172,7 +170,7 @@ def test_somebody_joins_by_a_code_and_is_the_same_when_joining_twice(serve: Serv
     assert [row["name"] for row in owner.whole()["rows"]] == ["Ben"]
 
 
-def test_a_name_that_is_taken_gets_a_number_and_makes_nobody_somebody_else(serve: Serve) -> None:
+def test_duplicate_name_gets_a_numeric_suffix(serve: Serve) -> None:
     owner = presenter(serve())
     ben, other = student(owner, "Ben"), student(owner, "BEN")
     assert other.course["name"] == "BEN (2)"
@@ -182,7 +180,7 @@ def test_a_name_that_is_taken_gets_a_number_and_makes_nobody_somebody_else(serve
 
 
 @pytest.mark.slow
-def test_fifty_who_join_at_once_are_fifty(serve: Serve) -> None:
+def test_concurrent_joins_get_distinct_names(serve: Serve) -> None:
     owner = presenter(serve())
     people = [person(owner.served) for _ in range(50)]
     with ThreadPoolExecutor(16) as pool:
@@ -191,7 +189,7 @@ def test_fifty_who_join_at_once_are_fifty(serve: Serve) -> None:
     assert len({row["name"] for row in rows}) == len({row["pseudonym"] for row in rows}) == len(rows) == 50
 
 
-def test_a_full_class_and_a_locked_one_let_nobody_new_in(serve: Serve) -> None:
+def test_full_or_locked_class_rejects_new_members(serve: Serve) -> None:
     owner = presenter(serve(max_members=2))
     ben = student(owner, "Ben")
     late, wish = person(owner.served), {"code": owner.course["code"], "name": "Late"}
@@ -203,7 +201,7 @@ def test_a_full_class_and_a_locked_one_let_nobody_new_in(serve: Serve) -> None:
     assert ben.whole()["head"]["locked"]
 
 
-def test_an_ended_class_and_one_that_never_was_answer_in_the_same_words(serve: Serve) -> None:
+def test_ended_and_unknown_classes_are_indistinguishable(serve: Serve) -> None:
     owner = presenter(serve())
     owner.ask("POST", f"{owner.path}/end", {})
     late = person(owner.served)
@@ -215,7 +213,7 @@ def test_an_ended_class_and_one_that_never_was_answer_in_the_same_words(serve: S
     assert len({answer.text for answer in answers}) == 1
 
 
-def test_guessing_codes_is_slowed_down_and_then_the_right_one_is_not_told_either(serve: Serve) -> None:
+def test_code_guessing_is_throttled_even_for_the_correct_code(serve: Serve) -> None:
     owner = presenter(serve())
     owner.served.context.classes.guesses = Guesses(lambda: 0.0)
     guesser = person(owner.served)
@@ -230,7 +228,7 @@ def test_guessing_codes_is_slowed_down_and_then_the_right_one_is_not_told_either
     assert "orbital_errors_total" in guesser.client.get("/metrics").text
 
 
-def test_wrong_guesses_are_forgotten_with_time_and_other_networks_do_not_suffer() -> None:
+def test_throttle_expires_and_applies_per_network() -> None:
     now = [0.0]
     guesses = Guesses(lambda: now[0])
     for _ in range(FREE):
@@ -250,7 +248,7 @@ def test_wrong_guesses_are_forgotten_with_time_and_other_networks_do_not_suffer(
 # Cookies.
 
 
-def test_a_cookie_is_out_of_reach_of_scripts_and_of_other_sites(serve: Serve) -> None:
+def test_cookie_is_httponly_and_samesite(serve: Serve) -> None:
     owner = presenter(serve())
     answer = person(owner.served).client.post("/api/classes/join", json={"code": owner.course["code"], "name": "Ben"})
     cookie = answer.headers["set-cookie"].lower()
@@ -261,13 +259,13 @@ def test_a_cookie_is_out_of_reach_of_scripts_and_of_other_sites(serve: Serve) ->
     assert answer.headers["cache-control"] == "no-store"
 
 
-def test_a_cookie_travels_by_https_alone_where_there_is_https(client: Browser, app: FastAPI) -> None:
+def test_cookie_is_secure_over_https(client: Browser, app: FastAPI) -> None:
     key = {"key": app.state.context.classes.instructor.fresh}
     assert "secure" in client.post("https://lab.example/api/instructor", json=key).headers["set-cookie"].lower()
     assert "secure" not in client.post("/api/instructor", json=key).headers["set-cookie"].lower()
 
 
-def test_a_forged_token_lets_nobody_in(serve: Serve) -> None:
+def test_forged_token_is_rejected(serve: Serve) -> None:
     owner = presenter(serve())
     ben = student(owner, "Ben")
     packed, _, signature = token_of(ben).partition(".")
@@ -283,7 +281,7 @@ def test_a_forged_token_lets_nobody_in(serve: Serve) -> None:
     assert line.ended_with() == 4401
 
 
-def test_a_token_holds_until_it_expires_and_for_its_own_purpose_alone(tmp_path: Path) -> None:
+def test_token_is_valid_only_for_its_scope_until_it_expires(tmp_path: Path) -> None:
     signer = Signer(tmp_path)
     token = seal(Capability(class_scope("a"), "ben", "learner", 1_000), signer)
     assert unseal(token, class_scope("a"), signer, 999) is not None
@@ -294,11 +292,11 @@ def test_a_token_holds_until_it_expires_and_for_its_own_purpose_alone(tmp_path: 
     for at in range(len(token)):
         changed = token[:at] + ("A" if token[at] != "A" else "B") + token[at + 1 :]
         found = unseal(changed, class_scope("a"), signer, 999)
-        # The last letter of the packed part may hold bits that mean nothing.
+        # The last Base64 character of the payload can contain unused bits.
         assert found is None or found.member == "ben"
 
 
-def test_who_was_taken_out_is_out_and_comes_back_as_somebody_new(serve: Serve) -> None:
+def test_removed_student_loses_access_and_rejoins_as_a_new_member(serve: Serve) -> None:
     owner = presenter(serve())
     ben = student(owner, "Ben")
     line, room = ben.watch(), ben.enter()
@@ -315,7 +313,7 @@ def test_who_was_taken_out_is_out_and_comes_back_as_somebody_new(serve: Serve) -
     assert owner.refused("POST", f"{owner.path}/members/nobody/remove", {}) == (404, "unknown_member")
 
 
-def test_a_ticket_brings_a_member_back_on_another_device_once(serve: Serve) -> None:
+def test_ticket_restores_membership_on_another_device_once(serve: Serve) -> None:
     owner = presenter(serve())
     ben = student(owner, "Ben")
     assert ben.refused("POST", f"{owner.path}/members/{ben.id}/ticket", {}) == (403, "not_allowed")
@@ -331,7 +329,7 @@ def test_a_ticket_brings_a_member_back_on_another_device_once(serve: Serve) -> N
     assert person(owner.served).refused("POST", f"{owner.path}/back", {"ticket": token_of(ben)}) == (403, "bad_ticket")
 
 
-def test_requests_come_as_json_from_our_own_pages(serve: Serve) -> None:
+def test_requests_must_be_authenticated_same_origin_json(serve: Serve) -> None:
     owner = presenter(serve())
     foreign = owner.client.post(f"{owner.path}/end", json={}, headers={"origin": "https://evil.example"})
     assert (foreign.status_code, foreign.json()["code"]) == (403, "bad_origin")
@@ -349,7 +347,7 @@ def test_requests_come_as_json_from_our_own_pages(serve: Serve) -> None:
     assert nobody.client.get(f"{owner.path}/traces").status_code == 401
 
 
-def test_a_learner_may_not_do_what_a_presenter_may(serve: Serve) -> None:
+def test_student_cannot_perform_presenter_actions(serve: Serve) -> None:
     owner = presenter(serve())
     ben = student(owner, "Ben")
     refused = (403, "not_allowed")
@@ -367,7 +365,7 @@ def test_a_learner_may_not_do_what_a_presenter_may(serve: Serve) -> None:
     assert ben.ask("PATCH", owner.path, {"title": " New  title "})["title"] == "New title"
 
 
-def test_a_viewer_follows_and_nothing_else(serve: Serve) -> None:
+def test_viewer_role_can_only_follow(serve: Serve) -> None:
     owner = presenter(serve())
     guest = person(owner.served).join(owner.course["code"], "Guest", role="viewer")
     room = guest.enter()
@@ -390,7 +388,7 @@ def test_students_pick_their_name_from_the_class_list(serve: Serve) -> None:
     listed = owner.ask("PUT", f"{owner.path}/members/{ben.id}/entry", {"entry": None})
     assert listed["unknown"] == []
     assert {one["name"]: one["entry"] for one in listed["members"]} == {"Wei Wang": "S3"}
-    # The list is there for the next class.
+    # The list can be reused for another class.
     (known,) = owner.ask("GET", "/api/lists")
     assert known["students"] == 3
     assert presenter(owner.served, students=known["text"]).ask("GET", "/api/lists") != []

@@ -1,4 +1,4 @@
-"""A class after its server has started anew: its rooms, its ballots and everybody's cookies."""
+"""A class's rooms, ballots and cookies survive a restart of a real server."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 
 
 def elsewhere(who: Person, served: Served) -> Person:
-    """The same browser, when the server has come back at another port."""
+    """Return a client with the same cookies for a restarted server on a new port."""
     again = person(served)
     again.course = who.course
     for name, value in who.client.cookies.items():
@@ -24,7 +24,7 @@ def elsewhere(who: Person, served: Served) -> Person:
 
 
 @pytest.mark.slow
-def test_a_class_goes_on_after_a_restart_where_everybody_was(serve: Serve) -> None:
+def test_class_continues_after_a_server_restart(serve: Serve) -> None:
     first = serve()
     owner = presenter(first)
     ben, ada = student(owner, "Ben"), student(owner, "Ada")

@@ -1,4 +1,4 @@
-"""What a class remembers when the server starts anew, and what it says when nothing can be kept."""
+"""Restoring classes from the journal, journal failures, and expiry."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 
 
 class Server:
-    """The parts of a server that classes need."""
+    """The server components that classes need, with a manually advanced clock."""
 
     def __init__(self, settings: Settings, journal: MemoryJournal, rooms: Rooms | None = None) -> None:
         self.now = 1_000_000.0
@@ -53,12 +53,12 @@ class Server:
 
 
 def documents(session: ClassSession) -> list[Any]:
-    """The class as everybody in it sees it."""
+    """Return the class document for every member."""
     snapshot = snapshot_of(session)
     return [class_document(snapshot, member).model_dump() for member in session.state.present_members]
 
 
-def test_a_class_is_the_fold_of_its_records(make_settings: MakeSettings) -> None:
+def test_class_is_restored_from_its_records(make_settings: MakeSettings) -> None:
     async def goes_on() -> None:
         journal = MemoryJournal()
         first = Server(make_settings(), journal)
@@ -88,7 +88,7 @@ def test_a_class_is_the_fold_of_its_records(make_settings: MakeSettings) -> None
     asyncio.run(goes_on())
 
 
-def test_what_the_run_made_of_a_question_is_found_out_again_when_it_was_not_kept(make_settings: MakeSettings) -> None:
+def test_unsaved_question_outcome_is_recomputed_after_a_restart(make_settings: MakeSettings) -> None:
     async def is_found_out() -> None:
         journal = MemoryJournal()
         server = Server(make_settings(), journal)
@@ -116,7 +116,7 @@ def test_what_the_run_made_of_a_question_is_found_out_again_when_it_was_not_kept
     asyncio.run(is_found_out())
 
 
-def test_what_cannot_be_kept_is_not_done(make_settings: MakeSettings) -> None:
+def test_change_is_rejected_if_the_journal_write_fails(make_settings: MakeSettings) -> None:
     async def refuses() -> None:
         journal = MemoryJournal()
         server = Server(make_settings(), journal)
@@ -139,7 +139,7 @@ def test_what_cannot_be_kept_is_not_done(make_settings: MakeSettings) -> None:
     asyncio.run(refuses())
 
 
-def test_records_of_a_later_version_are_passed_over_and_a_damaged_class_alone_is_lost(
+def test_restore_skips_unknown_records_and_damaged_classes(
     make_settings: MakeSettings,
 ) -> None:
     async def comes_back() -> None:
@@ -155,7 +155,7 @@ def test_records_of_a_later_version_are_passed_over_and_a_damaged_class_alone_is
     asyncio.run(comes_back())
 
 
-def test_a_class_whose_lesson_is_gone_comes_back_with_everybody_in_it(make_settings: MakeSettings) -> None:
+def test_class_is_restored_with_its_members_if_its_room_is_gone(make_settings: MakeSettings) -> None:
     async def comes_back() -> None:
         journal = MemoryJournal()
         server = Server(make_settings(), journal)
@@ -175,7 +175,7 @@ def test_a_class_whose_lesson_is_gone_comes_back_with_everybody_in_it(make_setti
     asyncio.run(comes_back())
 
 
-def test_cookies_and_codes_hold_for_so_many_days(make_settings: MakeSettings) -> None:
+def test_cookies_and_codes_expire_after_class_days(make_settings: MakeSettings) -> None:
     async def ends() -> None:
         server = Server(make_settings(class_days=2), MemoryJournal())
         session = await server.open()
@@ -193,7 +193,7 @@ def test_cookies_and_codes_hold_for_so_many_days(make_settings: MakeSettings) ->
     asyncio.run(ends())
 
 
-def test_a_ticket_is_too_old_after_ten_minutes(make_settings: MakeSettings) -> None:
+def test_ticket_expires_after_ten_minutes(make_settings: MakeSettings) -> None:
     async def expires() -> None:
         server = Server(make_settings(), MemoryJournal())
         session = await server.open()
@@ -206,7 +206,7 @@ def test_a_ticket_is_too_old_after_ten_minutes(make_settings: MakeSettings) -> N
     asyncio.run(expires())
 
 
-def test_the_instructors_cookie_holds_for_half_a_day_and_no_longer_than_the_key(make_settings: MakeSettings) -> None:
+def test_instructor_cookie_expires_after_twelve_hours_or_a_key_change(make_settings: MakeSettings) -> None:
     settings = make_settings()
     server = Server(settings, MemoryJournal())
     key = server.classes.instructor.fresh
@@ -220,7 +220,7 @@ def test_the_instructors_cookie_holds_for_half_a_day_and_no_longer_than_the_key(
     assert not server.classes.is_instructor("")
 
 
-def test_of_who_wants_to_be_forgotten_nothing_is_left(make_settings: MakeSettings) -> None:
+def test_forgotten_member_is_erased_from_the_journal(make_settings: MakeSettings) -> None:
     async def is_forgotten() -> None:
         journal = MemoryJournal()
         server = Server(make_settings(), journal)
@@ -245,7 +245,7 @@ def test_of_who_wants_to_be_forgotten_nothing_is_left(make_settings: MakeSetting
     asyncio.run(is_forgotten())
 
 
-def test_a_class_is_deleted_when_it_is_old_enough_and_nobody_is_in_it(make_settings: MakeSettings) -> None:
+def test_expired_class_is_deleted_once_it_has_no_connections(make_settings: MakeSettings) -> None:
     async def is_deleted() -> None:
         journal = MemoryJournal()
         server = Server(make_settings(class_days=2), journal)
@@ -267,8 +267,8 @@ def test_a_class_is_deleted_when_it_is_old_enough_and_nobody_is_in_it(make_setti
     asyncio.run(is_deleted())
 
 
-def test_what_was_written_while_a_class_went_on_belongs_to_what_it_left() -> None:
-    """A private room, a verdict and a student's progress that the journal holds behind the record of the new room."""
+def test_late_records_are_applied_to_the_previous_round() -> None:
+    """A verdict, a private room and progress can be written after the record that starts the next round."""
     state = ClassState("c")
     member = {"member": "m", "name": "Ben", "pseudonym": "student-1", "role": "learner"}
     asked = {"question": "q", "prompt": "What next?", "step": 0, "options": [["a", "A"]]}
@@ -292,7 +292,7 @@ def test_what_was_written_while_a_class_went_on_belongs_to_what_it_left() -> Non
     assert ([private.round for private in ben.rooms], ben.own, ben.standing) == ([0], None, None)
 
 
-def test_a_ballot_that_comes_as_the_class_goes_on_is_refused(make_settings: MakeSettings) -> None:
+def test_ballot_is_rejected_if_the_class_changes_rooms_meanwhile(make_settings: MakeSettings) -> None:
     async def goes_on() -> None:
         server = Server(make_settings(), MemoryJournal())
         session = await server.open(lesson="the-raft-algorithm", scenario="an-election")

@@ -1,4 +1,4 @@
-"""The rooms of a class: following, the control in other hands, exploring alone, ballots, everything held."""
+"""The rooms of a class: following, handing over control, exploring and freezing."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ def sandbox(serve: Serve) -> tuple[Person, Person]:
 # Following.
 
 
-def test_a_follower_sees_what_the_presenter_does_and_controls_nothing(serve: Serve) -> None:
+def test_follower_sees_the_presenters_actions_but_cannot_act(serve: Serve) -> None:
     owner, ben = sandbox(serve)
     lead, follow = owner.enter(), ben.enter()
     assert [line.seen[-1]["role"] for line in (lead, follow)] == ["control", "watch"]
@@ -32,7 +32,7 @@ def test_a_follower_sees_what_the_presenter_does_and_controls_nothing(serve: Ser
     assert follow.until("keyframe", lambda frame: frame["position"] == 0)
 
 
-def test_a_late_joiner_gets_the_same_state(serve: Serve) -> None:
+def test_late_joiner_gets_the_same_state(serve: Serve) -> None:
     owner, ben = sandbox(serve)
     lead, early = owner.enter(), ben.enter()
     for directive in ("timeout S3", "run 3s", "client c1 put x 1", "run 2s", "isolate S3", "run 2s"):
@@ -46,7 +46,7 @@ def test_a_late_joiner_gets_the_same_state(serve: Serve) -> None:
     assert states[0] == states[1]
 
 
-def test_a_key_to_a_room_holds_for_that_room_and_that_member(serve: Serve) -> None:
+def test_room_key_is_bound_to_its_room_and_member(serve: Serve) -> None:
     owner, ben = sandbox(serve)
     own = ben.explore()
     room = ben.course["seat"]["room"]
@@ -58,7 +58,7 @@ def test_a_key_to_a_room_holds_for_that_room_and_that_member(serve: Serve) -> No
     assert ben.ask("GET", f"/api/rooms/{room}?key={ben.course['seat']['key']}")["role"] == "watch"
 
 
-def test_the_presenter_takes_the_class_along_and_lets_it_go(serve: Serve) -> None:
+def test_students_follow_the_presenters_view_until_it_is_turned_off(serve: Serve) -> None:
     owner, ben = sandbox(serve)
     dashboard, follower = owner.watch(), ben.watch()
     dashboard.until("class")
@@ -77,7 +77,7 @@ def test_the_presenter_takes_the_class_along_and_lets_it_go(serve: Serve) -> Non
     assert follower.until("error")["code"] == "not_allowed"
 
 
-def test_of_a_hundred_views_in_a_row_the_last_one_arrives(serve: Serve) -> None:
+def test_rapid_view_changes_are_coalesced(serve: Serve) -> None:
     owner, ben = sandbox(serve)
     dashboard, follower = owner.watch(), ben.watch()
     for position in range(100):
@@ -86,10 +86,10 @@ def test_of_a_hundred_views_in_a_row_the_last_one_arrives(serve: Serve) -> None:
     assert sum(frame["type"] == "view" for frame in follower.seen) < 20
 
 
-# The control.
+# Handing over control.
 
 
-def test_the_control_is_handed_and_taken_back_while_everybody_stays_connected(serve: Serve) -> None:
+def test_control_is_granted_and_revoked_without_reconnecting(serve: Serve) -> None:
     owner, ben = sandbox(serve)
     lead, follow, told = owner.enter(), ben.enter(), ben.watch()
     assert owner.ask("POST", f"{owner.path}/control", {"member": ben.id})["control_name"] == "Ben"
@@ -105,7 +105,7 @@ def test_the_control_is_handed_and_taken_back_while_everybody_stays_connected(se
     assert owner.refused("POST", f"{owner.path}/control", {"member": "nobody"}) == (404, "unknown_member")
 
 
-def test_a_student_gives_the_control_back_and_nobody_elses(serve: Serve) -> None:
+def test_student_can_only_return_their_own_control(serve: Serve) -> None:
     owner, ben = sandbox(serve)
     ada = student(owner, "Ada")
     owner.ask("POST", f"{owner.path}/control", {"member": ben.id})
@@ -117,7 +117,7 @@ def test_a_student_gives_the_control_back_and_nobody_elses(serve: Serve) -> None
 # Exploring alone.
 
 
-def test_exploring_begins_at_exactly_the_presenters_state(serve: Serve) -> None:
+def test_exploring_starts_from_the_presenters_state(serve: Serve) -> None:
     owner, ben = sandbox(serve)
     lead = owner.enter()
     for directive in ("timeout S3", "run 3s", "client c1 put x 1", "run 700ms", "crash S3", "settle", "run 123ms"):
@@ -132,7 +132,7 @@ def test_exploring_begins_at_exactly_the_presenters_state(serve: Serve) -> None:
     assert end_of(ben, seat)["digest"] != end_of(owner, owner.course["seat"])["digest"]
 
 
-def test_exploring_begins_on_the_presenters_branch_or_at_a_position_of_it(serve: Serve) -> None:
+def test_exploring_starts_from_the_active_branch_or_a_given_position(serve: Serve) -> None:
     owner, ben = sandbox(serve)
     lead = owner.enter()
     for directive in ("timeout S3", "run 3s", "crash S1", "run 1s"):
@@ -149,7 +149,7 @@ def test_exploring_begins_on_the_presenters_branch_or_at_a_position_of_it(serve:
     assert ben.refused("POST", f"{ben.path}/explore", {"anew": True, "branch": "Z"})[1] == "unknown_branch"
 
 
-def test_one_returns_to_the_class_and_goes_on_alone_where_one_was(serve: Serve) -> None:
+def test_private_room_is_reused_unless_a_new_one_is_requested(serve: Serve) -> None:
     owner, ben = sandbox(serve)
     seat = ben.explore()
     assert ben.ask("POST", f"{ben.path}/return", {})["seat"] == ben.course["seat"]
@@ -162,21 +162,21 @@ def test_one_returns_to_the_class_and_goes_on_alone_where_one_was(serve: Serve) 
     assert owner.refused("POST", f"{owner.path}/explore", {}) == (403, "not_allowed")
 
 
-def test_a_full_server_says_so_to_who_wants_a_room(serve: Serve) -> None:
+def test_exploring_on_a_full_server_returns_503(serve: Serve) -> None:
     owner = presenter(serve(max_rooms=1), None, None)
     ben = student(owner, "Ben")
     assert ben.refused("POST", f"{ben.path}/explore", {}) == (503, "rooms_limit")
     assert ben.whole()["me"]["own"] is None
 
 
-def test_a_presenter_looks_into_a_students_room_and_changes_nothing(serve: Serve) -> None:
+def test_presenter_has_read_only_access_to_private_rooms(serve: Serve) -> None:
     owner, ben = sandbox(serve)
     ben.explore()
     look = owner.enter(row_of(owner, ben)["seat"])
     assert act(look, "crash S1")["code"] == "watching"
 
 
-def test_all_rooms_stand_still_while_the_class_is_frozen(serve: Serve) -> None:
+def test_freezing_pauses_all_rooms_and_blocks_students(serve: Serve) -> None:
     owner, ben = sandbox(serve)
     lead, alone = owner.enter(), ben.enter(ben.explore())
     for line in (lead, alone):
@@ -196,7 +196,7 @@ def test_all_rooms_stand_still_while_the_class_is_frozen(serve: Serve) -> None:
     assert act(alone, "crash S1")["type"] == "accepted"
 
 
-def test_a_class_goes_on_in_another_room(serve: Serve) -> None:
+def test_class_can_move_to_another_room(serve: Serve) -> None:
     owner, ben = sandbox(serve)
     told, before = ben.watch(), ben.course["seat"]
     seat = owner.ask("POST", f"{owner.path}/room", {"lesson": "the-raft-algorithm"})["seat"]
@@ -206,7 +206,7 @@ def test_a_class_goes_on_in_another_room(serve: Serve) -> None:
     assert owner.refused("POST", f"{owner.path}/room", {"lesson": "gone"}) == (404, "unknown_lesson")
 
 
-def test_who_is_alone_when_the_class_goes_on_is_seen_there_and_finds_the_way_back(serve: Serve) -> None:
+def test_exploring_student_keeps_their_room_when_the_class_moves(serve: Serve) -> None:
     owner, ben = sandbox(serve)
     alone = ben.explore()
     ben.enter(alone)
@@ -221,10 +221,10 @@ def test_who_is_alone_when_the_class_goes_on_is_seen_there_and_finds_the_way_bac
 FINDER = ("1111111", "1000001", "1011101", "1011101", "1011101", "1000001", "1111111")
 
 
-def test_a_link_is_drawn_for_cameras_for_the_presenter_alone(serve: Serve) -> None:
+def test_only_the_presenter_can_generate_qr_codes(serve: Serve) -> None:
     owner, ben = sandbox(serve)
     rows = owner.ask("POST", f"{owner.path}/qr", {"link": "http://lab.example.edu/join#K7F-2QX"})["rows"]
-    # the square of a QR code: as wide as high, and in three of its corners what a camera looks for
+    # A QR code is square and has finder patterns in three corners.
     assert {len(row) for row in rows} == {len(rows)} <= {21 + 4 * step for step in range(10)}
     for corner in ([row[:7] for row in rows[:7]], [row[-7:] for row in rows[:7]], [row[:7] for row in rows[-7:]]):
         assert tuple(corner) == FINDER
@@ -233,7 +233,7 @@ def test_a_link_is_drawn_for_cameras_for_the_presenter_alone(serve: Serve) -> No
     assert owner.refused("POST", f"{owner.path}/qr", {"link": "x" * 401})[0] == 422
 
 
-def test_who_is_alone_is_called_back_by_the_presenter_alone(serve: Serve) -> None:
+def test_only_the_presenter_can_call_students_back(serve: Serve) -> None:
     owner, ben = sandbox(serve)
     ben.explore()
     told, dashboard = ben.watch(), owner.watch()
@@ -247,7 +247,7 @@ def test_who_is_alone_is_called_back_by_the_presenter_alone(serve: Serve) -> Non
     assert ben.ask("POST", f"{ben.path}/explore", {})["seat"] == seat
 
 
-def test_the_run_that_a_class_leaves_holds(serve: Serve) -> None:
+def test_previous_room_is_paused_when_the_class_moves(serve: Serve) -> None:
     owner, _ = sandbox(serve)
     lead = owner.enter(owner.course["seat"])
     lead.send(type="play", speed=1.0)
@@ -256,7 +256,7 @@ def test_the_run_that_a_class_leaves_holds(serve: Serve) -> None:
     lead.until("pace", lambda frame: not frame["playing"])
 
 
-def test_the_room_of_a_class_may_end_and_the_class_goes_on(serve: Serve) -> None:
+def test_class_survives_the_deletion_of_its_room(serve: Serve) -> None:
     owner, ben = sandbox(serve)
     forget_room(owner.served, owner.course["seat"]["room"])
     assert ben.refused("POST", f"{ben.path}/explore", {}) == (410, "room_gone")
@@ -265,7 +265,7 @@ def test_the_room_of_a_class_may_end_and_the_class_goes_on(serve: Serve) -> None
     ben.explore()
 
 
-def test_rooms_of_a_class_are_kept_while_anybody_is_about(serve: Serve) -> None:
+def test_class_rooms_are_not_swept_until_the_class_ends(serve: Serve) -> None:
     owner, ben = sandbox(serve)
     seat = ben.explore()
     rooms = owner.served.context.rooms
@@ -278,7 +278,7 @@ def test_rooms_of_a_class_are_kept_while_anybody_is_about(serve: Serve) -> None:
     assert len(rooms) == 0
 
 
-def test_an_ended_class_says_so_and_lets_nothing_be_done(serve: Serve) -> None:
+def test_ended_class_notifies_members_and_rejects_actions(serve: Serve) -> None:
     owner, ben = sandbox(serve)
     seat, told = ben.explore(), ben.watch()
     told.until("class")
@@ -292,7 +292,7 @@ def test_an_ended_class_says_so_and_lets_nothing_be_done(serve: Serve) -> None:
     assert ben.watch().ended_with() == 4410
 
 
-def test_a_lesson_that_is_gone_leaves_the_others_to_be_opened(serve: Serve) -> None:
+def test_moving_to_an_unknown_scenario_opens_no_room(serve: Serve) -> None:
     owner = presenter(serve(), None, None)
     code, said = owner.refused("POST", f"{owner.path}/room", {"lesson": "the-raft-algorithm", "scenario": "gone"})
     assert (code, said) == (404, "unknown_scenario")

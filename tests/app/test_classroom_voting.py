@@ -1,4 +1,4 @@
-"""Votes in front of the class: nobody peeks, nobody who was away is said to have skipped, and the presenter closes."""
+"""Live votes: preventing peeking, classifying missing answers, and closing a vote."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ if TYPE_CHECKING:
     from tests.app.conftest import Serve
 
 
-def test_who_looks_at_the_outcome_alone_has_answered(serve: Serve) -> None:
+def test_seeing_the_outcome_in_a_private_room_counts_as_answering(serve: Serve) -> None:
     owner = presenter(serve())
     ben, ada, cy = student(owner, "Ben"), student(owner, "Ada"), student(owner, "Cy")
     lead = owner.enter()
@@ -26,7 +26,7 @@ def test_who_looks_at_the_outcome_alone_has_answered(serve: Serve) -> None:
     assert ballots == {"Ben": None, "Ada": "asks", "Cy": "stands"}
 
 
-def test_a_vote_is_closed_and_who_was_not_there_has_skipped_nothing(serve: Serve) -> None:
+def test_closed_vote_distinguishes_silent_absent_and_late_students(serve: Serve) -> None:
     owner = presenter(serve())
     ben, ada, away = student(owner, "Ben"), student(owner, "Ada"), student(owner, "Away")
     lead, follow, _ = owner.enter(), ben.enter(), ada.enter()
@@ -44,7 +44,7 @@ def test_a_vote_is_closed_and_who_was_not_there_has_skipped_nothing(serve: Serve
     assert ben.refused("POST", f"{ben.path}/vote", {"question": QUESTION, "seconds": 0}) == (403, "not_allowed")
 
 
-def test_a_countdown_closes_the_vote_for_everybody(serve: Serve) -> None:
+def test_countdown_closes_the_vote(serve: Serve) -> None:
     owner = presenter(serve())
     ben = student(owner, "Ben")
     lead, told = owner.enter(), ben.watch()
@@ -60,7 +60,7 @@ def test_a_countdown_closes_the_vote_for_everybody(serve: Serve) -> None:
     assert owner.refused("POST", f"{owner.path}/vote", {"question": QUESTION, "seconds": 0}) == (409, "vote_closed")
 
 
-def test_the_presenter_asks_something_of_their_own(serve: Serve) -> None:
+def test_presenter_can_ask_a_custom_question(serve: Serve) -> None:
     owner = presenter(serve(), lesson=None, scenario=None)
     ben = student(owner, "Ben")
     wish = {"prompt": "Shall we take a break?", "options": ["Yes", "No"]}
@@ -85,7 +85,7 @@ def test_hands_are_raised_and_lowered(serve: Serve) -> None:
     assert (ben.whole()["me"]["hand"], ben.whole()["head"]["hands"]) == (False, 0)
 
 
-def test_who_gets_the_control_is_called_back_first(serve: Serve) -> None:
+def test_student_is_called_back_when_given_control(serve: Serve) -> None:
     owner = presenter(serve())
     ben, ada = student(owner, "Ben"), student(owner, "Ada")
     hers, his = ada.watch(), ben.watch()
@@ -96,7 +96,7 @@ def test_who_gets_the_control_is_called_back_first(serve: Serve) -> None:
     assert not hers.until("call")["control"]
 
 
-def test_notes_are_for_presenters_alone(serve: Serve) -> None:
+def test_notes_are_sent_only_to_presenters(serve: Serve) -> None:
     owner = presenter(serve())
     ben = student(owner, "Ben")
     lesson = owner.whole()["lesson"]

@@ -1,4 +1,4 @@
-"""A viewer is a place in the broadcast: it gets everything once, in order, and holds nobody up."""
+"""A viewer's cursor delivers every step once and in order, without blocking other viewers."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from tests.app.conftest import MakeSettings
 
 
-def test_who_joins_gets_a_keyframe_and_everything_since(make_settings: MakeSettings) -> None:
+def test_new_viewer_gets_a_keyframe_and_all_later_steps(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = room_of(make_settings())
         teacher = room.enter("control")
@@ -31,7 +31,7 @@ def test_who_joins_gets_a_keyframe_and_everything_since(make_settings: MakeSetti
 
 
 @pytest.mark.slow
-def test_who_joins_late_gets_the_last_part_and_the_rest_on_request(make_settings: MakeSettings) -> None:
+def test_late_viewer_gets_recent_steps_and_older_ones_on_request(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = room_of(make_settings())
         teacher = room.enter("control")
@@ -51,7 +51,7 @@ def test_who_joins_late_gets_the_last_part_and_the_rest_on_request(make_settings
     timed(story())
 
 
-def test_nothing_is_lost_or_sent_twice_after_a_lost_connection(make_settings: MakeSettings) -> None:
+def test_resume_neither_loses_nor_repeats_steps(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = room_of(make_settings())
         teacher = room.enter("control")
@@ -67,7 +67,7 @@ def test_nothing_is_lost_or_sent_twice_after_a_lost_connection(make_settings: Ma
     timed(story())
 
 
-def test_a_lagging_viewer_skips_to_a_keyframe_and_goes_on(make_settings: MakeSettings) -> None:
+def test_lagging_viewer_skips_to_a_keyframe(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = room_of(make_settings())
         teacher = room.enter("control")
@@ -88,7 +88,7 @@ def test_a_lagging_viewer_skips_to_a_keyframe_and_goes_on(make_settings: MakeSet
     timed(story())
 
 
-def test_a_viewer_that_catches_up_is_not_taken_for_a_lagging_one(make_settings: MakeSettings) -> None:
+def test_initial_catch_up_does_not_count_as_lag(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = room_of(make_settings())
         await take(room, room.enter("control"), 30)
@@ -97,7 +97,7 @@ def test_a_viewer_that_catches_up_is_not_taken_for_a_lagging_one(make_settings: 
     timed(story())
 
 
-def test_a_new_branch_begins_with_its_fork(make_settings: MakeSettings) -> None:
+def test_new_branch_starts_with_a_keyframe_at_its_fork(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = room_of(make_settings())
         teacher = room.enter("control")
@@ -116,7 +116,7 @@ def test_a_new_branch_begins_with_its_fork(make_settings: MakeSettings) -> None:
     timed(story())
 
 
-def test_who_joins_on_a_branch_of_a_branch_gets_the_whole_history(make_settings: MakeSettings) -> None:
+def test_new_viewer_of_a_nested_branch_gets_the_whole_history(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = room_of(make_settings())
         teacher = room.enter("control")
@@ -135,7 +135,7 @@ def test_who_joins_on_a_branch_of_a_branch_gets_the_whole_history(make_settings:
     timed(story())
 
 
-def test_back_on_a_branch_a_viewer_goes_on_where_it_left_it(make_settings: MakeSettings) -> None:
+def test_switching_back_to_a_branch_continues_from_the_last_step(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = room_of(make_settings())
         teacher = room.enter("control")
@@ -155,7 +155,7 @@ def test_back_on_a_branch_a_viewer_goes_on_where_it_left_it(make_settings: MakeS
     timed(story())
 
 
-def test_after_a_lost_connection_a_branch_is_resumed_across_its_fork(make_settings: MakeSettings) -> None:
+def test_resume_continues_across_a_fork(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = room_of(make_settings())
         teacher = room.enter("control")
@@ -176,7 +176,7 @@ def test_after_a_lost_connection_a_branch_is_resumed_across_its_fork(make_settin
     timed(story())
 
 
-def test_who_asks_for_another_branch_on_the_way_gets_both(make_settings: MakeSettings) -> None:
+def test_resuming_another_branch_during_catch_up_delivers_both(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = room_of(make_settings())
         teacher = room.enter("control")
@@ -193,7 +193,7 @@ def test_who_asks_for_another_branch_on_the_way_gets_both(make_settings: MakeSet
     timed(story())
 
 
-def test_time_without_steps_is_told_once(make_settings: MakeSettings) -> None:
+def test_clock_advance_without_steps_is_sent_once(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = room_of(make_settings(), "cluster S1 S2 S3 timers=manual")
         teacher = room.enter("control")
@@ -207,7 +207,7 @@ def test_time_without_steps_is_told_once(make_settings: MakeSettings) -> None:
     timed(story())
 
 
-def test_one_that_does_not_read_holds_nobody_up_and_is_dropped(make_settings: MakeSettings) -> None:
+def test_stalled_viewer_is_dropped_without_blocking_others(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = room_of(make_settings(stall_seconds=0.2, lag_frames=5))
         stuck, well = room.enter("control"), room.enter("watch")

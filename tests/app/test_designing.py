@@ -1,4 +1,4 @@
-"""A design in a room: in force at once, its fault in its time; another one on another branch; the trace has it all."""
+"""Design questions in a room: applying a design, its scheduled faults, and trying alternatives on branches."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ async def room_at_the_choice(settings: Settings) -> tuple[Room, Viewer]:
 
 
 async def room_with_pre_vote(settings: Settings) -> tuple[Room, Viewer]:
-    """A scenario at its second step, whose design was chosen: PreVote."""
+    """Open the capstone's etcd scenario and advance it until PreVote has been chosen."""
     wish = OpenRoomRequest(lesson="capstone", scenario="etcd-beside-the-paper")
     room = await open_room(wish, course(), settings, Metrics(), Workers())
     learner = room.enter("control")
@@ -69,7 +69,7 @@ def told(frames: list[Frame]) -> Frame:
     return [frame for frame in frames if frame["type"] == "question"][-1]
 
 
-def test_a_design_is_chosen_and_its_fault_comes_while_time_runs(make_settings: MakeSettings) -> None:
+def test_design_applies_immediately_and_its_faults_follow_on_schedule(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room, learner = await room_at_the_choice(make_settings())
         at = room.branch.last_position
@@ -85,7 +85,7 @@ def test_a_design_is_chosen_and_its_fault_comes_while_time_runs(make_settings: M
     timed(story())
 
 
-def test_a_design_that_fell_because_time_was_up_names_no_step_that_decided(make_settings: MakeSettings) -> None:
+def test_design_that_fails_by_timeout_has_no_deciding_step(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room, learner = await room_with_pre_vote(make_settings())
         await do(room, learner, "run 8s")
@@ -95,7 +95,7 @@ def test_a_design_that_fell_because_time_was_up_names_no_step_that_decided(make_
     timed(story())
 
 
-def test_a_step_to_what_happens_next_reaches_what_is_planned(make_settings: MakeSettings) -> None:
+def test_single_stepping_reaches_scheduled_faults(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room, learner = await room_at_the_choice(make_settings())
         await choose(room, learner, "nothing")
@@ -106,7 +106,7 @@ def test_a_step_to_what_happens_next_reaches_what_is_planned(make_settings: Make
     timed(story())
 
 
-def test_another_design_is_tried_on_a_branch_that_leaves_where_it_was_asked(make_settings: MakeSettings) -> None:
+def test_second_design_forks_at_the_question(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room, learner = await room_at_the_choice(make_settings())
         at = room.branch.last_position
@@ -127,8 +127,8 @@ def test_another_design_is_tried_on_a_branch_that_leaves_where_it_was_asked(make
     timed(story())
 
 
-def test_another_design_is_tried_while_the_next_question_is_open(make_settings: MakeSettings) -> None:
-    """It waits where it was asked, and is asked again where the other design has led to the same step."""
+def test_another_design_can_be_tried_while_the_next_question_is_open(make_settings: MakeSettings) -> None:
+    """The open question stays on its branch, and is asked again when the new branch reaches the same lesson step."""
     reconnect = (
         "set check_quorum=off",
         "set pre_vote=off",
@@ -169,7 +169,7 @@ def test_another_design_is_tried_while_the_next_question_is_open(make_settings: 
     timed(story())
 
 
-def test_a_question_holds_no_branch_that_has_not_come_to_it(make_settings: MakeSettings) -> None:
+def test_question_does_not_pause_branches_that_have_not_reached_it(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room, learner = await room_at_the_choice(make_settings())
         assert room.guide is not None
@@ -184,7 +184,7 @@ def test_a_question_holds_no_branch_that_has_not_come_to_it(make_settings: MakeS
     timed(story())
 
 
-def test_who_goes_back_before_an_open_question_is_asked_again(make_settings: MakeSettings) -> None:
+def test_open_question_is_asked_again_on_an_earlier_fork(make_settings: MakeSettings) -> None:
     async def story() -> None:
         wish = OpenRoomRequest(lesson="capstone", scenario="write-it")
         room = await open_room(wish, course(), make_settings(), Metrics(), Workers())
@@ -207,7 +207,7 @@ def test_who_goes_back_before_an_open_question_is_asked_again(make_settings: Mak
     timed(story())
 
 
-def test_a_design_that_is_open_waits_on_its_branch(make_settings: MakeSettings) -> None:
+def test_open_design_question_stays_on_its_branch(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room, learner = await room_at_the_choice(make_settings())
         assert room.guide is not None
@@ -225,7 +225,7 @@ def test_a_design_that_is_open_waits_on_its_branch(make_settings: MakeSettings) 
     timed(story())
 
 
-def test_a_design_that_is_none_is_refused(make_settings: MakeSettings) -> None:
+def test_unknown_design_is_rejected(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room, learner = await room_at_the_choice(make_settings())
         with pytest.raises(RequestError, match="'luck' is not an answer to what-guards; answers are nothing"):
@@ -237,7 +237,7 @@ def test_a_design_that_is_none_is_refused(make_settings: MakeSettings) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seconds", [0, 10, DECIDED_S])
-def test_a_trace_with_a_design_is_verified_opened_and_gone_on_with(make_settings: MakeSettings, seconds: int) -> None:
+def test_trace_with_a_design_can_be_verified_and_resumed(make_settings: MakeSettings, seconds: int) -> None:
     async def story() -> None:
         settings = make_settings()
         room, learner = await room_at_the_choice(settings)

@@ -1,4 +1,4 @@
-"""A lesson in a room: goals that the cluster ticks off, questions that hold playback, answers that are kept."""
+"""Lessons in a room: goals, questions that pause playback, and recorded answers."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ async def do(room: Room, viewer: Viewer, directive: str) -> Frame:
 
 
 async def answer_if_asked(room: Room, viewer: Viewer) -> str | None:
-    """Answer the open question as its author does; its id."""
+    """Answer the open question correctly, if there is one, and return its ID."""
     assert room.guide is not None
     held = room.guide.held(room.branch)
     if held is None:
@@ -50,7 +50,7 @@ async def answer_if_asked(room: Room, viewer: Viewer) -> str | None:
 
 
 async def take_lesson(room: Room, viewer: Viewer) -> list[str]:
-    """Do what the solution does, and answer what is asked on the way; the questions."""
+    """Run the scenario's solution, answering each question, and return the question IDs."""
     assert room.guide is not None
     scenario = room.guide.scenario
     asked = [await answer_if_asked(room, viewer)]
@@ -78,7 +78,7 @@ async def take_lesson(room: Room, viewer: Viewer) -> list[str]:
     return [question for question in asked if question is not None]
 
 
-def test_a_lesson_is_taken_from_first_to_last_step(make_settings: MakeSettings) -> None:
+def test_lesson_can_be_completed(make_settings: MakeSettings) -> None:
     async def story() -> None:
         settings = make_settings(max_rate=10_000)
         room = await lesson_room(settings)
@@ -108,7 +108,7 @@ def test_a_lesson_is_taken_from_first_to_last_step(make_settings: MakeSettings) 
     timed(story())
 
 
-def test_an_open_question_holds_time_and_nothing_else(make_settings: MakeSettings) -> None:
+def test_open_question_blocks_playback_until_answered(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = await lesson_room(make_settings())
         learner = room.enter("control")
@@ -135,7 +135,7 @@ def test_an_open_question_holds_time_and_nothing_else(make_settings: MakeSetting
     timed(story())
 
 
-def test_who_joins_is_told_of_goals_and_questions(make_settings: MakeSettings) -> None:
+def test_new_viewer_receives_goals_and_questions(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = await lesson_room(make_settings())
         learner = room.enter("control")
@@ -152,7 +152,7 @@ def test_who_joins_is_told_of_goals_and_questions(make_settings: MakeSettings) -
     timed(story())
 
 
-def test_a_branch_goes_on_from_the_goals_of_its_fork(make_settings: MakeSettings) -> None:
+def test_branch_inherits_the_goals_met_at_its_fork(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = await lesson_room(make_settings())
         learner = room.enter("control")
@@ -172,7 +172,7 @@ def test_a_branch_goes_on_from_the_goals_of_its_fork(make_settings: MakeSettings
     timed(story())
 
 
-def test_a_refusal_is_seen_by_the_lesson(make_settings: MakeSettings) -> None:
+def test_lesson_observes_refused_directives(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = await lesson_room(make_settings())
         learner = room.enter("control")

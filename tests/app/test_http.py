@@ -1,4 +1,4 @@
-"""Pages for people and documents for programs."""
+"""HTML pages and the HTTP API."""
 
 from __future__ import annotations
 
@@ -55,7 +55,7 @@ def trouble(answer: httpx.Response) -> dict[str, Any]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("path", ["/", "/lab", "/lab?lesson=the-raft-algorithm", "/reference"])
-def test_pages_need_nothing_from_elsewhere(client: Browser, path: str) -> None:
+def test_pages_have_no_external_or_inline_resources(client: Browser, path: str) -> None:
     answer = client.get(path, headers=PEOPLE)
     assert answer.status_code == 200
     assert answer.headers["content-type"] == "text/html; charset=utf-8"
@@ -64,14 +64,14 @@ def test_pages_need_nothing_from_elsewhere(client: Browser, path: str) -> None:
     assert not re.search(r"<script(?![^>]* src=)", answer.text)
 
 
-def test_the_catalogue_offers_the_lessons(client: Browser, app: FastAPI) -> None:
+def test_catalogue_lists_the_lessons(client: Browser, app: FastAPI) -> None:
     page = client.get("/").text
     lessons = context_of(app).catalogue.working
     assert lessons
     assert all(lesson.title in page for lesson in lessons)
 
 
-def test_what_is_not_there_is_said_to_people_as_a_page_and_to_programs_as_json(client: Browser) -> None:
+def test_404_is_html_or_json_depending_on_the_accept_header(client: Browser) -> None:
     page = client.get("/nowhere", headers=PEOPLE)
     assert (page.status_code, page.headers["content-type"]) == (404, "text/html; charset=utf-8")
     assert "There is nothing at /nowhere." in page.text
@@ -80,13 +80,13 @@ def test_what_is_not_there_is_said_to_people_as_a_page_and_to_programs_as_json(c
     assert (document.status_code, trouble(document)["code"]) == (404, "not_found")
 
 
-def test_a_name_in_an_address_is_shown_as_text(client: Browser) -> None:
+def test_path_is_html_escaped_in_the_404_page(client: Browser) -> None:
     page = client.get("/%3Cscript%3Ealert(1)%3C/script%3E", headers=PEOPLE)
     assert "<script>alert" not in page.text
     assert "&lt;script&gt;" in page.text
 
 
-def test_health_and_metrics_are_told(client: Browser) -> None:
+def test_health_and_metrics_are_served(client: Browser) -> None:
     opened(client)
     assert client.get("/healthz").json()["status"] == "ok"
     metrics = client.get("/metrics").text
@@ -95,7 +95,7 @@ def test_health_and_metrics_are_told(client: Browser) -> None:
         assert name in metrics
 
 
-def test_a_sandbox_has_a_random_seed_that_its_script_names(client: Browser) -> None:
+def test_sandbox_has_a_random_seed_in_its_script(client: Browser) -> None:
     seats = [opened(client), opened(client)]
     scripts = [client.get(f"/api/rooms/{seat['room']}/script?key={seat['watch']}").text for seat in seats]
     seeds = [parse(script).scenario.settings.seed for script in scripts]
@@ -103,7 +103,7 @@ def test_a_sandbox_has_a_random_seed_that_its_script_names(client: Browser) -> N
     assert all(parse(script).scenario.servers == (1, 2, 3, 4, 5) for script in scripts)
 
 
-def test_a_room_of_a_script_has_done_what_it_says(client: Browser) -> None:
+def test_room_created_from_a_script_has_executed_it(client: Browser) -> None:
     script = "cluster S1 S2 S3 seed=7\nrun until leader != none within 10s\nclient c1 put x 1\nrun 200ms\n"
     seat = opened(client, script=script)
     text = client.get(f"/api/rooms/{seat['room']}/trace?key={seat['control']}").text
@@ -112,7 +112,7 @@ def test_a_room_of_a_script_has_done_what_it_says(client: Browser) -> None:
     assert [record.directive for record in trace.records] == ["client c1 put x 1"]
 
 
-def test_the_script_of_a_room_leads_to_the_same_events(client: Browser) -> None:
+def test_exported_script_reproduces_the_run(client: Browser) -> None:
     script = (
         "cluster S1 S2 S3 seed=7\nrun 300ms\ncrash S2\nstep 3\nisolate S1\nstep 1\nheal\nrun 100ms\nsettle\nrun 50ms\n"
         "client c1 put x 1\nclient c2 put y 2\nrestart S2\nstep 11\n"
@@ -129,7 +129,7 @@ def test_the_script_of_a_room_leads_to_the_same_events(client: Browser) -> None:
 
 
 @pytest.mark.slow
-def test_a_run_is_saved_as_a_scenario_that_works(client: Browser, tmp_path: Path) -> None:
+def test_exported_scenario_passes_the_lesson_check(client: Browser, tmp_path: Path) -> None:
     script = "cluster S1 S2 S3 seed=7\ntimeout S2\nrun until leader = S2\nclient c1 put x 1\nrun 1s\n"
     seat = opened(client, script=script)
     answer = client.get(f"/api/rooms/{seat['room']}/scenario?key={seat['watch']}")
@@ -144,7 +144,7 @@ def test_a_run_is_saved_as_a_scenario_that_works(client: Browser, tmp_path: Path
     assert "x=1 is committed" in [goal.title for goal in found.scenarios[0].goals]
 
 
-def test_a_trace_is_signed_and_a_changed_one_is_not(client: Browser, app: FastAPI) -> None:
+def test_trace_signature_detects_tampering(client: Browser, app: FastAPI) -> None:
     seat = opened(client, script="cluster S1 S2 S3\nrun 400ms\ncrash S1\n")
     answer = client.get(f"/api/rooms/{seat['room']}/trace?key={seat['control']}")
     assert answer.headers["content-disposition"].endswith('-main.trace.jsonl"')
@@ -173,7 +173,7 @@ def test_a_trace_is_signed_and_a_changed_one_is_not(client: Browser, app: FastAP
         ({"script": "cluster S1", "lesson": "x"}, 422, "bad_body", "without a lesson"),
     ],
 )
-def test_a_wish_that_cannot_be_granted_is_told_why(
+def test_invalid_room_request_is_rejected_with_a_reason(
     client: Browser, wish: object, status: int, code: str, said: str
 ) -> None:
     answer = client.post("/api/rooms", json=wish)
@@ -182,7 +182,7 @@ def test_a_wish_that_cannot_be_granted_is_told_why(
     assert said in found["says"]
 
 
-def test_a_room_is_opened_by_json_from_our_own_pages(client: Browser) -> None:
+def test_creating_a_room_requires_same_origin_json(client: Browser) -> None:
     form = client.post("/api/rooms", data={"script": "x"})
     assert (form.status_code, trouble(form)["code"]) == (415, "bad_type")
     foreign = client.post("/api/rooms", json={}, headers={"origin": "https://evil.example"})
@@ -196,7 +196,7 @@ def test_a_room_is_opened_by_json_from_our_own_pages(client: Browser) -> None:
     assert (large.status_code, trouble(large)["code"]) == (413, "too_large")
 
 
-def test_a_download_needs_the_rooms_key(client: Browser) -> None:
+def test_download_requires_the_room_key(client: Browser) -> None:
     seat = opened(client)
     wrong = client.get(f"/api/rooms/{seat['room']}/trace?key=guess")
     assert (wrong.status_code, trouble(wrong)["code"]) == (403, "bad_key")
@@ -225,7 +225,7 @@ def references(document: object) -> list[str]:
 
 
 @pytest.mark.parametrize("schema", [frames_schema, asyncapi], ids=["frames", "asyncapi"])
-def test_every_reference_inside_a_schema_leads_somewhere(schema: Callable[[], dict[str, Any]]) -> None:
+def test_schema_references_resolve(schema: Callable[[], dict[str, Any]]) -> None:
     document = schema()
     found = references(document)
     assert found
@@ -235,7 +235,7 @@ def test_every_reference_inside_a_schema_leads_somewhere(schema: Callable[[], di
             place = place[part]
 
 
-def test_the_reference_tells_of_every_frame_event_and_directive(client: Browser) -> None:
+def test_reference_covers_frames_events_and_directives(client: Browser) -> None:
     page = client.get("/reference").text
     for word in (
         "next_interesting",
@@ -248,7 +248,7 @@ def test_the_reference_tells_of_every_frame_event_and_directive(client: Browser)
         assert word in page
 
 
-def test_the_catalogue_is_told_in_the_language_of_who_asks(client: Browser) -> None:
+def test_catalogue_follows_accept_language(client: Browser) -> None:
     told = {
         tag: {lesson["id"]: lesson for lesson in client.get("/api/lessons", headers={"accept-language": tag}).json()}
         for tag in ("en", "zh-CN")
@@ -259,20 +259,20 @@ def test_the_catalogue_is_told_in_the_language_of_who_asks(client: Browser) -> N
     assert english["scenarios"][0].keys() >= {"id", "title", "summary", "minutes", "goals", "questions"}
 
 
-def test_a_trace_beyond_the_limit_is_too_large(client: Browser) -> None:
+def test_oversized_trace_returns_413(client: Browser) -> None:
     answer = client.post("/api/rooms", json={"trace": "x" * (MAX_TRACE + 1)})
     assert (answer.status_code, answer.json()["code"]) == (413, "too_large")
     assert answer.json()["legal"] == "at most 3,145,728 characters"
 
 
 @pytest.mark.parametrize("path", ["/", "/healthz", "/metrics"])
-def test_the_head_of_a_page_can_be_asked_for(client: Browser, path: str) -> None:
+def test_head_requests_are_supported(client: Browser, path: str) -> None:
     answer = asyncio.run(client.ask("HEAD", path))
     assert answer.status_code == 200
     assert answer.headers["content-type"] == client.get(path).headers["content-type"]
 
 
-def test_the_reference_lists_every_route_that_a_program_may_use(app: FastAPI, client: Browser) -> None:
+def test_reference_lists_every_api_route(app: FastAPI, client: Browser) -> None:
     page = re.sub(r"<[^>]+>", " ", client.get("/reference").text)
     offered = [route for router in routers(app.state.context) for route in router.routes if isinstance(route, APIRoute)]
     paths = {route.path for route in offered if route.path.startswith("/api/")}
@@ -283,6 +283,6 @@ def test_the_reference_lists_every_route_that_a_program_may_use(app: FastAPI, cl
 
 
 @pytest.mark.parametrize("named", ["", "&scenario=your-first-cluster"])
-def test_a_scenario_for_beginners_begins_with_the_stage_alone(client: Browser, named: str) -> None:
+def test_beginner_scenario_initially_shows_only_the_stage(client: Browser, named: str) -> None:
     assert 'data-shown="stage"' in client.get(f"/lab?lesson=first-steps{named}").text
     assert "data-shown" not in client.get("/lab?lesson=raft-in-practice").text

@@ -1,4 +1,4 @@
-"""The journal: what was written is there, whatever happened to the process, the disk or the file."""
+"""Durability of the SQLite journal across restarts, full disks and file corruption."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ Open = Callable[[], SqliteJournal]
 
 @pytest.fixture
 def open_journal(tmp_path: Path) -> Iterator[Open]:
-    """Opens the journal of one folder, again and again."""
+    """Return a function that closes the previous journal and reopens it in the same folder."""
     opened: list[SqliteJournal] = []
 
     def make() -> SqliteJournal:
@@ -51,7 +51,7 @@ def fill(journal: SqliteJournal, stream: str, count: int, size: int = 200) -> No
     write(journal, *(record(stream, number, text="x" * size) for number in range(count)))
 
 
-def test_what_was_written_is_read_in_its_order(open_journal: Open) -> None:
+def test_records_are_read_in_write_order(open_journal: Open) -> None:
     journal = open_journal()
     write(journal, record("room:a", 0), record("room:b", 0))
     write(journal, record("room:a", 1, text="Größe ≥ 3"))
@@ -59,13 +59,13 @@ def test_what_was_written_is_read_in_its_order(open_journal: Open) -> None:
     assert journal.read("room:c") == []
 
 
-def test_it_is_there_when_the_journal_is_opened_again(open_journal: Open) -> None:
+def test_records_survive_reopening(open_journal: Open) -> None:
     write(open_journal(), record("room:a", 0))
     write(open_journal(), record("room:a", 1))
     assert open_journal().read("room:a") == [record("room:a", 0), record("room:a", 1)]
 
 
-def test_streams_are_told_in_the_order_in_which_they_began(open_journal: Open) -> None:
+def test_streams_are_listed_in_creation_order(open_journal: Open) -> None:
     journal = open_journal()
     write(journal, *(record(stream, 0) for stream in ("room:z", "class:k", "room:a", "roomy:x")), record("room:z", 1))
     assert journal.streams("room:") == ["room:z", "room:a"]
@@ -73,7 +73,7 @@ def test_streams_are_told_in_the_order_in_which_they_began(open_journal: Open) -
     assert all(written > 1_600_000_000 for written in journal.last_written("room:").values())
 
 
-def test_a_stream_is_replaced_at_once_and_goes_on(open_journal: Open) -> None:
+def test_replaced_stream_accepts_further_records(open_journal: Open) -> None:
     journal = open_journal()
     fill(journal, "room:a", 100)
     timed(journal.replace("room:a", record("room:a", 1_000)))
@@ -81,7 +81,7 @@ def test_a_stream_is_replaced_at_once_and_goes_on(open_journal: Open) -> None:
     assert open_journal().read("room:a") == [record("room:a", 1_000), record("room:a", 1_001)]
 
 
-def test_what_is_forgotten_has_left_the_files(open_journal: Open, tmp_path: Path) -> None:
+def test_forgotten_stream_is_erased_from_disk(open_journal: Open, tmp_path: Path) -> None:
     journal = open_journal()
     write(journal, record("room:a", 0, name="Ada Lovelace"), record("room:b", 0))
 
@@ -96,7 +96,7 @@ def test_what_is_forgotten_has_left_the_files(open_journal: Open, tmp_path: Path
     assert journal.read("room:a") == [record("room:a", 7)]
 
 
-def test_those_who_write_at_once_share_a_commit(open_journal: Open) -> None:
+def test_concurrent_writes_share_commits(open_journal: Open) -> None:
     journal = open_journal()
     commits = 0
     store = journal._store.write
@@ -116,12 +116,12 @@ def test_those_who_write_at_once_share_a_commit(open_journal: Open) -> None:
     assert commits < 50
 
 
-def test_what_was_to_be_written_soon_is_written_before_the_end(open_journal: Open) -> None:
+def test_deferred_writes_are_flushed_on_close(open_journal: Open) -> None:
     open_journal().write_soon(record("room:a", 0))
     assert open_journal().read("room:a") == [record("room:a", 0)]
 
 
-def test_what_nobody_waits_for_is_gathered(open_journal: Open, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_deferred_writes_are_batched(open_journal: Open, monkeypatch: pytest.MonkeyPatch) -> None:
     journal, commits = open_journal(), []
     wrote = journal._store.write
 
@@ -137,7 +137,7 @@ def test_what_nobody_waits_for_is_gathered(open_journal: Open, monkeypatch: pyte
     assert len(commits) < 100
 
 
-def test_nothing_is_taken_any_more_once_it_is_closed(open_journal: Open, tmp_path: Path) -> None:
+def test_closed_journal_rejects_writes(open_journal: Open, tmp_path: Path) -> None:
     journal = SqliteJournal(tmp_path)
     journal.close()
     with pytest.raises(JournalError, match="the server is stopping"):
@@ -156,7 +156,7 @@ def make_room(journal: SqliteJournal) -> None:
     journal._store._connection.execute("PRAGMA max_page_count = 100000")
 
 
-def test_a_full_disk_takes_all_of_it_or_nothing_and_loses_nothing(open_journal: Open) -> None:
+def test_write_to_a_full_disk_fails_atomically(open_journal: Open) -> None:
     journal = open_journal()
     write(journal, record("room:a", 0))
     make_full(journal)
@@ -170,7 +170,7 @@ def test_a_full_disk_takes_all_of_it_or_nothing_and_loses_nothing(open_journal: 
     assert open_journal().read("room:a") == [record("room:a", 0), record("room:a", 1)]
 
 
-def test_it_is_told_when_the_disk_is_full_and_when_there_is_space_again(open_journal: Open) -> None:
+def test_listeners_are_notified_of_a_full_disk_and_of_recovery(open_journal: Open) -> None:
     journal = open_journal()
     told: list[JournalError | None] = []
 
@@ -223,7 +223,7 @@ def damaged(path: Path, how: str) -> None:
 
 
 @pytest.mark.parametrize("how", ["cut in half", "cut within a page", "a hole", "noise"])
-def test_of_a_damaged_file_what_can_be_read_is_kept(open_journal: Open, tmp_path: Path, how: str) -> None:
+def test_readable_records_are_recovered_from_a_damaged_file(open_journal: Open, tmp_path: Path, how: str) -> None:
     path = closed_with(open_journal, tmp_path)
     damaged(path, how)
     journal = SqliteJournal(tmp_path)
@@ -245,7 +245,7 @@ def test_of_a_damaged_file_what_can_be_read_is_kept(open_journal: Open, tmp_path
 
 
 @pytest.mark.parametrize("how", ["no head", "something else"])
-def test_a_file_of_which_nothing_is_left_is_put_aside(open_journal: Open, tmp_path: Path, how: str) -> None:
+def test_unrecoverable_file_is_moved_aside(open_journal: Open, tmp_path: Path, how: str) -> None:
     path = closed_with(open_journal, tmp_path)
     damaged(path, how)
     journal = SqliteJournal(tmp_path)
@@ -255,7 +255,7 @@ def test_a_file_of_which_nothing_is_left_is_put_aside(open_journal: Open, tmp_pa
     journal.close()
 
 
-def test_a_record_that_was_changed_is_noticed(open_journal: Open) -> None:
+def test_modified_record_is_detected(open_journal: Open) -> None:
     journal = open_journal()
     fill(journal, "room:a", 5)
     journal._store._connection.execute("UPDATE record SET data = '{\"number\": 8}' WHERE number = 3")
@@ -263,17 +263,17 @@ def test_a_record_that_was_changed_is_noticed(open_journal: Open) -> None:
         journal.read("room:a")
 
 
-def test_a_journal_of_a_later_version_is_left_alone(open_journal: Open, tmp_path: Path) -> None:
+def test_journal_from_a_newer_version_is_rejected(open_journal: Open, tmp_path: Path) -> None:
     journal = open_journal()
     journal._store._connection.execute("PRAGMA user_version = 99")
     with pytest.raises(ValueError, match="version 99, and this program supports up to version 1"):
         SqliteJournal(tmp_path)
 
 
-# Copies.
+# Backups.
 
 
-def test_a_copy_is_made_while_it_is_written_to(open_journal: Open, tmp_path: Path) -> None:
+def test_backup_works_during_writes(open_journal: Open, tmp_path: Path) -> None:
     journal = open_journal()
     fill(journal, "room:a", 300)
 
@@ -304,7 +304,7 @@ async def _keep_writing(journal: SqliteJournal) -> None:
 # One server at a time.
 
 
-def test_a_folder_belongs_to_one_server(tmp_path: Path) -> None:
+def test_data_folder_lock_is_exclusive(tmp_path: Path) -> None:
     lock = FolderLock(tmp_path)
     with pytest.raises(FolderTaken) as refused:
         FolderLock(tmp_path)
@@ -314,7 +314,7 @@ def test_a_folder_belongs_to_one_server(tmp_path: Path) -> None:
     FolderLock(tmp_path).release()
 
 
-def test_a_folder_is_free_when_its_server_was_killed(tmp_path: Path) -> None:
+def test_data_folder_lock_is_released_when_its_process_is_killed(tmp_path: Path) -> None:
     code = "import sys, time; from pathlib import Path; from app.journal.lock import FolderLock\n"
     code += "lock = FolderLock(Path(sys.argv[1])); print('held', flush=True); time.sleep(60)"
     other = subprocess.Popen([sys.executable, "-c", code, str(tmp_path)], stdout=subprocess.PIPE, text=True)
@@ -328,7 +328,7 @@ def test_a_folder_is_free_when_its_server_was_killed(tmp_path: Path) -> None:
     FolderLock(tmp_path).release()
 
 
-def test_what_cannot_be_written_troubles_nobody_else(open_journal: Open) -> None:
+def test_unserializable_record_does_not_affect_other_writes(open_journal: Open) -> None:
     journal = open_journal()
     for beyond in (2**64, "\ud800"):
         with pytest.raises(TypeError):
@@ -340,7 +340,7 @@ def test_what_cannot_be_written_troubles_nobody_else(open_journal: Open) -> None
     assert journal.read("room:a") == [record("room:a", 0)]
 
 
-def test_who_reads_the_file_keeps_nobody_from_writing_and_what_was_deleted_goes_afterwards(open_journal: Open) -> None:
+def test_reader_does_not_block_writes_and_wal_is_truncated_afterwards(open_journal: Open) -> None:
     journal = open_journal()
     fill(journal, "room:a", 20)
     log = journal.path.with_name(f"{FILE}-wal")
@@ -365,7 +365,7 @@ def test_who_reads_the_file_keeps_nobody_from_writing_and_what_was_deleted_goes_
 
 
 @pytest.mark.skipif(os.name != "posix", reason="modes of files are those of POSIX")
-def test_nobody_else_reads_the_file_or_what_lies_beside_it(tmp_path: Path) -> None:
+def test_journal_files_are_readable_only_by_their_owner(tmp_path: Path) -> None:
     before = os.umask(0o022)
     try:
         journal = SqliteJournal(tmp_path)
@@ -378,7 +378,7 @@ def test_nobody_else_reads_the_file_or_what_lies_beside_it(tmp_path: Path) -> No
         os.umask(before)
 
 
-def test_one_commit_keeps_the_order_of_many_records_around_a_dropped_stream(open_journal: Open) -> None:
+def test_large_commit_preserves_order_around_a_replaced_stream(open_journal: Open) -> None:
     journal = open_journal()
     many = [record("room:b", number) for number in range(2 * MOST_ROWS + 1)]
     old, new, newer = (record("room:a", number) for number in range(3))

@@ -1,4 +1,4 @@
-"""A room that is done again from its notes is the room that it was."""
+"""A room that is restored from its journal equals the original."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ TRIED = (
 
 
 async def anything(dice: random.Random, room: Room, viewer: Viewer) -> Frame:
-    """One of the things that a learner may do."""
+    """Perform a random user action and return the reply."""
     branch = dice.choice(list(room.broadcast.streams))
     last = room.broadcast.stream(branch).branch.last_position
     match dice.randrange(10):
@@ -71,7 +71,7 @@ async def anything(dice: random.Random, room: Room, viewer: Viewer) -> Frame:
 
 
 async def stand_still(room: Room) -> None:
-    """Let time stand still, and wait for what a tick of the clock has begun."""
+    """Pause playback and wait for any running tick to finish."""
     room.clock.hold()
     async with room.writing(tick=True):
         room.rest()
@@ -79,9 +79,9 @@ async def stand_still(room: Room) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(12))
-def test_whatever_was_done_in_it(make_settings: MakeSettings, seed: int) -> None:
+def test_random_session_is_restored(make_settings: MakeSettings, seed: int) -> None:
     async def story() -> None:
-        dice, journal, settings = random.Random(seed), MemoryJournal(), make_settings()  # noqa: S311 - no secret
+        dice, journal, settings = random.Random(seed), MemoryJournal(), make_settings()  # noqa: S311 - test data
         room, viewer = await opened(rooms_of(house_of(settings, journal)), settings)
         viewer.rate.take = lambda: True  # type: ignore[method-assign]
         told = [await anything(dice, room, viewer) for _ in range(40)]
@@ -90,8 +90,8 @@ def test_whatever_was_done_in_it(make_settings: MakeSettings, seed: int) -> None
         other = await again(room, settings, journal)
         assert other.standing is None
         assert image(other) == image(room)
-        # and it goes on from there, through another life
-        rest, viewer = random.Random(seed), other.enter("control")  # noqa: S311 - as above
+        # The restored room can be used and then restored again.
+        rest, viewer = random.Random(seed), other.enter("control")  # noqa: S311 - test data
         for _ in range(20):
             await anything(rest, other, viewer)
         await stand_still(other)
@@ -103,9 +103,9 @@ def test_whatever_was_done_in_it(make_settings: MakeSettings, seed: int) -> None
 @pytest.mark.slow
 @pytest.mark.parametrize("scenario", ["pick-a-server", "pick-an-entry", "order-the-steps", "a-number", "a-design"])
 @pytest.mark.parametrize("seed", range(2))
-def test_with_the_answers_and_goals_of_its_lesson(make_settings: MakeSettings, scenario: str, seed: int) -> None:
+def test_lesson_answers_and_goals_are_restored(make_settings: MakeSettings, scenario: str, seed: int) -> None:
     async def story() -> None:
-        dice, journal, settings = random.Random(seed), MemoryJournal(), make_settings()  # noqa: S311 - no secret
+        dice, journal, settings = random.Random(seed), MemoryJournal(), make_settings()  # noqa: S311 - test data
         room, viewer = await opened(
             rooms_of(house_of(settings, journal)), settings, lesson="every-kind", scenario=scenario
         )
@@ -126,7 +126,7 @@ def test_with_the_answers_and_goals_of_its_lesson(make_settings: MakeSettings, s
     asyncio.run(story())
 
 
-def test_with_another_design_on_another_branch(make_settings: MakeSettings) -> None:
+def test_designs_on_different_branches_are_restored(make_settings: MakeSettings) -> None:
     async def story() -> None:
         journal, settings = MemoryJournal(), make_settings()
         room, learner = await room_at_the_choice(settings)
@@ -147,7 +147,7 @@ def test_with_another_design_on_another_branch(make_settings: MakeSettings) -> N
 
 @pytest.mark.slow
 @pytest.mark.parametrize("how", ["script", "trace"])
-def test_that_was_opened_with_something_done_in_it(make_settings: MakeSettings, how: str) -> None:
+def test_room_created_from_a_script_or_trace_is_restored(make_settings: MakeSettings, how: str) -> None:
     async def story() -> None:
         journal, settings = MemoryJournal(), make_settings()
         rooms = rooms_of(house_of(settings, journal))
@@ -161,7 +161,7 @@ def test_that_was_opened_with_something_done_in_it(make_settings: MakeSettings, 
 
 
 @pytest.mark.slow
-def test_that_was_gone_on_with_after_a_lesson_was_left(make_settings: MakeSettings) -> None:
+def test_resumed_lesson_is_restored(make_settings: MakeSettings) -> None:
     async def story() -> None:
         journal, settings = MemoryJournal(), make_settings()
         before, learner = await room_at_the_choice(settings)
@@ -179,7 +179,7 @@ def test_that_was_gone_on_with_after_a_lesson_was_left(make_settings: MakeSettin
 
 
 @pytest.mark.slow
-def test_after_a_thousand_things_were_done_in_few_records(make_settings: MakeSettings) -> None:
+def test_long_journal_is_compacted_and_restored(make_settings: MakeSettings) -> None:
     async def story() -> None:
         journal, settings = MemoryJournal(), make_settings()
         room, viewer = await opened(rooms_of(house_of(settings, journal)), settings)

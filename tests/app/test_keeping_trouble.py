@@ -1,4 +1,4 @@
-"""A room that is kept, on bad days: a full disk, another engine, notes that make no sense, keys, and its end."""
+"""Saved rooms under failure: full disks, engine changes and corrupt records. Also keys and deletion."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from tests.app.conftest import MakeSettings
 
 
-def test_while_the_disk_is_full_it_is_only_looked_at_and_goes_on_afterwards(make_settings: MakeSettings) -> None:
+def test_room_is_read_only_while_the_disk_is_full(make_settings: MakeSettings) -> None:
     async def story() -> None:
         journal, settings = MemoryJournal(), make_settings()
         rooms = rooms_of(house_of(settings, journal))
@@ -49,8 +49,8 @@ def test_while_the_disk_is_full_it_is_only_looked_at_and_goes_on_afterwards(make
     timed(story())
 
 
-def test_what_a_full_disk_did_not_take_is_written_when_there_is_space(make_settings: MakeSettings) -> None:
-    """A branch may have been begun in memory for an act that was refused then."""
+def test_failed_writes_are_retried_when_the_disk_has_space(make_settings: MakeSettings) -> None:
+    """A rejected action may already have created a branch in memory."""
 
     async def story() -> None:
         journal, settings = MemoryJournal(), make_settings()
@@ -67,7 +67,7 @@ def test_what_a_full_disk_did_not_take_is_written_when_there_is_space(make_setti
 
 
 class SlowJournal(MemoryJournal):
-    """Takes its time."""
+    """A journal whose writes take 20 ms."""
 
     async def write(self, *records: Record) -> None:
         await asyncio.sleep(0.02)
@@ -75,7 +75,7 @@ class SlowJournal(MemoryJournal):
 
 
 @pytest.mark.slow
-def test_whoever_leaves_while_it_is_written_leaves_nothing_half_done(make_settings: MakeSettings) -> None:
+def test_cancelling_an_action_during_its_write_leaves_the_room_consistent(make_settings: MakeSettings) -> None:
     async def story() -> None:
         journal, settings = SlowJournal(), make_settings()
         room, viewer = await opened(rooms_of(house_of(settings, journal)), settings)
@@ -93,7 +93,7 @@ def test_whoever_leaves_while_it_is_written_leaves_nothing_half_done(make_settin
 
 
 def changed(journal: MemoryJournal, room: Room, kind: str, **data: object) -> None:
-    """Change the last record of a kind, as another program would have written it."""
+    """Overwrite fields in the last journal record of the given kind."""
     stream = stream_of(room.id)
     records = journal.read(stream)
     at = max(index for index, record in enumerate(records) if record.kind == kind)
@@ -109,7 +109,7 @@ async def a_room_with_a_past(settings: Settings, journal: MemoryJournal) -> Room
 
 
 @pytest.mark.slow
-def test_of_another_engine_that_does_the_same_it_goes_on(make_settings: MakeSettings) -> None:
+def test_room_from_another_engine_version_continues_if_it_replays_identically(make_settings: MakeSettings) -> None:
     async def story() -> None:
         journal, settings = MemoryJournal(), make_settings()
         room = await a_room_with_a_past(settings, journal)
@@ -122,9 +122,7 @@ def test_of_another_engine_that_does_the_same_it_goes_on(make_settings: MakeSett
 
 
 @pytest.mark.parametrize(("engine", "reason"), [("0.0.1", "other_engine"), (None, "differs")])
-def test_that_goes_another_way_now_it_is_only_looked_at(
-    make_settings: MakeSettings, engine: str | None, reason: str
-) -> None:
+def test_room_is_read_only_if_its_replay_diverges(make_settings: MakeSettings, engine: str | None, reason: str) -> None:
     async def story() -> None:
         journal, settings = MemoryJournal(), make_settings()
         room = await a_room_with_a_past(settings, journal)
@@ -139,7 +137,7 @@ def test_that_goes_another_way_now_it_is_only_looked_at(
         assert (await tried(other, watcher, type="step", request=1, count=1))["code"] == "read_only"
         assert [frame["reason"] for frame in news(watcher.cursor) if frame["type"] == "standing"] == [reason]
         assert script_of(other.session, other.branch).startswith("cluster")
-        # what was kept is kept still, and the engine that made it would find it as it was
+        # The journal is left intact, so the original engine could still restore the room.
         assert len(journal.read(stream_of(room.id))) > 5
 
     timed(story())
@@ -154,9 +152,7 @@ def test_that_goes_another_way_now_it_is_only_looked_at(
         (DID, {"who": None, "at": []}),
     ],
 )
-def test_whatever_stands_in_a_note_the_room_opens(
-    make_settings: MakeSettings, kind: str, data: dict[str, object]
-) -> None:
+def test_room_opens_despite_a_corrupt_record(make_settings: MakeSettings, kind: str, data: dict[str, object]) -> None:
     async def story() -> None:
         journal, settings = MemoryJournal(), make_settings()
         room = await a_room_with_a_past(settings, journal)
@@ -168,7 +164,7 @@ def test_whatever_stands_in_a_note_the_room_opens(
     timed(story())
 
 
-def test_without_a_beginning_it_is_said_to_be_damaged(make_settings: MakeSettings) -> None:
+def test_room_with_a_corrupt_first_record_is_reported_as_damaged(make_settings: MakeSettings) -> None:
     async def story() -> None:
         journal, settings = MemoryJournal(), make_settings()
         room = await a_room_with_a_past(settings, journal)
@@ -180,7 +176,7 @@ def test_without_a_beginning_it_is_said_to_be_damaged(make_settings: MakeSetting
     timed(story())
 
 
-def test_whose_lesson_is_gone_it_goes_on_as_a_sandbox(make_settings: MakeSettings) -> None:
+def test_room_becomes_a_sandbox_if_its_lesson_is_gone(make_settings: MakeSettings) -> None:
     async def story() -> None:
         journal, settings = MemoryJournal(), make_settings()
         room, viewer = await opened(
@@ -196,10 +192,10 @@ def test_whose_lesson_is_gone_it_goes_on_as_a_sandbox(make_settings: MakeSetting
     timed(story())
 
 
-# Who may find it, and for how long.
+# Access and retention.
 
 
-def test_a_key_is_not_kept_and_opens_it_all_the_same(make_settings: MakeSettings) -> None:
+def test_keys_open_a_restored_room_without_being_stored(make_settings: MakeSettings) -> None:
     async def story() -> None:
         journal, settings = MemoryJournal(), make_settings()
         room = await a_room_with_a_past(settings, journal)
@@ -215,7 +211,7 @@ def test_a_key_is_not_kept_and_opens_it_all_the_same(make_settings: MakeSettings
     timed(story())
 
 
-def test_two_who_come_at_once_find_one_room(make_settings: MakeSettings) -> None:
+def test_concurrent_requests_load_a_room_once(make_settings: MakeSettings) -> None:
     async def story() -> None:
         journal, settings = MemoryJournal(), make_settings()
         room = await a_room_with_a_past(settings, journal)
@@ -232,7 +228,7 @@ def test_two_who_come_at_once_find_one_room(make_settings: MakeSettings) -> None
     timed(story())
 
 
-def test_what_its_owner_deletes_is_gone(make_settings: MakeSettings) -> None:
+def test_deleted_room_cannot_be_restored(make_settings: MakeSettings) -> None:
     async def story() -> None:
         journal, settings = MemoryJournal(), make_settings()
         rooms = rooms_of(house_of(settings, journal))
@@ -246,7 +242,7 @@ def test_what_its_owner_deletes_is_gone(make_settings: MakeSettings) -> None:
     timed(story())
 
 
-def test_what_nobody_touched_for_long_is_deleted(make_settings: MakeSettings) -> None:
+def test_room_is_deleted_after_keep_days(make_settings: MakeSettings) -> None:
     async def story() -> None:
         journal, settings = MemoryJournal(), make_settings(keep_days=2)
         rooms = rooms_of(house_of(settings, journal))
@@ -261,16 +257,16 @@ def test_what_nobody_touched_for_long_is_deleted(make_settings: MakeSettings) ->
     timed(story())
 
 
-# What a browser saw before.
+# Reconnecting clients.
 
 
-def test_a_browser_is_told_up_to_where_what_it_saw_still_holds(make_settings: MakeSettings) -> None:
+def test_welcome_reports_which_steps_survived_a_restart(make_settings: MakeSettings) -> None:
     async def story() -> None:
         journal, settings = MemoryJournal(), make_settings()
         first = await a_room_with_a_past(settings, journal)
         seen = first.generations.now.name
         kept_at = first.branch.last_position
-        # the server dies when the clock has run on, and nothing of that was noted
+        # Simulate a crash, which loses any steps that were not yet recorded.
         second = await again(first, settings, journal)
         assert second.welcome("watch", life=seen).kept == {"main": kept_at}
         assert second.welcome("watch", life=second.generations.now.name).kept is None

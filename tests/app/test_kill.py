@@ -1,4 +1,4 @@
-"""A server that is killed (-9) at any moment has lost nothing of what it acknowledged, in rooms and in a class."""
+"""A server that is killed with SIGKILL loses nothing that it acknowledged, in rooms or in a class."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ from tests.lessons.samples import KINDS
 
 KILLS: Final = 6
 ROOMS: Final = 25
-"""Each kill cuts into this many conversations and a class, so that starting servers does not take most of the time."""
+"""The number of rooms active at each kill. It is large so that server startup does not dominate the test."""
 LONGEST_LIFE_S: Final = 1.4
 LINES: Final = (
     "crash S1",
@@ -44,7 +44,7 @@ LINES: Final = (
 
 
 class Server:
-    """`orbital-raft serve` as a process of its own, on the same port and data in every life."""
+    """An `orbital-raft serve` subprocess that keeps its port and data folder across restarts."""
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
@@ -54,11 +54,11 @@ class Server:
 
     @property
     def http(self) -> str:
-        """Its address."""
+        """The server's base URL."""
         return f"http://127.0.0.1:{self.port}"
 
     def start(self) -> None:
-        """Begin a life; returns when it answers."""
+        """Start the server and wait until it responds."""
         options: list[str | Path] = [
             "--port",
             str(self.port),
@@ -82,7 +82,7 @@ class Server:
         raise AssertionError((self.folder / "log").read_text())
 
     def kill(self) -> None:
-        """End a life without a word."""
+        """Kill the server with SIGKILL."""
         if self.process is not None:
             self.process.send_signal(signal.SIGKILL)
             self.process.wait(timeout=120)
@@ -91,7 +91,7 @@ class Server:
 
 @dataclass
 class Told:
-    """What a learner was told was done."""
+    """The actions that the server acknowledged to one learner."""
 
     acts: list[tuple[str, int, str]] = field(default_factory=list)
     answers: list[tuple[str, str]] = field(default_factory=list)
@@ -99,18 +99,18 @@ class Told:
 
 
 class Learner(threading.Thread):
-    """Does one thing after the other in a room, until the line breaks, and keeps what was acknowledged."""
+    """A thread that acts in a room until the connection drops, and records what was acknowledged."""
 
     def __init__(self, server: Server, seat: dict[str, str], told: Told, seed: int) -> None:
         super().__init__(daemon=True)
         self.server = server
         self.seat = seat
         self.told = told
-        self.dice = random.Random(seed)  # noqa: S311 - no secret
+        self.dice = random.Random(seed)  # noqa: S311 - test data
         self.faults: list[BaseException] = []
 
     def run(self) -> None:
-        """Act until there is nobody left who answers."""
+        """Act until the server is killed."""
         address = f"ws://127.0.0.1:{self.server.port}/ws/rooms/{self.seat['room']}?key={self.seat['control']}"
         try:
             with connect(address, subprotocols=[Subprotocol(PROTOCOL)], max_size=None, compression=None) as socket_:
@@ -120,11 +120,11 @@ class Learner(threading.Thread):
                     self.act(line, request)
         except (WebSocketException, OSError, EOFError):
             pass
-        except BaseException as fault:  # noqa: BLE001 - the test is to hear of it
+        except BaseException as fault:  # noqa: BLE001 - reported by the test
             self.faults.append(fault)
 
     def act(self, line: Line, request: int) -> None:
-        """One thing, and what is said to it."""
+        """Perform one random action and record it if it is accepted."""
         question = next((f for f in reversed(line.seen) if f["type"] == "question" and f["state"] == "open"), None)
         if question is not None and self.dice.random() < 0.5:
             given = question["candidates"][0] if question["candidates"] else "1"
@@ -146,12 +146,12 @@ class Learner(threading.Thread):
             self.told.acts.append((answer["branch"], answer["position"], directive))
 
     def active(self, line: Line) -> str:
-        """The branch that was active when it was last said."""
+        """Return the most recently reported active branch."""
         branch: str = next(f["branch"] for f in reversed(line.seen) if f["type"] in ("branches", "welcome"))
         return branch
 
     def asked(self, line: Line, request: int, **frame: object) -> dict[str, Any]:
-        """The answer to a request."""
+        """Send a request and return the reply."""
         line.send(request=request, **frame)
         while True:
             answer = line.receive(PATIENCE_S)
@@ -167,7 +167,7 @@ def server(tmp_path: Path) -> Iterator[Server]:
 
 
 def check(server: Server, seat: dict[str, str], told: Told) -> None:
-    """Everything that was acknowledged is in the traces of the room, at its place."""
+    """Assert that the room's traces contain every acknowledged action at its position."""
     key = {"key": seat["control"]}
     address = f"{server.http}/api/rooms/{seat['room']}"
     for branch in sorted({act[0] for act in told.acts} | told.branches | {"main"}):
@@ -184,7 +184,7 @@ def check(server: Server, seat: dict[str, str], told: Told) -> None:
 def live_and_die(
     server: Server, course: Class, seats: list[dict[str, str]], told: list[Told], dice: random.Random
 ) -> None:
-    """Everybody acts until the server is killed, again and again; then what they were told is there."""
+    """Repeatedly kill the server under load, restart it, and check that acknowledged actions were saved."""
     for life in range(KILLS):
         learners = [Learner(server, seat, told[index], 100 * life + index) for index, seat in enumerate(seats)]
         for learner in learners:
@@ -205,8 +205,8 @@ def live_and_die(
 
 @pytest.mark.slow
 @pytest.mark.timeout(900)
-def test_nothing_that_was_acknowledged_is_lost(server: Server) -> None:
-    dice = random.Random(4)  # noqa: S311 - no secret
+def test_acknowledged_actions_survive_sigkill(server: Server) -> None:
+    dice = random.Random(4)  # noqa: S311 - test data
     server.start()
     lesson = {"lesson": "every-kind", "scenario": "a-number"}
     wishes = [{}, lesson, {"script": "cluster S1 S2 S3 S4 S5 seed=3"}] * ROOMS

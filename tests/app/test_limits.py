@@ -1,4 +1,4 @@
-"""One address cannot have everything: rooms a minute, connections at a time, and what a body may hold."""
+"""Rate, connection and request size limits, and request timeouts."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ HUNDRED_MB = 100 * 1024 * 1024
 
 
 class Clock:
-    """A clock that goes on when it is told."""
+    """A manually advanced clock."""
 
     def __init__(self) -> None:
         self.now_s = 1_000.0
@@ -34,7 +34,7 @@ class Clock:
         return self.now_s
 
 
-def test_an_allowance_is_a_minutes_worth_and_comes_back_evenly() -> None:
+def test_allowance_permits_a_burst_and_refills_evenly() -> None:
     clock = Clock()
     allowance = Allowance(6, clock)
     assert [allowance.take("a") for _ in range(7)] == [0] * 6 + [10]
@@ -46,7 +46,7 @@ def test_an_allowance_is_a_minutes_worth_and_comes_back_evenly() -> None:
     assert allowance.take("b") == 0, "another address has its own"
 
 
-def test_addresses_that_have_their_whole_allowance_again_are_forgotten() -> None:
+def test_addresses_with_a_full_allowance_are_evicted() -> None:
     clock = Clock()
     allowance = Allowance(60, clock)
     for number in range(FORGET_AT):
@@ -79,11 +79,11 @@ def test_connections_are_counted_by_address() -> None:
         ("testclient", "testclient"),
     ],
 )
-def test_a_household_is_one_address(host: str, counted_as: str) -> None:
+def test_ipv6_addresses_are_grouped_by_64_bit_prefix(host: str, counted_as: str) -> None:
     assert address_of(HTTPConnection({"type": "http", "client": (host, 1), "headers": []})) == counted_as
 
 
-def test_who_opens_too_many_rooms_is_told_when_to_come_back(make_settings: MakeSettings) -> None:
+def test_room_creation_is_rate_limited(make_settings: MakeSettings) -> None:
     client = Browser(create_app(make_settings(max_openings=2)))
     assert [client.post("/api/rooms", json={}).status_code for _ in range(3)] == [201, 201, 429]
     answer = client.post("/api/rooms", json={})
@@ -92,14 +92,14 @@ def test_who_opens_too_many_rooms_is_told_when_to_come_back(make_settings: MakeS
     assert 1 <= int(answer.headers["Retry-After"]) <= 30
 
 
-def test_who_sends_too_many_logs_is_told_when_to_come_back(make_settings: MakeSettings) -> None:
+def test_log_uploads_are_rate_limited(make_settings: MakeSettings) -> None:
     client = Browser(create_app(make_settings(max_openings=2)))
     log = {"content": "{}", "headers": {"content-type": "application/x-ndjson"}}
     assert [client.post("/api/imports", **log).status_code for _ in range(3)] == [201, 201, 429]
     assert client.post("/api/imports", **log).json()["legal"] == "at most 2 logs a minute"
 
 
-def test_a_server_that_is_full_says_when_to_come_back(make_settings: MakeSettings) -> None:
+def test_full_server_returns_503_with_retry_after(make_settings: MakeSettings) -> None:
     app = create_app(make_settings(max_rooms=1))
     client = Browser(app)
     room = client.post("/api/rooms", json={}).json()["room"]
@@ -108,7 +108,7 @@ def test_a_server_that_is_full_says_when_to_come_back(make_settings: MakeSetting
     assert (answer.status_code, answer.json()["code"], answer.headers["Retry-After"]) == (503, "rooms_limit", "60")
 
 
-def test_an_address_has_so_many_connections_and_no_more(serve: StartServer) -> None:
+def test_connections_per_address_are_limited(serve: StartServer) -> None:
     served = serve(max_connections=2)
     seat = served.open_room()
     lines = [Line(served.port, room_path(seat["room"], seat["watch"])) for _ in range(2)]
@@ -127,7 +127,7 @@ def test_an_address_has_so_many_connections_and_no_more(serve: StartServer) -> N
         line.close()
 
 
-def test_a_trace_of_a_hundred_megabytes_is_refused_before_it_is_read(serve: StartServer) -> None:
+def test_oversized_body_is_rejected_before_it_is_read(serve: StartServer) -> None:
     served = serve()
     with socket.create_connection(("127.0.0.1", served.port), timeout=120) as line:
         head = f"POST /api/rooms HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nContent-Length: {HUNDRED_MB}"
@@ -135,7 +135,7 @@ def test_a_trace_of_a_hundred_megabytes_is_refused_before_it_is_read(serve: Star
         assert b" 413 " in line.recv(4_096), "nothing of it was sent yet"
 
 
-def test_one_that_does_not_say_its_length_is_refused_at_the_bound(serve: StartServer) -> None:
+def test_chunked_body_is_rejected_at_the_size_limit(serve: StartServer) -> None:
     served = serve()
     sent = 0
 
@@ -154,9 +154,7 @@ def test_one_that_does_not_say_its_length_is_refused_at_the_bound(serve: StartSe
     ("path", "kind"),
     [("rooms", "application/json"), ("classes/look", "application/json"), ("imports", "application/x-ndjson")],
 )
-def test_a_body_that_never_ends_is_not_waited_for(
-    serve: StartServer, monkeypatch: pytest.MonkeyPatch, path: str, kind: str
-) -> None:
+def test_incomplete_body_times_out(serve: StartServer, monkeypatch: pytest.MonkeyPatch, path: str, kind: str) -> None:
     monkeypatch.setattr(app.http.request_body, "BODY_S", 0.3)
     served = serve()
     with socket.create_connection(("127.0.0.1", served.port), timeout=120) as line:
@@ -166,7 +164,7 @@ def test_a_body_that_never_ends_is_not_waited_for(
 
 
 @pytest.mark.parametrize("begun", [b"", b"GET / HTTP/1.1\r\nHost: x\r\n"])
-def test_who_does_not_ask_in_time_is_put_out(serve: StartServer, monkeypatch: pytest.MonkeyPatch, begun: bytes) -> None:
+def test_incomplete_request_head_times_out(serve: StartServer, monkeypatch: pytest.MonkeyPatch, begun: bytes) -> None:
     monkeypatch.setattr(app.http.request_timeout, "HEAD_S", 0.5)
     served = serve()
     with socket.create_connection(("127.0.0.1", served.port), timeout=120) as line:
@@ -174,7 +172,7 @@ def test_who_does_not_ask_in_time_is_put_out(serve: StartServer, monkeypatch: py
         began = monotonic()
         gone = False
         while not gone and monotonic() < began + 8:
-            # a byte now and then does not help
+            # Trickling bytes must not extend the timeout.
             sleep(0.1)
             try:
                 line.sendall(b"x" if begun else b"")
@@ -187,7 +185,7 @@ def test_who_does_not_ask_in_time_is_put_out(serve: StartServer, monkeypatch: py
         assert gone
 
 
-def test_one_request_right_behind_another_is_answered_however_long_that_takes(
+def test_head_timeout_does_not_apply_to_a_pipelined_request_body(
     serve: StartServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     served = serve()
@@ -204,7 +202,7 @@ def test_one_request_right_behind_another_is_answered_however_long_that_takes(
             told += received
 
 
-def test_who_asks_again_and_again_stays(serve: StartServer, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_head_timeout_does_not_close_active_connections(serve: StartServer, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(app.http.request_timeout, "HEAD_S", 1.0)
     served = serve()
     seat = served.open_room()

@@ -1,6 +1,6 @@
-"""Many viewers of one session: each gets every step, and one that stops reading costs the others nothing.
+"""Every viewer of a shared room gets every step, even if one of them stops reading.
 
-`make bench-load` is the same with three hundred, and with a clock.
+`make bench-load` runs the same workload with 300 viewers and measures latency.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ PATIENCE_S = 120.0
 
 @pytest.fixture
 def crowd() -> Iterator[Crowd]:
-    """Viewers that leave with the test."""
+    """Return a set of viewers that disconnect after the test."""
     together = Crowd()
     yield together
     together.close()
@@ -76,9 +76,7 @@ def test_a_whole_class_follows_and_the_dashboard_gets_every_answer(serve: StartS
     assert all(viewer.missing == 0 for viewer in lecture.followers)
 
 
-def test_a_viewer_with_a_wrong_key_is_told_so_in_a_frame_and_one_without_a_room_too(
-    serve: StartServer, crowd: Crowd
-) -> None:
+def test_unknown_room_sends_an_error_frame_and_closes(serve: StartServer, crowd: Crowd) -> None:
     served = serve()
     viewer = crowd.join(served.port, {"room": "nowhere", "watch": "x"})
     crowd.run(monotonic() + 0.5)
@@ -87,7 +85,7 @@ def test_a_viewer_with_a_wrong_key_is_told_so_in_a_frame_and_one_without_a_room_
 
 
 @pytest.mark.parametrize("size", [0, 1, 125, 126, 127, 65_535, 65_536])
-def test_a_text_is_framed_as_the_library_would(size: int) -> None:
+def test_framing_matches_the_websockets_library(size: int) -> None:
     text = "ä" * (size // 2) + "x" * (size % 2)
     assert framed(text) == Frame(Opcode.TEXT, text.encode()).serialize(mask=False)
     assert framed(text) is framed(text), "one frame for everybody"

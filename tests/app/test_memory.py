@@ -1,4 +1,4 @@
-"""A server frees closed rooms, and does not look through all its memory for each of them."""
+"""Closed rooms are freed in batches, rather than with a full garbage collection each."""
 
 import gc
 import weakref
@@ -9,7 +9,7 @@ from app.monitoring.metrics import Metrics
 from tests.app.watching import room_of
 
 
-def test_closed_rooms_are_freed_once_there_are_enough_of_them(make_settings):
+def test_closed_rooms_are_collected_in_batches(make_settings):
     settings = make_settings()
     rooms = Rooms(settings, Metrics())
     collector = ServerCollector(rooms)

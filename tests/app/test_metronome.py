@@ -1,4 +1,4 @@
-"""The metronome calls the clocks of all rooms, and lets everything else go first."""
+"""The metronome schedules the ticks of all rooms without delaying user actions."""
 
 import asyncio
 from functools import partial
@@ -8,7 +8,7 @@ from app.live.metronome import Metronome
 from tests.app.watching import ask, room_of, timed
 
 
-def test_ticks_come_in_order_and_not_early_unless_they_are_cancelled():
+def test_ticks_run_in_order_when_due_unless_cancelled():
     async def story():
         beats, called, done = Metronome(), [], asyncio.Event()
         loop = asyncio.get_running_loop()
@@ -24,7 +24,7 @@ def test_ticks_come_in_order_and_not_early_unless_they_are_cancelled():
     timed(story())
 
 
-def test_an_action_does_not_wait_for_all_ticks_that_are_due(monkeypatch):
+def test_action_runs_between_queued_ticks(monkeypatch):
     monkeypatch.setattr(metronome, "TURN_S", -1)
 
     async def story():
@@ -39,7 +39,7 @@ def test_an_action_does_not_wait_for_all_ticks_that_are_due(monkeypatch):
     timed(story())
 
 
-def test_a_tick_that_fails_stops_no_other_room():
+def test_failing_tick_does_not_stop_other_ticks():
     async def story():
         beats, faults, done = Metronome(), [], asyncio.Event()
         asyncio.get_running_loop().set_exception_handler(lambda _, context: faults.append(context["exception"]))
@@ -51,7 +51,7 @@ def test_a_tick_that_fails_stops_no_other_room():
     timed(story())
 
 
-def test_a_fork_in_the_middle_of_a_long_tick_does_not_jump_to_the_time_of_the_old_branch(make_settings, monkeypatch):
+def test_fork_during_a_long_tick_does_not_inherit_the_old_target_time(make_settings, monkeypatch):
     async def story():
         room = room_of(make_settings())
         teacher = room.enter("control")
@@ -62,7 +62,7 @@ def test_a_fork_in_the_middle_of_a_long_tick_does_not_jump_to_the_time_of_the_ol
         monkeypatch.setattr(metronome, "TURN_S", -1)
         taken = room.steps_taken
         room.clock.play(1)
-        while room.steps_taken == taken:  # noqa: ASYNC110 - it looks between two slices
+        while room.steps_taken == taken:  # noqa: ASYNC110 - polls between slices
             await asyncio.sleep(0)
         await ask(room, teacher, type="intervene", request=2, directive="crash S1", branch="main", position=1)
         goals, went_on = [], asyncio.Event()

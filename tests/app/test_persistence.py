@@ -1,4 +1,4 @@
-"""A server that starts where another one ended: over HTTP and the socket, with its folder, and with copies of it."""
+"""End-to-end persistence: restarting a server on the same data folder, or on a backup of it."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ SCRIPT = "cluster S1 S2 S3 seed=7\nrun 2s\n"
 
 
 def acted(line: Line, *directives: str) -> int:
-    """Do something in a room; the last position."""
+    """Send directives to a room and return the last position."""
     position = 0
     for request, directive in enumerate(directives, 1):
         line.send(type="intervene", request=request, directive=directive, branch="main", position=None)
@@ -44,7 +44,7 @@ def state(served: Served, seat: dict[str, str]) -> str:
 
 @pytest.fixture
 def restart(serve: Serve) -> Callable[[Served], Served]:
-    """Stops a server and starts the next one on its folder."""
+    """Return a function that stops a server and starts a new one on the same folder."""
 
     def again(served: Served) -> Served:
         ended(served)
@@ -53,7 +53,7 @@ def restart(serve: Serve) -> Callable[[Served], Served]:
     return again
 
 
-def test_a_browser_goes_on_where_it_was(serve: Serve, restart: Callable[[Served], Served]) -> None:
+def test_client_resumes_after_a_restart(serve: Serve, restart: Callable[[Served], Served]) -> None:
     served = serve()
     seat = served.open_room(script=SCRIPT)
     line = served.join(seat)
@@ -72,7 +72,7 @@ def test_a_browser_goes_on_where_it_was(serve: Serve, restart: Callable[[Served]
     assert acted(back, "crash S2") == last + 1
 
 
-def test_what_it_saw_and_nobody_kept_is_not_taken_for_known(serve: Serve, restart: Callable[[Served], Served]) -> None:
+def test_resume_ignores_positions_that_were_not_saved(serve: Serve, restart: Callable[[Served], Served]) -> None:
     served = serve()
     seat = served.open_room(script=SCRIPT)
     line = served.join(seat)
@@ -82,13 +82,13 @@ def test_what_it_saw_and_nobody_kept_is_not_taken_for_known(serve: Serve, restar
     back = served.join(seat, resume=f"&branch=main&position={last + 50}&life={life}")
     assert back.until("welcome")["kept"] == {"main": last}
     assert back.until("steps")["steps"] == []
-    # of a life that nobody knows of nothing is believed
+    # A position from an unknown server generation is ignored entirely.
     stranger = served.join(seat, resume=f"&branch=main&position={last}&life=stranger")
     assert stranger.until("welcome")["kept"] == {}
     assert stranger.until("keyframe")["position"] == 0
 
 
-def test_its_owner_deletes_a_room(serve: Serve) -> None:
+def test_only_the_control_key_can_delete_a_room(serve: Serve) -> None:
     served = serve()
     seat = served.open_room()
     line = served.join(seat)
@@ -103,7 +103,7 @@ def test_its_owner_deletes_a_room(serve: Serve) -> None:
     assert served.context.journal.streams("room:") == []
 
 
-def test_figures_tell_of_the_journal(serve: Serve) -> None:
+def test_journal_metrics_are_exported(serve: Serve) -> None:
     served = serve()
     served.open_room()
     figures = httpx.get(f"{served.http}/metrics").text
@@ -114,7 +114,7 @@ def test_figures_tell_of_the_journal(serve: Serve) -> None:
     assert float(size.split()[1]) > 10_000
 
 
-def test_a_second_server_on_a_folder_is_refused(
+def test_second_server_cannot_use_the_same_folder(
     make_settings: MakeSettings, capsys: pytest.CaptureFixture[str]
 ) -> None:
     settings = make_settings()
@@ -127,7 +127,7 @@ def test_a_second_server_on_a_folder_is_refused(
 
 
 @pytest.mark.slow
-def test_a_server_starts_on_a_journal_that_was_cut_off(
+def test_server_starts_with_a_truncated_journal(
     serve: Serve, restart: Callable[[Served], Served], caplog: pytest.LogCaptureFixture
 ) -> None:
     served = serve()
@@ -144,9 +144,7 @@ def test_a_server_starts_on_a_journal_that_was_cut_off(
     assert served.open_room()
 
 
-def test_a_copy_that_is_made_while_it_runs_is_a_server_as_well(
-    serve: Serve, tmp_path: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_server_starts_from_a_live_backup(serve: Serve, tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     served = serve()
     seat = served.open_room(script=SCRIPT)
     line = served.join(seat)

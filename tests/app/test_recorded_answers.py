@@ -1,4 +1,4 @@
-"""An answer belongs to the learner: every replay of a run knows it, whichever branch it was given on."""
+"""Every replay of a run includes the student's answers, regardless of the branch they were given on."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ async def answer(room: Room, viewer: Viewer, question: str, choice: str) -> None
 
 
 async def two_are_left(settings: Settings) -> tuple[Room, Viewer, int]:
-    """An election after which three of five servers crash, and the question that is asked then."""
+    """Start an election, then crash three of five servers, which triggers the question."""
     room = await lesson_room(settings)
     viewer = room.enter("control")
     await answer(room, viewer, "what-a-timeout-does", "stands")
@@ -58,7 +58,7 @@ async def two_are_left(settings: Settings) -> tuple[Room, Viewer, int]:
 
 
 async def replayed(room: Room, settings: Settings) -> dict[str, str]:
-    """What the reopened room, the grader and the offline page each say of the question."""
+    """Return the question's result in the reopened room, the grader and the offline page."""
     assert room.guide is not None
     header = header_of(room.id, room.guide.id, "Ada")
     text = write_trace(room.session, room.branch, header, room.guide.extras(room.branch))
@@ -82,7 +82,7 @@ ALL_RIGHT = {"room": "right", "grade": "right", "page": "right"}
 
 
 @pytest.mark.slow
-def test_an_answer_is_known_on_a_branch_that_asks_later(make_settings: MakeSettings) -> None:
+def test_answer_counts_on_a_branch_that_asks_the_question_later(make_settings: MakeSettings) -> None:
     async def story() -> None:
         settings = make_settings(max_rate=10_000)
         room, viewer, elected = await two_are_left(settings)
@@ -97,7 +97,7 @@ def test_an_answer_is_known_on_a_branch_that_asks_later(make_settings: MakeSetti
 
 
 @pytest.mark.slow
-def test_an_answer_that_was_given_late_is_known_on_a_branch_that_decides_early(make_settings: MakeSettings) -> None:
+def test_late_answer_counts_on_a_branch_that_decides_the_question_earlier(make_settings: MakeSettings) -> None:
     async def story() -> None:
         settings = make_settings(max_rate=10_000)
         room, viewer, _ = await two_are_left(settings)
@@ -113,7 +113,7 @@ def test_an_answer_that_was_given_late_is_known_on_a_branch_that_decides_early(m
 
 
 @pytest.mark.slow
-def test_an_answer_is_known_on_a_branch_that_ends_before_the_place_where_it_was_given(
+def test_answer_counts_on_a_branch_that_ends_before_its_position(
     make_settings: MakeSettings,
 ) -> None:
     async def story() -> None:
@@ -135,7 +135,7 @@ def test_an_answer_is_known_on_a_branch_that_ends_before_the_place_where_it_was_
     timed(story())
 
 
-def test_a_private_room_is_handed_out_with_every_branch_that_adds_a_goal(make_settings: MakeSettings) -> None:
+def test_private_room_export_includes_every_branch_that_adds_a_goal(make_settings: MakeSettings) -> None:
     async def story() -> None:
         wish = OpenRoomRequest(lesson="the-raft-algorithm", scenario="split-votes")
         room = await open_room(wish, course(), make_settings(max_rate=10_000), Metrics(), Workers())
@@ -159,7 +159,7 @@ def test_a_private_room_is_handed_out_with_every_branch_that_adds_a_goal(make_se
     timed(story())
 
 
-def test_an_offline_page_attaches_no_lesson_to_a_run_of_another_cluster(make_settings: MakeSettings) -> None:
+def test_lesson_is_not_attached_to_a_trace_with_a_different_setup(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = await lesson_room(make_settings())
         assert encoded(room.welcome("control"))["lesson"]

@@ -1,4 +1,4 @@
-"""A trace is opened as a room in which everything in it was done again, and that says whether the replay agrees."""
+"""Opening a trace as a room, which replays it and reports whether the replay matches."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ async def trace_of_a_script(settings: Settings, script: str = SCRIPT) -> tuple[R
 
 
 @pytest.mark.slow
-def test_the_room_of_a_trace_is_the_room_it_came_from(make_settings: MakeSettings) -> None:
+def test_opened_trace_reproduces_the_original_room(make_settings: MakeSettings) -> None:
     async def story() -> None:
         settings = make_settings()
         before, text = await trace_of_a_script(settings)
@@ -65,7 +65,7 @@ def test_the_room_of_a_trace_is_the_room_it_came_from(make_settings: MakeSetting
 
 
 @pytest.mark.slow
-def test_a_lesson_comes_back_with_its_goals_and_answers(make_settings: MakeSettings) -> None:
+def test_lesson_goals_and_answers_are_replayed(make_settings: MakeSettings) -> None:
     async def story() -> None:
         settings = make_settings(max_rate=10_000)
         before = await lesson_room(settings)
@@ -87,7 +87,7 @@ def test_a_lesson_comes_back_with_its_goals_and_answers(make_settings: MakeSetti
 
 
 @pytest.mark.slow
-def test_a_lesson_that_is_gone_leaves_the_run(make_settings: MakeSettings) -> None:
+def test_trace_opens_without_a_missing_or_mismatched_lesson(make_settings: MakeSettings) -> None:
     async def story() -> None:
         settings = make_settings()
         before, _ = await trace_of_a_script(settings)
@@ -102,7 +102,7 @@ def test_a_lesson_that_is_gone_leaves_the_run(make_settings: MakeSettings) -> No
 
 
 def changed(text: str, kind: str, **fields: Any) -> str:
-    """The trace with the first line of a kind changed."""
+    """Return the trace with fields changed in its first line of the given type."""
     lines = [json.loads(line) for line in text.splitlines()]
     next(line for line in lines if line["type"] == kind).update(fields)
     return "".join(json.dumps(line) + "\n" for line in lines)
@@ -113,7 +113,7 @@ def changed(text: str, kind: str, **fields: Any) -> str:
     ("kind", "fields"),
     [("intervention", {"directive": "client c1 put x 2"}), ("end", {"digest": "0" * 64}), ("end", {"findings": [{}]})],
 )
-def test_a_trace_that_differs_is_shown_up_to_there(
+def test_diverging_trace_is_shown_up_to_the_difference(
     make_settings: MakeSettings, kind: str, fields: dict[str, Any]
 ) -> None:
     async def story() -> None:
@@ -125,7 +125,7 @@ def test_a_trace_that_differs_is_shown_up_to_there(
         assert room.replay.position is not None
         assert room.branch.last_position == room.replay.position - 1
         assert room.branch.last_position <= before.branch.last_position
-        # the clock stands where the replay does, not where the trace claims that it ended
+        # The clock stops where the replay did, not at the end time that the trace claims.
         assert room.branch.now_us == room.session.world(room.branch).time_us
 
     timed(story())
@@ -140,14 +140,14 @@ def test_a_trace_that_differs_is_shown_up_to_there(
         ("x" * (MAX_TRACE + 1), 413, "too_large", "too large"),
     ],
 )
-def test_what_is_no_trace_is_refused(serve: Serve, text: str, status: int, code: str, says: str) -> None:
+def test_invalid_trace_is_rejected(serve: Serve, text: str, status: int, code: str, says: str) -> None:
     answer = httpx.post(f"{serve().http}/api/rooms", json={"trace": text})
     assert answer.status_code == status
     assert answer.json()["code"] == code
     assert says in answer.json()["says"]
 
 
-def test_a_trace_that_is_longer_than_a_room_may_be_is_refused(make_settings: MakeSettings, serve: Serve) -> None:
+def test_trace_above_the_step_limit_is_rejected(make_settings: MakeSettings, serve: Serve) -> None:
     async def made() -> str:
         return (await trace_of_a_script(make_settings()))[1]
 

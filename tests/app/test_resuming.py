@@ -1,4 +1,4 @@
-"""A learner goes on with a lesson: in its room while that is there, else in one in which everything was done again."""
+"""Resuming a lesson, either in its original room or by replaying its trace."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from tests.app.watching import encoded, timed
 from tests.lessons.samples import KINDS
 
 
-def test_whether_a_room_is_there_is_told_to_who_has_a_key(serve: Serve) -> None:
+def test_room_lookup_requires_a_key(serve: Serve) -> None:
     served = serve(lessons_dir=KINDS)
     wish = {"lesson": "every-kind", "scenario": "a-number"}
     seat = httpx.post(f"{served.http}/api/rooms", json=wish).json()
@@ -37,7 +37,7 @@ async def trace_of_a_lesson(make_settings: MakeSettings, lesson: str = "every-ki
 
 
 @pytest.mark.slow
-def test_a_run_that_is_gone_on_with_is_no_replay_to_be_judged(make_settings: MakeSettings) -> None:
+def test_resumed_trace_opens_as_a_lesson_rather_than_a_replay(make_settings: MakeSettings) -> None:
     async def story() -> None:
         text = await trace_of_a_lesson(make_settings)
         workers = Workers()
@@ -56,7 +56,7 @@ def test_a_run_that_is_gone_on_with_is_no_replay_to_be_judged(make_settings: Mak
 
 @pytest.mark.slow
 @pytest.mark.parametrize("lesson", ["every-kind/a-number", "every-kind/gone", ""])
-def test_a_run_of_a_lesson_that_changed_is_not_gone_on_with(make_settings: MakeSettings, lesson: str) -> None:
+def test_trace_cannot_be_resumed_if_its_lesson_changed(make_settings: MakeSettings, lesson: str) -> None:
     async def story() -> None:
         text = await trace_of_a_lesson(make_settings, lesson)
         workers = Workers()

@@ -1,4 +1,4 @@
-"""A room: what may be done in it, what is refused, and where its limits are."""
+"""Room commands, their errors, and room limits."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ async def refused(room: Room, viewer: Viewer, **frame: object) -> RequestError:
     return raised.value
 
 
-def test_an_impossible_intervention_is_refused_with_its_rule_and_changes_nothing(make_settings: MakeSettings) -> None:
+def test_impossible_intervention_is_refused_without_side_effects(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = room_of(make_settings())
         teacher = room.enter("control")
@@ -64,7 +64,7 @@ def test_an_impossible_intervention_is_refused_with_its_rule_and_changes_nothing
         ({"type": "answer", "question": "who", "choice": None}, "no_question", "no lesson"),
     ],
 )
-def test_what_cannot_be_done_is_told_why(
+def test_invalid_command_is_rejected_with_a_reason(
     make_settings: MakeSettings, frame: dict[str, object], code: str, said: str
 ) -> None:
     async def story() -> None:
@@ -84,7 +84,7 @@ def test_what_cannot_be_done_is_told_why(
     timed(story())
 
 
-def test_a_watcher_may_look_and_not_touch(make_settings: MakeSettings) -> None:
+def test_watcher_has_read_only_access(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = room_of(make_settings())
         watcher = room.enter("watch")
@@ -104,7 +104,7 @@ def test_a_watcher_may_look_and_not_touch(make_settings: MakeSettings) -> None:
     timed(story())
 
 
-def test_steps_are_taken_one_by_one_and_to_the_next_that_is_interesting(make_settings: MakeSettings) -> None:
+def test_step_and_next_interesting_advance_the_room(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = room_of(make_settings())
         teacher = room.enter("control")
@@ -118,7 +118,7 @@ def test_steps_are_taken_one_by_one_and_to_the_next_that_is_interesting(make_set
     timed(story())
 
 
-def test_where_nothing_is_due_stepping_says_so(make_settings: MakeSettings) -> None:
+def test_stepping_fails_if_no_event_is_pending(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = room_of(make_settings(), "cluster S1 S2 S3 timers=manual")
         teacher = room.enter("control")
@@ -130,7 +130,7 @@ def test_where_nothing_is_due_stepping_says_so(make_settings: MakeSettings) -> N
     timed(story())
 
 
-def test_time_passes_by_directive_at_the_edge_only(make_settings: MakeSettings) -> None:
+def test_run_directives_work_only_at_the_end_of_a_branch(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = room_of(make_settings())
         teacher = room.enter("control")
@@ -149,7 +149,7 @@ def test_time_passes_by_directive_at_the_edge_only(make_settings: MakeSettings) 
     timed(story())
 
 
-def test_acting_in_the_past_keeps_what_was(make_settings: MakeSettings) -> None:
+def test_intervening_in_the_past_forks_and_preserves_the_original(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = room_of(make_settings())
         teacher = room.enter("control")
@@ -167,7 +167,7 @@ def test_acting_in_the_past_keeps_what_was(make_settings: MakeSettings) -> None:
     timed(story())
 
 
-def test_a_branch_may_be_renamed(make_settings: MakeSettings) -> None:
+def test_branch_can_be_renamed(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = room_of(make_settings())
         teacher = room.enter("control")
@@ -179,7 +179,7 @@ def test_a_branch_may_be_renamed(make_settings: MakeSettings) -> None:
     timed(story())
 
 
-def test_while_playing_time_runs_at_its_speed_in_few_frames(make_settings: MakeSettings) -> None:
+def test_playback_follows_its_speed_and_batches_frames(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = room_of(make_settings(), "cluster S1 S2 S3 S4 S5 seed=7")
         teacher = room.enter("control")
@@ -209,7 +209,7 @@ def test_while_playing_time_runs_at_its_speed_in_few_frames(make_settings: MakeS
     timed(story())
 
 
-def test_while_nothing_is_due_viewers_know_it_and_what_somebody_does_happens_now(make_settings: MakeSettings) -> None:
+def test_clock_advances_between_events_during_playback(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = room_of(make_settings(), "cluster S1 S2 S3 seed=7 timing=classroom")
         teacher = room.enter("control")
@@ -230,7 +230,7 @@ def test_while_nothing_is_due_viewers_know_it_and_what_somebody_does_happens_now
     timed(story())
 
 
-def test_viewers_hear_of_steps_that_end_where_time_is_held_once_more(make_settings: MakeSettings) -> None:
+def test_steps_are_broadcast_when_an_already_paused_room_pauses_again(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = room_of(make_settings())
         student = room.enter("watch")
@@ -251,7 +251,7 @@ def test_viewers_hear_of_steps_that_end_where_time_is_held_once_more(make_settin
     timed(story())
 
 
-def test_the_limit_of_steps_stops_playback_and_says_so(make_settings: MakeSettings) -> None:
+def test_step_limit_stops_playback(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = room_of(make_settings(max_steps=50))
         teacher = room.enter("control")
@@ -271,7 +271,7 @@ def test_the_limit_of_steps_stops_playback_and_says_so(make_settings: MakeSettin
     timed(story())
 
 
-def test_the_limit_of_branches_leaves_those_there_are(make_settings: MakeSettings) -> None:
+def test_branch_limit_rejects_new_forks(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = room_of(make_settings(max_branches=2))
         teacher = room.enter("control")
@@ -287,7 +287,7 @@ def test_the_limit_of_branches_leaves_those_there_are(make_settings: MakeSetting
     timed(story())
 
 
-def test_interventions_have_a_rate(make_settings: MakeSettings) -> None:
+def test_interventions_are_rate_limited_per_viewer(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = room_of(make_settings(max_rate=5))
         teacher, other = room.enter("control"), room.enter("control")
@@ -302,7 +302,7 @@ def test_interventions_have_a_rate(make_settings: MakeSettings) -> None:
     timed(story())
 
 
-def test_a_full_room_says_so(make_settings: MakeSettings) -> None:
+def test_full_room_rejects_viewers(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = room_of(make_settings(max_viewers=1))
         viewer = room.enter("control")
@@ -314,7 +314,7 @@ def test_a_full_room_says_so(make_settings: MakeSettings) -> None:
     timed(story())
 
 
-def test_a_violation_stops_playback_once(make_settings: MakeSettings) -> None:
+def test_violation_pauses_playback_once(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = room_of(make_settings(), "cluster S1 S2 S3 variant=votes_twice network=manual timers=manual fsync=0us")
         teacher = room.enter("control")
@@ -338,7 +338,7 @@ def test_a_violation_stops_playback_once(make_settings: MakeSettings) -> None:
     timed(story())
 
 
-def test_a_fault_of_ours_ends_the_room_with_its_script(
+def test_internal_error_closes_the_room_and_sends_its_script(
     make_settings: MakeSettings, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def story() -> None:
@@ -371,7 +371,7 @@ def test_a_fault_of_ours_ends_the_room_with_its_script(
     timed(story())
 
 
-def test_a_branch_can_begin_with_nothing_done(make_settings: MakeSettings) -> None:
+def test_branch_can_be_forked_without_an_intervention(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = room_of(make_settings())
         learner = room.enter("control")

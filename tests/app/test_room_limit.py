@@ -69,7 +69,7 @@ def test_250_students_explore_three_times_with_default_settings(make_settings: M
 @pytest.mark.parametrize("values", [{}, tomllib.loads(COURSE_SETTINGS.read_text())], ids=["default", "course"])
 def test_settings_fit_a_full_class_behind_one_address(values) -> None:
     settings = Settings(**values)
-    # Presenters, projectors and second tabs need some more.
+    # Allow a margin for presenters, projectors and second tabs.
     needed = settings.max_members * 1.25
     assert min(settings.max_rooms, settings.max_viewers, settings.max_connections, settings.max_openings) >= needed
 

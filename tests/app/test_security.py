@@ -1,4 +1,4 @@
-"""Who may do what, and what a browser is told about our pages."""
+"""Security headers, tokens, origin checks and the signing key."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from tests.app.browser import Browser
 POLICY = HEADERS["Content-Security-Policy"]
 
 
-def test_the_policy_allows_our_own_scripts_and_nothing_inline() -> None:
+def test_policy_allows_only_same_origin_scripts() -> None:
     assert "script-src 'self'" in POLICY
     assert "default-src 'none'" in POLICY
     assert "unsafe" not in POLICY
@@ -24,12 +24,12 @@ def test_the_policy_allows_our_own_scripts_and_nothing_inline() -> None:
 @pytest.mark.parametrize(
     "path", ["/", "/lab", "/reference", "/static/js/main.js", "/nowhere", "/static/nothing.js", "/healthz", "/metrics"]
 )
-def test_every_response_carries_the_headers(client: Browser, path: str) -> None:
+def test_every_response_has_the_security_headers(client: Browser, path: str) -> None:
     headers = client.get(path).headers
     assert {name: headers.get(name) for name in HEADERS} == HEADERS
 
 
-def test_a_fault_of_ours_carries_the_headers_too_and_tells_nothing(app: FastAPI) -> None:
+def test_500_response_has_security_headers_and_hides_the_exception(app: FastAPI) -> None:
     @app.get("/broken")
     async def broken() -> None:
         raise ZeroDivisionError("secret")
@@ -42,11 +42,11 @@ def test_a_fault_of_ours_carries_the_headers_too_and_tells_nothing(app: FastAPI)
 
 
 @pytest.mark.parametrize("path", ["/static/../pyproject.toml", "/static/..%2fpyproject.toml", "/static//etc/passwd"])
-def test_static_files_lie_in_their_folder(client: Browser, path: str) -> None:
+def test_static_files_reject_path_traversal(client: Browser, path: str) -> None:
     assert client.get(path).status_code == 404
 
 
-def test_tokens_are_long_different_and_compared_whole() -> None:
+def test_tokens_are_long_unique_and_compared_exactly() -> None:
     one, other = new_token(), new_token()
     assert one != other
     assert len(one) >= 32
@@ -69,13 +69,11 @@ def test_tokens_are_long_different_and_compared_whole() -> None:
         ("http://lab.example", None, False),
     ],
 )
-def test_a_page_may_connect_from_our_own_origin_or_an_allowed_one(
-    origin: str | None, host: str | None, allowed: bool
-) -> None:
+def test_only_own_and_configured_origins_are_allowed(origin: str | None, host: str | None, allowed: bool) -> None:
     assert is_own_origin(origin, host, ("https://other.example",)) is allowed
 
 
-def test_the_signing_key_is_made_once_and_is_for_its_owner_alone(tmp_path: Path) -> None:
+def test_signing_key_is_created_once_with_private_permissions(tmp_path: Path) -> None:
     signer = Signer(tmp_path / "data")
     key = tmp_path / "data" / "signing.key"
     assert stat.S_IMODE(key.stat().st_mode) == 0o600
@@ -86,7 +84,7 @@ def test_the_signing_key_is_made_once_and_is_for_its_owner_alone(tmp_path: Path)
     assert not Signer(tmp_path / "other").holds(b"trace", signature)
 
 
-def test_a_broken_signing_key_is_not_overwritten(tmp_path: Path) -> None:
+def test_invalid_signing_key_is_not_overwritten(tmp_path: Path) -> None:
     (tmp_path / "signing.key").write_bytes(b"short")
     with pytest.raises(ValueError, match="does not hold a signing key"):
         Signer(tmp_path)

@@ -1,4 +1,4 @@
-"""Starting the server, and what it writes down."""
+"""Server startup and logging."""
 
 from __future__ import annotations
 
@@ -29,17 +29,17 @@ if TYPE_CHECKING:
     ("host", "url"),
     [
         ("127.0.0.1", "http://127.0.0.1:8000/"),
-        ("0.0.0.0", "http://127.0.0.1:8000/"),  # noqa: S104 - what is shown for it is the matter
+        ("0.0.0.0", "http://127.0.0.1:8000/"),  # noqa: S104 - only formatted, never bound
         ("::1", "http://[::1]:8000/"),
         ("::", "http://[::1]:8000/"),
         ("lab.example", "http://lab.example:8000/"),
     ],
 )
-def test_the_address_can_be_typed_into_a_browser(host: str, url: str) -> None:
+def test_printed_url_is_usable_in_a_browser(host: str, url: str) -> None:
     assert address(host, 8000) == url
 
 
-def test_a_class_is_told_how_phones_come_in() -> None:
+def test_class_mode_prints_join_instructions() -> None:
     told = way_in("http://192.168.1.20:8000/")
     assert told.startswith("Phones on the same network open http://192.168.1.20:8000/join\n")
     assert len(told.splitlines()) > 10
@@ -47,13 +47,13 @@ def test_a_class_is_told_how_phones_come_in() -> None:
         assert way_in(url).startswith("Only this computer can reach it.")
 
 
-def test_only_addresses_that_others_can_use_are_offered() -> None:
+def test_only_reachable_addresses_are_suggested() -> None:
     found = ["127.0.0.1", "169.254.3.4", "130.60.1.2", "192.168.1.20", "0.0.0.0", "192.168.1.20"]  # noqa: S104
     assert best_first(found) == ["192.168.1.20", "130.60.1.2"]
     assert not any(each.startswith("127.") for each in addresses())
 
 
-def test_a_class_listens_on_the_network_unless_somebody_said_otherwise(capsys: pytest.CaptureFixture[str]) -> None:
+def test_class_mode_listens_on_all_interfaces_unless_a_host_is_given(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["serve", "--class", "--show-settings"]) == 0
     assert re.search(r'host = "0\.0\.0\.0" +# --class', capsys.readouterr().out)
     assert main(["serve", "--class", "--host", "127.0.0.1", "--show-settings"]) == 0
@@ -61,7 +61,7 @@ def test_a_class_listens_on_the_network_unless_somebody_said_otherwise(capsys: p
 
 
 @pytest.mark.slow
-def test_a_port_that_is_taken_is_named(make_settings: MakeSettings, capsys: pytest.CaptureFixture[str]) -> None:
+def test_port_in_use_is_reported(make_settings: MakeSettings, capsys: pytest.CaptureFixture[str]) -> None:
     with socket.create_server(("127.0.0.1", 0)) as taken:
         port = taken.getsockname()[1]
         settings = make_settings().model_copy(update={"port": port})
@@ -71,13 +71,13 @@ def test_a_port_that_is_taken_is_named(make_settings: MakeSettings, capsys: pyte
     assert f"cannot listen on 127.0.0.1:{port}" in capsys.readouterr().err
 
 
-def test_a_small_frame_does_not_wait_for_the_one_before(make_settings: MakeSettings) -> None:
+def test_listener_allows_asyncio_to_disable_nagle(make_settings: MakeSettings) -> None:
     with listen(make_settings()) as listener:
-        # asyncio turns Nagle's algorithm off for sockets whose protocol is named, and for no others
+        # asyncio sets TCP_NODELAY only on sockets that were created with IPPROTO_TCP.
         assert listener.proto == socket.IPPROTO_TCP
 
 
-def test_a_data_folder_that_cannot_be_used_is_named(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_unusable_data_folder_is_reported(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     (tmp_path / "file").write_text("in the way", encoding="utf-8")
     assert serve(Settings(data_dir=tmp_path / "file", port=0), open_browser=False) == 2
     assert "file" in capsys.readouterr().err
@@ -93,7 +93,7 @@ sys.exit(main(["serve", "--port", "0", "--no-open", "--data-dir", sys.argv[1]]))
 
 @pytest.mark.slow
 @pytest.mark.skipif(sys.platform == "win32", reason="limits of files are set otherwise")
-def test_a_disk_that_is_full_at_the_start_is_named_and_nothing_half_written_stays(tmp_path: Path) -> None:
+def test_full_disk_at_startup_is_reported_and_leaves_no_partial_key(tmp_path: Path) -> None:
     data = tmp_path / "data"
     ended = subprocess.run(
         [sys.executable, "-c", TAKES_NO_MORE, data], check=False, capture_output=True, text=True, timeout=300
@@ -101,11 +101,11 @@ def test_a_disk_that_is_full_at_the_start_is_named_and_nothing_half_written_stay
     assert ended.returncode == 2
     assert f"cannot use the data folder {data}" in ended.stderr
     assert "Traceback" not in ended.stderr
-    # the lock tells who uses the folder; there is no key of half its length
+    # Only the lock file remains; the partial signing key was removed.
     assert [path.name for path in data.iterdir()] == ["server.lock"]
 
 
-def test_a_browser_is_opened_where_there_is_a_screen(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_screen_is_detected_from_the_environment(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sys, "platform", "linux")
     monkeypatch.delenv("DISPLAY", raising=False)
     monkeypatch.delenv("WAYLAND_DISPLAY", raising=False)
@@ -114,7 +114,7 @@ def test_a_browser_is_opened_where_there_is_a_screen(monkeypatch: pytest.MonkeyP
     assert has_screen()
 
 
-def test_a_line_of_the_log_is_json_with_what_belongs_to_it() -> None:
+def test_log_records_are_formatted_as_json() -> None:
     record = logging.LogRecord("orbital.room", logging.WARNING, __file__, 1, "%s ended", ("room",), None)
     record.room = "r1"
     line = json.loads(JsonFormatter().format(record))
@@ -123,7 +123,7 @@ def test_a_line_of_the_log_is_json_with_what_belongs_to_it() -> None:
     assert line["time"].endswith("+00:00")
 
 
-def test_a_fault_is_logged_with_its_traceback() -> None:
+def test_exception_is_logged_with_its_traceback() -> None:
     try:
         raise ZeroDivisionError("by zero")
     except ZeroDivisionError:
@@ -131,7 +131,7 @@ def test_a_fault_is_logged_with_its_traceback() -> None:
     assert "ZeroDivisionError: by zero" in json.loads(JsonFormatter().format(record))["traceback"]
 
 
-def test_keys_of_rooms_are_not_written_down(serve: StartServer, caplog: pytest.LogCaptureFixture) -> None:
+def test_room_keys_are_not_logged(serve: StartServer, caplog: pytest.LogCaptureFixture) -> None:
     with caplog.at_level(logging.DEBUG, logger="orbital"):
         served = serve()
         seat = served.open_room()

@@ -15,18 +15,18 @@ from tests.lessons.samples import LESSON, write_lesson
 
 
 def written(folder: Path, text: str) -> Path:
-    """A file with settings."""
+    """Write a settings file and return its path."""
     path = folder / "orbital.toml"
     path.write_text(text, encoding="utf-8")
     return path
 
 
-def test_without_anything_said_the_server_listens_on_the_loopback() -> None:
+def test_server_listens_on_loopback_by_default() -> None:
     settings = read_settings({})
     assert (settings.host, settings.port) == ("127.0.0.1", 8000)
 
 
-def test_a_flag_goes_before_the_environment_and_that_before_the_default() -> None:
+def test_flags_override_the_environment_and_defaults() -> None:
     environment = {"ORBITAL_PORT": "9001", "ORBITAL_MAX_ROOMS": "3"}
     settings = read_settings(environment, port=9002, host=None)
     assert (settings.port, settings.max_rooms, settings.host) == (9002, 3, "127.0.0.1")
@@ -46,34 +46,34 @@ def test_origins_are_separated_by_spaces() -> None:
         ({"ORBITAL_STALL_SECONDS": "0"}, "ORBITAL_STALL_SECONDS=0"),
     ],
 )
-def test_a_bad_value_is_named_with_where_it_came_from(environment: dict[str, str], said: str) -> None:
+def test_invalid_value_error_names_the_environment_variable(environment: dict[str, str], said: str) -> None:
     with pytest.raises(ValueError, match=said):
         read_settings(environment)
 
 
-def test_a_bad_flag_is_named_as_a_flag() -> None:
+def test_invalid_value_error_names_the_flag() -> None:
     with pytest.raises(ValueError, match="--max-rooms=0"):
         read_settings({}, max_rooms=0)
 
 
-def test_data_lie_where_the_system_says() -> None:
+def test_default_data_dir_follows_xdg() -> None:
     assert default_data_dir({"XDG_DATA_HOME": "data"}) == Path("data/orbital-raft")
     assert default_data_dir({}).parts[-3:] == (".local", "share", "orbital-raft")
 
 
-def test_a_file_goes_before_the_default_and_after_everything_else(tmp_path: Path) -> None:
+def test_config_file_overrides_only_defaults(tmp_path: Path) -> None:
     file = written(tmp_path, "port = 9001\nmax_rooms = 9001\nmax_viewers = 9001\n")
     environment = {"ORBITAL_CONFIG": str(file), "ORBITAL_MAX_ROOMS": "9002", "ORBITAL_PORT": "9002"}
     settings = read_settings(environment, port=9003)
     assert (settings.port, settings.max_rooms, settings.max_viewers) == (9003, 9002, 9001)
 
 
-def test_the_flag_names_another_file_than_the_environment(tmp_path: Path) -> None:
+def test_config_flag_overrides_the_environment(tmp_path: Path) -> None:
     file = written(tmp_path, "port = 9001\n")
     assert read_settings({"ORBITAL_CONFIG": "/nowhere.toml"}, config=str(file)).port == 9001
 
 
-def test_a_folder_in_a_file_lies_beside_the_file(tmp_path: Path) -> None:
+def test_relative_paths_are_resolved_against_the_config_file(tmp_path: Path) -> None:
     file = written(tmp_path, 'data_dir = "data"\nlessons_dir = "/srv/lessons"\n')
     settings = read_settings({}, config=file)
     assert (settings.data_dir, settings.lessons_dir) == (tmp_path / "data", Path("/srv/lessons"))
@@ -94,12 +94,12 @@ def test_a_folder_in_a_file_lies_beside_the_file(tmp_path: Path) -> None:
         ("host = 4\n", r"orbital\.toml: host=4: "),
     ],
 )
-def test_a_mistake_in_a_file_is_named_with_file_and_key_and_what_is_legal(tmp_path: Path, text: str, said: str) -> None:
+def test_config_error_names_the_file_key_and_allowed_values(tmp_path: Path, text: str, said: str) -> None:
     with pytest.raises(ValueError, match=said):
         read_settings({}, config=written(tmp_path, text))
 
 
-def test_a_file_is_read_however_it_was_saved(tmp_path: Path) -> None:
+def test_config_file_tolerates_encodings_and_key_spellings(tmp_path: Path) -> None:
     path = tmp_path / "orbital.toml"
     for encoding in ("utf-8", "utf-8-sig", "utf-16"):
         path.write_bytes('Port = 9001\r\nMAX_ROOMS = 7\r\nmax-viewers = 8\r\nlog_level = "Info"\r\n'.encode(encoding))
@@ -107,19 +107,19 @@ def test_a_file_is_read_however_it_was_saved(tmp_path: Path) -> None:
         assert (settings.port, settings.max_rooms, settings.max_viewers, settings.log_level) == (9001, 7, 8, "info")
 
 
-def test_a_file_in_another_encoding_is_told_from_broken_toml(tmp_path: Path) -> None:
+def test_unsupported_encoding_has_its_own_error(tmp_path: Path) -> None:
     path = tmp_path / "orbital.toml"
     path.write_bytes('port = 9001\nhost = "Zoë"\n'.encode("cp1252"))
     with pytest.raises(ValueError, match=r"orbital\.toml: line 2: found the byte 0xEB, .* save the file as UTF-8"):
         read_settings({}, config=path)
 
 
-def test_a_file_that_is_not_there_is_named(tmp_path: Path) -> None:
+def test_missing_config_file_is_reported(tmp_path: Path) -> None:
     with pytest.raises(ValueError, match=r"nowhere\.toml: No such file"):
         read_settings({}, config=tmp_path / "nowhere.toml")
 
 
-def test_the_settings_are_shown_with_where_they_are_from(tmp_path: Path) -> None:
+def test_settings_table_shows_each_source(tmp_path: Path) -> None:
     file = written(tmp_path, "max_rooms = 7\n")
     table = read_sources({"ORBITAL_LOG_LEVEL": "debug"}, config=file, port="9002").table()
     lines = [line.split("#") for line in table.splitlines() if not line.startswith("#")]
@@ -130,7 +130,7 @@ def test_the_settings_are_shown_with_where_they_are_from(tmp_path: Path) -> None
     assert shown["max_viewers = 500"] == "default"
 
 
-def test_what_is_shown_can_be_read_as_a_file(tmp_path: Path) -> None:
+def test_settings_table_is_a_valid_config_file(tmp_path: Path) -> None:
     shown = read_sources({}, origins="https://a.example https://b.example", max_rooms=5)
     again = read_settings({}, config=written(tmp_path, shown.table()))
     assert again == shown.settings
@@ -151,9 +151,7 @@ def test_every_setting_is_in_the_manual() -> None:
         assert f"`{name}`" in manual, f"docs/operating.md does not tell of {name}"
 
 
-def test_the_command_shows_settings_and_ends(
-    capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_show_settings_prints_and_exits(capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch) -> None:
     for variable in [name for name in os.environ if name.startswith("ORBITAL_")]:
         monkeypatch.delenv(variable)
     assert main(["serve", "--show-settings", "--root-path", "/raft/", "--no-authoring"]) == 0
@@ -163,7 +161,7 @@ def test_the_command_shows_settings_and_ends(
     assert "--port=99999" in capsys.readouterr().err
 
 
-def test_lessons_are_added_to_the_course_unless_they_are_to_replace_it(tmp_path: Path) -> None:
+def test_lesson_folders_extend_or_replace_the_course(tmp_path: Path) -> None:
     folders = [
         write_lesson(tmp_path / name, LESSON.replace("id: small", f"id: {name}"), name=f"09-{name}") for name in "ab"
     ]

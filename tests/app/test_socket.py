@@ -1,4 +1,4 @@
-"""The socket of a running server, over the loopback."""
+"""The room WebSocket, tested against a running server."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def metric(served: Served, name: str) -> float:
 
 
 def wait_for(served: Served, name: str, value: float, *, at_least: bool = False) -> None:
-    """Until a counter says so: what is counted happens in the server's own time."""
+    """Wait until a metric reaches a value. The server updates metrics asynchronously."""
     deadline = monotonic() + 120
     while (found := metric(served, name)) != value and not (at_least and found > value):
         assert monotonic() < deadline, f"{name} is {metric(served, name)}"
@@ -40,7 +40,7 @@ def act(line: Line, directive: str, position: int | None = None, branch: str = "
     return line.until("accepted")
 
 
-def test_a_room_streams_what_happens_in_it(serve: Serve) -> None:
+def test_room_streams_its_steps(serve: Serve) -> None:
     served = serve()
     line = served.join(served.open_room(script=FAST))
     assert line.socket.subprotocol == PROTOCOL
@@ -74,8 +74,8 @@ def test_the_reply_to_sync_follows_the_effects_of_earlier_frames(serve: Serve) -
     assert [frame["state"] for frame in line.seen if frame["type"] == "question"] == ["open"]
 
 
-def test_what_is_streamed_adds_up_to_what_is_there(serve: Serve) -> None:
-    """A keyframe and the steps after it lead to the next keyframe: the deltas forget nothing."""
+def test_streamed_deltas_reconstruct_the_state(serve: Serve) -> None:
+    """Applying every step's delta to a keyframe must produce the next keyframe."""
     served = serve()
     seat = served.open_room(script=FAST)
     line = served.join(seat)
@@ -98,7 +98,7 @@ def test_what_is_streamed_adds_up_to_what_is_there(serve: Serve) -> None:
 
 
 def applied(state: dict[str, Any], step: dict[str, Any]) -> dict[str, Any]:
-    """What a browser does with a step."""
+    """Apply a step's delta to a state, as the browser does."""
     delta = step["delta"]
     after = {**state, "position": step["position"], "time_us": delta["time_us"]}
     after["settings"] = {**state["settings"], **delta.get("settings", {})}
@@ -122,7 +122,7 @@ def applied(state: dict[str, Any], step: dict[str, Any]) -> dict[str, Any]:
     return after
 
 
-def test_two_tabs_see_the_same(serve: Serve) -> None:
+def test_two_viewers_receive_the_same_steps(serve: Serve) -> None:
     served = serve()
     seat = served.open_room(script=FAST)
     one, other = served.join(seat), served.join(seat, "watch")
@@ -142,7 +142,7 @@ def test_two_tabs_see_the_same(serve: Serve) -> None:
     one.until("viewers", lambda frame: frame["count"] == 1)
 
 
-def test_both_tabs_may_act_and_nothing_is_mixed_up(serve: Serve) -> None:
+def test_concurrent_interventions_are_serialized(serve: Serve) -> None:
     served = serve(max_rate=1_000)
     seat = served.open_room(script=FAST)
     one, other = served.join(seat), served.join(seat)
@@ -159,7 +159,7 @@ def test_both_tabs_may_act_and_nothing_is_mixed_up(serve: Serve) -> None:
 
 
 @pytest.mark.parametrize("how", ["address", "frame"])
-def test_after_a_lost_connection_nothing_is_lost_and_nothing_twice(serve: Serve, how: str) -> None:
+def test_reconnecting_neither_loses_nor_repeats_steps(serve: Serve, how: str) -> None:
     served = serve()
     seat = served.open_room(script=FAST)
     teacher, student = served.join(seat), served.join(seat, "watch")
@@ -187,13 +187,13 @@ def test_after_a_lost_connection_nothing_is_lost_and_nothing_twice(serve: Serve,
 
 
 @pytest.mark.parametrize("resume", ["&branch=Z&position=1", "&branch=main&position=99", "&branch=main&position=x"])
-def test_a_place_that_is_not_there_is_taken_for_a_new_beginning(serve: Serve, resume: str) -> None:
+def test_invalid_resume_position_starts_from_a_keyframe(serve: Serve, resume: str) -> None:
     served = serve()
     line = served.join(served.open_room(script=FAST), resume=resume)
     assert line.until("keyframe")["position"] == 0
 
 
-def test_a_bad_frame_is_answered_and_closes_nothing(serve: Serve) -> None:
+def test_invalid_frame_gets_an_error_without_closing_the_connection(serve: Serve) -> None:
     served = serve(max_frame_bytes=2_048)
     line = served.join(served.open_room(script=FAST))
     line.until("keyframe")
@@ -209,7 +209,7 @@ def test_a_bad_frame_is_answered_and_closes_nothing(serve: Serve) -> None:
     assert act(line, "crash S1")["position"] == 1
 
 
-def test_a_message_beyond_all_measure_ends_its_connection_and_no_other(serve: Serve) -> None:
+def test_oversized_message_closes_only_its_own_connection(serve: Serve) -> None:
     served = serve(max_frame_bytes=1_024)
     seat = served.open_room(script=FAST)
     one, other = served.join(seat), served.join(seat)
@@ -219,7 +219,7 @@ def test_a_message_beyond_all_measure_ends_its_connection_and_no_other(serve: Se
 
 
 @pytest.mark.parametrize("origin", ["https://evil.example", "null"])
-def test_pages_of_others_do_not_get_in(serve: Serve, origin: str, caplog: pytest.LogCaptureFixture) -> None:
+def test_cross_origin_connection_is_rejected(serve: Serve, origin: str, caplog: pytest.LogCaptureFixture) -> None:
     served = serve()
     seat = served.open_room()
     with pytest.raises(InvalidStatus) as raised:
@@ -231,7 +231,7 @@ def test_pages_of_others_do_not_get_in(serve: Serve, origin: str, caplog: pytest
     assert own.receive()["type"] == "welcome"
 
 
-def test_the_sub_protocol_is_agreed_on_before_anything_else(serve: Serve) -> None:
+def test_handshake_requires_the_subprotocol(serve: Serve) -> None:
     served = serve()
     seat = served.open_room()
     for protocols in (None, [Subprotocol("orbital-raft.v0")]):
@@ -241,7 +241,7 @@ def test_the_sub_protocol_is_agreed_on_before_anything_else(serve: Serve) -> Non
         assert json.loads(raised.value.response.body)["legal"] == PROTOCOL
 
 
-def test_a_wrong_key_and_a_room_that_is_not_there_are_told_apart(serve: Serve) -> None:
+def test_wrong_key_and_unknown_room_have_distinct_close_codes(serve: Serve) -> None:
     served = serve()
     seat = served.open_room()
     for wrong, code, close_code in (
@@ -254,7 +254,7 @@ def test_a_wrong_key_and_a_room_that_is_not_there_are_told_apart(serve: Serve) -
         assert line.ended_with() == close_code
 
 
-def test_a_full_room_is_to_be_tried_later(serve: Serve) -> None:
+def test_full_room_closes_with_try_again_later(serve: Serve) -> None:
     served = serve(max_viewers=1)
     seat = served.open_room()
     served.join(seat).until("keyframe")
@@ -263,7 +263,7 @@ def test_a_full_room_is_to_be_tried_later(serve: Serve) -> None:
     assert late.ended_with() == 1013
 
 
-def test_the_limit_of_rooms_is_told(serve: Serve) -> None:
+def test_room_limit_is_reported(serve: Serve) -> None:
     served = serve(max_rooms=1)
     served.join(served.open_room()).until("welcome")
     with pytest.raises(AssertionError, match="rooms_limit"):
@@ -278,7 +278,7 @@ def test_an_unwatched_room_is_unloaded_for_another_and_loads_again(serve: Serve)
 
 
 def stop_reading(served: Served, seat: dict[str, str]) -> Line:
-    """A viewer that asks for more than fits on the way, and takes none of it."""
+    """Connect a viewer that requests more than the socket buffers hold and never reads."""
     narrow = socket.socket()
     narrow.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 4_096)
     narrow.connect(("127.0.0.1", served.port))
@@ -289,14 +289,14 @@ def stop_reading(served: Served, seat: dict[str, str]) -> Line:
 
 
 def heavy_room(served: Served) -> dict[str, str]:
-    """A room whose keyframes are large."""
+    """Create a room with large keyframes."""
     logs = ",".join(["1"] * 400)
     return served.open_room(
         script="\n".join(["cluster S1 S2 S3 seed=7", *[f"server S{number} log={logs}" for number in (1, 2, 3)]])
     )
 
 
-def test_one_that_stopped_reading_slows_nobody(serve: Serve) -> None:
+def test_stalled_viewer_does_not_block_others(serve: Serve) -> None:
     served = serve(stall_seconds=60)
     seat = heavy_room(served)
     well = served.join(seat)
@@ -310,7 +310,7 @@ def test_one_that_stopped_reading_slows_nobody(serve: Serve) -> None:
     assert metric(served, "orbital_frames_sent_total") < 150, "and took next to nothing"
 
 
-def test_one_that_stopped_reading_is_dropped(serve: Serve, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_stalled_viewer_is_disconnected(serve: Serve, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(server_module, "GRACE_S", 0.1)
     served = serve(stall_seconds=0.3)
     seat = heavy_room(served)
@@ -326,7 +326,7 @@ def test_one_that_stopped_reading_is_dropped(serve: Serve, monkeypatch: pytest.M
         sleep(0.01)
 
 
-def test_a_fault_ends_its_room_and_no_other(serve: Serve, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_internal_error_closes_only_its_own_room(serve: Serve, monkeypatch: pytest.MonkeyPatch) -> None:
     served = serve()
     seats = [served.open_room(script=FAST), served.open_room(script=FAST)]
     lines = [served.join(seat) for seat in seats]
@@ -348,7 +348,7 @@ def test_a_fault_ends_its_room_and_no_other(serve: Serve, monkeypatch: pytest.Mo
     assert metric(served, "orbital_rooms_failed_total") == 1
 
 
-def test_when_the_server_stops_everybody_is_told(serve: Serve) -> None:
+def test_shutdown_closes_connections_with_1012(serve: Serve) -> None:
     served = serve()
     line = served.join(served.open_room())
     line.until("keyframe")
@@ -356,7 +356,7 @@ def test_when_the_server_stops_everybody_is_told(serve: Serve) -> None:
     assert line.ended_with() == 1012
 
 
-def test_what_is_counted_can_be_read(serve: Serve) -> None:
+def test_room_activity_updates_the_metrics(serve: Serve) -> None:
     served = serve()
     line = served.join(served.open_room(script=FAST))
     line.send(type="step", request=1, count=25)

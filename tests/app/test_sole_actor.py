@@ -1,4 +1,4 @@
-"""An offline page explains a step once where one server did all of it."""
+"""If only one server acts in a step, its explanation equals the step's. Offline pages rely on this."""
 
 import pytest
 
@@ -7,7 +7,7 @@ from tests.sim.restless import restless_session
 
 
 @pytest.mark.parametrize("seed", range(1, 4))
-def test_the_account_of_a_sole_actor_is_that_of_the_step(seed):
+def test_sole_actor_has_the_same_explanation_as_the_step(seed):
     session = restless_session(seed)
     timeline, branch, found = session.timeline, session.main, 0
     for step in timeline.steps(branch):

@@ -1,4 +1,4 @@
-"""Frames are written when somebody wants them, and then say what they would have said at once."""
+"""Lazily serialized frames are identical to eagerly serialized ones."""
 
 from __future__ import annotations
 
@@ -12,10 +12,10 @@ from raft_core.sim.step import Step
 
 CLUSTER = "cluster S1 S2 S3 seed=5 variant=ack_before_fsync duplicate=10%"
 KEPT = 128
-"""Worlds, of more steps than that: most have to be worked out again."""
+"""A world cache much smaller than the run, so that most worlds must be recomputed."""
 
 
-def test_a_frame_that_is_written_late_is_the_same() -> None:
+def test_lazily_serialized_frame_is_identical() -> None:
     session = Session(parse(CLUSTER).scenario, KEPT)
     branch = session.main
     eager, late = Stream(session, branch), Stream(session, branch)
@@ -39,6 +39,6 @@ def test_a_frame_that_is_written_late_is_the_same() -> None:
         written.append(eager.frames[-1].text)
     assert session.checks(branch).findings
     assert branch.last_position > 4 * KEPT
-    # Whoever joins reads them in order; whoever looks for something reads one of them.
+    # Cover both random access, as in a seek, and sequential access, as for a new viewer.
     for index in [len(written) // 2, *range(len(written))]:
         assert json.loads(late.frames[index].text) == json.loads(written[index])

@@ -1,4 +1,4 @@
-"""Why: the rule that decided, its numbers, and what led there."""
+"""Why frames: the deciding rule, its operands and the chain of causes."""
 
 from __future__ import annotations
 
@@ -83,7 +83,7 @@ def test_the_chain_leads_from_a_timer_to_a_leader(make_settings: MakeSettings) -
     timed(story())
 
 
-def test_each_decision_is_told_once(make_settings: MakeSettings) -> None:
+def test_duplicate_decisions_are_listed_once(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = await played(make_settings, "cluster S1 S2 S3 S4 S5 seed=7", "run until leader != none")
         told = why(room, find(room, happened.BecameLeader).position)
@@ -103,7 +103,7 @@ def test_each_decision_is_told_once(make_settings: MakeSettings) -> None:
         (("cut S1-S3",), "S2", "Its election timer has 0."),
     ],
 )
-def test_a_server_that_did_nothing_has_its_reason(
+def test_idle_server_explains_what_it_is_waiting_for(
     make_settings: MakeSettings, directives: tuple[str, ...], server: str, said: str
 ) -> None:
     async def story() -> None:
@@ -117,7 +117,7 @@ def test_a_server_that_did_nothing_has_its_reason(
     timed(story())
 
 
-def test_at_the_beginning_everybody_waits(make_settings: MakeSettings) -> None:
+def test_position_zero_is_explained(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = await played(make_settings, "cluster S1 S2 S3")
         told = why(room, 0)
@@ -145,9 +145,7 @@ def test_at_the_beginning_everybody_waits(make_settings: MakeSettings) -> None:
         (("timeout S4",), "S4 stands for election in term 1."),
     ],
 )
-def test_what_was_done_from_outside_is_told_in_a_sentence(
-    make_settings: MakeSettings, directives: tuple[str, ...], said: str
-) -> None:
+def test_intervention_has_a_headline(make_settings: MakeSettings, directives: tuple[str, ...], said: str) -> None:
     async def story() -> None:
         room = await played(make_settings, "cluster S1 S2 S3 S4", *directives)
         told = why(room, len(directives))
@@ -186,13 +184,13 @@ def test_every_step_of_a_busy_run_has_a_sentence_and_an_explanation(make_setting
     timed(story())
 
 
-def test_sections_are_cited_as_people_read_them() -> None:
+def test_citations_are_formatted_for_display() -> None:
     assert cite("5.4.1") == "§5.4.1"
     assert cite("Figure 2") == "Figure 2"
     assert cite("diss. 10.2.1") == "dissertation 10.2.1"
 
 
-def test_no_sentence_is_said_twice_and_each_begins_as_sentences_do(make_settings: MakeSettings) -> None:
+def test_explanations_are_capitalized_and_do_not_repeat_the_headline(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = await played(make_settings, "cluster S1 S2 S3 seed=7 timing=classroom\n", "timeout S2")
         while room.session.advance(room.branch, 6_000_000) is not None:

@@ -1,4 +1,4 @@
-"""No sentence of Why is a raw value, and the reason under a headline is the reason of what the headline tells."""
+"""Explanations contain no raw Python values, and cite the decision that matches their headline."""
 
 from __future__ import annotations
 
@@ -14,23 +14,23 @@ from tests.app.saying import SCENARIOS, explained, faults, raw, scripted
 
 
 @pytest.mark.parametrize("seed", range(5))
-def test_why_is_true_in_any_schedule(seed: int) -> None:
+def test_explanations_are_correct_for_random_schedules(seed: int) -> None:
     assert [fault for told in explained(run_schedule(seed)) for fault in faults(told)] == []
 
 
 @pytest.mark.parametrize("seed", range(5))
-def test_why_is_true_whatever_rule_is_changed(seed: int) -> None:
+def test_explanations_are_correct_for_variants(seed: int) -> None:
     variant = tuple(VARIANTS)[seed * len(VARIANTS) // 5]
     assert [fault for told in explained(run_schedule(seed, (variant,))) for fault in faults(told)] == []
 
 
 @pytest.mark.parametrize("name", ["joint_in_a_snapshot", "read_index_five_steps", "wiped_follower_replaced"])
-def test_why_is_true_in_a_scenario(name: str) -> None:
+def test_explanations_are_correct_for_scenarios(name: str) -> None:
     assert [fault for told in scripted(SCENARIOS / f"{name}.raft") for fault in faults(told)] == []
 
 
 @pytest.mark.parametrize("seed", range(3))
-def test_who_asks_why_changes_nothing(seed: int) -> None:
+def test_explaining_does_not_change_the_run(seed: int) -> None:
     outcome = run_schedule(seed)
     deeds = {deed.position: deed for deed in outcome.deeds}
     asked, silent, world = Digest(), Digest(), first_world(outcome.scenario)
@@ -63,7 +63,7 @@ def test_who_asks_why_changes_nothing(seed: int) -> None:
         "",
     ],
 )
-def test_a_raw_value_is_noticed(says: str) -> None:
+def test_raw_values_are_detected(says: str) -> None:
     assert raw(says)
 
 
@@ -76,5 +76,5 @@ def test_a_raw_value_is_noticed(says: str) -> None:
         "Does it? Yes: it would",
     ],
 )
-def test_a_proper_sentence_is_none(says: str) -> None:
+def test_valid_sentences_are_not_flagged(says: str) -> None:
     assert raw(says) == ""

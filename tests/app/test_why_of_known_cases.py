@@ -1,4 +1,4 @@
-"""What Why says where other systems went wrong, and where it has to say what a person is to do."""
+"""Explanations for known Raft pitfalls, and for situations that need operator action."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def positions(outcome: Outcome, kind: type[object], server: int) -> list[int]:
     ]
 
 
-def test_an_answer_that_waits_for_an_entry_does_not_blame_the_term() -> None:
+def test_reply_waiting_for_an_entry_cites_only_the_log() -> None:
     outcome = played("held_answer")
     told = why(outcome, outcome.branch.last_position)
     held = next(verdict for verdict in told.verdicts if verdict.rule == "may_answer")
@@ -42,7 +42,7 @@ def test_an_answer_that_waits_for_an_entry_does_not_blame_the_term() -> None:
     ]
 
 
-def test_a_removed_server_that_stands_is_not_said_to_have_a_vote() -> None:
+def test_removed_candidate_explanation_cites_its_configuration() -> None:
     outcome = played("leader_of_two_removes_itself")
     # S1 has removed itself, does not know that this is committed, and was deposed by S2.
     first, again = [why(outcome, position).text for position in positions(outcome, happened.ElectionStarted, 1)]
@@ -50,7 +50,7 @@ def test_a_removed_server_that_stands_is_not_said_to_have_a_vote() -> None:
     assert "Yes: S2, its latest, is without it, but may not be committed yet" in again
 
 
-def test_who_counts_is_told_by_name() -> None:
+def test_counted_servers_are_listed_by_name() -> None:
     outcome = played("leader_of_two_removes_itself")
     told = why(outcome, positions(outcome, happened.ConfigurationAppended, 1)[0])
     assert "that of index 2" in told.text
@@ -60,7 +60,7 @@ def test_who_counts_is_told_by_name() -> None:
     assert said["may_commit"][1] == "index 2 is on 0 of the 1 needed: no server"
 
 
-def test_the_reason_of_a_redirect_is_that_of_the_server_that_refused() -> None:
+def test_redirect_is_explained_by_the_refusing_server() -> None:
     outcome = played("transfer_under_load")
     for position in positions(outcome, happened.ClientRedirected, 1):
         told = why(outcome, position)
@@ -70,7 +70,7 @@ def test_the_reason_of_a_redirect_is_that_of_the_server_that_refused() -> None:
     raise AssertionError("S1 never redirected c4")
 
 
-def test_a_leader_that_ignores_a_wiped_follower_says_what_to_do() -> None:
+def test_wiped_follower_explanation_suggests_removing_and_re_adding_it() -> None:
     outcome = played("wiped_follower_returns")
     refused = next(
         step.position
@@ -87,7 +87,7 @@ def test_a_leader_that_ignores_a_wiped_follower_says_what_to_do() -> None:
     )
 
 
-def test_a_server_that_was_removed_and_added_again_is_heard() -> None:
+def test_re_added_server_is_not_reported_as_wiped() -> None:
     outcome = played("wiped_follower_replaced")
     added = positions(outcome, happened.ConfigurationAppended, 1)[-1]
     later = [why(outcome, position) for position in range(added, outcome.branch.last_position + 1)]
@@ -95,7 +95,7 @@ def test_a_server_that_was_removed_and_added_again_is_heard() -> None:
     assert [told for told in later if told.headline.startswith("S1 learned that S3 holds its log")]
 
 
-def test_what_a_disk_that_takes_no_writes_holds_up_is_told() -> None:
+def test_hung_or_full_disk_is_explained() -> None:
     outcome = played("disk_hangs")
     asked = [
         step.position
@@ -105,7 +105,7 @@ def test_what_a_disk_that_takes_no_writes_holds_up_is_told() -> None:
     waits = "May S1 send its AppendEntries now? No: the log is on disk up to 1 of 2; this message waits for the rest"
     assert why(outcome, asked[0]).text.endswith(f"S1's disk hangs. {waits} (Figure 2).")
     assert "S1's disk is full: it takes no more writes. May S1 send" in why(outcome, asked[-1]).text
-    # Its heartbeats go on, which is why nobody else stands for election.
+    # The leader still sends heartbeats, so no other server starts an election.
     beat = next(
         step.position
         for step in outcome.session.timeline.steps(outcome.branch)

@@ -1,4 +1,4 @@
-"""Whoever adds an empty server as a voter is told that the dissertation would let it catch up first."""
+"""Adding an empty server as a voter explains that the dissertation would have it catch up first."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ settle; heartbeat S1; settle
 
 
 @pytest.mark.parametrize("change", ["add S4", "reconfigure S1 S4 S5"])
-def test_why_says_that_new_voters_count_at_once_here(change: str) -> None:
+def test_explanation_notes_that_new_voters_count_immediately(change: str) -> None:
     sessions: list[Session] = []
     run(parse(ELECTED + change), observe=lambda session, _: sessions.append(session))
     session = sessions[-1]

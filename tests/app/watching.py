@@ -1,4 +1,4 @@
-"""A room with a viewer whose frames are taken by hand, without a network."""
+"""Helpers for driving a room and reading its frames without a network."""
 
 from __future__ import annotations
 
@@ -24,12 +24,12 @@ SMALL = "cluster S1 S2 S3 seed=7"
 
 
 def room_of(settings: Settings, script: str = SMALL) -> Room:
-    """A room of a script's set-up."""
+    """Create a room with a script's cluster setup."""
     return Room(parse(script).scenario, settings, Metrics())
 
 
 def timed(work: Coroutine[Any, Any, T]) -> T:
-    """Run a coroutine, for ten seconds at most."""
+    """Run a coroutine with a 40-second timeout."""
 
     async def bounded() -> T:
         async with asyncio.timeout(40):
@@ -39,19 +39,19 @@ def timed(work: Coroutine[Any, Any, T]) -> T:
 
 
 async def ask(room: Room, viewer: Viewer, **frame: object) -> Frame:
-    """Let the room handle_frame a frame; the answer as a document, empty when there is none."""
+    """Send a frame to the room and return the reply, or an empty dict if there is none."""
     answer = await handle_frame(room, viewer, read_frame(json.dumps(frame), 65_536))
     return encoded(answer) if answer is not None else {}
 
 
 def encoded(frame: ServerFrame | str) -> Frame:
-    """A frame as it is on the wire."""
+    """Return a frame as the client would decode it."""
     document: Frame = json.loads(frame if isinstance(frame, str) else frame.encode())
     return document
 
 
 def news(cursor: Cursor) -> list[Frame]:
-    """Everything that a cursor has to send now."""
+    """Drain the cursor's pending frames."""
     frames: list[Frame] = []
     while (outgoing := cursor.next()) is not None:
         frames.append(json.loads(outgoing.text))
@@ -59,17 +59,17 @@ def news(cursor: Cursor) -> list[Frame]:
 
 
 def steps_of(frames: list[Frame], branch: str = "main") -> list[int]:
-    """The positions in the steps of a branch, in the order in which they came."""
+    """Return the positions of a branch's steps, in order of arrival."""
     found = [frame for frame in frames if frame["type"] == "steps" and frame["branch"] == branch]
     return [step["position"] for frame in found for step in frame["steps"]]
 
 
 def types(frames: list[Frame]) -> list[str]:
-    """The types of frames, without frames of steps that hold none."""
+    """Return the frame types, omitting `steps` frames that contain no steps."""
     return [frame["type"] for frame in frames if frame["type"] != "steps" or frame["steps"]]
 
 
 async def take(room: Room, viewer: Viewer, count: int, of: int = 1) -> None:
-    """Take steps, in so many frames of `of` steps each."""
+    """Send `count` step requests of `of` steps each."""
     for _ in range(count):
         await ask(room, viewer, type="step", request=0, count=of)

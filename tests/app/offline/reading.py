@@ -1,4 +1,4 @@
-"""An offline page read back, as its own scripts read it."""
+"""Helpers that decode an offline page the way its scripts do."""
 
 from __future__ import annotations
 
@@ -12,31 +12,31 @@ Line = dict[str, Any]
 
 
 def unpacked(page: str, name: str) -> bytes:
-    """What the page carries in one of its two packed parts."""
+    """Decompress one of the page's two embedded payloads."""
     found = re.search(rf'<script type="text/plain" id="{name}">([A-Za-z0-9+/=]*)</script>', page)
     assert found is not None, f"the page has no part {name}"
     return gzip.decompress(b64decode(found[1]))
 
 
 def lines_of(page: str) -> list[Line]:
-    """The recording, line by line."""
+    """Return the recording's JSON lines."""
     return [json.loads(line) for line in unpacked(page, "recording").splitlines()]
 
 
 def about(page: str) -> Line:
-    """What the recording says of itself."""
+    """Return the recording's metadata."""
     (line,) = [line for line in lines_of(page) if line["type"] == "recorded"]
     return line
 
 
 def steps_of(lines: list[Line], branch: str = "main") -> list[Line]:
-    """The steps of a branch after its fork."""
+    """Return the steps of a branch after its fork."""
     frames = [line for line in lines if line["type"] == "steps" and line["branch"] == branch]
     return [step for frame in frames for step in frame["steps"]]
 
 
 class Reasons:
-    """What the page says when it is asked why; static/js/offline/reasons.js does the same."""
+    """A reader for the page's explanations that mirrors static/js/offline/reasons.js."""
 
     def __init__(self, lines: list[Line]) -> None:
         (self.verdicts,) = [line["verdicts"] for line in lines if line["type"] == "verdicts"]
@@ -45,7 +45,7 @@ class Reasons:
         self.branches = {branch["id"]: branch for branch in welcome["branches"]}
 
     def row(self, branch: str, position: int) -> Line:
-        """The row of a position."""
+        """Return the row for a position, looking in parent branches if necessary."""
         while self.branches[branch]["parent"] and position <= self.branches[branch]["fork_position"]:
             branch = self.branches[branch]["parent"]
         own = self.rows[branch]
@@ -53,7 +53,7 @@ class Reasons:
         return row
 
     def said(self, branch: str, position: int, server: str | None) -> Line:
-        """A Why frame without what says where it belongs."""
+        """Return the content of the Why frame for a position."""
         row = self.row(branch, position)
         said = {**row, **row.get("of", {}).get(server, {})}
         return {
@@ -63,7 +63,7 @@ class Reasons:
         }
 
     def chain(self, branch: str, position: int | None) -> list[Line]:
-        """Positions and headlines, oldest first."""
+        """Return the causal chain as positions and headlines, oldest first."""
         links: list[Line] = []
         while position is not None and position > 0 and len(links) < 40:
             row = self.row(branch, position)

@@ -1,4 +1,4 @@
-"""Offline pages by the command line, of a file, and by the server, of a room."""
+"""Exporting offline pages from trace files and from live rooms."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ LESSON = "the-raft-algorithm"
 
 @pytest.fixture
 def trace(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> Path:
-    """A trace that `orbital-raft run` wrote."""
+    """Write a trace with `orbital-raft run` and return its path."""
     script, written = tmp_path / "story.raft", tmp_path / "story.trace.jsonl"
     script.write_text(SCRIPT, encoding="utf-8")
     assert main(["run", str(script), "--trace", str(written)]) == 0
@@ -44,7 +44,7 @@ def files_of(page: str) -> dict[tuple[str, str], Line]:
     return {(line["branch"], line["format"]): line for line in lines_of(page) if line["type"] == "file"}
 
 
-def test_a_trace_becomes_a_page(trace: Path, tmp_path: Path) -> None:
+def test_trace_is_exported_as_a_page(trace: Path, tmp_path: Path) -> None:
     out = tmp_path / "story.html"
     assert main(["export", str(trace), "--format", "html", "--out", str(out)]) == 0
     page = out.read_text(encoding="utf-8")
@@ -60,7 +60,7 @@ def test_a_trace_becomes_a_page(trace: Path, tmp_path: Path) -> None:
     assert "client c1 put x 1" in files["main", "script"]["text"]
 
 
-def test_a_page_goes_to_stdout_and_a_trace_comes_from_stdin(
+def test_export_reads_stdin_and_writes_stdout(
     trace: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     class Input:
@@ -74,7 +74,7 @@ def test_a_page_goes_to_stdout_and_a_trace_comes_from_stdin(
     assert files_of(page)["main", "trace"]["name"] == "session.trace.jsonl"
 
 
-def test_a_trace_that_is_not_true_becomes_a_page_that_says_so(
+def test_page_of_a_tampered_trace_reports_the_difference(
     trace: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     changed, out = tmp_path / "changed.trace.jsonl", tmp_path / "changed.html"
@@ -86,7 +86,7 @@ def test_a_trace_that_is_not_true_becomes_a_page_that_says_so(
     assert steps_of(lines_of(page))[-1]["position"] == about(page)["steps"] == difference["position"]
 
 
-def test_a_trace_that_is_too_long_is_bad_input(
+def test_overlong_trace_exits_with_status_2(
     trace: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("app.offline.LONGEST", 10)
@@ -95,7 +95,7 @@ def test_a_trace_that_is_too_long_is_bad_input(
 
 
 @pytest.mark.slow
-def test_a_lesson_is_on_the_page_with_what_was_answered(client: Browser, tmp_path: Path) -> None:
+def test_page_includes_the_lesson_if_it_still_exists(client: Browser, tmp_path: Path) -> None:
     seat = client.post("/api/rooms", json={"lesson": LESSON}).json()
     text = client.get(f"/api/rooms/{seat['room']}/trace?key={seat['watch']}").text
     lesson = json.loads(text.splitlines()[0])["lesson"]
@@ -119,7 +119,7 @@ def test_a_lesson_is_on_the_page_with_what_was_answered(client: Browser, tmp_pat
     assert welcome["lesson"] is None
 
 
-def test_an_answer_in_a_trace_is_told_with_its_verdict() -> None:
+def test_recorded_answer_is_graded_on_the_page() -> None:
     lesson = course().lesson(LESSON)
     scenario = lesson.scenarios[0]
     outcome = run(parse(f"{scenario.setup}\n{scenario.solution}"))
@@ -141,7 +141,7 @@ def opened(client: Browser, script: str = SCRIPT) -> dict[str, str]:
     return seat
 
 
-def test_a_room_hands_out_its_page(client: Browser, app: FastAPI) -> None:
+def test_room_is_downloaded_as_a_page_without_its_keys(client: Browser, app: FastAPI) -> None:
     seat = opened(client)
     answer = client.get(f"/api/rooms/{seat['room']}/offline?key={seat['watch']}")
     assert answer.status_code == 200
@@ -162,7 +162,7 @@ def test_a_room_hands_out_its_page(client: Browser, app: FastAPI) -> None:
     assert is_signed(saved["text"], context.signer)
 
 
-def test_a_page_needs_a_key_and_a_branch_that_is_there(client: Browser) -> None:
+def test_download_requires_a_valid_key_and_branch(client: Browser) -> None:
     seat = opened(client)
     assert client.get(f"/api/rooms/{seat['room']}/offline").status_code == 403
     assert client.get("/api/rooms/nowhere/offline?key=x").status_code == 404
@@ -170,9 +170,7 @@ def test_a_page_needs_a_key_and_a_branch_that_is_there(client: Browser) -> None:
     assert unknown.json()["code"] == "unknown_branch"
 
 
-def test_who_asks_for_the_same_page_gets_the_one_that_was_made(
-    client: Browser, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_concurrent_downloads_share_one_generated_page(client: Browser, monkeypatch: pytest.MonkeyPatch) -> None:
     seat = opened(client)
     made: list[str] = []
 
@@ -191,7 +189,7 @@ def test_who_asks_for_the_same_page_gets_the_one_that_was_made(
     assert made == [seat["room"]]
 
 
-def test_a_room_goes_on_while_its_page_is_made(client: Browser, app: FastAPI) -> None:
+def test_room_keeps_running_while_its_page_is_generated(client: Browser, app: FastAPI) -> None:
     seat = opened(client)
     context = app.state.context
     assert isinstance(context, Context)
@@ -212,7 +210,7 @@ def test_a_room_goes_on_while_its_page_is_made(client: Browser, app: FastAPI) ->
     assert said["steps"] == before < room.branch.last_position
 
 
-def test_a_room_that_is_too_long_for_a_page_says_so(client: Browser, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_overlong_room_returns_413(client: Browser, monkeypatch: pytest.MonkeyPatch) -> None:
     seat = opened(client)
     monkeypatch.setattr(rooms, "LONGEST", 10)
     answer = client.get(f"/api/rooms/{seat['room']}/offline?key={seat['watch']}")

@@ -1,4 +1,4 @@
-"""The page asks nobody for anything: all that it needs is in it, and its policy lets it fetch nothing."""
+"""The offline page is self-contained, and its Content Security Policy blocks network access."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def page() -> str:
 
 
 class Elements(HTMLParser):
-    """Every element with its attributes; what stands in scripts and styles is text."""
+    """A parser that collects every element with its attributes."""
 
     def __init__(self, page: str) -> None:
         super().__init__()
@@ -47,11 +47,11 @@ class Elements(HTMLParser):
         self.feed(page)
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
-        """Keep it."""
+        """Record the element."""
         self.found.append((tag, dict(attrs)))
 
 
-def test_no_element_refers_to_anything_outside(page: str) -> None:
+def test_elements_have_no_external_references(page: str) -> None:
     leading = ("src", "href", "action", "srcset", "data", "poster", "formaction", "xlink:href", "style", "background")
     for tag, attributes in Elements(page).found:
         assert not [name for name in attributes if name.startswith("on")]
@@ -60,7 +60,7 @@ def test_no_element_refers_to_anything_outside(page: str) -> None:
             assert value is None or value.startswith(("#", "data:image/svg+xml;base64,")), f"<{tag} {name}={value!r}>"
 
 
-def test_no_style_refers_to_anything_outside(page: str) -> None:
+def test_styles_have_no_external_references(page: str) -> None:
     styles = re.findall(r"<style[^>]*>(.*?)</style>", page, re.DOTALL)
     named = re.findall(r'<style nonce="[^"]+" data-sheet="(\w+)">', page)
     assert len(styles) == len(named)
@@ -70,14 +70,14 @@ def test_no_style_refers_to_anything_outside(page: str) -> None:
         assert not re.search(r"url\((?!['\"]?(?:#|data:))", style)
 
 
-def test_no_module_asks_anybody_for_anything(page: str) -> None:
+def test_scripts_make_no_network_requests(page: str) -> None:
     script = unpacked(page, "modules").decode()
     assert "function openLab(" in script
     assert not FETCHES.search(script)
     assert not ADDRESS.search(script.replace(NAMESPACE, ""))
 
 
-def test_the_policy_lets_nothing_in_but_the_page_itself(page: str) -> None:
+def test_policy_allows_only_embedded_content(page: str) -> None:
     elements = Elements(page).found
     (policy,) = [
         attributes["content"]
@@ -96,11 +96,11 @@ def test_the_policy_lets_nothing_in_but_the_page_itself(page: str) -> None:
     for tag, attributes in elements:
         if tag in ("script", "style"):
             assert attributes.get("nonce") == nonce or attributes.get("type") == "text/plain"
-    # it stands before everything that it is about
+    # The policy must precede the content that it governs.
     assert [tag for tag, _ in elements][:4] == ["html", "head", "meta", "meta"]
 
 
-def test_what_a_learner_wrote_is_not_markup(page: str) -> None:
+def test_user_input_is_html_escaped(page: str) -> None:
     assert "alert(1)" not in page
     commands = [
         event for step in steps_of(lines_of(page)) for event in step["events"] if event["kind"] == "ClientInvoked"
@@ -111,7 +111,7 @@ def test_what_a_learner_wrote_is_not_markup(page: str) -> None:
     assert "&lt;img src=x" in named
 
 
-def test_the_page_says_what_it_is_made_of_and_when(page: str) -> None:
+def test_page_records_its_source_and_timestamps(page: str) -> None:
     assert about(page) == {
         "type": "recorded",
         "source": "run.trace.jsonl",
@@ -127,11 +127,11 @@ def test_the_page_says_what_it_is_made_of_and_when(page: str) -> None:
     assert read_trace(saved["text"]).end["position"] == about(page)["steps"]
 
 
-def test_the_same_recording_makes_the_same_page(page: str) -> None:
+def test_page_is_reproducible(page: str) -> None:
     assert page_of() == page
 
 
-def test_the_icons_and_the_picture_of_the_page_are_in_it(page: str) -> None:
+def test_icons_and_favicon_are_embedded(page: str) -> None:
     icon = re.search(r'<link rel="icon" href="data:image/svg\+xml;base64,([^"]+)"', page)
     assert icon is not None
     assert b64decode(icon[1]) == (data_folder("static") / "icon.svg").read_bytes()
@@ -141,7 +141,7 @@ def test_the_icons_and_the_picture_of_the_page_are_in_it(page: str) -> None:
 
 
 @pytest.mark.slow
-def test_a_long_session_stays_small() -> None:
+def test_page_of_a_long_session_stays_small() -> None:
     short = page_of("cluster S1 S2 S3 S4 S5 seed=3\nrun 1s\n")
     long = page_of("cluster S1 S2 S3 S4 S5 seed=3\nclient c1 put x 1\nstep 2500\ncrash S1\nstep 2500\n")
     assert about(long)["steps"] == 5_002

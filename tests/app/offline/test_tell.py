@@ -1,4 +1,4 @@
-"""The recording of a page: the frames that a viewer would have got, and the answers that a room would give."""
+"""A rendered recording contains the same frames and explanations as the live room."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ DONE = ("run 400ms", "client c1 put x 1", "run 200ms", "crash S2", "settle", "ru
 
 
 def played(make_settings: MakeSettings, *branching: int) -> Room:
-    """A room in which a story was played, and then forked at some positions."""
+    """Run a fixed script in a room, then fork it at the given positions."""
 
     async def play() -> Room:
         room = room_of(make_settings(max_rate=1_000), STORY)
@@ -45,7 +45,7 @@ def lines_of(told: RenderedSession) -> list[Line]:
     return [*map(json.loads, told.frames), *map(json.loads, told.reasons.lines())]
 
 
-def test_the_frames_are_those_of_the_room(make_settings: MakeSettings) -> None:
+def test_frames_match_the_live_room(make_settings: MakeSettings) -> None:
     room = played(make_settings, 40, 60)
     lines = lines_of(tell(recording_of_room(room, "A")))
     assert [line["type"] for line in lines[:3]] == ["welcome", "keyframe", "steps"]
@@ -53,7 +53,7 @@ def test_the_frames_are_those_of_the_room(make_settings: MakeSettings) -> None:
         **json.loads(room.welcome("watch").encode()),
         "branch": "A",
         "limits": {"steps": room.steps_taken},
-        # a recording has no server that could come back to life
+        # A recording has no server generation.
         "life": "",
     }
     assert lines[1] == json.loads(room.broadcast.keyframe(room.session.main, 0))
@@ -67,7 +67,7 @@ def test_the_frames_are_those_of_the_room(make_settings: MakeSettings) -> None:
         assert last["time_us"] == stream.branch.now_us
 
 
-def test_why_is_answered_as_the_room_answers(make_settings: MakeSettings) -> None:
+def test_explanations_match_the_live_room(make_settings: MakeSettings) -> None:
     room = played(make_settings, 40)
     page = Reasons(lines_of(tell(recording_of_room(room, "A"))))
     for name in ("main", "A"):
@@ -80,7 +80,7 @@ def test_why_is_answered_as_the_room_answers(make_settings: MakeSettings) -> Non
                 assert said == {**{key: why[key] for key in said}, "chain": chain}, (name, position, server)
 
 
-def test_a_long_recording_keeps_the_reasons_of_what_is_interesting(
+def test_only_interesting_steps_are_explained_past_the_limit(
     make_settings: MakeSettings, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(reasons, "EXPLAINED", 20)
@@ -96,7 +96,7 @@ def test_a_long_recording_keeps_the_reasons_of_what_is_interesting(
     assert bare["text"].endswith(".")
 
 
-def test_nothing_differs_when_all_is_done_again(make_settings: MakeSettings) -> None:
+def test_replay_has_no_difference_and_reports_progress(make_settings: MakeSettings) -> None:
     recording = recording_of_room(played(make_settings, 40), "main")
     taken: list[tuple[int, int]] = []
     told = tell(recording, lambda done, of: taken.append((done, of)))
@@ -105,7 +105,7 @@ def test_nothing_differs_when_all_is_done_again(make_settings: MakeSettings) -> 
     assert taken == [(100 * (number + 1), recording.steps) for number in range(recording.steps // 100)]
 
 
-def test_a_step_that_went_otherwise_is_found(make_settings: MakeSettings) -> None:
+def test_diverging_step_is_detected(make_settings: MakeSettings) -> None:
     recording = recording_of_room(played(make_settings, 40), "A")
     main, twig = recording.strands
     assert main.steps is not None
@@ -113,14 +113,14 @@ def test_a_step_that_went_otherwise_is_found(make_settings: MakeSettings) -> Non
     told = tell(recording)
     assert told.difference is not None
     assert told.difference.position == 33
-    # what was forked from a past that is not true is left out, and the branch on show is one that is there
+    # Branches forked after the difference are omitted, so the page falls back to main.
     welcome = json.loads(told.frames[0])
     assert [branch["id"] for branch in welcome["branches"]] == ["main"]
     assert welcome["branch"] == "main"
     assert twig.id == "A"
 
 
-def test_a_trace_that_was_changed_is_told_up_to_where_it_is_true(make_settings: MakeSettings) -> None:
+def test_tampered_trace_is_rendered_up_to_the_difference(make_settings: MakeSettings) -> None:
     room = played(make_settings)
     text = write_trace(room.session, room.session.main, Header())
     changed = text.replace('"directive":"crash S2"', '"directive":"crash S1"')
@@ -134,7 +134,7 @@ def test_a_trace_that_was_changed_is_told_up_to_where_it_is_true(make_settings: 
     assert tell(recording_of_trace(read_trace(text), "story", None)).difference is None
 
 
-def test_a_recording_that_ends_where_it_begins_is_one(make_settings: MakeSettings) -> None:
+def test_empty_recording_is_rendered(make_settings: MakeSettings) -> None:
     recording = recording_of_room(room_of(make_settings(), STORY), "main")
     lines = lines_of(tell(recording))
     assert steps_of(lines) == []

@@ -19,6 +19,7 @@ from app.data import data_folder
 from app.homework.studies import Studies
 from app.http.forwarded import Proxied
 from app.journal import SqliteJournal
+from app.journal.copy import BACKUP_NOTE, open_backup
 from app.journal.figures import commit_lag, watch
 from app.languages import Languages
 from app.lessons import Library
@@ -59,6 +60,8 @@ def create_app(settings: Settings | None = None, guest: GuestProgram | None = No
     While a guest plays, only visitors from this machine are served.
     """
     settings = settings if settings is not None else Settings()
+    if (settings.data_dir / BACKUP_NOTE).exists():
+        settings = settings.model_copy(update={"data_dir": open_backup(settings.data_dir)})
     context = replace(furnish(settings), guest=guest)
 
     @contextlib.asynccontextmanager

@@ -20,6 +20,9 @@ PREFIX: Final = "ORBITAL_"
 CONFIG: Final = "config"
 """What names the file: --config and ORBITAL_CONFIG. Only this cannot be in the file itself."""
 LOG_LEVELS: Final = ("debug", "info", "warning", "error")
+DAY_S: Final = 86_400
+CLASS_DAYS: Final = 60
+GRADE_DAYS: Final = 366
 
 _PATH: Final = re.compile(r"(?:/[A-Za-z0-9._~-]+)+")
 
@@ -60,13 +63,29 @@ class Settings(BaseModel):
     max_connections: int = Field(1_000, ge=1, le=100_000, description="viewers connected at a time, from one address")
     max_classes: int = Field(50, ge=0, le=10_000, description="classes open at a time")
     max_members: int = Field(400, ge=1, le=100_000, description="members of one class")
-    class_days: int = Field(60, ge=1, le=3_650, description="days before a class is deleted and its cookies expire")
+    class_days: int = Field(CLASS_DAYS, ge=1, le=3_650, description="days that a class stays open and its cookies last")
     max_frame_bytes: int = Field(65_536, ge=1_024, le=16_777_216, description="size of one frame from a browser")
     idle_minutes: int = Field(120, ge=1, le=100_000, description="minutes without viewers before a room is unloaded")
-    keep_days: int = Field(60, ge=1, le=36_500, description="days without activity before a room is deleted")
+    keep_days: int = Field(
+        60, ge=1, le=36_500, description="days without activity before a room outside classes and homework is deleted"
+    )
     stall_seconds: float = Field(5.0, gt=0, le=600, description="seconds before a stalled viewer is disconnected")
     lag_frames: int = Field(60, ge=1, le=100_000, description="frames a viewer may lag before skipping ahead")
     stop_seconds: float = Field(3.0, ge=0, le=60, description="seconds viewers have for last frames at shutdown")
+    grade_days: int | None = Field(
+        None,
+        ge=1,
+        le=36_500,
+        description=f"days that classes and homework are kept; {GRADE_DAYS}, or class_days if that was changed",
+    )
+
+    @property
+    def grade_retention_days(self) -> int:
+        """The number of days that classes and homework are kept after the last work in them."""
+        if self.grade_days is not None:
+            return self.grade_days
+        # `class_days` used to decide this, and an operator who changed it may have promised that period to students.
+        return GRADE_DAYS if self.class_days == CLASS_DAYS else self.class_days
 
     @property
     def lesson_folders(self) -> tuple[Path, ...]:

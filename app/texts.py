@@ -342,6 +342,10 @@ class Errors(Texts):
     no_such_scenario = Text("There is no such scenario.")
     unknown_browser = Text("This browser does not know who you are. Open the link of the homework.")
     not_a_recording = Text("This is not a recording from the lab.")
+    page_cut_off = Text("This page was cut off. Save it again, and send the new file.")
+    recording_unreadable = Text(
+        "This recording cannot be read to its end ({reason}). Save it again, and send the new file."
+    )
     recording_of_another = Text("This recording is of {title}, which is not part of the homework.")
     recording_by_another = Text("This recording is by {name}. Hand in your own.")
     link_not_valid = Text("This link is not valid. Ask your instructor for another.")
@@ -388,6 +392,20 @@ class Launches(Texts):
     bad_return = Text("{name} wants the answer at {url}, which is not registered as one of its addresses.")
     not_registered = Text("{name} and the lab could not register each other: {reason}.")
     registers_another = Text("This invitation is for {name} alone.")
+    homework_unavailable = Text("This homework is no longer available")
+    homework_deleted = Text("The work for this link was deleted on {date}. Grades in the course are unchanged.")
+    homework_long_past = Text(
+        "This link was due on {date}, and the server has no work for it. Grades in the course are unchanged."
+    )
+    ask_about_homework = Text("If you need to see your work or do it again, ask your instructor.")
+    add_new_link = Text(
+        "To set this homework again, add a new link to the course. To see the old work, ask the server's operator "
+        "to restore a backup."
+    )
+    choose_new_date = Text(
+        "If you copied this course, select the link's content again with a new due date, or add a new link. To see"
+        " old work, ask the server's operator to restore a backup."
+    )
     nothing_chosen = Text("Your instructor has not chosen yet what this link opens.")
 
 

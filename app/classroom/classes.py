@@ -20,6 +20,7 @@ from app.classroom.instructor import Instructor
 from app.classroom.login_throttle import Guesses
 from app.classroom.names import LONGEST_NAME, distinct, new_code, new_pseudonym, read_code, read_name, read_title
 from app.classroom.place import Place
+from app.classroom.retention import Retention
 from app.classroom.session import ClassSession
 from app.classroom.state import ClassState, Member
 from app.errors import RequestError
@@ -29,11 +30,10 @@ from app.live.room import Room
 from app.live.rooms import Rooms
 from app.monitoring.logging_json import LOGGER
 from app.security import Signer
-from app.settings import Settings
+from app.settings import DAY_S, Settings
 from app.texts import Errors, Legal
 from app.wire.classroom import ClassOver, Role
 
-DAY_S: Final = 86_400
 INSTRUCTOR_S: Final = DAY_S // 2
 """How long a browser counts as the instructor's after it has shown the key."""
 TICKET_S: Final = 600
@@ -78,6 +78,7 @@ class Classes:
         self._signer = signer
         self._journal = journal
         self._clock = clock
+        self._retention = Retention(settings)
         self._sessions: dict[str, ClassSession] = {}
         self._used_tickets: dict[str, int] = {}
 
@@ -149,13 +150,23 @@ class Classes:
         await forget_class(session)
         self._sessions.pop(session.state.id, None)
 
+    def expires_at(self, session: ClassSession) -> int:
+        """Return when the class will be deleted, unless its members work in it again."""
+        state = session.state
+        steps = (member.since for member in state.members.values())
+        votes = (vote.at for each in state.rounds for poll in each.polls.values() for vote in poll.votes.values())
+        return self._retention.expires_at(max([state.opened, *steps, *votes]))
+
     async def tidy(self) -> None:
-        """Delete the classes that are older than classes are kept, unless somebody is in them."""
+        """End classes that were open for `class_days`, and delete those that have expired, unless they are in use."""
         for session in self.sessions:
-            is_old = self._clock() - session.state.opened >= self.settings.class_days * DAY_S
-            if is_old and not len(session.subscribers):
-                with suppress(RequestError):
+            if len(session.subscribers):
+                continue
+            with suppress(RequestError):
+                if self._clock() >= self.expires_at(session):
                     await self.forget(session)
+                elif not session.state.ended and not self._goes_on(session):
+                    await actions.end(session)
 
     async def tidy_forever(self) -> None:
         """Tidy once an hour."""

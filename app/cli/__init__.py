@@ -21,6 +21,7 @@ from app.cli import (
     lessons,
     lti,
     new,
+    restore,
     run,
     serve,
     test_program,
@@ -43,6 +44,7 @@ COMMANDS: Final = (
     lessons,
     bench,
     backup,
+    restore,
     lti,
 )
 BAD_INPUT: Final = 2

@@ -14,7 +14,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         "backup",
         help="back up the server's data while it runs",
         description="Copies the data folder to a new folder: a consistent snapshot of the journal, and the server's "
-        "keys. To restore it, start the server with the copy as --data-dir.",
+        "keys. To open the copy, use `orbital-raft restore`.",
     )
     parser.add_argument("out", metavar="OUT", type=Path, help="a new folder for the copy")
     parser.add_argument("--data-dir", metavar="DIR", help="the server's folder (as for serve)")
@@ -24,11 +24,11 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
 def execute(chosen: argparse.Namespace) -> int:
     """Make the copy; the exit code."""
     from app.journal import JournalError
-    from app.journal.copy import copy_folder
+    from app.journal.copy import copy_folder, folder_in_use
     from app.settings import read_settings
 
     try:
-        source = read_settings(data_dir=chosen.data_dir).data_dir
+        source = folder_in_use(read_settings(data_dir=chosen.data_dir).data_dir)
         records = copy_folder(source, chosen.out)
     except FileExistsError:
         complain(f"orbital-raft: {chosen.out} already exists; name a new folder")

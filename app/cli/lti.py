@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from app.cli.files import complain, tell
@@ -89,10 +90,9 @@ def invite_platform(chosen: argparse.Namespace) -> int:
 
     from app.lti.registration import invitation
     from app.security import Signer
-    from app.settings import read_settings
 
     try:
-        signer = Signer(read_settings(data_dir=chosen.data_dir).data_dir)
+        signer = Signer(_data_dir(chosen))
         note = invitation(chosen.kind, chosen.site, signer, time())
     except (OSError, ValueError) as error:
         return _complain(str(error))
@@ -131,10 +131,9 @@ def remove_platform(chosen: argparse.Namespace) -> int:
 def new_key(chosen: argparse.Namespace) -> int:
     """Publish another key; the exit code."""
     from app.lti.own_keys import OwnKeys
-    from app.settings import read_settings
 
     try:
-        OwnKeys(read_settings(data_dir=chosen.data_dir).data_dir).replace()
+        OwnKeys(_data_dir(chosen)).replace()
     except (OSError, ValueError) as error:
         return _complain(str(error))
     tell("The new key is published now, and signs from tomorrow on.")
@@ -143,11 +142,17 @@ def new_key(chosen: argparse.Namespace) -> int:
 
 def _platforms(chosen: argparse.Namespace) -> Platforms:
     from app.lti.platforms import Platforms
-    from app.settings import read_settings
 
-    return Platforms(read_settings(data_dir=chosen.data_dir).data_dir)
+    return Platforms(_data_dir(chosen))
 
 
 def _complain(says: str) -> int:
     complain(f"orbital-raft: {says}")
     return 2
+
+
+def _data_dir(chosen: argparse.Namespace) -> Path:
+    from app.journal.copy import folder_in_use
+    from app.settings import read_settings
+
+    return folder_in_use(read_settings(data_dir=chosen.data_dir).data_dir)

@@ -80,6 +80,7 @@ def _metavar(name: str, kind: Any) -> str:  # noqa: ANN401 - whatever a field is
 
 def execute(chosen: argparse.Namespace) -> int:
     """Serve; the exit code."""
+    from app.journal.copy import is_backup, open_backup
     from app.server import serve
     from app.settings import Settings, read_sources
 
@@ -97,6 +98,14 @@ def execute(chosen: argparse.Namespace) -> int:
     if chosen.show_settings:
         print(sources.table())
         return 0
+    if is_backup(backup := sources.settings.data_dir):
+        try:
+            copy = open_backup(backup)
+        except OSError as error:
+            complain(f"orbital-raft: {error}")
+            return 2
+        complain(f"orbital-raft: {backup} is a backup and stays unchanged; the server works on its copy in {copy}")
+        sources = replace(sources, settings=sources.settings.model_copy(update={"data_dir": copy}))
     if chosen.program is None:
         return serve(sources.settings, chosen.open, for_class=chosen.for_class)
     try:

@@ -15,8 +15,10 @@ from app.classroom.capability import Capability, seal, unseal
 from app.classroom.login_throttle import Guesses
 from app.classroom.names import LONGEST_IDENTITY, distinct, new_code, read_code, read_identity, read_title
 from app.classroom.place import Place, is_teacher, teacher_token
+from app.classroom.retention import Retention
 from app.errors import RequestError
 from app.grading.people import Person
+from app.homework.deleted_links import DeletedLinks, Deletion
 from app.homework.study import PREFIX, Listener, Study
 from app.homework.task import DAY_S, Student, Task
 from app.journal import Journal
@@ -46,6 +48,8 @@ class Studies:
         self._journal = journal
         self._clock = clock
         self._studies: dict[str, Study] = {}
+        self.retention = Retention(settings)
+        self.deleted_links = DeletedLinks(journal)
         self._guesses = Guesses()
         self._placing = asyncio.Lock()
         self.listeners: list[Listener] = []
@@ -112,18 +116,25 @@ class Studies:
                 for room in task.room_names:
                     self._rooms.hosts[room] = study
 
-    async def forget(self, study: Study) -> None:
+    def expires_at(self, study: Study) -> int:
+        """Return when the homework will be deleted, unless students work on it again."""
+        return self.retention.expires_at(study.task.last_at)
+
+    async def forget(self, study: Study, *, expired: bool = False) -> None:
         """Delete homework with everything that was done for it."""
+        task = study.task
+        if task.place is not None and (expired or any(each.has_sent_score for each in task.students.values())):
+            await self.deleted_links.add(task.place, Deletion(int(self._clock()), expired))
         await study.forget()
         self._studies.pop(study.task.id, None)
 
     async def tidy(self) -> None:
-        """Take in what is due, and delete what is older than classes are kept."""
+        """Collect work that is due, and delete homework that has expired."""
         for study in self.all:
             with suppress(RequestError):
                 await study.collect()
-                if self._clock() - study.task.last_at >= self._settings.class_days * DAY_S:
-                    await self.forget(study)
+                if self._clock() >= self.expires_at(study):
+                    await self.forget(study, expired=True)
 
     async def tidy_forever(self) -> None:
         """Tidy now and then."""
@@ -180,15 +191,18 @@ class Studies:
         return is_teacher(study.task.place, token, self._signer, self._clock())
 
     def token(self, study: Study, student: Student) -> tuple[str, int]:
-        """By which a student is known, in a cookie or in a personal link, and for how many seconds it holds."""
+        """Return a student's token, for a cookie or a personal link, and the cookie's lifetime in seconds."""
         task = study.task
-        until = max(int(self._clock()), task.due or 0) + self._settings.class_days * DAY_S
+        # Every launch from a course sets the cookie again, so it need not add to each request for a whole year.
+        seconds = self.retention.seconds if task.place is None else self._settings.class_days * DAY_S
+        until = max(int(self._clock()), task.due or 0) + seconds
         capability = Capability(_scope(task), student.id, "student", until)
         return seal(capability, self._signer), until - int(self._clock())
 
     def student(self, study: Study, token: str) -> Student | None:
-        """The student to whom a token belongs; None if it is forged or expired."""
-        capability = unseal(token, _scope(study.task), self._signer, self._clock())
+        """Return the student to whom a token belongs, or None if it is forged or the student was deleted."""
+        # A token is valid for as long as the work exists, and the deletion date can move after it was issued.
+        capability = unseal(token, _scope(study.task), self._signer, now=0)
         return study.task.students.get(capability.member) if capability is not None else None
 
     def _study(self, task: Task) -> Study:

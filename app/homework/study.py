@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import secrets
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from contextlib import suppress
 from typing import Any, Final
 
@@ -14,7 +14,7 @@ from app.classroom.class_log import ClassLog
 from app.classroom.standing import own_points
 from app.errors import RequestError
 from app.homework.inbox import Inbox, Recording
-from app.homework.task import Student, Task
+from app.homework.task import DAY_S, Student, Task
 from app.journal import Journal
 from app.live.commands import WATCHERS_MAY
 from app.live.recording import signed_trace
@@ -67,6 +67,8 @@ class Study:
         self._listeners = listeners
         self._points: dict[str, int] = {}
         self._locks: dict[str, asyncio.Lock] = {}
+        self._collecting = asyncio.Lock()
+        self._loaded_at = int(clock())
 
     def find(self, identity: str) -> Student:
         """A student. Raises RequestError if there is no such student."""
@@ -119,7 +121,10 @@ class Study:
     def handle_frame(self, room: Room, viewer: Viewer, frame: AnyBrowserFrame) -> Awaitable[ServerFrame] | None:
         """Note that there is something to hand in; whatever a student does is for the room."""
         student = self.task.students.get(viewer.member or "")
-        if student is not None and not student.is_ahead and not isinstance(frame, WATCHERS_MAY):
+        if student is None or isinstance(frame, WATCHERS_MAY):
+            return None
+        # Not every action needs a record: one a day, and the first after a start, keep `acted_at` accurate enough.
+        if not student.is_ahead or student.acted_at < max(self._loaded_at, self._clock() - DAY_S):
             self.log.note("acted", member=student.id)
         return None
 
@@ -183,21 +188,40 @@ class Study:
             await self.log.write("handed_in", member=student.id, files=len(files))
         self._tell(student)
 
+    async def change(self, changes: Mapping[str, Any]) -> None:
+        """Change the settings, and collect the students' work if that closes the homework."""
+        is_closing = self.task.open and changes.get("open") is False
+        await self.log.write("changed", **changes, **({"collect": True} if is_closing else {}))
+        if is_closing:
+            await self.collect()
+
     async def collect(self) -> None:
-        """After the due date, collect what was begun but not handed in: forgetting the button costs nobody the work."""
-        due = self.task.due
-        if due is None or self.task.collected or self._clock() < due:
-            return
+        """Collect work that was not handed in, once at the due date and once when the homework is closed."""
+        task = self.task
+        async with self._collecting:
+            due, closed_at = task.due, task.closed_at
+            if closed_at is not None and not task.collected_on_closing:
+                # If the due date came first and is still to be collected, the work is not late.
+                at = min(due, closed_at) if due is not None and not task.collected else closed_at
+                if not await self._hand_in_all(at):
+                    return
+                await self.log.write("collected_on_closing")
+            is_due = due is not None and not task.collected and self._clock() >= due
+            # Rooms stay usable after closing, but that work does not count.
+            if is_due and (closed_at is not None or await self._hand_in_all(due)):
+                await self.log.write("collected")
+
+    async def _hand_in_all(self, at: int | None) -> bool:
+        """Hand in for every student who has new work, and return whether all of it could be saved."""
         is_complete = True
         for student in list(self.task.students.values()):
             if student.is_ahead:
                 try:
-                    await self.hand_in(student, due)
+                    await self.hand_in(student, at)
                 except RequestError:
                     # If one room cannot be loaded now, the others are still collected.
                     is_complete = False
-        if is_complete:
-            await self.log.write("collected")
+        return is_complete
 
     async def recordings(self, student: Student, at: int | None = None) -> list[Recording]:
         """The signed traces of everything that a student has done so far, as of now or of a time."""

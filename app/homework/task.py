@@ -34,13 +34,15 @@ class Taken:
 class Score:
     """Points as the replay confirmed them, and what became of telling the learning platform.
 
-    `told_at` is when it took them; until then `trouble` says why it has not.
+    `told_at` is when it took them; until then `trouble` says why it has not. A `refusal` is the code of a reason that
+    will not go away by itself, so the score is not sent again.
     """
 
     given: float
     possible: float
     told_at: int | None = None
     trouble: str = ""
+    refusal: str = ""
 
 
 @dataclass(slots=True)
@@ -65,6 +67,10 @@ class Student:
     section: str = ""
     """The part of the course that they are in, as that platform calls it."""
     score: Score | None = None
+    has_sent_score: bool = False
+    """Whether the platform has accepted any score of the student for this homework."""
+    acted_at: int = 0
+    """When the student last worked in a room, accurate to a day."""
 
     @property
     def rooms(self) -> list[tuple[str, str]]:
@@ -91,6 +97,9 @@ class Task(Fold):
         self.students: dict[str, Student] = {}
         self.collected = False
         """Whether the server has taken in what was there on the due date."""
+        self.closed_at: int | None = None
+        """When it was closed. None while it is open, and if an earlier version closed it without collecting."""
+        self.collected_on_closing = False
         self.place: Place | None = None
         """The course on a learning platform whose students take it; nobody else can."""
         self.services: Mapping[str, str] = {}
@@ -104,8 +113,8 @@ class Task(Fold):
 
     @property
     def last_at(self) -> int:
-        """When it was last needed. A link stays in its course for as long as students follow it."""
-        worked = [max(each.began, each.handed_in or 0) for each in self.students.values()] if self.place else []
+        """The time from which the retention period counts: the due date or the last work, whichever is later."""
+        worked = [max(each.began, each.acted_at, each.handed_in or 0) for each in self.students.values()]
         return max(self.set, self.due or 0, *worked)
 
     def days_late(self, at: int) -> int:
@@ -178,6 +187,10 @@ class Task(Fold):
                 setattr(self, name, data[name])
         if "due" in data:
             self.collected = False
+        if self.open:
+            self.closed_at = None
+        elif data.get("collect"):
+            self.closed_at, self.collected_on_closing = data["at"], False
 
     def _on_listed(self, data: Mapping[str, Any]) -> None:
         self.class_list = [Person(**person) for person in data["people"]]
@@ -188,6 +201,9 @@ class Task(Fold):
 
     def _on_collected(self, _: Mapping[str, Any]) -> None:
         self.collected = True
+
+    def _on_collected_on_closing(self, _: Mapping[str, Any]) -> None:
+        self.collected_on_closing = True
 
     # Its students.
 
@@ -206,18 +222,21 @@ class Task(Fold):
         self.students[data["member"]].score = Score(data["given"], data["possible"])
 
     def _on_told(self, data: Mapping[str, Any]) -> None:
-        score = self.students[data["member"]].score
+        student = self.students[data["member"]]
+        score = student.score
         if score is not None:
-            score.trouble = data["trouble"]
+            student.has_sent_score |= not data["trouble"]
+            score.trouble, score.refusal = data["trouble"], data.get("refusal", "")
             score.told_at = None if data["trouble"] else data["at"]
 
     def _on_began(self, data: Mapping[str, Any]) -> None:
         student = self.students[data["member"]]
         student.taken.setdefault(data["scenario"], Taken()).rooms.append(data["room"])
-        student.is_ahead = True
+        self._on_acted(data)
 
     def _on_acted(self, data: Mapping[str, Any]) -> None:
-        self.students[data["member"]].is_ahead = True
+        student = self.students[data["member"]]
+        student.is_ahead, student.acted_at = True, data["at"]
 
     def _on_progress(self, data: Mapping[str, Any]) -> None:
         taken = self.students[data["member"]].taken[data["scenario"]]

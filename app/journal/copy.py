@@ -1,16 +1,26 @@
-"""A copy of a data folder that can be made while a server works on it."""
+"""Backups of a data folder: making one while the server runs, and restoring one without changing it."""
 
 from __future__ import annotations
 
 import shutil
 from pathlib import Path
+from tempfile import TemporaryDirectory
+from time import time
+from typing import Final
 
 from app.journal.journal import FILE, back_up
 from app.journal.lock import NAME as LOCK
 
+BACKUP_NOTE: Final = "backup.txt"
+"""The file that marks a folder as a backup."""
+RESTORED_AT: Final = "restored-at"
+"""The file that holds the time at which a folder was restored, in seconds since 1970."""
+WORKING_COPY: Final = "working-copy"
+"""The folder inside a backup that a server uses when it is started on the backup itself."""
+
 
 def copy_folder(source: Path, target: Path) -> int:
-    """Copy the journal and the keys into a new folder; how many records there are.
+    """Copy the journal and the keys into a new folder, and return the number of records.
 
     Raises FileExistsError when the target is there, FileNotFoundError when there is nothing to be copied, OSError or
     JournalError when it cannot be.
@@ -19,9 +29,84 @@ def copy_folder(source: Path, target: Path) -> int:
         raise FileNotFoundError(f"{source} holds no journal; name the server's folder with --data-dir")
     # Keys sign traces and open rooms, so nobody else may read them.
     target.mkdir(mode=0o700, parents=True)
+    note = "This is a backup of Orbital Raft. To open it, run: orbital-raft restore THIS-FOLDER NEW-FOLDER\n"
+    (target / BACKUP_NOTE).write_text(note, encoding="ascii")
     records = back_up(source / FILE, target / FILE)
     (target / FILE).chmod(0o600)
-    for file in sorted(source.iterdir()):
-        if file.is_file() and file.name != LOCK and not file.name.startswith("journal."):
-            shutil.copy2(file, target / file.name)
+    for file in _other_files(source):
+        shutil.copy2(file, target / file.name)
     return records
+
+
+def restore_folder(backup: Path, target: Path) -> None:
+    """Copy a backup into a new data folder. The target appears only when the copy is complete.
+
+    The journal is copied as a file, because SQLite writes to a folder even to read from it. So the backup may be
+    read-only or damaged. Raises FileExistsError if the target exists and is not an empty folder, OSError otherwise.
+    """
+    if not (backup / FILE).is_file():
+        raise FileNotFoundError(f"{backup} holds no journal; name a folder that `orbital-raft backup` made")
+    if target.exists() and (not target.is_dir() or any(target.iterdir())):
+        raise FileExistsError(target)
+    target = target.resolve()
+    target.parent.mkdir(parents=True, exist_ok=True)
+    with TemporaryDirectory(prefix=".restoring-", dir=target.parent) as temporary:
+        copy = Path(temporary) / target.name
+        copy.mkdir(mode=0o700)
+        journal = _journal_versions(backup)
+        for file in (*journal, *_other_files(backup)):
+            shutil.copyfile(file, copy / file.name)
+            (copy / file.name).chmod(0o600)
+        if _journal_versions(backup) != journal:
+            raise OSError(f"a server is writing to {backup}; copy it with `orbital-raft backup` first")
+        (copy / RESTORED_AT).write_text(f"{int(time())}\n", encoding="ascii")
+        if target.exists():
+            target.rmdir()
+        copy.rename(target)
+
+
+def restored_at(folder: Path) -> int:
+    """Return when a data folder was restored from a backup, or 0 if it never was."""
+    file = folder / RESTORED_AT
+    try:
+        return int(file.read_text(encoding="ascii"))
+    except FileNotFoundError:
+        return 0
+    except ValueError:
+        return int(file.stat().st_mtime)
+
+
+def is_backup(folder: Path) -> bool:
+    """Return whether a folder is a backup.
+
+    Backups of earlier versions have no note. They lack the lock file, which every server leaves in its folder.
+    """
+    return (folder / FILE).is_file() and ((folder / BACKUP_NOTE).exists() or not (folder / LOCK).exists())
+
+
+def folder_in_use(folder: Path) -> Path:
+    """Return the working copy of a backup that a server was started on, and any other folder unchanged."""
+    return folder / WORKING_COPY if (folder / WORKING_COPY).is_dir() else folder
+
+
+def open_backup(backup: Path) -> Path:
+    """Return the working copy of a backup, and create it on first use. Raises OSError."""
+    if folder_in_use(backup) == backup:
+        try:
+            restore_folder(backup, backup / WORKING_COPY)
+        except OSError as error:
+            advice = f"run `orbital-raft restore {backup} NEW-FOLDER` and serve that folder"
+            raise OSError(f"{backup} is a backup, and cannot be copied in place ({error}); {advice}") from None
+    return backup / WORKING_COPY
+
+
+def _journal_versions(folder: Path) -> dict[Path, tuple[int, int]]:
+    """Return the size and modification time of the journal and of its write-ahead log."""
+    files = (folder / FILE, folder / f"{FILE}-wal")
+    return {file: (file.stat().st_size, file.stat().st_mtime_ns) for file in files if file.exists()}
+
+
+def _other_files(folder: Path) -> list[Path]:
+    """Return the files besides the journal that belong in a copy, such as the keys."""
+    files = (file for file in sorted(folder.iterdir()) if file.is_file())
+    return [file for file in files if file.name not in (LOCK, BACKUP_NOTE) and not file.name.startswith("journal.")]

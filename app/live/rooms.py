@@ -6,11 +6,12 @@ import asyncio
 import contextlib
 import logging
 from abc import abstractmethod
-from time import monotonic
+from time import monotonic, time
 from typing import Final
 
 from app.errors import RequestError
 from app.journal import JournalError, JournalFull
+from app.journal.copy import restored_at
 from app.live.metronome import Metronome
 from app.live.read_only import set_read_only
 from app.live.room import Room, RoomOwner
@@ -20,7 +21,7 @@ from app.monitoring.logging_json import LOGGER
 from app.monitoring.metrics import Metrics
 from app.persistence.room_log import NullRoomLog
 from app.security import same_token
-from app.settings import Settings
+from app.settings import DAY_S, Settings
 from app.texts import Errors, Legal
 from app.wire.server import Error, Standing
 
@@ -244,13 +245,14 @@ class Rooms:
                 await self._store.save_checkpoint(room)
 
     async def delete_expired(self) -> None:
-        """Delete the saved rooms that nobody has used for longer than rooms are saved."""
-        if self._store is None:
+        """Delete the rooms that nobody has used for `keep_days`. A class or homework deletes its own rooms."""
+        # Restoring a backup starts the period again.
+        if self._store is None or time() < restored_at(self._settings.data_dir) + self._settings.keep_days * DAY_S:
             return
         try:
             for identity in self._store.old():
                 room = self._rooms.get(identity)
-                if room is None or not room.viewers:
+                if identity not in self.hosts and (room is None or not room.viewers):
                     if room is not None:
                         await self.forget(room)
                     await self._store.forget(identity)

@@ -8,22 +8,32 @@ import ssl
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from functools import cache
-from http.client import HTTPConnection, HTTPException, HTTPSConnection
+from http.client import HTTPConnection, HTTPException, HTTPSConnection, responses
 from typing import Any, Final
 from urllib.parse import urlsplit
 
-from app.lti.platforms import Platform
+from app.lti.platforms import Platform, origin_of
+from raft_core import ENGINE_VERSION
 
 PATIENCE_S: Final = 15.0
 LARGEST_ANSWER: Final = 8 * 1024 * 1024
+USER_AGENT: Final = f"orbital-raft/{ENGINE_VERSION}"
+"""Hosted Canvas rejects requests without a User-Agent."""
+TEMPORARY: Final = (408, 409, 423, 425, 429)
+"""The statuses below 500 after which the same request may succeed later."""
 
 
 class PlatformError(Exception):
-    """A platform did not do what it was asked for; the sentence says why. `status` 0: it did not answer at all."""
+    """A platform did not do what it was asked for; the sentence says why. `status` 0: it did not answer at all.
 
-    def __init__(self, says: str, status: int = 0) -> None:
+    `refusal` is a code for the reason if repeating the request cannot help, and empty otherwise. The message is logged,
+    so it never quotes a URL or a response: Moodle repeats the request in its status text, private links included.
+    """
+
+    def __init__(self, says: str, status: int = 0, refusal: str = "") -> None:
         super().__init__(says)
         self.status = status
+        self.refusal = refusal
 
 
 @dataclass(slots=True, frozen=True)
@@ -43,7 +53,8 @@ async def ask(
 
 def _ask(platform: Platform, method: str, url: str, body: bytes | None, headers: Mapping[str, str]) -> Answer:
     if not platform.has(url):
-        raise PlatformError(f"{url} is no address of {platform.name}; `sites` in its registration may name more")
+        says = f"{_origin(url)} is no address of {platform.name}; `sites` in its registration may name more"
+        raise PlatformError(says, refusal="unknown_site")
     parts = urlsplit(url)
     host = parts.hostname or ""
     connection = (
@@ -53,16 +64,18 @@ def _ask(platform: Platform, method: str, url: str, body: bytes | None, headers:
     )
     try:
         path = (parts.path or "/") + (f"?{parts.query}" if parts.query else "")
-        connection.request(method, path, body, {"Accept": "application/json", **headers})
+        connection.request(method, path, body, {"Accept": "application/json", "User-Agent": USER_AGENT, **headers})
         with connection.getresponse() as answer:
             content = answer.read(LARGEST_ANSWER + 1)
     except (OSError, HTTPException, ValueError) as error:
-        raise PlatformError(f"{host} did not answer: {str(error) or type(error).__name__}") from None
+        reason = str(error) if isinstance(error, OSError) else ""
+        raise PlatformError(f"{host} did not answer: {reason or type(error).__name__}") from None
     finally:
         connection.close()
     if not 200 <= answer.status < 300:
         # No redirect is followed: it could lead anywhere.
-        raise PlatformError(f"{host} answered {answer.status} {answer.reason}", answer.status)
+        says = f"{host} answered {answer.status} {responses.get(answer.status, '')}".rstrip()
+        raise PlatformError(says, answer.status, _refusal(answer.status, content))
     if len(content) > LARGEST_ANSWER:
         raise PlatformError(f"{host} answered with more than {LARGEST_ANSWER:,} bytes", answer.status)
     try:
@@ -70,6 +83,21 @@ def _ask(platform: Platform, method: str, url: str, body: bytes | None, headers:
     except ValueError:
         raise PlatformError(f"{host} did not answer with JSON", answer.status) from None
     return Answer(document, {name.lower(): value for name, value in answer.getheaders()})
+
+
+def _refusal(status: int, content: bytes) -> str:
+    """Return the code of a permanent refusal, or "" if the request is worth repeating."""
+    # Canvas may report its rate limit as 403.
+    if status >= 500 or status in TEMPORARY or b"rate limit exceeded" in content.lower():
+        return ""
+    return {401: "forbidden", 403: "forbidden", 404: "no_column", 410: "no_column"}.get(status, "rejected")
+
+
+def _origin(url: str) -> str:
+    try:
+        return origin_of(url)
+    except ValueError:
+        return "an invalid or insecure URL"
 
 
 @cache

@@ -1,7 +1,8 @@
 """What homework and the gradebook of its course know of each other: the class list, and the scores.
 
 A score is computed as any other, by running again what the student has done. It goes to the platform when it has
-changed. What the platform does not take is sent again, later and later, and after a restart too.
+changed. What the platform does not take is sent again, later and later, and after a restart too, unless the refusal is
+permanent. A platform keeps only the latest score, so none is sent that could replace a real grade with a worse one.
 """
 
 from __future__ import annotations
@@ -25,11 +26,12 @@ from app.grading.formats.dashboard import REPORTS, TOTALS, Wanted
 from app.homework.gradebook import grades
 from app.homework.studies import Studies
 from app.homework.study import Study
-from app.homework.task import Student
-from app.lti.calls import PlatformError
+from app.homework.task import Score, Student
+from app.lti.calls import TEMPORARY, PlatformError
 from app.lti.launch import GRADES, NAMES, Launch, teaches
 from app.lti.people import person, text
 from app.lti.platforms import Platform
+from app.lti.scopes import RESULTS
 from app.lti.tool import Tool
 from app.monitoring.logging_json import LOGGER
 from app.security import Signer, same_token
@@ -48,6 +50,8 @@ LIST_AT_MOST_S: Final = 86_400
 LIST_AGAIN_S: Final = 60.0
 REPORT: Final = b"orbital lti report\n"
 SIGNATURE: Final = 32
+ROUNDING: Final = 0.001
+"""The fraction of the maximum by which a platform's grade may differ from the score that it was made from."""
 
 Key = tuple[str, str]
 
@@ -65,6 +69,8 @@ class Courses:
         self._lessons = lessons
         self._due: dict[Key, float] = {}
         self._tries: dict[Key, int] = {}
+        self._requested: set[Key] = set()
+        """The scores that an instructor asked to send again."""
         self._busy: dict[Key, asyncio.Task[None]] = {}
         self._listing: dict[str, asyncio.Task[None]] = {}
         self._list_again: dict[str, float] = {}
@@ -134,11 +140,21 @@ class Courses:
         """Send scores as they come, first those that an earlier process did not get rid of."""
         for study in self._studies.all:
             for student in study.task.students.values():
-                if study.task.place is not None and student.score is not None and student.score.told_at is None:
+                score = student.score
+                if study.task.place is not None and score is not None and score.told_at is None and not score.refusal:
                     self._note(study, student)
         while True:
             self.send_due()
             await asyncio.sleep(LOOK_S)
+
+    async def resend(self, study: Study) -> None:
+        """Send every score again that has not arrived, including those that were refused for good."""
+        for student in list(study.task.students.values()):
+            score = student.score
+            if score is not None and score.told_at is None:
+                await study.log.write("scored", member=student.id, given=score.given, possible=score.possible)
+                self._requested.add((study.task.id, student.id))
+                self._note(study, student)
 
     def send_due(self) -> None:
         """Begin with the scores whose time has come, as many as are done at once."""
@@ -172,20 +188,24 @@ class Courses:
         if study is None or student is None or platform is None:
             return
         try:
-            if student.is_ahead:
+            if student.is_ahead and study.task.closed_at is None:
                 await study.take_in(student)
             given, possible = await self._score(study, student)
             known = student.score
+            if known is None and not given:
+                return
             if known is None or (known.given, known.possible) != (given, possible):
                 await study.log.write("scored", member=student.id, given=given, possible=possible)
-            elif known.told_at is not None:
+            elif known.told_at is not None or known.refusal:
                 return
             await self._send(study, student, platform)
             await study.log.write("told", member=student.id, trouble="")
             self._tries.pop(key, None)
+            self._requested.discard(key)
         except (PlatformError, RequestError, BrokenExecutor) as error:
             self._log.warning("score not sent: %s", error)
-            await self._try_again(study, student, str(error))
+            refusal = error.refusal if isinstance(error, PlatformError) else ""
+            await self._record_failure(study, student, str(error), refusal)
 
     async def _score(self, study: Study, student: Student) -> tuple[float, float]:
         wanted = Wanted(form=TOTALS, names=True)
@@ -198,10 +218,11 @@ class Courses:
         score, task = student.score, study.task
         if score is None or task.place is None:
             return
+        await self._check_safe_to_send(study, student, score, platform)
         column = task.services.get("column")
         if column is None:
             if "columns" not in task.services:
-                raise PlatformError(f"{platform.name} has no gradebook for this link")
+                raise PlatformError(f"{platform.name} has no gradebook for this link", refusal="no_column")
             async with study.lock:
                 column = task.services.get("column") or await self._tool.services.add_column(
                     platform, task.services["columns"], task.place.link, task.title, score.possible
@@ -220,14 +241,41 @@ class Courses:
             },
         )
 
-    async def _try_again(self, study: Study, student: Student, trouble: str) -> None:
+    async def _check_safe_to_send(self, study: Study, student: Student, score: Score, platform: Platform) -> None:
+        """Raise PlatformError if the score could replace a grade for work that this server does not have."""
+        restored_at = self._studies.retention.restored_at
+        is_requested = (study.task.id, student.id) in self._requested
+        if restored_at and student.acted_at < restored_at and not is_requested:
+            raise PlatformError("the work was restored from a backup", refusal="restored")
+        if student.has_sent_score and not restored_at:
+            return
+        if not score.given:
+            raise PlatformError("the work has no points", refusal="no_points")
+        services = study.task.services
+        if "results" not in services:
+            return
+        try:
+            grade = await self._tool.services.grade(platform, services["results"], student.account)
+        except PlatformError as error:
+            # A platform may offer the service and still deny it. That must not hold back every score.
+            if error.status == 0 or error.status >= 500 or error.status in TEMPORARY:
+                raise
+            return
+        if grade > score.given / score.possible + ROUNDING:
+            raise PlatformError(f"{platform.name} has a higher grade", refusal="higher_grade")
+
+    async def _record_failure(self, study: Study, student: Student, trouble: str, refusal: str) -> None:
+        """Record why a score did not arrive, and schedule another attempt unless the refusal is permanent."""
         key = study.task.id, student.id
-        tries = self._tries[key] = self._tries.get(key, 0) + 1
-        # News of the student may have come meanwhile, which is sent sooner.
-        self._due.setdefault(key, monotonic() + AGAIN_S[min(tries, len(AGAIN_S)) - 1])
-        if student.score is not None and student.score.trouble != trouble:
+        if refusal:
+            self._requested.discard(key)
+        else:
+            tries = self._tries[key] = self._tries.get(key, 0) + 1
+            # News of the student may have come meanwhile, which is sent sooner.
+            self._due.setdefault(key, monotonic() + AGAIN_S[min(tries, len(AGAIN_S)) - 1])
+        if student.score is not None and (student.score.trouble, student.score.refusal) != (trouble, refusal):
             try:
-                await study.log.write("told", member=student.id, trouble=trouble)
+                await study.log.write("told", member=student.id, trouble=trouble, refusal=refusal)
             except RequestError:
                 self._log.warning("the journal cannot be written")
 
@@ -240,6 +288,8 @@ def _services_in(claims: Mapping[str, Any]) -> dict[str, str]:
         "columns": text(grades, "lineitems") if isinstance(grades, dict) else "",
         "names": text(names, "context_memberships_url") if isinstance(names, dict) else "",
     }
+    if isinstance(grades, dict) and isinstance(scopes := grades.get("scope"), list) and RESULTS in scopes:
+        found["results"] = found["column"]
     return {name: url for name, url in found.items() if url}
 
 

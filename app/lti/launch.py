@@ -112,15 +112,26 @@ def launch_of(claims: Mapping[str, Any], begun: Begun, platform: Platform) -> La
 
 
 def teaches(roles: list[Any]) -> bool:
-    """Whether somebody with these roles teaches the course. What they are elsewhere does not count."""
+    """Return whether a user with these roles teaches the course.
+
+    Course roles decide, because Canvas sends a user's institution roles in every course. A learner who also has a
+    helper's role, such as a forum moderator in Open edX, is a student. Administrators of the platform teach only
+    where they have no course role.
+    """
+    principal: set[str] = set()
+    # A sub-role such as membership/Instructor#TeachingAssistant names its principal role before the #.
+    implied: set[str] = set()
     for role in roles:
         kind, _, name = str(role).rpartition("#")
-        if role in ADMINISTRATORS or (kind in ("", MEMBERSHIP) and name in TEACHES):
-            return True
-        if kind == f"{MEMBERSHIP}/Instructor":
-            # A teaching assistant, a grader, a guest instructor.
-            return True
-    return False
+        if kind in ("", MEMBERSHIP):
+            principal.add(name)
+        elif kind.startswith(f"{MEMBERSHIP}/"):
+            implied.add(kind.removeprefix(f"{MEMBERSHIP}/"))
+    if not principal and not implied:
+        return any(role in ADMINISTRATORS for role in roles)
+    if "Learner" in principal | implied:
+        return "Instructor" in principal
+    return "Instructor" in implied or not principal.isdisjoint(TEACHES)
 
 
 def _needed(claims: Mapping[str, Any], name: str) -> str:

@@ -17,7 +17,7 @@ from urllib.parse import urlencode, urlsplit, urlunsplit
 from app.lti.calls import Answer, PlatformError, ask
 from app.lti.own_keys import OwnKeys
 from app.lti.platforms import Platform
-from app.lti.scopes import LINE_ITEMS, NAMES, SCORES
+from app.lti.scopes import LINE_ITEMS, NAMES, RESULTS, SCORES
 from app.security import new_token
 
 ASSERTION: Final = "urn:ietf:params:oauth:client-assertion-type:jwt-bearer"
@@ -27,6 +27,7 @@ EARLY_S: Final = 60
 MOST_PAGES: Final = 200
 LINE_ITEM: Final = "application/vnd.ims.lis.v2.lineitem+json"
 SCORE: Final = "application/vnd.ims.lis.v1.score+json"
+RESULT_LIST: Final = "application/vnd.ims.lis.v2.resultcontainer+json"
 MEMBERS: Final = "application/vnd.ims.lti-nrps.v2.membershipcontainer+json"
 NEXT: Final = re.compile(r'<([^<>]+)>\s*;[^,]*\brel="?next"?')
 
@@ -55,6 +56,19 @@ class Services:
         sent = {**score, "timestamp": datetime.fromtimestamp(self._clock(), UTC).isoformat(timespec="milliseconds")}
         await self._ask(platform, SCORES, "POST", url, json.dumps(sent).encode(), SCORE)
 
+    async def grade(self, platform: Platform, column: str, user: str) -> float:
+        """Return a user's grade in a column as a fraction of its maximum, or 0. Raises PlatformError."""
+        parts = urlsplit(column)
+        query = "&".join(filter(None, (parts.query, urlencode({"user_id": user}))))
+        url = urlunsplit(parts._replace(path=f"{parts.path.rstrip('/')}/results", query=query))
+        results = (await self._ask(platform, RESULTS, "GET", url, accepted=RESULT_LIST)).document
+        for result in results if isinstance(results, list) else ():
+            if isinstance(result, dict) and str(result.get("userId")) == user:
+                given, possible = result.get("resultScore"), result.get("resultMaximum") or 1
+                if isinstance(given, int | float) and isinstance(possible, int | float):
+                    return given / possible
+        return 0
+
     async def members(self, platform: Platform, url: str) -> list[dict[str, Any]]:
         """Everybody in a course. Raises PlatformError."""
         found: list[dict[str, Any]] = []
@@ -77,7 +91,14 @@ class Services:
         kind: str = "",
         accepted: str = "application/json",
     ) -> Answer:
-        token = await self._token(platform, scope)
+        cached, _ = self._tokens.get((platform.id, scope), ("", 0.0))
+        try:
+            token = await self._token(platform, scope)
+        except PlatformError as error:
+            if error.status:
+                # A platform also denies a token when it cannot fetch our keys for a moment.
+                error.refusal = ""
+            raise
         headers = {"Authorization": f"Bearer {token}", "Accept": accepted}
         if kind:
             headers["Content-Type"] = kind
@@ -87,6 +108,8 @@ class Services:
             if error.status == 401:
                 # It may have forgotten the token: the next request gets another one.
                 self._tokens.pop((platform.id, scope), None)
+                if token == cached:
+                    error.refusal = ""
             raise
 
     async def _token(self, platform: Platform, scope: str) -> str:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import logging
+import re
 import time
 from datetime import UTC, datetime
 from typing import Final
@@ -15,6 +16,8 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 LOGGER: Final = "orbital"
 
+_PRIVATE: Final = re.compile(r"(/(?:lti/report|lti/register|imports)/).+", re.DOTALL)
+"""The paths that hold a secret: anyone who knows one can open a report or a log, or register a platform."""
 _PLAIN: Final = frozenset(vars(logging.makeLogRecord({})))
 
 
@@ -67,5 +70,6 @@ class RequestLog:
             await self.app(scope, receive, watch)
         finally:
             spent_ms = round((time.perf_counter() - began) * 1000, 1)
-            fields = {"method": scope["method"], "path": scope["path"], "status": status, "ms": spent_ms}
+            path = _PRIVATE.sub(r"\1...", scope["path"])
+            fields = {"method": scope["method"], "path": path, "status": status, "ms": spent_ms}
             self._log.info("request", extra=fields)

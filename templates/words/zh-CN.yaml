@@ -544,6 +544,10 @@ texts:
     "This browser does not know who you are. Open the link of the homework.": "这个浏览器不知道你是谁。请打开作业的链接。"
   errors.not_a_recording:
     "This is not a recording from the lab.": "这不是实验室的记录。"
+  errors.page_cut_off:
+    "This page was cut off. Save it again, and send the new file.": "这个页面不完整。请重新保存，再发送新的文件。"
+  errors.recording_unreadable:
+    "This recording cannot be read to its end ({reason}). Save it again, and send the new file.": "这份记录无法读到结尾（{reason}）。请重新保存，再发送新的文件。"
   errors.recording_of_another:
     "This recording is of {title}, which is not part of the homework.": "这份记录是 {title} 的，不属于这份作业。"
   errors.recording_by_another:
@@ -2618,5 +2622,17 @@ texts:
     "{name} and the lab could not register each other: {reason}.": "{name} 和实验室没能互相注册：{reason}。"
   launches.registers_another:
     "This invitation is for {name} alone.": "这份邀请只给 {name}。"
+  launches.homework_unavailable:
+    "This homework is no longer available": "这份作业已无法打开"
+  launches.homework_deleted:
+    "The work for this link was deleted on {date}. Grades in the course are unchanged.": "这个链接的作业已于 {date} 删除。课程里的成绩没有改变。"
+  launches.homework_long_past:
+    "This link was due on {date}, and the server has no work for it. Grades in the course are unchanged.": "这个链接的截止日期是 {date}，服务器上没有它的作业。课程里的成绩没有改变。"
+  launches.ask_about_homework:
+    "If you need to see your work or do it again, ask your instructor.": "如果需要查看或重做作业，请联系老师。"
+  launches.add_new_link:
+    "To set this homework again, add a new link to the course. To see the old work, ask the server's operator to restore a backup.": "要重新布置这份作业，请在课程里添加新的链接。要查看以前的作业，请让服务器管理员恢复备份。"
+  launches.choose_new_date:
+    "If you copied this course, select the link's content again with a new due date, or add a new link. To see old work, ask the server's operator to restore a backup.": "如果这门课程是复制来的，请重新选择链接的内容并设置新的截止日期，或添加新的链接。要查看以前的作业，请让服务器管理员恢复备份。"
   launches.nothing_chosen:
     "Your instructor has not chosen yet what this link opens.": "老师还没有选好这个链接打开什么。"

@@ -263,3 +263,42 @@ def test_work_is_deleted_with_its_student(serve: Serve) -> None:
     assert all(b"Ada Lovelace" not in file.read_bytes() for file in kept.glob("journal.sqlite*"))
     teacher.ask("DELETE", path)
     assert teacher.ask("GET", "/api/homework") == []
+
+
+@pytest.mark.slow
+def test_closing_collects_work_and_later_work_does_not_count(serve: Serve) -> None:
+    served = serve()
+    teacher = instructor(served)
+    homework = set_homework(teacher)
+    path = f"/api/homework/{homework['homework']}"
+    line = enter(begin(served, homework, "Ada"), homework)
+    work(line)
+    (row,) = teacher.ask("PATCH", path, {"open": False})["students"]
+    assert (row["handed_in"] is not None, row["ahead"], row["late"]) == (True, False, 0)
+    assert scores(teacher, homework) == {"Ada": 2}
+    for server in ("S1", "S2", "S3"):
+        act(line, f"crash {server}")
+    teacher.ask("PATCH", path, {"due": int(time.time()) + 1})
+    (study,) = served.context.studies.all
+    while not study.task.collected:
+        served.run(served.context.studies.tidy())
+    assert scores(teacher, homework) == {"Ada": 2}
+    teacher.ask("PATCH", path, {"open": True})
+    teacher.ask("PATCH", path, {"open": False})
+    assert scores(teacher, homework) == {"Ada": 3}
+
+
+@pytest.mark.slow
+def test_a_recording_that_cannot_be_read_to_its_end_is_refused(serve: Serve) -> None:
+    served = serve()
+    homework = set_homework(instructor(served))
+    path = f"/api/homework/{homework['homework']}"
+    ada = begin(served, homework, "Ada")
+    text = signed(session(), bytes(32)).decode()
+    lines = text.splitlines(keepends=True)
+    page, _ = page_of_trace(read_trace(text), text, "run.trace.jsonl")
+    cut_page = page[: page.index('id="recording"') + 200]
+    for damaged in ("".join(lines[:3]), "".join(lines[:3])[:-9], "".join([lines[0], "{\n", *lines[1:]]), cut_page):
+        assert ada.refused("POST", f"{path}/files", {"text": damaged}) == (422, "unreadable_file")
+    assert ada.ask("GET", path)["handed_in"] is None
+    assert ada.ask("POST", f"{path}/files", {"text": "\ufeff" + text.replace("\n", "\r\n")})["files"] == 1

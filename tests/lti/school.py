@@ -167,7 +167,9 @@ class School(LTI1P3PlatformConfAbstract):
         self.columns: dict[str, dict[str, Any]] = {}
         self.scores: list[dict[str, Any]] = []
         self.asked: list[str] = []
+        self.user_agents: set[str | None] = set()
         self.is_down = False
+        self.refuses_scores_with = 0
         self.storage_target = ""
         self.elsewhere = ""
         self.described: dict[str, Any] = {}
@@ -265,6 +267,12 @@ class School(LTI1P3PlatformConfAbstract):
         self.asked.append(f"{request.command} {parts.path}")
         query, body = dict(parse_qsl(parts.query)), more.get("body", "")
         status, kind, content = 404, "text/plain", "nothing here"
+        self.user_agents.add(request.headers.get("user-agent"))
+        if self.refuses_scores_with and parts.path.endswith("/scores"):
+            # Moodle repeats the request in its status text.
+            request.send_response(self.refuses_scores_with, body)
+            request.end_headers()
+            return
         if self.is_down:
             status, content = 503, "closed"
         elif parts.path in ("/keys", "/token", "/members") or parts.path.startswith("/lineitems"):
@@ -294,6 +302,14 @@ class School(LTI1P3PlatformConfAbstract):
                 return 200, "application/json", json.dumps(self.get_access_token(dict(parse_qsl(body))))
             except LtiException as error:
                 return 401, "text/plain", str(error)
+        if path.endswith("/results"):
+            # The package wraps the results in an object, where the specification has a list.
+            latest = {score["userId"]: score for score in self.scores if score["column"] == path.split("/")[2]}
+            results = [
+                {"userId": user, "resultScore": score["scoreGiven"], "resultMaximum": score["scoreMaximum"]}
+                for user, score in latest.items()
+            ]
+            return 200, "application/vnd.ims.lis.v2.resultcontainer+json", json.dumps(results)
         asked = Asked(
             {
                 "method": request.command,

@@ -58,7 +58,9 @@ class Grading(Body):
         return Wanted(self.form, True, self.lesson, self.points.model_dump(exclude_none=True), self.gradebook)
 
 
-async def answer(making: Awaitable[Graded], wish: Grading, code: str, listed: dict[str, Any]) -> JSONResponse:
+async def answer(
+    making: Awaitable[Graded], wish: Grading, code: str, listed: dict[str, Any], expires_at: int
+) -> JSONResponse:
     """The grades as a document with the class list, or as a file. Raises RequestError if a platform takes none."""
     try:
         made = await making
@@ -66,7 +68,7 @@ async def answer(making: Awaitable[Graded], wish: Grading, code: str, listed: di
         says = f"{str(error)[:1].upper()}{str(error)[1:]}."
         raise RequestError("bad_grades", says, where="form", status=422) from None
     if wish.form == TOTALS:
-        return JSONResponse({**json.loads(made.content), "list": listed}, headers=FRESH)
+        return JSONResponse({**json.loads(made.content), "list": listed, "expires_at": expires_at}, headers=FRESH)
     name = f"orbital-raft-{code}-with-names{ENDINGS[wish.form]}"
     file = {"name": name, "content": b64encode(made.content).decode(), "notes": list(made.notes)}
     return JSONResponse(file, headers=FRESH)
@@ -95,7 +97,13 @@ def grades_router(context: Context, classes: Classes) -> APIRouter:
         wish = await asking.body(request, Grading, LARGEST_TABLE)
         session = asking.session(request, identity, *PRESENTING, may_be_over=True)
         making = grades(session, context.signer, context.workers, context.library.folders, wish.wanted)
-        return await answer(making, wish, session.state.code, _list_document(session))
+        return await answer(making, wish, session.state.code, _list_document(session), classes.expires_at(session))
+
+    @router.get("/retention")
+    async def retention(request: Request, identity: str) -> JSONResponse:
+        """Return when the class and its grades will be deleted."""
+        session = asking.session(request, identity, *PRESENTING, may_be_over=True)
+        return JSONResponse({"expires_at": classes.expires_at(session)}, headers=FRESH)
 
     @router.put("/list")
     async def keep_list(request: Request, identity: str) -> JSONResponse:

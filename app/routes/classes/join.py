@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import asdict
+from time import time
 from typing import Final
 
 import segno
@@ -14,6 +15,7 @@ from app.classroom.capability import INSTRUCTOR_COOKIE, cookie_of, give, take_ba
 from app.classroom.class_list import as_table, read_class_list
 from app.classroom.classes import INSTRUCTOR_S, Classes, Joined
 from app.classroom.names import read_name, read_title, shown_code
+from app.classroom.place import is_teacher
 from app.context import Context
 from app.errors import RequestError
 from app.http.rate_limits import address_of
@@ -98,6 +100,7 @@ def opening_router(context: Context, classes: Classes) -> APIRouter:
                 "members": len(session.state.students),
                 "opened": session.state.opened,
                 "ended": session.state.ended,
+                "expires_at": classes.expires_at(session),
             }
             for session in classes.sessions
         ]
@@ -120,7 +123,8 @@ def opening_router(context: Context, classes: Classes) -> APIRouter:
     async def own_again(request: Request, identity: str) -> JSONResponse:
         """Be the owner of a class again, in another browser."""
         await asking.body(request, Nothing)
-        asking.check_instructor(request)
+        if not _taught(context, request, identity):
+            asking.check_instructor(request)
         session = classes.find(identity)
         owner = session.state.presenter
         if owner is None:
@@ -177,6 +181,14 @@ def joining_router(context: Context, classes: Classes) -> APIRouter:
         return _welcome(request, classes, classes.come_back(classes.find(identity), body.ticket, address_of(request)))
 
     return router
+
+
+def _taught(context: Context, request: Request, identity: str) -> bool:
+    """Return whether a class has ended, and the request is from a teacher of its course on a learning platform."""
+    state = next((each.state for each in context.classes.sessions if each.state.id == identity), None)
+    if state is None or state.place is None or not state.ended:
+        return False
+    return is_teacher(state.place, token_in(request, state.place.cookie), context.signer, time())
 
 
 def _welcome(request: Request, classes: Classes, joined: Joined) -> JSONResponse:

@@ -18,6 +18,7 @@ from app.grading.package import grade_package
 from app.grading.people import Person
 from app.homework.documents import results_document, task_document
 from app.homework.gradebook import grades, recordings_zip
+from app.homework.study import Study
 from app.homework.task import Task
 from app.routes.classes.grades import Grading, Identifying, Listing, answer
 from app.routes.classes.requests import FRESH, LARGEST_TABLE, Linked, Nothing
@@ -37,6 +38,7 @@ def setting_router(context: Context) -> APIRouter:
         known = [
             {
                 **task_document(study.task, context.catalogue),
+                "expires_at": studies.expires_at(study),
                 "students": len(study.task.students),
                 "handed_in": sum(each.handed_in is not None for each in study.task.students.values()),
             }
@@ -52,7 +54,7 @@ def setting_router(context: Context) -> APIRouter:
         wish = body.model_dump(exclude={"students"})
         wish["scenarios"] = _scenarios(context, body)
         study = await studies.set(wish, read_class_list(body.students))
-        return JSONResponse(results_document(study, context.catalogue), 201, headers=FRESH)
+        return _results(context, study, 201)
 
     return router
 
@@ -65,7 +67,7 @@ def results_router(context: Context) -> APIRouter:
     @router.get("/results")
     async def results(request: Request, identity: str) -> JSONResponse:
         """Who has handed in, and how far the others are."""
-        return JSONResponse(results_document(asking.overseen(request, identity), context.catalogue), headers=FRESH)
+        return _results(context, asking.overseen(request, identity))
 
     @router.patch("")
     async def change(request: Request, identity: str) -> JSONResponse:
@@ -76,8 +78,16 @@ def results_router(context: Context) -> APIRouter:
         if body.title is not None:
             changes["title"] = read_title(body.title)
         changes = {name: value for name, value in changes.items() if value is not None or name == "due"}
-        await study.log.write("changed", **changes)
-        return JSONResponse(results_document(study, context.catalogue), headers=FRESH)
+        await study.change(changes)
+        return _results(context, study)
+
+    @router.post("/scores")
+    async def resend_scores(request: Request, identity: str) -> JSONResponse:
+        """Send the scores again that have not arrived in the gradebook of the course."""
+        await asking.body(request, Nothing)
+        study = asking.overseen(request, identity)
+        await context.courses.resend(study)
+        return _results(context, study)
 
     @router.delete("")
     async def forget(request: Request, identity: str) -> JSONResponse:
@@ -92,7 +102,7 @@ def results_router(context: Context) -> APIRouter:
         wish = await asking.body(request, Grading, LARGEST_TABLE)
         study = asking.overseen(request, identity)
         making = grades(study, context.signer, context.workers, context.library.folders, wish.wanted)
-        return await answer(making, wish, study.task.code, _list_document(study.task))
+        return await answer(making, wish, study.task.code, _list_document(study.task), studies.expires_at(study))
 
     @router.put("/list")
     async def keep_list(request: Request, identity: str) -> JSONResponse:
@@ -174,6 +184,11 @@ def drawing_router(context: Context) -> APIRouter:
         return JSONResponse({"rows": ["".join(map(str, row)) for row in rows]})
 
     return router
+
+
+def _results(context: Context, study: Study, status: int = 200) -> JSONResponse:
+    document = {**results_document(study, context.catalogue), "expires_at": context.studies.expires_at(study)}
+    return JSONResponse(document, status, headers=FRESH)
 
 
 def _scenarios(context: Context, body: Setting) -> list[str]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from typing import Final
 
 from fastapi import APIRouter, Request, Response
@@ -24,7 +25,8 @@ from app.live.room import Room
 from app.routes.classes.requests import FRESH, Code, Nothing
 from app.routes.homework.requests import LARGEST_FILE, AskingStudents, Beginning, File, Link, Opening, cookie_of
 from app.texts import Errors, Legal
-from raft_core.trace.read import read_header
+from raft_core.text import TextError, text_of
+from raft_core.trace.read import TraceError, read_header, read_trace
 
 
 def beginning_router(context: Context) -> APIRouter:
@@ -125,8 +127,11 @@ def taking_router(context: Context) -> APIRouter:
         _check_open(study)
         content = body.text.encode()
         traces = [trace.decode() for trace in traces_in(content).values()] if is_page(content) else [body.text]
+        if not traces and b"</html>" not in content.lower():
+            raise _unreadable(Errors.page_cut_off())
         for trace in traces or [""]:
             _check_trace(trace, study, student, context.signer.key)
+            await asyncio.to_thread(_check_complete, trace)
         await study.hand_in_files(student, traces)
         return JSONResponse(own_document(study, student, context.catalogue), headers=FRESH)
 
@@ -172,6 +177,18 @@ def _check_trace(text: str, study: Study, student: Student, key: bytes) -> None:
     if is_signed and names_another and not PSEUDONYM.fullmatch(header.participant):
         says = Errors.recording_by_another(header.participant)
         raise RequestError("not_yours", says, where="text", status=409)
+
+
+def _check_complete(text: str) -> None:
+    """Raise RequestError unless the grader can read a trace to its end."""
+    try:
+        read_trace(text_of(text.encode()))
+    except (TextError, TraceError) as error:
+        raise _unreadable(Errors.recording_unreadable(str(error))) from None
+
+
+def _unreadable(says: str) -> RequestError:
+    return RequestError("unreadable_file", says, where="text", legal=Legal.recording(), status=422)
 
 
 ROUTERS: Final = (beginning_router, taking_router)

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
+from datetime import UTC, datetime
+from time import time
 from typing import Any, Final
 from urllib.parse import quote, urlencode
 
@@ -17,11 +19,12 @@ from app.classroom.place import Place
 from app.context import Context
 from app.errors import RequestError
 from app.homework.study import Study
-from app.homework.task import Student
+from app.homework.task import DAY_S, Student
 from app.lti.content import Content, content_of
 from app.lti.launch import Launch
 from app.routes.classes.requests import FRESH, Moving, new_room, taken_in
 from app.routes.homework.requests import cookie_of as homework_cookie
+from app.routes.lti.requests import HomeworkDeletedError
 from app.texts import Launches
 
 SEE_OTHER: Final = 303
@@ -51,6 +54,10 @@ class Arrival:
         return answer
 
 
+def _date(seconds: int) -> str:
+    return datetime.fromtimestamp(seconds, UTC).date().isoformat()
+
+
 def arrival_of(document: Mapping[str, Any]) -> Arrival:
     """An arrival that a browser brings back."""
     return Arrival(document["path"], tuple(Pass(**each) for each in document["passes"]))
@@ -74,6 +81,7 @@ class Arriving:
             return await self._join(request, launch, content)
         study = studies.known(place)
         if study is None:
+            self.check_not_deleted(launch)
             if content is None:
                 raise RequestError("nothing_chosen", Launches.nothing_chosen(), where="launch", status=404)
             title = launch.link_title[:80] or content.title(self._context.catalogue)
@@ -81,6 +89,23 @@ class Arriving:
         student = None if launch.teaches else await studies.admit(study, launch.user, launch.person)
         await self._context.courses.greet(study, launch, student)
         return self.teach(study, place) if student is None else self._take(study, student)
+
+    def check_not_deleted(self, launch: Launch) -> None:
+        """Raise HomeworkDeletedError if new homework for this link could replace the grades of deleted homework."""
+        context = self._context
+        deletion = context.studies.deleted_links.find(launch.place)
+        if deletion is not None:
+            # An instructor who deleted the homework may start it again by opening the link.
+            if deletion.expired or not launch.teaches:
+                advice = Launches.add_new_link() if launch.teaches else Launches.ask_about_homework()
+                raise HomeworkDeletedError(Launches.homework_deleted(_date(deletion.at)), advice)
+            return
+        # Earlier versions left no record. They deleted homework `class_days` after its due date at the earliest.
+        content = content_of(launch, context.catalogue)
+        due = content.due if content is not None else None
+        if due is not None and time() >= due + context.settings.class_days * DAY_S:
+            advice = Launches.choose_new_date() if launch.teaches else Launches.ask_about_homework()
+            raise HomeworkDeletedError(Launches.homework_long_past(_date(due)), advice)
 
     def teach(self, study: Study, place: Place) -> Arrival:
         """The results, for somebody who teaches the course."""
@@ -108,7 +133,11 @@ class Arriving:
         self._context.courses.greet_class(joined.session, launch)
         identity = joined.session.state.id
         path = f"/class#{quote(identity)}" if joined.member.presents else f"/lab?{urlencode({'class': identity})}"
-        return Arrival(path, (Pass(cookie_of(identity), *classes.token(joined.session, joined.member)),))
+        passes = [Pass(cookie_of(identity), *classes.token(joined.session, joined.member))]
+        if launch.teaches:
+            # It opens the course's earlier classes too, whose own cookies expire before their grades do.
+            passes.append(Pass(launch.place.cookie, *self._context.studies.teacher_token(launch.place)))
+        return Arrival(path, tuple(passes))
 
     async def _open(self, request: Request, launch: Launch, content: Content, account: Account) -> Joined:
         classes = self._context.classes

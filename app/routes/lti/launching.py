@@ -107,6 +107,7 @@ async def _open(
     if launched.message == "LtiDeepLinkingRequest":
         return choosing_page(context, request, wish_of(launched))
     if launched.teaches and arriving.is_empty(launched):
+        arriving.check_not_deleted(launched)
         return choosing_page(context, request, wish_for(launched.place))
     arrival = await arriving.arrive(request, launched)
     if has_cookie:

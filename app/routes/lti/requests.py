@@ -19,6 +19,14 @@ LARGEST_FORM: Final = 256 * 1024
 FORM: Final = "application/x-www-form-urlencoded"
 
 
+class HomeworkDeletedError(RequestError):
+    """A launch of a link whose homework is gone. Trying again cannot help, so it carries its own advice."""
+
+    def __init__(self, says: str, advice: str) -> None:
+        super().__init__("homework_deleted", says, where="launch", status=410)
+        self.advice = advice
+
+
 async def read_form(request: Request) -> dict[str, str]:
     """The fields of a form, or of the address where there is none. Raises RequestError."""
     if request.method == "GET":
@@ -39,8 +47,12 @@ def tell(context: Context, request: Request, error: RequestError) -> HTMLRespons
     context.metrics.errors.labels(error.code).inc()
     words = context.words(request)
     says = error.spoken(words).says
+    title: str = Launches.title()
+    then: str = Launches.again()
+    if isinstance(error, HomeworkDeletedError):
+        title, then = Launches.homework_unavailable(), error.advice
     page = context.templates.page(
-        "lti_note.html", words, error.status, title=Launches.title(), says=says, then=Launches.again(), code=error.code
+        "lti_note.html", words, error.status, title=title, says=says, then=then, code=error.code
     )
     page.headers.update(error.headers)
     return page

@@ -4,11 +4,12 @@ import { fetchSheet } from "../page/load_stylesheet.js";
 import { el, setText } from "../views/elements.js";
 import { grading as words } from "../words/en_class.js";
 import { ask, readText, Refused } from "./ask.js";
+import { deletionNotice } from "./retention.js";
 
 /** @typedef {{student: string, lesson: string, score: number, possible: number, id: string, listed: boolean}} Total */
 /** @typedef {{id: string, title: string, possible: number}} Graded */
 /** @typedef {{students: number, unknown: string[], entries: {entry: string, name: string}[], members: {member: string, name: string, entry: string|null}[]}} ClassList */
-/** @typedef {{lessons: Graded[], students: Total[], same_runs: string[][], list: ClassList}} Totals */
+/** @typedef {{lessons: Graded[], students: Total[], same_runs: string[][], list: ClassList, expires_at: number}} Totals */
 
 const COUNTING = /** @type {const} */ (["goals", "questions", "participation", "total"]);
 const PLATFORMS = /** @type {const} */ (["canvas-csv", "moodle-csv", "totals-csv", "reports"]);
@@ -69,6 +70,7 @@ function createForm(of) {
   const fields = Object.fromEntries(counting.map(({ name, input }) => [name, input]));
   const place = el("div", { class: "grade-t", tabindex: "0", role: "group", "aria-label": words.title });
   const status = el("p", { class: "muted", role: "status" });
+  const deletion = el("p", { class: "muted" });
   const trouble = el("div", { class: "move-t", role: "alert" });
   const list = el("textarea", { class: "input", id: "grade-list", rows: "5", placeholder: words.listExample, "aria-describedby": "grade-list-says" });
   const listSays = el("p", { class: "muted", id: "grade-list-says" }, words.listSays);
@@ -129,6 +131,7 @@ function createForm(of) {
       if (known.lessons.some((one) => one.id === before)) lesson.value = before;
       lessons.hidden = known.lessons.length < 2;
       showList(known.list);
+      setText(deletion, deletionNotice(known.expires_at));
       draw();
       setText(status, words.graded(known.students.filter((one) => one.lesson === lesson.value).length));
       tell(known.same_runs.map(words.sameRun));
@@ -160,6 +163,7 @@ function createForm(of) {
     lessons,
     place,
     status,
+    deletion,
     trouble,
     el("fieldset", { class: "grade-c" }, el("legend", {}, words.counts), ...counting.map((one) => one.node), update),
     el("details", { class: "grade-l" }, el("summary", {}, words.list), el("label", { for: "grade-list" }, words.paste), list, listSays, people, keep),

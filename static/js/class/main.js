@@ -19,6 +19,7 @@ import { openMove } from "./move.js";
 import { createNotes } from "./notes.js";
 import { createPace } from "./pace.js";
 import { createPolls } from "./polls.js";
+import { createDeletionNotice } from "./retention.js";
 import { applied } from "./state.js";
 import { createTools } from "./tools.js";
 
@@ -152,6 +153,7 @@ function createViews() {
     createHead(head, carryOut, { lab: labOf(id), projector: labOf(id, { mode: "projector" }), traces: at(`/api${ofClass(id, "/traces")}`), gradebook: at(`/api${ofClass(id, "/gradebook?names=1")}`) }),
     { update: (dash) => void (pace.hidden = dash.steps === 0) },
     createPace(pace),
+    createDeletionNotice(head.querySelector(".cl-save") ?? head, id),
     createNotes(notes),
     tools,
     {

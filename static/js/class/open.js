@@ -7,10 +7,11 @@ import { setting } from "../words/en_homework.js";
 import { ask, dashboardOf } from "./ask.js";
 import { Amiss, byId, input, listenToForm } from "./form.js";
 import { offerLists } from "./lists.js";
+import { deletionLabel } from "./retention.js";
 
-/** @typedef {{class: string, code: string, title: string, members: number, opened: number, ended: boolean}} Listed */
+/** @typedef {{class: string, code: string, title: string, members: number, opened: number, ended: boolean, expires_at: number}} Listed */
 
-/** @typedef {{homework: string, title: string, students: number, handed_in: number}} Homework */
+/** @typedef {{homework: string, title: string, students: number, handed_in: number, expires_at: number}} Homework */
 
 /** Whether this browser has authenticated with the instructor key. */
 let known = false;
@@ -37,8 +38,8 @@ async function recognise() {
 }
 
 /** @param {Homework} one */
-function set({ homework, title, students, handed_in }) {
-  return el("li", {}, el("a", { href: at(`/homework/results#${homework}`) }, title), el("span", { class: "faint" }, setting.handedIn(handed_in, students)));
+function set({ homework, title, students, handed_in, expires_at }) {
+  return el("li", {}, el("a", { href: at(`/homework/results#${homework}`) }, title), el("span", { class: "faint" }, `${setting.handedIn(handed_in, students)}, ${deletionLabel(expires_at)}`));
 }
 
 /** Authenticate with the instructor key and list the classes. */
@@ -50,8 +51,8 @@ async function show() {
 }
 
 /** @param {Listed} one */
-function listed({ class: id, code, title, members, ended }) {
-  const says = [ended ? "" : code, words.members(members)].filter(Boolean).join(", ");
+function listed({ class: id, code, title, members, ended, expires_at }) {
+  const says = [ended ? "" : code, words.members(members), deletionLabel(expires_at)].filter(Boolean).join(", ");
   return el("li", {}, el("a", { href: dashboardOf(id) }, title || code), el("span", { class: "faint" }, says));
 }
 

@@ -32,9 +32,9 @@
  * @property {boolean} ahead
  * @property {number} files
  * @property {string} section of the course, as its platform calls it
- * @property {{given: number, possible: number, told_at: number|null, trouble: string}|null} score the score for the gradebook of the platform
+ * @property {{given: number, possible: number, told_at: number|null, trouble: string, refusal: string}|null} score the score for the gradebook of the platform
  */
 
-/** @typedef {Task & {students: Row[], missing: string[], listed: number}} Results */
+/** @typedef {Task & {students: Row[], missing: string[], listed: number, expires_at: number}} Results */
 
 export {};

@@ -7,6 +7,7 @@ import { ask as askServer, Refused } from "../class/ask.js";
 import { showLink } from "../class/code.js";
 import { byId } from "../class/form.js";
 import { openGrades } from "../class/grades.js";
+import { deletionNotice } from "../class/retention.js";
 import { createSure } from "../class/sure.js";
 import { el, icon, setText } from "../views/elements.js";
 import { createPopup } from "../views/popup.js";
@@ -100,6 +101,17 @@ function gradebookCell({ score }) {
   return el("td", { class: "num", title: score.trouble }, points, el("span", { class: score.trouble ? "small late" : "small" }, ` ${state}`));
 }
 
+/** Return a notice for each reason why scores are not retried, with the students concerned. @param {Row[]} students */
+function refusalNotices(students) {
+  const resend = () => void tried(async () => draw(await ask("POST", "/scores", {})));
+  return Object.entries(words.refusals).flatMap(([refusal, reason]) => {
+    const names = students.filter(({ score }) => score?.refusal === refusal).map(({ name }) => name);
+    if (names.length === 0) return [];
+    const button = el("button", { class: "btn sm", type: "button", on: { click: resend } }, words.resend);
+    return [el("p", { class: "strip" }, el("b", {}, words.refused(names)), el("span", {}, reason), button)];
+  });
+}
+
 const find = el("input", { class: "input find", type: "search", placeholder: words.find, "aria-label": words.find });
 const place = el("div");
 
@@ -138,12 +150,13 @@ function draw(known) {
     button(open ? words.close : words.reopen, () => void change({ open: !open })),
     erase,
   );
-  const waiting = students.filter(({ score }) => score !== null && score.told_at === null && score.trouble !== "").length;
+  const waiting = students.filter(({ score }) => score !== null && score.told_at === null && score.trouble !== "" && score.refusal === "").length;
   const facts = [due === null ? taking.noDate : taking.due(shownDate(due)), words.summary(handed, students.length, missing.length)];
   page.replaceChildren(
-    el("header", { class: "cl-h" }, el("div", {}, el("span", { class: "eyebrow" }, lesson.title), el("h1", {}, title), el("p", { class: "muted" }, `${facts.join(". ")}.`)), ways),
+    el("header", { class: "cl-h" }, el("div", {}, el("span", { class: "eyebrow" }, lesson.title), el("h1", {}, title), el("p", { class: "muted" }, `${facts.join(". ")}. ${deletionNotice(known.expires_at)}`)), ways),
     ...(open ? [] : [el("p", { class: "strip" }, el("b", {}, words.closed), el("span", {}, words.closedSays))]),
     ...(waiting > 0 ? [el("p", { class: "strip" }, el("b", {}, words.waiting(waiting)), el("span", {}, words.waitingSays))] : []),
+    ...refusalNotices(students),
     trouble,
     el("div", { class: "hw-t" }, find, place),
   );

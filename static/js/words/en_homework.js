@@ -30,6 +30,7 @@ export const taking = {
     identity_taken: ["Someone is already working under this name", "If it is you, open your personal link, or ask your instructor for a new one."],
     homework_closed: ["This homework is closed", "Ask your instructor."],
     bad_file: ["This is not a recording of this homework", "Choose a file that ends in .trace.jsonl, or a page that the lab saved."],
+    unreadable_file: ["This recording is cut off or damaged, and was not handed in", "Save it again, and choose the new file."],
     not_yours: ["Somebody else recorded this", "Hand in your own work."],
     bad_ticket: ["This link does not work", "Ask your instructor for another one."],
     files_limit: ["You have handed in too many files", "What you have handed in so far counts."],
@@ -141,8 +142,25 @@ export const results = {
   notArrived: "not arrived",
   waiting: (/** @type {number} */ n) => `${plural(n, "score")} did not arrive in the gradebook`,
   waitingSays: "The server tries again. Point at a score to see why.",
+  refused: (/** @type {string[]} */ names) => `Not sent to the gradebook: ${list(names)}`,
+  refusals: /** @type {Record<string, string>} */ ({
+    rejected: "The platform rejects the score. The user may not be a student of the course, or the assignment may be closed or out of attempts.",
+    forbidden: "The platform does not let the lab write grades. Ask its administrator to allow that.",
+    no_column: "The gradebook has no column for this link. Make the activity graded, and open it once.",
+    unknown_site: "The gradebook is at an address that is not registered. Ask the operator of this server to add it.",
+    higher_grade: "The gradebook has a higher grade, which the lab does not replace. Clear it there to send this score.",
+    restored: "This work was restored from a backup, so the gradebook may have a newer grade.",
+    no_points: "The work has no points, so the gradebook keeps the grade that it has.",
+  }),
+  resend: "Send again",
   nobodyInCourse: "Students open it from your course",
   missing: (/** @type {string[]} */ names) => `On the class list, and not started: ${list(names)}.`,
+};
+
+/** When a class or homework is deleted. */
+export const retention = {
+  notice: (/** @type {string} */ date) => `The work and its grades will be deleted on ${date}.`,
+  label: (/** @type {string} */ date) => `kept until ${date}`,
 };
 
 translatable("homework", all);

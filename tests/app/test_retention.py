@@ -1,0 +1,144 @@
+"""Graded work outlives the term, its deletion date is true, and opening a backup changes nothing in it."""
+
+from __future__ import annotations
+
+import sqlite3
+import time
+from contextlib import closing
+from pathlib import Path
+
+import pytest
+
+from app.cli import main
+from app.journal.copy import BACKUP_NOTE, WORKING_COPY
+from app.live import room_store
+from app.settings import DAY_S, read_settings
+from tests.app.classmates import LESSON, SCENARIO, instructor, person
+from tests.app.test_homework import begin, enter, hand_in, scores, set_homework, work
+
+SHIPPED = Path(__file__).parents[2] / "docs" / "operating" / "orbital-raft.toml"
+
+
+def tidy_at(served, monkeypatch, now):
+    """Run everything that deletes old work, as the server would at another time."""
+    context = served.context
+    monkeypatch.setattr(room_store, "time", lambda: now)
+    for owner in (context.classes, context.studies, *context.studies.all):
+        monkeypatch.setattr(owner, "_clock", lambda: now)
+    for tidy in (context.rooms.delete_expired, context.classes.tidy, context.studies.tidy):
+        served.run(tidy())
+
+
+def open_class(teacher):
+    wish = {"title": "Tuesday", "name": "Dr. Okafor", "lesson": LESSON, "scenario": SCENARIO}
+    return teacher.ask("POST", "/api/classes", wish, 201)["class"]
+
+
+def contents(folder):
+    return {file.name: file.read_bytes() for file in folder.iterdir() if file.is_file()}
+
+
+def test_graded_work_is_kept_for_a_year_unless_a_setting_was_changed(tmp_path):
+    old = tmp_path / "old.toml"
+    old.write_text("keep_days = 60\nclass_days = 60\n")
+    assert [read_settings({}, config=file).grade_retention_days for file in (None, SHIPPED, old)] == [366] * 3
+    assert read_settings({}, class_days=30).grade_retention_days == 30
+    assert read_settings({}, class_days=30, grade_days=700).grade_retention_days == 700
+
+
+@pytest.mark.slow
+def test_graded_work_is_deleted_on_the_date_shown_and_not_before(serve, monkeypatch):
+    served = serve(keep_days=60)
+    teacher = instructor(served)
+    sandbox, identity = served.open_room()["room"], open_class(teacher)
+    homework = set_homework(teacher)
+    ada = begin(served, homework, "Ada")
+    token = ada.ask("GET", f"/api/homework/{homework['homework']}/link")["token"]
+    work(enter(ada, homework))
+    (listed_class,), (listed_homework,) = teacher.ask("GET", "/api/classes"), teacher.ask("GET", "/api/homework")
+    class_ends, homework_ends = listed_class["expires_at"], listed_homework["expires_at"]
+    assert class_ends > time.time() + 365 * DAY_S
+    assert homework_ends == homework["expires_at"] == homework["due"] + 366 * DAY_S
+    assert teacher.ask("GET", f"/api/classes/{identity}/retention") == {"expires_at": class_ends}
+    assert teacher.ask("POST", f"/api/classes/{identity}/grades", {"form": "totals"})["expires_at"] == class_ends
+    session, rooms = served.context.classes.find(identity), served.context.rooms
+
+    tidy_at(served, monkeypatch, class_ends - 1)
+    assert not rooms.has(sandbox)
+    assert rooms.has(session.state.round.room)
+    # An old class does not count towards the limit of open classes.
+    assert session.state.ended
+    tidy_at(served, monkeypatch, class_ends)
+    assert served.context.classes.sessions == []
+
+    tidy_at(served, monkeypatch, homework_ends - 1)
+    assert person(served).ask("POST", f"/api/homework/{homework['homework']}/back", {"token": token})["you"] == "Ada"
+    teacher.ask("POST", "/api/instructor", {"key": served.context.classes.instructor.fresh})
+    assert scores(teacher, homework) == {"Ada": 2}
+    assert all(rooms.has(room) for room in served.context.studies.all[0].task.room_names)
+    tidy_at(served, monkeypatch, homework_ends)
+    assert served.context.journal.streams("") == []
+
+
+@pytest.fixture
+def old_backup(serve, tmp_path):
+    """A backup whose room and homework expired long ago, the homework, the room, and the instructor key."""
+    served = serve()
+    served.context.studies._clock = lambda: time.time() - 900 * DAY_S
+    served.context.studies.expires_at = lambda _: 2**40
+    room = served.open_room()["room"]
+    homework = set_homework(instructor(served), due=None)
+    ada = begin(served, homework, "Ada")
+    work(enter(ada, homework))
+    hand_in(ada, homework)
+    backup = tmp_path / "backup"
+    assert main(["backup", str(backup), "--data-dir", str(served.context.settings.data_dir)]) == 0
+    served.stop()
+    with closing(sqlite3.connect(backup / "journal.sqlite")) as journal, journal:
+        journal.execute("UPDATE record SET written = written - ?", (900 * DAY_S,))
+    return backup, homework, room, served.context.classes.instructor.fresh
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("command", ["restore", "serve", "serve an earlier version's backup"])
+def test_a_backup_opens_with_its_old_work_and_stays_unchanged(serve, old_backup, tmp_path, monkeypatch, command):
+    backup, homework, room, key = old_backup
+    if "earlier" in command:
+        (backup / BACKUP_NOTE).unlink()
+    before = contents(backup)
+    if command == "restore":
+        assert main(["restore", str(backup), str(tmp_path / "appeal")]) == 0
+        served = serve(data_dir=tmp_path / "appeal")
+    else:
+        started = []
+        monkeypatch.setattr("app.server.serve", lambda settings, *_, **__: started.append(settings) or 0)
+        assert main(["serve", "--data-dir", str(backup)]) == 0
+        assert started[0].data_dir == backup / WORKING_COPY
+        served = serve(data_dir=started[0].data_dir)
+    teacher = person(served)
+    assert teacher.client.get("/healthz").status_code == 200
+    tidy_at(served, monkeypatch, time.time() + 30 * DAY_S)
+    teacher.ask("POST", "/api/instructor", {"key": key})
+    assert scores(teacher, homework) == {"Ada": 2}
+    assert served.context.rooms.has(room)
+    teacher.ask("DELETE", f"/api/homework/{homework['homework']}")
+    served.stop()
+    assert contents(backup) == before
+
+
+def test_a_damaged_backup_is_repaired_only_in_the_copy(serve, tmp_path):
+    backup = tmp_path / "backup"
+    backup.mkdir()
+    (backup / "journal.sqlite").write_bytes(b"not a database" * 100)
+    before = contents(backup)
+    assert main(["restore", str(backup), str(tmp_path / "copy")]) == 0
+    assert serve(data_dir=tmp_path / "copy").context.journal.repair is not None
+    assert contents(backup) == before
+
+
+def test_restore_overwrites_nothing(tmp_path, capsys):
+    assert main(["restore", str(tmp_path), str(tmp_path / "copy")]) == 2
+    assert "holds no journal" in capsys.readouterr().err
+    (tmp_path / "journal.sqlite").touch()
+    assert main(["restore", str(tmp_path), str(tmp_path)]) == 2
+    assert "already exists" in capsys.readouterr().err

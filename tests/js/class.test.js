@@ -4,12 +4,12 @@
 /** @import { Question } from "../../static/js/frames.js" */
 
 import assert from "node:assert/strict";
-import { asVoted, Ballots } from "../../static/js/class/ballots.js";
-import { dashOf } from "../../static/js/class/dash_model.js";
-import { nameOf, selectionOf } from "../../static/js/class/looking.js";
-import { initials } from "../../static/js/class/names.js";
-import { standingOf } from "../../static/js/class/standing.js";
-import { applied } from "../../static/js/class/state.js";
+import { asVoted, Ballots } from "../../static/js/class/student/ballots.js";
+import { dashOf } from "../../static/js/class/dashboard/model.js";
+import { nameOf, selectionOf } from "../../static/js/class/student/shared_view.js";
+import { initials } from "../../static/js/class/initials.js";
+import { statusOf } from "../../static/js/class/student/status.js";
+import { applyFrame } from "../../static/js/class/document.js";
 
 /** @param {Partial<Row>} row @returns {Row} */
 const student = (row) => ({
@@ -53,22 +53,22 @@ const WAYS = { explore: () => {}, back: () => {}, hand: () => {}, giveBack: () =
 
 Deno.test("changes replace old values and keep the identity of unchanged ones", () => {
   const known = course();
-  const now = applied(known, { type: "changes", head: null, lesson: null, me: null, presence: null, splits: [split({})], rows: [student({ id: "elif", name: "Elif" })], gone: null, hidden: null });
+  const now = applyFrame(known, { type: "changes", head: null, lesson: null, me: null, presence: null, splits: [split({})], rows: [student({ id: "elif", name: "Elif" })], gone: null, hidden: null });
   assert.deepEqual(now?.rows?.map(({ id }) => id), ["ben", "elif"]);
   assert.equal(now?.rows?.[0], known.rows?.[0]);
   assert.equal(now?.head, known.head);
-  const later = now && applied(now, { type: "changes", head: null, lesson: null, me: null, presence: null, splits: null, rows: null, gone: ["ben"], hidden: ["q"] });
+  const later = now && applyFrame(now, { type: "changes", head: null, lesson: null, me: null, presence: null, splits: null, rows: null, gone: ["ben"], hidden: ["q"] });
   assert.deepEqual(later?.rows?.map(({ id }) => id), ["elif"]);
   assert.deepEqual(later?.splits, []);
 });
 
 Deno.test("rows stay null for a member who may not see them", () => {
   const known = { ...course(), rows: null };
-  assert.equal(applied(known, { type: "changes", head: null, lesson: null, me: null, presence: null, splits: null, rows: null, gone: null, hidden: null })?.rows, null);
+  assert.equal(applyFrame(known, { type: "changes", head: null, lesson: null, me: null, presence: null, splits: null, rows: null, gone: null, hidden: null })?.rows, null);
 });
 
 Deno.test("an update before the first class document is ignored", () => {
-  assert.equal(applied(null, { type: "view", view: null }), null);
+  assert.equal(applyFrame(null, { type: "view", view: null }), null);
 });
 
 Deno.test("the presenter's answer is not shown as the student's own", () => {
@@ -123,7 +123,7 @@ Deno.test("selections survive a round trip through their names", () => {
 });
 
 Deno.test("a follower sees the presenter's name and can explore alone", () => {
-  const standing = standingOf(course(), "class", "", WAYS);
+  const standing = statusOf(course(), "class", "", WAYS);
   assert.equal(standing?.title, "Following Dr. Okafor");
   assert.equal(standing?.button?.says, "Explore alone");
 });
@@ -131,23 +131,23 @@ Deno.test("a follower sees the presenter's name and can explore alone", () => {
 Deno.test("the status bar names the member who has control", () => {
   const known = course();
   known.head = { ...known.head, control: "elif", control_name: "Elif" };
-  assert.equal(standingOf(known, "class", "", WAYS)?.title, "Following Elif");
+  assert.equal(statusOf(known, "class", "", WAYS)?.title, "Following Elif");
   known.me = { ...known.me, id: "elif", control: true };
-  assert.equal(standingOf(known, "class", "", WAYS)?.title, "You have control");
+  assert.equal(statusOf(known, "class", "", WAYS)?.title, "You have control");
 });
 
 Deno.test("the frozen status takes precedence over all others except ended", () => {
   const known = course();
   known.head = { ...known.head, frozen: true };
-  assert.equal(standingOf(known, "alone", "", WAYS)?.key, "frozen");
+  assert.equal(statusOf(known, "alone", "", WAYS)?.key, "frozen");
   known.head = { ...known.head, ended: true };
-  assert.equal(standingOf(known, "alone", "", WAYS)?.title, "Dr. Okafor ended the session.");
+  assert.equal(statusOf(known, "alone", "", WAYS)?.title, "Dr. Okafor ended the session.");
 });
 
 Deno.test("the presenter has no status bar by default", () => {
   const known = course();
   known.me = { ...known.me, role: "owner", control: true };
-  assert.equal(standingOf(known, "class", "", WAYS), null);
+  assert.equal(statusOf(known, "class", "", WAYS), null);
 });
 
 Deno.test("the dashboard numbers steps from 1, describes goals and marks skipped answers", () => {

@@ -1,8 +1,8 @@
 // An open vote: the number of answers, the countdown, and the presenter's buttons for closing it.
 
-import { el, setHidden, setText } from "../views/elements.js";
+import { el, setHidden, setText } from "../page/elements.js";
 import { dash as words } from "../words/en_class.js";
-import { createCountdown } from "./clock.js";
+import { createCountdown } from "./countdown.js";
 
 const LAST_CALL_S = 15;
 const COUNTDOWN_S = 60;

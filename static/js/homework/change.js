@@ -3,9 +3,9 @@
 /** @import { Results } from "./documents.js" */
 
 import { fetchSheet } from "../page/load_stylesheet.js";
-import { el } from "../views/elements.js";
+import { el } from "../page/elements.js";
 import { results as words } from "../words/en_homework.js";
-import { dateIn, typedDate } from "./dates.js";
+import { dateIn, typedDate } from "../course/dates.js";
 
 /** @param {Results} known @param {(changes: Record<string, unknown>) => Promise<void>} change */
 export async function openChange(known, change) {

@@ -3,17 +3,17 @@
 /** @import { Results, Row } from "./documents.js" */
 
 import { at } from "../page/base.js";
-import { ask as askServer, Refused } from "../class/ask.js";
-import { showLink } from "../class/code.js";
-import { byId } from "../class/form.js";
-import { openGrades } from "../class/grades.js";
-import { deletionNotice } from "../class/retention.js";
-import { createSure } from "../class/sure.js";
-import { el, icon, setText } from "../views/elements.js";
-import { createPopup } from "../views/popup.js";
+import { ask as askServer, ApiError } from "../course/api.js";
+import { showLink } from "../course/link_dialog.js";
+import { byId } from "../course/form.js";
+import { openGrades } from "../course/grades_dialog.js";
+import { deletionNotice } from "../course/retention.js";
+import { createConfirmButton } from "../course/confirm_button.js";
+import { el, icon, setText } from "../page/elements.js";
+import { createPopup } from "../page/popup.js";
 import { results as words, taking } from "../words/en_homework.js";
 import { openChange } from "./change.js";
-import { shownDate } from "./dates.js";
+import { shownDate } from "../course/dates.js";
 
 const LOOK_EVERY_MS = 10_000;
 const QR = "/qr";
@@ -32,7 +32,7 @@ async function tried(does) {
     await does();
     trouble.replaceChildren();
   } catch (error) {
-    if (!(error instanceof Refused)) throw error;
+    if (!(error instanceof ApiError)) throw error;
     trouble.replaceChildren(el("b", {}, error.message), error.then);
   }
 }
@@ -133,7 +133,7 @@ function draw(known) {
   document.title = `${title} | Orbital Raft`;
   const button = (/** @type {string} */ says, /** @type {() => void} */ does, kind = "btn", title = "") => el("button", { class: kind, type: "button", title, on: { click: does } }, says);
   const change = (/** @type {Record<string, unknown>} */ body) => tried(async () => draw(await ask("PATCH", "", body)));
-  const erase = createSure(words.erase, words.eraseSure, () => void tried(async () => {
+  const erase = createConfirmButton(words.erase, words.eraseSure, () => void tried(async () => {
     await ask("DELETE", "");
     location.replace(at("/classroom"));
   }));
@@ -177,15 +177,15 @@ async function look() {
 }
 
 /** @param {string} title @param {string} says */
-const showNothing = (title, says) =>
+const showError = (title, says) =>
   page.replaceChildren(el("div", { class: "oops" }, el("h1", {}, title), el("p", { class: "oops-t" }, says), el("p", { class: "hero-a" }, el("a", { class: "btn primary", href: at("/classroom") }, words.toClassroom))));
 
 async function start() {
   try {
     await look();
   } catch (error) {
-    if (!(error instanceof Refused)) throw error;
-    return error.code === "instructor_only" ? showNothing(words.notYours, words.notYoursSays) : showNothing(words.gone, words.goneSays);
+    if (!(error instanceof ApiError)) throw error;
+    return error.code === "instructor_only" ? showError(words.notYours, words.notYoursSays) : showError(words.gone, words.goneSays);
   }
   setInterval(() => void (document.visibilityState === "visible" && look().catch(() => {})), LOOK_EVERY_MS);
 }

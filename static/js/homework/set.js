@@ -1,16 +1,16 @@
 // The page for creating homework: scenarios, due date, and how students identify themselves.
 
 import { at } from "../page/base.js";
-import { ask } from "../class/ask.js";
-import { Amiss, byId, input, listenToForm } from "../class/form.js";
-import { offerLists } from "../class/lists.js";
+import { ask } from "../course/api.js";
+import { FieldError, byId, input, listenToForm } from "../course/form.js";
+import { offerLists } from "../course/class_lists.js";
 import { setting as words } from "../words/en_homework.js";
-import { dateIn, inAWeek, typedDate } from "./dates.js";
+import { dateIn, inAWeek, typedDate } from "../course/dates.js";
 
 /** Whether this browser has authenticated with the instructor key. */
 let known = false;
 
-async function recognise() {
+async function checkInstructor() {
   known = (await ask("GET", "/instructor").catch(() => ({}))).known === true;
   const field = input("key").closest(".field");
   if (field instanceof HTMLElement) field.hidden = known;
@@ -21,11 +21,11 @@ async function set() {
   const [lesson, scenario] = input("lesson").value.split("/");
   const title = input("title").value.trim();
   const due = dateIn(input("due").value);
-  if (!title) throw new Amiss("title", words.noTitle);
-  if (Number.isNaN(due) || input("due").validity.badInput) throw new Amiss("due", words.badDate);
+  if (!title) throw new FieldError("title", words.noTitle);
+  if (Number.isNaN(due) || input("due").validity.badInput) throw new FieldError("due", words.badDate);
   if (!known) {
     const key = input("key").value.trim();
-    if (!key) throw new Amiss("key", words.noKey);
+    if (!key) throw new FieldError("key", words.noKey);
     await ask("POST", "/instructor", { key });
     known = true;
   }
@@ -45,4 +45,4 @@ async function set() {
 
 if (!input("due").value) input("due").value = typedDate(inAWeek(Date.now()));
 listenToForm(/** @type {HTMLFormElement} */ (byId("set")), words.setting, { bad_instructor_key: "key", bad_name: "title", bad_list: "students" }, set);
-addEventListener("pageshow", () => void recognise());
+addEventListener("pageshow", () => void checkInstructor());

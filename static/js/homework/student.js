@@ -3,13 +3,13 @@
 /** @import { Own, Task } from "./documents.js" */
 
 import { at } from "../page/base.js";
-import { ask as askServer, readText, Refused } from "../class/ask.js";
-import { Amiss, byId, listenToForm } from "../class/form.js";
-import { createSure } from "../class/sure.js";
-import { createWho } from "../class/who.js";
-import { el } from "../views/elements.js";
+import { ask as askServer, readText, ApiError } from "../course/api.js";
+import { FieldError, byId, listenToForm } from "../course/form.js";
+import { createConfirmButton } from "../course/confirm_button.js";
+import { createIdentityField } from "../course/identity_field.js";
+import { el } from "../page/elements.js";
 import { taking as words } from "../words/en_homework.js";
-import { shownDate } from "./dates.js";
+import { shownDate } from "../course/dates.js";
 
 const BACK = "back=";
 const FIELD = { name: {}, id: { autocomplete: "off", maxlength: 100 }, email: { type: "email", autocomplete: "email", maxlength: 100 } };
@@ -19,7 +19,7 @@ const page = byId("homework");
 const ask = (method, path, body) => askServer(method, `/homework${path}`, body, words.trouble);
 
 /** @param {string} title @param {string} says */
-const showNothing = (title, says) => page.replaceChildren(el("div", { class: "oops" }, el("h1", {}, title), el("p", { class: "oops-t" }, says)));
+const showError = (title, says) => page.replaceChildren(el("div", { class: "oops" }, el("h1", {}, title), el("p", { class: "oops-t" }, says)));
 
 /** Create the page header and set the document title. @param {Task} task */
 function head({ title, lesson, due, open, late_per_day }) {
@@ -30,7 +30,7 @@ function head({ title, lesson, due, open, late_per_day }) {
 
 /** @param {Task & {names: string[]}} task @param {string} code */
 function askWho(task, code) {
-  const who = createWho({ label: words.asks[task.asks], says: words.asksSays[task.asks], names: task.names, pick: words.pick, notThere: words.notThere, field: FIELD[task.asks] });
+  const who = createIdentityField({ label: words.asks[task.asks], says: words.asksSays[task.asks], names: task.names, pick: words.pick, notThere: words.notThere, field: FIELD[task.asks] });
   const trouble = el("div", { class: "trouble", role: "alert" });
   const form = el("form", { class: "cl-form", id: "begin", novalidate: true }, head(task), who.node, trouble, el("button", { class: "btn primary big", type: "submit" }, words.begin));
   /** The unlisted identity that the student was warned about. Submitting it again confirms it. */
@@ -38,15 +38,15 @@ function askWho(task, code) {
   page.replaceChildren(form);
   listenToForm(form, words.beginning, { not_listed: "who", identity_taken: "who", bad_name: "who" }, async () => {
     const identity = who.value();
-    if (!identity) throw new Amiss("who", words.noIdentity);
+    if (!identity) throw new FieldError("who", words.noIdentity);
     // A student who declined all names in the picker needs no warning.
     const isSure = identity === sure || (task.names.length > 0 && !who.picked());
     try {
       showOwn(await ask("POST", "/begin", { code, identity, sure: isSure }));
     } catch (error) {
-      if (!(error instanceof Refused) || error.code !== "not_listed") throw error;
+      if (!(error instanceof ApiError) || error.code !== "not_listed") throw error;
       sure = identity;
-      throw new Refused(error.code, error.message, `${error.then} ${words.goOnAs(identity)}`);
+      throw new ApiError(error.code, error.message, `${error.then} ${words.goOnAs(identity)}`);
     }
   });
 }
@@ -87,7 +87,7 @@ function otherWays({ homework, open }) {
     try {
       showOwn(await ask("POST", `/${homework}/files`, { text: await readText(chosen) }));
     } catch (error) {
-      if (!(error instanceof Refused)) throw error;
+      if (!(error instanceof ApiError)) throw error;
       trouble.replaceChildren(el("b", {}, error.message), error.then);
       file.value = "";
     }
@@ -99,9 +99,9 @@ function otherWays({ homework, open }) {
     const done = await navigator.clipboard.writeText(link).then(() => true, () => false);
     copied.replaceChildren(done ? words.copied : el("span", {}, words.noClipboard, " ", el("code", {}, link)));
   };
-  const erase = createSure(words.erase, words.eraseSure, async () => {
+  const erase = createConfirmButton(words.erase, words.eraseSure, async () => {
     await ask("POST", `/${homework}/forget`, {});
-    showNothing(words.erased, "");
+    showError(words.erased, "");
   });
   return [
     el(
@@ -126,7 +126,7 @@ function showOwn(own) {
 
 async function start() {
   const given = decodeURIComponent(location.hash.slice(1));
-  if (!given) return showNothing(words.noLink, words.noLinkSays);
+  if (!given) return showError(words.noLink, words.noLinkSays);
   try {
     if (given.startsWith(BACK)) {
       // Remove the personal link from the address bar, where others could read it.
@@ -138,8 +138,8 @@ async function start() {
     if (task.you === null) return askWho(task, given);
     showOwn(await ask("GET", `/${task.homework}`));
   } catch (error) {
-    if (!(error instanceof Refused)) throw error;
-    showNothing(error.message, error.then);
+    if (!(error instanceof ApiError)) throw error;
+    showError(error.message, error.then);
   }
 }
 

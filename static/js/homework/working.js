@@ -5,12 +5,12 @@
 /** @import { View } from "../view_types.js" */
 
 import { at } from "../page/base.js";
-import { ask as askServer, Refused, tellingRefusals } from "../class/ask.js";
-import { createBar } from "../class/bar.js";
+import { ask as askServer, ApiError, withErrorNotice } from "../course/api.js";
+import { createBar } from "../course/status_bar.js";
 import { NoRoom } from "../room/session.js";
 import { fetchSheet } from "../page/load_stylesheet.js";
 import { taking, working as words } from "../words/en_homework.js";
-import { shownDate } from "./dates.js";
+import { shownDate } from "../course/dates.js";
 
 /** @param {"GET"|"POST"} method @param {string} path @param {Record<string, unknown>} [body] */
 const ask = (method, path, body) => askServer(method, `/homework${path}`, body, taking.trouble);
@@ -49,7 +49,7 @@ export class Working {
 
   /** Start another run of the scenario. The current run is kept, and its answers take precedence. */
   beginAnew = async () => {
-    await tellingRefusals(this.#lab, async () => {
+    await withErrorNotice(this.#lab, async () => {
       await ask("POST", `/${this.own.homework}/room`, { scenario: this.scenario, anew: true });
       location.reload();
     });
@@ -78,7 +78,7 @@ export class Working {
   }
 
   async #handIn() {
-    await tellingRefusals(this.#lab, async () => {
+    await withErrorNotice(this.#lab, async () => {
       this.own = await ask("POST", `/${this.own.homework}/hand-in`, {});
       this.#tell();
       this.#lab?.notify({ says: words.handedIn });
@@ -100,7 +100,7 @@ export async function workAt(id, fields) {
     const { seat } = await ask("POST", `/${encodeURIComponent(id)}/room`, { scenario });
     return new Working(own, scenario, seat);
   } catch (error) {
-    if (!(error instanceof Refused)) throw error;
+    if (!(error instanceof ApiError)) throw error;
     throw new NoRoom(error.whole, error.code === "unreachable", { href: at("/") });
   }
 }

@@ -3,7 +3,7 @@
 /** @import { Send } from "../view_types.js" */
 
 import { share as words } from "../words/en_side.js";
-import { el } from "../views/elements.js";
+import { el } from "../page/elements.js";
 import { textOf } from "./text_of_file.js";
 
 /** Maximum file sizes that the server accepts. */

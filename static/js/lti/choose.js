@@ -1,7 +1,7 @@
 // The catalogue inside a learning platform. Converts the due date from the browser's time zone, and hides it for classes.
 
-import { byId, input } from "../class/form.js";
-import { dateIn } from "../homework/dates.js";
+import { byId, input } from "../course/form.js";
+import { dateIn } from "../course/dates.js";
 
 const form = /** @type {HTMLFormElement} */ (byId("choose"));
 const due = /** @type {HTMLInputElement} */ (form.elements.namedItem("due"));

@@ -1,5 +1,5 @@
 // Posts the selection back to the platform.
 
-import { byId } from "../class/form.js";
+import { byId } from "../course/form.js";
 
 /** @type {HTMLFormElement} */ (byId("chosen")).submit();

@@ -1,6 +1,6 @@
 // Loads style sheets on demand.
 
-import { el } from "../views/elements.js";
+import { el } from "./elements.js";
 
 /** Load a style sheet. Resolves once it has loaded or failed, so that callers can avoid showing unstyled content. @param {string} name */
 export async function fetchSheet(name) {

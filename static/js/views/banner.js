@@ -6,7 +6,7 @@
 import { banner as words, toast } from "../words/en.js";
 import { replay } from "../words/en_side.js";
 import { recording } from "../words/en_recording.js";
-import { el, icon, setHidden } from "./elements.js";
+import { el, icon, setHidden } from "../page/elements.js";
 
 const RECONNECTED_MS = 3000;
 

@@ -9,8 +9,8 @@ import { outcomesOf, stepOf } from "../raft/outcomes.js";
 import { leaderOf } from "../raft/members.js";
 import { changeMarker } from "../state/unchanged.js";
 import { client as words, toast } from "../words/en.js";
-import { el, icon, setAttribute, setHidden, setText } from "./elements.js";
-import { createPopup } from "./popup.js";
+import { el, icon, setAttribute, setHidden, setText } from "../page/elements.js";
+import { createPopup } from "../page/popup.js";
 
 const MAX_OUTCOMES = 6;
 const MIN_CLIENTS = 3;

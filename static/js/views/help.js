@@ -4,7 +4,7 @@
 
 import { isMotionReduced, shortcutsEnabled, soundEnabled, systemReducesMotion } from "../page/shell.js";
 import { help as words } from "../words/en_actions.js";
-import { el, icon, setText } from "./elements.js";
+import { el, icon, setText } from "../page/elements.js";
 import { pictureKey } from "./picture_key.js";
 
 /** @param {string} keys alternative keys, separated by spaces */

@@ -4,7 +4,7 @@
 
 import { scale } from "../page/projector.js";
 import { isTyping, shortcutsEnabled } from "../page/shell.js";
-import { el } from "./elements.js";
+import { el } from "../page/elements.js";
 
 const KEY = ".";
 

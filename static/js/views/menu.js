@@ -7,8 +7,8 @@
 import { matchesShortcut, menuFor } from "../input/menus.js";
 import { onPhone } from "../page/shell.js";
 import { menus as words } from "../words/en_actions.js";
-import { el, icon, setText } from "./elements.js";
-import { createPopup } from "./popup.js";
+import { el, icon, setText } from "../page/elements.js";
+import { createPopup } from "../page/popup.js";
 
 class ContextMenu {
   #line = el("p", { class: "menu-script mono" });

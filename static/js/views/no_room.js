@@ -2,7 +2,7 @@
 
 import { at } from "../page/base.js";
 import { noRoom as words } from "../words/en.js";
-import { el } from "./elements.js";
+import { el } from "../page/elements.js";
 
 /** Return the page's URL without the fragment that identifies the room. Opening it creates a new room. */
 const freshAddress = () => location.pathname + location.search;

@@ -4,7 +4,7 @@
 
 import { completions, PAGE_WORDS } from "../input/completions.js";
 import { palette as words, seconds } from "../words/en.js";
-import { el, setAttribute } from "./elements.js";
+import { el, setAttribute } from "../page/elements.js";
 
 const MAX_COMPLETIONS = 8;
 

@@ -4,7 +4,7 @@
 
 import { showPanel } from "../page/shell.js";
 import { panels as words } from "../words/en.js";
-import { el, setAttribute } from "./elements.js";
+import { el, setAttribute } from "../page/elements.js";
 
 const PANELS = /** @type {Panel[]} */ (["lesson", "logs", "state", "why", "safety"]);
 

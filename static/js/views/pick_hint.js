@@ -1,7 +1,7 @@
 // A prompt on the stage for questions that are answered by picking. It can also submit the answer, because the lesson panel may be hidden.
 
 import { words } from "../words/en_panels.js";
-import { el, icon, setText } from "./elements.js";
+import { el, icon, setText } from "../page/elements.js";
 import { pickWords } from "./question/pick.js";
 
 /** @import { Send, View } from "../view_types.js" */

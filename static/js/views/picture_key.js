@@ -3,7 +3,7 @@
 /** @import { Message, Server } from "../state_types.js" */
 
 import { key as words } from "../words/en_key.js";
-import { el, roleGlyph, svg } from "./elements.js";
+import { el, roleGlyph, svg } from "../page/elements.js";
 import { classOf, shapeParts } from "./stage/shapes.js";
 
 /** The term whose colour the samples use. */

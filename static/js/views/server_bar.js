@@ -2,7 +2,7 @@
 
 import { menuFor } from "../input/menus.js";
 import { stage as words } from "../words/en.js";
-import { el, icon } from "./elements.js";
+import { el, icon } from "../page/elements.js";
 
 /**
  * @import { Send, View, ViewModel } from "../view_types.js"

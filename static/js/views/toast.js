@@ -4,7 +4,7 @@
 /** @import { Notice } from "../lab.js" */
 
 import { toast as words } from "../words/en.js";
-import { el, icon } from "./elements.js";
+import { el, icon } from "../page/elements.js";
 
 const STAY_MS = 6000;
 const MAX_TOASTS = 3;

@@ -6,9 +6,9 @@ import { at } from "../page/base.js";
 import { top as words } from "../words/en.js";
 import { recording } from "../words/en_recording.js";
 import { replay } from "../words/en_side.js";
-import { el, icon, setAttribute } from "./elements.js";
+import { el, icon, setAttribute } from "../page/elements.js";
 import { ENDINGS, FOR_TOOLS, FROM_OFFLINE, OF_PROGRAMS, SAVED } from "./formats.js";
-import { createPopup } from "./popup.js";
+import { createPopup } from "../page/popup.js";
 
 /**
  * @param {string} name

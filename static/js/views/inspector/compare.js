@@ -6,7 +6,7 @@
 
 import { narrate } from "../../raft/narrate.js";
 import { words } from "../../words/en_panels.js";
-import { el, termChip } from "../elements.js";
+import { el, termChip } from "../../page/elements.js";
 import { firstDifference, sharedSteps } from "../spacetime/compare.js";
 import { changesIn, branchStats } from "./outcomes_model.js";
 

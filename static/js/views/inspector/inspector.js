@@ -1,7 +1,7 @@
 // The inspector panel, with the tabs State (or Compare), Why, Safety and Metrics.
 
 import { words } from "../../words/en_panels.js";
-import { el, icon, setAttribute, setHidden } from "../elements.js";
+import { el, icon, setAttribute, setHidden } from "../../page/elements.js";
 import { MetricsTab } from "./metrics.js";
 import { SafetyTab } from "./safety.js";
 import { StateTab } from "./state.js";

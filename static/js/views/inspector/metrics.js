@@ -1,7 +1,7 @@
 // The Metrics tab: leader stability, commit latency, elections and snapshots on the current branch, up to the playhead.
 
 import { words } from "../../words/en_panels.js";
-import { el, svg, termClass } from "../elements.js";
+import { el, svg, termClass } from "../../page/elements.js";
 import { countUpTo, createFold } from "../fold.js";
 import { emptyMetrics, histogram, latency, stability, takeMetrics } from "./metric_model.js";
 

@@ -1,7 +1,7 @@
 // Draws one evaluated clause of a rule: its question, the compared values, and its section in the paper.
 
 import { words } from "../../words/en_panels.js";
-import { el, icon } from "../elements.js";
+import { el, icon } from "../../page/elements.js";
 
 /**
  * @import { Clause, Verdict } from "../../frames.js"

@@ -1,7 +1,7 @@
 // The Safety tab: the properties that are checked after every event, and any violations.
 
 import { words } from "../../words/en_panels.js";
-import { el, icon } from "../elements.js";
+import { el, icon } from "../../page/elements.js";
 import { countUpTo, createFold } from "../fold.js";
 import { begin as beginWatch, closest, take as watchStep } from "./closest_model.js";
 import { patch } from "../patch.js";

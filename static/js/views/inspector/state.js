@@ -2,7 +2,7 @@
 
 import { changeMarker } from "../../state/unchanged.js";
 import { words } from "../../words/en_panels.js";
-import { el, roleGlyph, setAttribute, setText } from "../elements.js";
+import { el, roleGlyph, setAttribute, setText } from "../../page/elements.js";
 import { countUpTo, createFold } from "../fold.js";
 import { patch } from "../patch.js";
 import { configurationBox, diskBox, leaderBox, persistentBox, practiceBox, volatileBox, votesBox } from "./state_boxes.js";

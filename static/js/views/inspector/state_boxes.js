@@ -2,7 +2,7 @@
 
 import { count } from "../../words/en.js";
 import { words } from "../../words/en_panels.js";
-import { el, termChip } from "../elements.js";
+import { el, termChip } from "../../page/elements.js";
 import { entryAt, lastIndex } from "../logs/model.js";
 
 /**

@@ -2,7 +2,7 @@
 
 import { joining } from "../../words/en.js";
 import { words } from "../../words/en_panels.js";
-import { el, icon, setAttribute, svg, termClass } from "../elements.js";
+import { el, icon, setAttribute, svg, termClass } from "../../page/elements.js";
 import { stepAt } from "../fold.js";
 import { drawPicture } from "./why_picture.js";
 import { drawPlayed } from "./why_played.js";

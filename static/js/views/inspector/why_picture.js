@@ -1,7 +1,7 @@
 // The illustration of a decision, drawn with log cells: both log tails for a vote, or the request above the follower's log for an append.
 
 import { words } from "../../words/en_panels.js";
-import { el, termChip, termClass } from "../elements.js";
+import { el, termChip, termClass } from "../../page/elements.js";
 import { cellAt, lastIndex, termAt } from "../logs/model.js";
 
 /**

@@ -1,7 +1,7 @@
 // Compares a decision of a student's program with what Figure 2 does for the same state and input.
 
 import { words } from "../../words/en_panels.js";
-import { el } from "../elements.js";
+import { el } from "../../page/elements.js";
 import { decisions } from "./why_rules.js";
 
 /** @import { Compared, Played } from "../../frames.js" */

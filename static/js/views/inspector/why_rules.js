@@ -1,7 +1,7 @@
 // The rules behind a decision, clause by clause.
 
 import { words } from "../../words/en_panels.js";
-import { el } from "../elements.js";
+import { el } from "../../page/elements.js";
 import { ruleItem } from "./rule_item.js";
 
 /** @import { Verdict } from "../../frames.js" */

@@ -2,7 +2,7 @@
 
 import { NEXT_ACTION_EVENT } from "../../page/shell.js";
 import { words } from "../../words/en_panels.js";
-import { el, icon, setAttribute, setText } from "../elements.js";
+import { el, icon, setAttribute, setText } from "../../page/elements.js";
 
 /** @import { Send, ViewModel } from "../../view_types.js" */
 

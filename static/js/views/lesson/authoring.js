@@ -2,7 +2,7 @@
 
 import { at } from "../../page/base.js";
 import { words } from "../../words/en_panels.js";
-import { el } from "../elements.js";
+import { el } from "../../page/elements.js";
 
 /** @import { Lesson } from "../../frames.js" */
 

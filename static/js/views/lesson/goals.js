@@ -1,7 +1,7 @@
 // The goal list. A goal is open, partly met, met, or lost after being met.
 
 import { words } from "../../words/en_panels.js";
-import { el, icon, setAttribute } from "../elements.js";
+import { el, icon, setAttribute } from "../../page/elements.js";
 
 /**
  * @import { Goal } from "../../frames.js"

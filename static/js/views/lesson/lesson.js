@@ -3,7 +3,7 @@
 import { at } from "../../page/base.js";
 import { isProjecting } from "../../page/projector.js";
 import { words } from "../../words/en_panels.js";
-import { el, icon, setAttribute, setText } from "../elements.js";
+import { el, icon, setAttribute, setText } from "../../page/elements.js";
 import { createFold } from "../fold.js";
 import { LessonActs } from "./acts.js";
 import { drawGoals, drawPips } from "./goals.js";

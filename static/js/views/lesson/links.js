@@ -2,7 +2,7 @@
 // navigates in the same tab.
 
 import { at } from "../../page/base.js";
-import { el, icon } from "../elements.js";
+import { el, icon } from "../../page/elements.js";
 
 const KEY = "orbital-raft.watched";
 

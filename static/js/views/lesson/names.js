@@ -1,6 +1,6 @@
 // Server names in lesson text. Hovering over one highlights its server, and clicking selects it.
 
-import { el } from "../elements.js";
+import { el } from "../../page/elements.js";
 
 /** @import { Send } from "../../view_types.js" */
 

@@ -1,7 +1,7 @@
 // The question box. It handles the states common to all kinds of question: open, chosen, locked in, then right or wrong.
 
 import { words } from "../../words/en_panels.js";
-import { el, icon } from "../elements.js";
+import { el, icon } from "../../page/elements.js";
 import { drawChoices, optionOf } from "../question/choices.js";
 import { drawDecided, isPast } from "../question/decided.js";
 import { drawNumber } from "../question/number.js";

@@ -5,7 +5,7 @@
 import { at } from "../../page/base.js";
 import { count } from "../../words/en.js";
 import { recording as words } from "../../words/en_recording.js";
-import { el, icon } from "../elements.js";
+import { el, icon } from "../../page/elements.js";
 
 /** @param {ViewModel} vm @returns {[string, string][]} */
 function factsOf({ recorded, edge }) {

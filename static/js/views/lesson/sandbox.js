@@ -3,7 +3,7 @@
 import { at } from "../../page/base.js";
 import { words } from "../../words/en_panels.js";
 import { rules, setup } from "../../words/en_side.js";
-import { el, icon } from "../elements.js";
+import { el, icon } from "../../page/elements.js";
 import { createFold } from "../fold.js";
 
 /**

@@ -2,7 +2,7 @@
 
 import { words } from "../../words/en_panels.js";
 import { createLogKey } from "./key.js";
-import { el, setAttribute, setText, termClass } from "../elements.js";
+import { el, setAttribute, setText, termClass } from "../../page/elements.js";
 
 export const SIZES = /** @type {const} */ (["term", "command", "full"]);
 

@@ -2,7 +2,7 @@
 
 import { partsShown } from "../../page/shell.js";
 import { key as words } from "../../words/en_key.js";
-import { el, icon, setAttribute } from "../elements.js";
+import { el, icon, setAttribute } from "../../page/elements.js";
 import { logKey } from "../picture_key.js";
 
 const GAP = 6;

@@ -3,7 +3,7 @@
 import { shortcutsEnabled } from "../../page/shell.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { words } from "../../words/en_panels.js";
-import { el, icon, setAttribute, setHidden, setProperty, setText } from "../elements.js";
+import { el, icon, setAttribute, setHidden, setProperty, setText } from "../../page/elements.js";
 import { createBar } from "./bar.js";
 import { createMap } from "./map.js";
 import { columnsOf, committedAt, entryAt, isCommitted, longestText, writtenAt } from "./model.js";

@@ -1,7 +1,7 @@
 // The minimap below the log matrix: each server's runs of equal terms, and a frame that marks the visible range.
 
 import { words } from "../../words/en_panels.js";
-import { el, setAttribute, setHidden, setText, svg, termClass } from "../elements.js";
+import { el, setAttribute, setHidden, setText, svg, termClass } from "../../page/elements.js";
 import { isConflicting, lastIndex, termRuns } from "./model.js";
 
 /**

@@ -1,7 +1,7 @@
 // The data of the log matrix, derived from the cluster state.
 
 import { words } from "../../words/en_panels.js";
-import { termClass } from "../elements.js";
+import { termClass } from "../../page/elements.js";
 
 /**
  * @import { Configuration, Command, Entry, Server, State, Step } from "../../state_types.js"

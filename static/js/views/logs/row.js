@@ -1,7 +1,7 @@
 // One server's row of the log matrix. Only the cells inside the window are rendered.
 
 import { words } from "../../words/en_panels.js";
-import { el, icon, roleGlyph, setAttribute, setHidden, setProperty, setText, termChip, termClass } from "../elements.js";
+import { el, icon, roleGlyph, setAttribute, setHidden, setProperty, setText, termChip, termClass } from "../../page/elements.js";
 import { cellAt, cellLabel, fullText, isConflicting, lastIndex, shortText } from "./model.js";
 
 /**

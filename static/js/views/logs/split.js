@@ -1,7 +1,7 @@
 // The splitter between the stage and the logs. Drag it or use the arrow keys to resize; double-click to reset.
 
 import { words } from "../../words/en_panels.js";
-import { el, setAttribute } from "../elements.js";
+import { el, setAttribute } from "../../page/elements.js";
 
 const MIN_ROWS = 3;
 const MAX_SHARE = .6; // fraction of the column shared with the stage

@@ -1,7 +1,7 @@
 // Single-choice questions: predictions and design choices.
 
 import { words } from "../../words/en_panels.js";
-import { el, icon } from "../elements.js";
+import { el, icon } from "../../page/elements.js";
 import { isJudged, shownAnswer } from "./asking.js";
 
 /** @import { QuestionContext } from "./asking.js" */

@@ -2,7 +2,7 @@
 
 import { joining } from "../../words/en.js";
 import { words } from "../../words/en_panels.js";
-import { el } from "../elements.js";
+import { el } from "../../page/elements.js";
 import { ruleItem } from "../inspector/rule_item.js";
 
 /** @import { Question, Verdict } from "../../frames.js" */

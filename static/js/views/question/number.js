@@ -1,7 +1,7 @@
 // Numeric questions: the answer is compared with a value from the run.
 
 import { words } from "../../words/en_panels.js";
-import { el, icon } from "../elements.js";
+import { el, icon } from "../../page/elements.js";
 import { isJudged } from "./asking.js";
 
 /** @import { QuestionContext } from "./asking.js" */

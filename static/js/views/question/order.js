@@ -1,7 +1,7 @@
 // Ordering questions. Items are moved by dragging, with their up and down buttons, or with Alt and an arrow key.
 
 import { words } from "../../words/en_panels.js";
-import { el, icon } from "../elements.js";
+import { el, icon } from "../../page/elements.js";
 import { isJudged, shownAnswer } from "./asking.js";
 
 /** @import { QuestionContext } from "./asking.js" */

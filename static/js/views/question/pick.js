@@ -2,7 +2,7 @@
 // stage.
 
 import { words } from "../../words/en_panels.js";
-import { el, icon } from "../elements.js";
+import { el, icon } from "../../page/elements.js";
 import { isJudged, shownAnswer } from "./asking.js";
 
 /** @import { QuestionContext } from "./asking.js" */

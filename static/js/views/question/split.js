@@ -3,7 +3,7 @@
 /** @import { Answered } from "../../view_types.js" */
 
 import { words } from "../../words/en_panels.js";
-import { el, icon, setProperty } from "../elements.js";
+import { el, icon, setProperty } from "../../page/elements.js";
 
 /** @param {Answered} answered */
 export function drawSplit({ answered, bars }) {

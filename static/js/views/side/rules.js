@@ -6,7 +6,7 @@
 
 import { knownVariant, rulebook } from "../../raft/rulebook.js";
 import { rules as words } from "../../words/en_side.js";
-import { el, icon, setAttribute } from "../elements.js";
+import { el, icon, setAttribute } from "../../page/elements.js";
 import { SearchBox } from "./search_box.js";
 
 /** @param {Rule} rule @param {string[]} terms lowercase search terms */

@@ -5,7 +5,7 @@
 
 import { knownVariant } from "../../raft/rulebook.js";
 import { rules as words } from "../../words/en_side.js";
-import { el, icon, setProperty, setText } from "../elements.js";
+import { el, icon, setProperty, setText } from "../../page/elements.js";
 
 /** @param {string} says @param {() => void} does @param {string} [kind] */
 const button = (says, does, kind = "") => el("button", { class: `btn sm ${kind}`, type: "button", on: { click: does } }, says);

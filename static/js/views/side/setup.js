@@ -5,7 +5,7 @@
 
 import { lasting } from "../../words/en.js";
 import { setup as words } from "../../words/en_side.js";
-import { el, icon, setText } from "../elements.js";
+import { el, icon, setText } from "../../page/elements.js";
 import { clusterLine, OPTIONS, sandbox, stability, TIMINGS } from "./cluster.js";
 
 const MS = 1_000;

@@ -4,7 +4,7 @@
 
 import { fetchSheet } from "../../page/load_stylesheet.js";
 import { rules, setup, side as words } from "../../words/en_side.js";
-import { el, icon } from "../elements.js";
+import { el, icon } from "../../page/elements.js";
 
 /** @type {Record<Side, {words: {label: string, eyebrow: string, title: string}, load: () => Promise<(root: HTMLElement, send: Send) => View>}>} */
 const PANELS = {

@@ -5,7 +5,7 @@
 /** @import { Arrow, Scene, Segment } from "./scene.js" */
 /** @import { Piece } from "./time_scale.js" */
 
-import { el, termClass } from "../elements.js";
+import { el, termClass } from "../../page/elements.js";
 import { CROSS, glyphOf, HEAD, isPreVote } from "./glyphs.js";
 import { HALF } from "./scene.js";
 

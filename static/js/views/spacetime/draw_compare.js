@@ -6,7 +6,7 @@
 
 import { createJoin } from "../keyed.js";
 import { words } from "../../words/en_spacetime.js";
-import { setAttribute, setText, svg, termClass } from "../elements.js";
+import { setAttribute, setText, svg, termClass } from "../../page/elements.js";
 import { textWidth } from "../stage/measure.js";
 import { BEFORE } from "./compare_frame.js";
 import { spanAt } from "./history.js";

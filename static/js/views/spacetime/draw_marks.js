@@ -5,7 +5,7 @@
 
 import { createJoin } from "../keyed.js";
 import { words } from "../../words/en_spacetime.js";
-import { setAttribute, setText, svg, termClass } from "../elements.js";
+import { setAttribute, setText, svg, termClass } from "../../page/elements.js";
 import { CROSS, glyphOf, HEAD, isPreVote } from "./glyphs.js";
 import { HALF } from "./scene.js";
 

@@ -6,7 +6,7 @@
 
 import { createJoin } from "../keyed.js";
 import { words } from "../../words/en_spacetime.js";
-import { el, setAttribute, setText } from "../elements.js";
+import { el, setAttribute, setText } from "../../page/elements.js";
 import { hiddenBy, nameOfFold } from "./time_scale.js";
 
 /** The minimum distance between two labels. */

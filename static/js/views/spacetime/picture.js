@@ -6,7 +6,7 @@
 /** @import { Piece, TimeScale } from "./time_scale.js" */
 
 import { createJoin } from "../keyed.js";
-import { setAttribute, setText, svg } from "../elements.js";
+import { setAttribute, setText, svg } from "../../page/elements.js";
 import { textWidth } from "../stage/measure.js";
 import { rulerText } from "../timeline/axis.js";
 import { BEFORE, CompareFrame } from "./compare_frame.js";

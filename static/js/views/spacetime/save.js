@@ -1,7 +1,7 @@
 // Exports the diagram as a self-contained SVG file, with its colours and fonts inlined.
 
 import { words } from "../../words/en_spacetime.js";
-import { el, svg } from "../elements.js";
+import { el, svg } from "../../page/elements.js";
 
 /** The style properties to inline. */
 const STYLES = [

@@ -11,7 +11,7 @@
 import { narrate } from "../../raft/narrate.js";
 import { joining } from "../../words/en.js";
 import { words } from "../../words/en_spacetime.js";
-import { el, setAttribute } from "../elements.js";
+import { el, setAttribute } from "../../page/elements.js";
 import { createFold, stepAt } from "../fold.js";
 import { Canvas } from "./canvas.js";
 import { interestingIn } from "./compare.js";

@@ -7,7 +7,7 @@
 import { narrate } from "../../raft/narrate.js";
 import { seconds } from "../../words/en.js";
 import { words } from "../../words/en_spacetime.js";
-import { el } from "../elements.js";
+import { el } from "../../page/elements.js";
 import { countUpTo, stepAt } from "../fold.js";
 import { isQuiet } from "./history.js";
 import { eventSelection } from "./pick.js";

@@ -4,7 +4,7 @@
 
 import { words as timeWords } from "../../words/en_panels.js";
 import { words } from "../../words/en_spacetime.js";
-import { el, icon, setAttribute, setText, svg } from "../elements.js";
+import { el, icon, setAttribute, setText, svg } from "../../page/elements.js";
 import { HALF } from "./scene.js";
 
 /**

@@ -6,7 +6,7 @@
 
 import { createJoin } from "../keyed.js";
 import { along, wayBetween } from "./layout.js";
-import { setAttribute, setText, svg, termClass } from "../elements.js";
+import { setAttribute, setText, svg, termClass } from "../../page/elements.js";
 
 const WINDOW_MS = 600;
 const COUNT_EVERY_MS = 250;

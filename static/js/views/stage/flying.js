@@ -6,7 +6,7 @@
 
 import { flightPoint } from "./layout.js";
 import { TAIL } from "./motion.js";
-import { svg } from "../elements.js";
+import { svg } from "../../page/elements.js";
 import { LinearAnimation } from "./message_animation.js";
 import { tailPart } from "./shapes.js";
 

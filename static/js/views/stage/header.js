@@ -8,7 +8,7 @@ import { knownVariant, rulebook } from "../../raft/rulebook.js";
 import { majority } from "../../raft/quorum.js";
 import { stage as words } from "../../words/en.js";
 import { menus } from "../../words/en_actions.js";
-import { el, icon, setAttribute, svg } from "../elements.js";
+import { el, icon, setAttribute, svg } from "../../page/elements.js";
 
 const TOOLS = /** @type {const} */ ([["select", "pointer"], ["partition", "lasso"]]);
 

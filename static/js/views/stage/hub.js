@@ -8,7 +8,7 @@ import { HUB, hubSegments } from "./layout.js";
 import { countingIn, questionsOf } from "../../raft/quorum.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { stage as words } from "../../words/en.js";
-import { setAttribute, svg, termClass } from "../elements.js";
+import { setAttribute, svg, termClass } from "../../page/elements.js";
 
 const OUTER = 41.8;
 const INNER = 30.2;

@@ -5,7 +5,7 @@
 
 import { groupsOf } from "../../raft/links.js";
 import { stage as words } from "../../words/en.js";
-import { setAttribute, svg } from "../elements.js";
+import { setAttribute, svg } from "../../page/elements.js";
 
 const STEP = 4;
 

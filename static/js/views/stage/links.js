@@ -10,7 +10,7 @@ import { along, crossing, wayBetween } from "./layout.js";
 import { groupsOf, pairId, pairsOf } from "../../raft/links.js";
 import { linkNote } from "../../input/menus.js";
 import { link as spoken, stage as words } from "../../words/en.js";
-import { setAttribute, setText, svg } from "../elements.js";
+import { setAttribute, setText, svg } from "../../page/elements.js";
 import { textWidth } from "./measure.js";
 
 /** With this many servers or more, only the relevant healthy links are drawn. */

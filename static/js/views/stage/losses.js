@@ -6,7 +6,7 @@
 
 import { along, wayBetween } from "./layout.js";
 import { flightPart } from "./motion.js";
-import { svg, termClass } from "../elements.js";
+import { svg, termClass } from "../../page/elements.js";
 import { countUpTo } from "../fold.js";
 import { classOf, crossPart, shapeParts } from "./shapes.js";
 

@@ -11,7 +11,7 @@ import { AHEAD_US } from "../../state/playhead.js";
 import { flightPoint, wayBetween } from "./layout.js";
 import { canMoveLinearly, messageStyleOf, placeMessages } from "./motion.js";
 import { link as linkWords, server as serverWords } from "../../words/en.js";
-import { setAttribute, svg, termClass } from "../elements.js";
+import { setAttribute, svg, termClass } from "../../page/elements.js";
 import { LinearAnimation } from "./message_animation.js";
 import { MessageSprite, translateTo } from "./flying.js";
 import { Losses } from "./losses.js";

@@ -8,7 +8,7 @@ import { createJoin } from "../keyed.js";
 import { hull } from "./layout.js";
 import { groupsOf } from "../../raft/links.js";
 import { stage as words } from "../../words/en.js";
-import { setAttribute, svg } from "../elements.js";
+import { setAttribute, svg } from "../../page/elements.js";
 import { textWidth } from "./measure.js";
 import { placeName } from "./region_names.js";
 import { tagBox, tagOf } from "./tags.js";

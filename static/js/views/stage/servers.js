@@ -13,7 +13,7 @@ import { changeMarker } from "../../state/unchanged.js";
 import { timerPart } from "../../raft/timers.js";
 import { roles, server as words, stage } from "../../words/en.js";
 import { words as panels } from "../../words/en_panels.js";
-import { setAttribute, setText, svg, termClass } from "../elements.js";
+import { setAttribute, setText, svg, termClass } from "../../page/elements.js";
 import { NAME_GAP } from "./tag_places.js";
 import { tagOf } from "./tags.js";
 

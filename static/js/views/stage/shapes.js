@@ -4,7 +4,7 @@
 
 import { isHeartbeat, isReply, TAIL } from "./motion.js";
 import { messages as words } from "../../words/en.js";
-import { svg } from "../elements.js";
+import { svg } from "../../page/elements.js";
 import { shortText } from "../logs/model.js";
 
 /** Return whether a reply is positive, or null for a request. @param {Message} message */

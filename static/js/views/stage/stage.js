@@ -7,7 +7,7 @@
 import { describe } from "../../raft/describe.js";
 import { ringLayout, sizeOf, fontSizesOf } from "./layout.js";
 import { stage as words } from "../../words/en.js";
-import { el, icon, setAttribute, setHidden, setText, svg } from "../elements.js";
+import { el, icon, setAttribute, setHidden, setText, svg } from "../../page/elements.js";
 import { showNoRoom } from "../no_room.js";
 import { Flow } from "./flow.js";
 import { createHeader } from "./header.js";

@@ -4,7 +4,7 @@
 
 import { fetchSheet } from "../../page/load_stylesheet.js";
 import { stage as words } from "../../words/en.js";
-import { el, icon, setAttribute } from "../elements.js";
+import { el, icon, setAttribute } from "../../page/elements.js";
 
 const VIEWS = /** @type {const} */ (["ring", "spacetime"]);
 const ICONS = { ring: "ring", spacetime: "st" };

@@ -1,6 +1,6 @@
 // Zooming and panning the stage: Ctrl+wheel, pinching, and dragging the background while zoomed in.
 
-import { el, setAttribute } from "../elements.js";
+import { el, setAttribute } from "../../page/elements.js";
 import { stage as words } from "../../words/en.js";
 
 const MIN_SCALE = 0.6;

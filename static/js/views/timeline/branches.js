@@ -2,7 +2,7 @@
 
 import { createJoin } from "../keyed.js";
 import { words } from "../../words/en_panels.js";
-import { el, icon, setAttribute, setHidden, setText } from "../elements.js";
+import { el, icon, setAttribute, setHidden, setText } from "../../page/elements.js";
 import { stepAt } from "../fold.js";
 import { FutureCover } from "./future.js";
 

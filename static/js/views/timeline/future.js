@@ -7,7 +7,7 @@
  * @import { Axis } from "./axis.js"
  */
 
-import { el } from "../elements.js";
+import { el } from "../../page/elements.js";
 import { LinearAnimation } from "../stage/message_animation.js";
 
 /** The minimum and maximum look-ahead of the lanes, in real time. At the minimum, they are redrawn up to the maximum. */

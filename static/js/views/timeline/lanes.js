@@ -2,7 +2,7 @@
 
 import { createJoin } from "../keyed.js";
 import { words } from "../../words/en_panels.js";
-import { el, setAttribute, setText, svg, termClass } from "../elements.js";
+import { el, setAttribute, setText, svg, termClass } from "../../page/elements.js";
 import { countUpTo } from "../fold.js";
 import { rulerStep, rulerText } from "./axis.js";
 import { FutureCover } from "./future.js";

@@ -2,7 +2,7 @@
 
 import { scale } from "../../page/projector.js";
 import { words } from "../../words/en_panels.js";
-import { el, setAttribute, setHidden } from "../elements.js";
+import { el, setAttribute, setHidden } from "../../page/elements.js";
 import { createFold } from "../fold.js";
 import { emptyLanes, takeStep } from "./lane_model.js";
 import { LinearAnimation } from "../stage/message_animation.js";

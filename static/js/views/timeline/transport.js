@@ -1,7 +1,7 @@
 // The playback controls above the lanes: step, play, speed, clock, branch and live edge.
 
 import { words } from "../../words/en_panels.js";
-import { el, icon, setAttribute, setHidden, setProperty, setText } from "../elements.js";
+import { el, icon, setAttribute, setHidden, setProperty, setText } from "../../page/elements.js";
 import { createPicker } from "./branches.js";
 
 /**

@@ -1,0 +1,49 @@
+// The dialog for asking the class a custom question.
+
+import { fetchSheet } from "../../page/load_stylesheet.js";
+import { el } from "../../page/elements.js";
+import { inventing as words } from "../../words/en_class.js";
+import { ask, ofClass, ApiError } from "../../course/api.js";
+
+/** Parse the answer options, one per line. @param {string} text */
+export const optionsIn = (text) => text.split("\n").map((line) => line.trim()).filter(Boolean);
+
+/** @param {string} id of the class */
+export async function openQuestionDialog(id) {
+  await fetchSheet("class_move");
+  if (document.querySelector(".inventc")) return;
+  const prompt = el("input", { class: "input", id: "invent-q", maxlength: 300, placeholder: words.example });
+  const options = el("textarea", { class: "input", id: "invent-o", rows: "4", "aria-describedby": "invent-says" });
+  options.value = words.usual;
+  const trouble = el("p", { class: "move-t", role: "alert" });
+  const stay = el("button", { class: "btn", type: "button" }, words.cancel);
+  const go = el("button", { class: "btn primary", type: "submit" }, words.ask);
+  const form = el(
+    "form",
+    {},
+    el("h2", { id: "invent-h" }, words.title),
+    el("div", { class: "move-f" }, el("label", { for: "invent-q" }, words.question), prompt),
+    el("div", { class: "move-f" }, el("label", { for: "invent-o" }, words.options), options, el("span", { class: "muted", id: "invent-says" }, words.says)),
+    trouble,
+    el("div", { class: "ways" }, stay, go),
+  );
+  const dialog = el("dialog", { class: "movec inventc", "aria-labelledby": "invent-h" }, form);
+  stay.addEventListener("click", () => dialog.close());
+  dialog.addEventListener("close", () => dialog.remove());
+  dialog.addEventListener("keydown", (event) => event.stopPropagation());
+  form.addEventListener("submit", async (event) => {
+    event.preventDefault();
+    const given = optionsIn(options.value);
+    if (!prompt.value.trim() || given.length < 2) return trouble.replaceChildren(words.incomplete);
+    try {
+      await ask("POST", ofClass(id, "/questions"), { prompt: prompt.value.trim(), options: given });
+      dialog.close();
+    } catch (error) {
+      if (!(error instanceof ApiError)) throw error;
+      trouble.replaceChildren(el("b", {}, error.message), " ", error.then);
+    }
+  });
+  document.body.append(dialog);
+  dialog.showModal();
+  prompt.focus();
+}

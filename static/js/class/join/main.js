@@ -1,0 +1,85 @@
+// The join page: with a code and a name, a link that contains the code, or a ticket for another device.
+
+import { el } from "../../page/elements.js";
+import { doors as words } from "../../words/en_class.js";
+import { ask, labOf, ofClass, ApiError } from "../../course/api.js";
+import { FieldError, byId, input, listenToForm } from "../../course/form.js";
+import { createConfirmButton } from "../../course/confirm_button.js";
+import { createIdentityField } from "../../course/identity_field.js";
+
+const LETTERS = 6;
+/** The name picker, if the class has a class list. @type {ReturnType<typeof createIdentityField>|null} */
+let who = null;
+
+/** @param {string[]} names */
+function offerNames(names) {
+  who?.node.remove();
+  const typed = /** @type {HTMLElement} */ (input("name").closest(".field"));
+  typed.hidden = names.length > 0;
+  who = names.length > 0 ? createIdentityField({ label: words.yourName, says: words.pickSays, names, pick: words.pick, notThere: words.notThere }) : null;
+  if (who) typed.before(who.node);
+}
+
+/** Normalize a typed code to the form K7F-2QX. @param {string} typed */
+function codeOf(typed) {
+  const letters = typed.toUpperCase().replaceAll(/[^\p{L}\p{N}]/gu, "");
+  return letters.length > 3 ? `${letters.slice(0, 3)}-${letters.slice(3)}` : letters;
+}
+
+/** @param {string} id */
+const enter = (id) => location.assign(labOf(id));
+
+/** Look up the typed code and show its class. Existing members get a link back to it. */
+async function look() {
+  const code = codeOf(input("code").value);
+  const says = byId("code-says");
+  const found = code.length === LETTERS + 1 ? await ask("POST", "/classes/look", { code }).catch(() => null) : null;
+  if (!found || codeOf(input("code").value) !== code) return;
+  says.replaceChildren(words.of(found.title, found.presenter));
+  offerNames(found.you ? [] : found.names);
+  if (found.locked && !found.you) says.append(" ", words.locked);
+  if (!found.you) return;
+  const leave = async () => {
+    await ask("POST", ofClass(found.class, "/forget"), {});
+    says.replaceChildren(words.forgotten);
+  };
+  says.append(" ", words.youAre(found.you), " ", el("a", { href: labOf(found.class) }, words.back), createConfirmButton(words.forget, words.forgetSure, leave));
+  if (!input("name").value) input("name").value = found.you;
+}
+
+async function join() {
+  const code = codeOf(input("code").value);
+  const name = who ? who.value() : input("name").value.trim();
+  if (!code) throw new FieldError("code", words.noCode);
+  if (!name) throw new FieldError(who ? "who" : "name", words.noName);
+  enter((await ask("POST", "/classes/join", { code, name, ...(who?.picked() ? { picked: true } : {}) })).class);
+}
+
+/** Rejoin a class on another device. @param {string} ticket such as ID.TICKET */
+async function comeBack(ticket) {
+  const [id, secret] = [ticket.slice(0, ticket.indexOf(".")), ticket.slice(ticket.indexOf(".") + 1)];
+  try {
+    await ask("POST", ofClass(id, "/back"), { ticket: secret });
+    enter(id);
+  } catch (error) {
+    if (!(error instanceof ApiError)) throw error;
+    byId("trouble").replaceChildren(el("b", {}, error.message), error.then);
+  }
+}
+
+function begin() {
+  const given = decodeURIComponent(location.hash.slice(1));
+  if (given.startsWith("ticket=")) {
+    // Remove the single-use ticket from the address bar, where others could read it.
+    history.replaceState(null, "", location.pathname);
+    return void comeBack(given.slice("ticket=".length));
+  }
+  if (given) input("code").value = codeOf(given);
+  if (input("code").value) input("name").focus();
+  void look();
+}
+
+input("code").addEventListener("input", () => void look());
+addEventListener("hashchange", begin);
+listenToForm(/** @type {HTMLFormElement} */ (byId("join")), words.joining, { unknown_code: "code", class_locked: "code", class_full: "code", bad_name: "name" }, join);
+begin();

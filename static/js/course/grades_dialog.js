@@ -1,0 +1,193 @@
+// The grades dialog: scores, matching members to the class list, and exports for learning platforms.
+
+import { fetchSheet } from "../page/load_stylesheet.js";
+import { el, setText } from "../page/elements.js";
+import { grading as words } from "../words/en_class.js";
+import { ask, readText, ApiError } from "./api.js";
+import { deletionNotice } from "./retention.js";
+
+/** @typedef {{student: string, lesson: string, score: number, possible: number, id: string, listed: boolean}} Total */
+/** @typedef {{id: string, title: string, possible: number}} Graded */
+/** @typedef {{students: number, unknown: string[], entries: {entry: string, name: string}[], members: {member: string, name: string, entry: string|null}[]}} ClassList */
+/** @typedef {{lessons: Graded[], students: Total[], same_runs: string[][], list: ClassList, expires_at: number}} Totals */
+
+const COUNTING = /** @type {const} */ (["goals", "questions", "participation", "total"]);
+const PLATFORMS = /** @type {const} */ (["canvas-csv", "moodle-csv", "totals-csv", "reports"]);
+
+/**
+ * Return the points entered. Empty fields are omitted, so that the lesson's values apply.
+ * @param {Record<string, HTMLInputElement>} fields
+ */
+export function pointsOf(fields) {
+  const typed = Object.keys(fields).filter((name) => fields[name].value.trim() !== "");
+  return Object.fromEntries(typed.map((name) => [name, Number(fields[name].value)]));
+}
+
+/** @param {{name: string, content: string}} file */
+function save({ name, content }) {
+  const bytes = Uint8Array.from(atob(content), (letter) => letter.charCodeAt(0));
+  const href = URL.createObjectURL(new Blob([bytes]));
+  el("a", { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}
+
+/** @param {Totals} totals @param {string} lesson */
+function table({ students }, lesson) {
+  const rows = students.filter((one) => one.lesson === lesson).sort((a, b) => a.student.localeCompare(b.student));
+  const cells = rows.map(({ student, id, score, possible }) =>
+    el("tr", {}, el("th", { scope: "row" }, student), el("td", {}, id), el("td", { class: "num" }, words.points(score, possible))),
+  );
+  const head = el("tr", {}, ...[words.student, words.id, words.score].map((title) => el("th", { scope: "col" }, title)));
+  return el("table", {}, el("thead", {}, head), el("tbody", {}, ...cells));
+}
+
+/**
+ * Create the fields in which the presenter matches members who used another name or joined twice.
+ * @param {ClassList} list
+ * @param {(member: string, entry: string|null) => void} identify
+ */
+function identities({ students, entries, members }, identify) {
+  return members.map(({ member, name, entry }) => {
+    const known = entries.filter((one) => students > 0 || one.name !== name).map((one) => el("option", { value: one.entry }, one.name));
+    const pick = el("select", { class: "input", id: `grade-${member}` }, el("option", { value: "" }, students > 0 ? words.notListed : words.nobodyElse), ...known);
+    pick.value = entry ?? "";
+    pick.addEventListener("change", () => identify(member, pick.value || null));
+    return el("div", { class: "grade-i" }, el("label", { for: `grade-${member}` }, words.whoIs(name)), pick);
+  });
+}
+
+/** Create a labelled number field. @param {string} name @param {string} label */
+function field(name, label) {
+  const input = el("input", { class: "input", id: `grade-${name}`, type: "number", min: "0", step: "any", placeholder: words.asInLesson });
+  return { input, node: el("div", {}, el("label", { for: `grade-${name}` }, label), input) };
+}
+
+/** @param {string} of the API path of the class or homework */
+function createForm(of) {
+  const lesson = el("select", { class: "input", id: "grade-lesson" });
+  const lessons = el("div", { class: "grade-f", hidden: true }, el("label", { for: "grade-lesson" }, words.lesson), lesson);
+  const counting = COUNTING.map((name) => ({ name, ...field(name, words.counting[name]) }));
+  const fields = Object.fromEntries(counting.map(({ name, input }) => [name, input]));
+  const place = el("div", { class: "grade-t", tabindex: "0", role: "group", "aria-label": words.title });
+  const status = el("p", { class: "muted", role: "status" });
+  const deletion = el("p", { class: "muted" });
+  const trouble = el("div", { class: "move-t", role: "alert" });
+  const list = el("textarea", { class: "input", id: "grade-list", rows: "5", placeholder: words.listExample, "aria-describedby": "grade-list-says" });
+  const listSays = el("p", { class: "muted", id: "grade-list-says" }, words.listSays);
+  const people = el("div");
+  const keep = el("button", { class: "btn", type: "button" }, words.keepList);
+  const gradebook = el("input", { id: "grade-book", type: "file", accept: ".csv,text/csv" });
+  const update = el("button", { class: "btn", type: "submit" }, words.update);
+  const close = el("button", { class: "btn", type: "button" }, words.close);
+  const files = PLATFORMS.map((form) => ({ form, button: el("button", { class: "btn", type: "button" }, words.files[form]) }));
+  /** @type {Totals|null} */
+  let known = null;
+
+  const chosen = () => ({ points: pointsOf(fields), ...(known && known.lessons.length > 1 ? { lesson: lesson.value } : {}) });
+
+  /** Disable the buttons during a request, because grading can be slow. @param {string} says @param {() => Promise<void>} does */
+  async function busy(says, does) {
+    const buttons = [keep, update, ...files.map(({ button }) => button)];
+    for (const button of buttons) button.disabled = true;
+    trouble.replaceChildren();
+    setText(status, says);
+    try {
+      await does();
+    } catch (error) {
+      if (!(error instanceof ApiError)) throw error;
+      setText(status, "");
+      trouble.replaceChildren(el("b", {}, error.message), " ", error.then);
+    } finally {
+      for (const button of buttons) button.disabled = false;
+    }
+  }
+
+  /** @param {string[]} notes */
+  const tell = (notes) => notes.length > 0 && trouble.replaceChildren(el("b", {}, words.leftOut), el("ul", {}, ...notes.map((note) => el("li", {}, note))));
+
+  const draw = () => {
+    if (!known) return;
+    place.replaceChildren(known.students.length > 0 ? table(known, lesson.value) : el("p", { class: "muted" }, words.nobody));
+  };
+
+  /** @param {ClassList} now */
+  const showList = (now) => {
+    setText(listSays, now.students > 0 ? words.listed(now.students, now.unknown) : words.listSays);
+    people.replaceChildren(...identities(now, identify));
+  };
+
+  /** @param {string} member @param {string|null} entry */
+  const identify = (member, entry) =>
+    busy(words.keeping, async () => {
+      await ask("PUT", `${of}/members/${encodeURIComponent(member)}/entry`, { entry });
+      await grade();
+    });
+
+  const grade = () =>
+    busy(words.grading, async () => {
+      known = /** @type {Totals} */ (await ask("POST", `${of}/grades`, { form: "totals", points: pointsOf(fields) }));
+      const before = lesson.value;
+      lesson.replaceChildren(...known.lessons.map((one) => el("option", { value: one.id }, one.title)));
+      if (known.lessons.some((one) => one.id === before)) lesson.value = before;
+      lessons.hidden = known.lessons.length < 2;
+      showList(known.list);
+      setText(deletion, deletionNotice(known.expires_at));
+      draw();
+      setText(status, words.graded(known.students.filter((one) => one.lesson === lesson.value).length));
+      tell(known.same_runs.map(words.sameRun));
+    });
+
+  lesson.addEventListener("change", draw);
+  keep.addEventListener("click", () =>
+    busy(words.keeping, async () => {
+      showList(await ask("PUT", `${of}/list`, { text: list.value }));
+      setText(status, words.kept);
+      await grade();
+    }),
+  );
+  for (const { form, button } of files) {
+    button.addEventListener("click", () =>
+      busy(words.grading, async () => {
+        const book = form === "canvas-csv" ? gradebook.files?.[0] : undefined;
+        const file = await ask("POST", `${of}/grades`, { form, ...chosen(), ...(book ? { gradebook: await readText(book) } : {}) });
+        save(file);
+        setText(status, words.saved(file.name));
+        tell(file.notes);
+      }),
+    );
+  }
+  const node = el(
+    "form",
+    {},
+    el("h2", { id: "grade-h" }, words.title),
+    lessons,
+    place,
+    status,
+    deletion,
+    trouble,
+    el("fieldset", { class: "grade-c" }, el("legend", {}, words.counts), ...counting.map((one) => one.node), update),
+    el("details", { class: "grade-l" }, el("summary", {}, words.list), el("label", { for: "grade-list" }, words.paste), list, listSays, people, keep),
+    el("h3", {}, words.save),
+    el("div", { class: "grade-s" }, ...files.map(({ button }) => button)),
+    el("div", { class: "grade-f" }, el("label", { for: "grade-book" }, words.gradebook), gradebook),
+    el("div", { class: "ways" }, close),
+  );
+  node.addEventListener("submit", (event) => {
+    event.preventDefault();
+    grade();
+  });
+  return { node, close, grade };
+}
+
+/** Open the grades dialog. @param {string} of the API path of the class or homework */
+export async function openGrades(of) {
+  await Promise.all([fetchSheet("class_move"), fetchSheet("class_grades")]);
+  if (document.querySelector(".gradec")) return;
+  const { node, close, grade } = createForm(of);
+  const dialog = el("dialog", { class: "movec gradec", "aria-labelledby": "grade-h" }, node);
+  close.addEventListener("click", () => dialog.close());
+  dialog.addEventListener("close", () => dialog.remove());
+  document.body.append(dialog);
+  dialog.showModal();
+  await grade();
+}

@@ -1,0 +1,133 @@
+// A popup menu anchored to a button or a point. It takes focus when it opens and restores it when it closes.
+
+import { scale } from "./projector.js";
+import { el } from "./elements.js";
+
+const MARGIN = 8;
+
+/** @param {ParentNode} root */
+const items = (root) => /** @type {HTMLElement[]} */ ([...root.querySelectorAll("[role=menuitem], input")]);
+
+/**
+ * @param {HTMLElement} node
+ * @param {KeyboardEvent} event
+ * @returns {boolean} whether the key moved the focus
+ */
+function moveFocus(node, event) {
+  const all = items(node);
+  const here = all.indexOf(/** @type {HTMLElement} */ (document.activeElement));
+  const [next, before] = [(here + 1) % all.length, (here - 1 + all.length) % all.length];
+  // In a text field, Home and End move the caret.
+  const ends = document.activeElement instanceof HTMLInputElement ? {} : { Home: 0, End: all.length - 1 };
+  const places = { ArrowDown: next, ArrowUp: before, Tab: event.shiftKey ? before : next, ...ends };
+  const place = places[/** @type {keyof typeof places} */ (event.key)];
+  if (place === undefined || all.length === 0) return false;
+  all[place].focus();
+  return true;
+}
+
+export class Popup {
+  isOpen = false;
+  /** Called just before the popup opens, to fill it. */
+  onopen = () => {};
+  /** Called for keys that the popup does not handle. @type {(event: KeyboardEvent) => void} */
+  onkey = () => {};
+  /** @type {Element|null} the element that had focus before the popup opened */
+  #previousFocus = null;
+
+  /**
+   * @param {HTMLElement|null} anchor the button that opens it, or null to open at a point
+   * @param {string} kind
+   * @param {HTMLElement} parent
+   */
+  constructor(anchor, kind, parent) {
+    this.anchor = anchor;
+    this.node = el("div", { class: `menu ${kind}`, role: "menu", hidden: true, tabindex: -1 });
+    parent.append(this.node);
+    this.node.addEventListener("keydown", (event) => this.#onKey(event));
+    this.node.addEventListener("focusin", () => this.#setTabStop());
+    this.node.addEventListener("pointerover", ({ target, pointerType }) => {
+      const item = target instanceof Element ? target.closest("[role=menuitem]") : null;
+      if (item instanceof HTMLElement && pointerType === "mouse") item.focus({ preventScroll: true });
+    });
+    document.addEventListener("pointerdown", ({ target }) => {
+      if (!this.isOpen || !(target instanceof Node)) return;
+      if (!this.node.contains(target) && !anchor?.contains(target)) this.close();
+    }, true);
+  }
+
+  /** @param {string} label @param {...Node} children */
+  fill(label, ...children) {
+    this.node.setAttribute("aria-label", label);
+    this.node.replaceChildren(...children);
+    // An ARIA menu may contain only menu items, so a popup with an input is a dialog.
+    this.node.setAttribute("role", this.#hasInput ? "dialog" : "menu");
+  }
+
+  /** Whether the popup contains an input. */
+  get #hasInput() {
+    return this.node.querySelector("input") !== null;
+  }
+
+  /** Make the focused item the only tab stop. */
+  #setTabStop() {
+    for (const item of items(this.node)) item.tabIndex = item === document.activeElement ? 0 : -1;
+  }
+
+  /** @param {{x: number, y: number}} [at] */
+  open(at) {
+    if (!this.isOpen) this.#previousFocus = document.activeElement;
+    this.isOpen = true;
+    this.onopen();
+    this.node.hidden = false;
+    this.#place(at);
+    this.anchor?.setAttribute("aria-expanded", "true");
+    (items(this.node)[0] ?? this.node).focus({ preventScroll: true });
+  }
+
+  close() {
+    if (!this.isOpen) return;
+    this.isOpen = false;
+    // A hidden element keeps focus until the next frame, and would swallow keys pressed in the meantime.
+    if (this.node.contains(document.activeElement)) /** @type {HTMLElement} */ (document.activeElement).blur();
+    this.node.hidden = true;
+    this.anchor?.setAttribute("aria-expanded", "false");
+    const before = this.#previousFocus;
+    this.#previousFocus = null;
+    if (before instanceof HTMLElement || before instanceof SVGElement) before.focus({ preventScroll: true });
+  }
+
+  toggle() {
+    if (this.isOpen) this.close();
+    else this.open();
+  }
+
+  /** Position the popup within the viewport. @param {{x: number, y: number}|undefined} at */
+  #place(at) {
+    const z = scale();
+    const box = this.anchor?.getBoundingClientRect();
+    const { offsetWidth, offsetHeight, style } = this.node;
+    const x = (at?.x ?? box?.right ?? 0) / z - (at ? 0 : offsetWidth);
+    const y = (at?.y ?? box?.bottom ?? 0) / z + (at ? 0 : 4);
+    style.left = `${Math.max(MARGIN, Math.min(x, innerWidth / z - offsetWidth - MARGIN))}px`;
+    style.top = `${Math.max(MARGIN, Math.min(y, innerHeight / z - offsetHeight - MARGIN))}px`;
+  }
+
+  /** @param {KeyboardEvent} event */
+  #onKey(event) {
+    event.stopPropagation();
+    if (event.key === "Escape" || (event.key === "Tab" && !this.#hasInput)) this.close();
+    else if (event.key === "Enter" || event.key === " ") {
+      if (document.activeElement instanceof HTMLInputElement) return;
+      /** @type {HTMLElement|null} */ (document.activeElement)?.click();
+    } else if (!moveFocus(this.node, event)) return this.onkey(event);
+    event.preventDefault();
+  }
+}
+
+/**
+ * @param {HTMLElement|null} anchor
+ * @param {string} [kind]
+ * @param {HTMLElement} [parent]
+ */
+export const createPopup = (anchor, kind = "", parent = anchor?.parentElement ?? document.body) => new Popup(anchor, kind, parent);

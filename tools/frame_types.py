@@ -17,7 +17,7 @@ from typing import Annotated, Any, Final, Literal, Union, get_args, get_origin, 
 
 from pydantic import BaseModel
 
-from app.wire import browser, classroom, server, state, step
+from app.wire import browser, classroom, homework, server, state, step
 from app.wire.events import EVENT_MODELS
 from app.wire.fields import Shape
 from app.wire.schema import frame_type
@@ -28,6 +28,7 @@ SOURCES: Final[Mapping[str, Sequence[ModuleType]]] = {
     "state_types.js": (state, step),
     "frames.js": (server,),
     "class/frames.js": (classroom,),
+    "homework/documents.js": (homework,),
 }
 """The modules whose models each generated file contains."""
 ALIASES: Final[Mapping[str, Mapping[str, Any]]] = {

@@ -2,16 +2,14 @@
 
 from __future__ import annotations
 
-from dataclasses import asdict
-from typing import Any
-
 from app.classroom.names import shown_code
 from app.homework.study import Study
-from app.homework.task import Student, Task
+from app.homework.task import Score, Student, Task
 from app.lessons import Catalogue
+from app.wire import homework as wire
 
 
-def task_document(task: Task, catalogue: Catalogue) -> dict[str, Any]:
+def task_document(task: Task, catalogue: Catalogue) -> wire.Task:
     """What everybody knows of homework. A scenario that is no longer in the catalogue has its id for a title."""
     try:
         lesson = catalogue.lesson(task.lesson)
@@ -38,7 +36,7 @@ def task_document(task: Task, catalogue: Catalogue) -> dict[str, Any]:
     }
 
 
-def own_document(study: Study, student: Student, catalogue: Catalogue) -> dict[str, Any]:
+def own_document(study: Study, student: Student, catalogue: Catalogue) -> wire.Own:
     """Homework as one of its students sees it."""
     return {
         **task_document(study.task, catalogue),
@@ -50,7 +48,7 @@ def own_document(study: Study, student: Student, catalogue: Catalogue) -> dict[s
     }
 
 
-def results_document(study: Study, catalogue: Catalogue) -> dict[str, Any]:
+def results_document(study: Study, catalogue: Catalogue, expires_at: float) -> wire.Results:
     """Homework as the instructor sees it: a row for everybody who came, and who on the class list has not."""
     task, people = study.task, study.task.people
     came = {person for student, person in people.items() if student in task.students}
@@ -68,10 +66,21 @@ def results_document(study: Study, catalogue: Catalogue) -> dict[str, Any]:
                 "ahead": student.is_ahead,
                 "files": student.files,
                 "section": student.section,
-                "score": asdict(student.score) if student.score is not None else None,
+                "score": _score(student.score) if student.score is not None else None,
             }
             for student in task.students.values()
         ],
         "missing": [person.name for person in task.class_list if person not in came],
         "listed": len(task.class_list),
+        "expires_at": expires_at,
+    }
+
+
+def _score(score: Score) -> wire.Score:
+    return {
+        "given": score.given,
+        "possible": score.possible,
+        "told_at": score.told_at,
+        "trouble": score.trouble,
+        "refusal": score.refusal,
     }

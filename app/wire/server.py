@@ -74,8 +74,8 @@ class Lesson(Document):
 class Welcome(ServerFrame):
     """The first frame: the room and its contents. `language` is that of its lesson.
 
-    `phrases` has findings and reasons in the viewer's language, by key and by English text; none in English.
-    `sentences` tells what happens in events, in the viewer's language, by key: the fields in braces are the events'.
+    `phrases` translates findings and reasons, by key and by English text. It is empty for English.
+    `sentences` has the template for each event in the viewer's language, by key. Its placeholders are event fields.
     A room gets a new `life` when it is loaded again from the disk. A browser that returns from an earlier life finds in
     `kept` the last position of each branch that is still valid; null means all of them. A run that an earlier version
     saved keeps its `edition` of the rules; new runs have the `newest_edition`. `is_played`: the servers are a student's
@@ -151,10 +151,10 @@ class Pace(ServerFrame):
 
 
 class Standing(ServerFrame):
-    """Why the room is read-only; `reason` is null when it no longer is.
+    """The reason why the room is read-only, or null once it is writable again.
 
-    The disk is full or cannot be written; or the room was saved by another engine (`kept_engine`), or by this one, and
-    its replay differs: then it is shown up to `position`.
+    Either the disk is full or cannot be written, or another engine (`kept_engine`) saved the room, or its replay
+    differs from what was saved. A room whose replay differs is shown up to `position`.
     """
 
     type: Literal["standing"] = "standing"
@@ -268,7 +268,7 @@ class Why(ServerFrame):
 class Goal(Document):
     """A goal of the lesson and its progress. A step needs only its `required` goals.
 
-    `late` says why the branch cannot reach it any more, since the position at which it was missed.
+    `late` explains why the branch can no longer reach it, as of `missed_at_position`.
     """
 
     id: str
@@ -317,13 +317,14 @@ class Decided(Document):
 
 
 class Question(ServerFrame):
-    """A question that holds playback until it is answered or skipped.
+    """A question that pauses playback until it is answered or skipped.
 
-    An answer is a line of text: the id of an option; a server or an entry such as S1:4, one of the `candidates`; the
-    ids of the options in order, with commas; or a number. `came_true` is the right answer in the same form;
-    for a design, it is stands or falls. With `again`, another design can be tried. A design belongs to a `branch`;
-    an open question names one while it waits there and the run goes on elsewhere. The run decided at `position` on the
-    branch `decided_on`.
+    An answer is a line of text: an option's ID, one of the `candidates` (a server, or an entry such as S1:4), the
+    options' IDs in order and separated by commas, or a number. `came_true` is the right answer in the same form, or
+    `stands` or `falls` for a design. With `again`, another design can be tried.
+
+    `branch` is the branch of a design, or the one on which an open question waits while the run continues elsewhere.
+    The run decided the question at `position` on the branch `decided_on`.
     """
 
     type: Literal["question"] = "question"

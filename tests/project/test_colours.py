@@ -165,13 +165,13 @@ class TestTheArithmetic:
     def test_black_on_white_is_21_to_1(self) -> None:
         assert contrast(Colour.parse("#000000"), Colour.parse("#ffffff")) == pytest.approx(21)
 
-    def test_the_grey_that_just_passes_on_white(self) -> None:
+    def test_contrast_of_the_lightest_passing_grey(self) -> None:
         assert contrast(Colour.parse("#767676"), Colour.parse("#ffffff")) == pytest.approx(4.54, abs=0.005)
 
-    def test_the_place_of_pure_red(self) -> None:
+    def test_oklab_coordinates_of_pure_red(self) -> None:
         assert Colour.parse("#ff0000").oklab() == pytest.approx((0.62796, 0.22486, 0.12585), abs=1e-4)
 
     @pytest.mark.parametrize("vision", VISIONS)
-    def test_grey_stays_grey_for_everybody(self, vision: str) -> None:
+    def test_colour_blindness_leaves_grey_unchanged(self, vision: str) -> None:
         grey = Colour.parse("#808080")
         assert distance(grey, grey.seen_with(vision)) < 0.01

@@ -187,7 +187,7 @@ def drawing_router(context: Context) -> APIRouter:
 
 
 def _results(context: Context, study: Study, status: int = 200) -> JSONResponse:
-    document = {**results_document(study, context.catalogue), "expires_at": context.studies.expires_at(study)}
+    document = results_document(study, context.catalogue, context.studies.expires_at(study))
     return JSONResponse(document, status, headers=FRESH)
 
 

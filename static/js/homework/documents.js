@@ -1,40 +1,112 @@
-// Types of what the server tells of homework.
-
-/** @typedef {{met: number, goals: number}} Taken how far a scenario is */
+// Generated from app/wire/homework.py by `make frame-types`. Do not edit.
 
 /**
- * What everybody knows of it. Times are in seconds since 1970.
- * @typedef {object} Task
- * @property {string} homework its id
- * @property {string} code
+ * The ID and title of a lesson.
+ * @typedef {object} Titled
+ * @property {string} id
  * @property {string} title
- * @property {{id: string, title: string}} lesson
- * @property {{id: string, title: string, minutes: number}[]} scenarios
- * @property {number|null} due
- * @property {"name"|"id"|"email"} asks how students say who they are
- * @property {number} late_per_day percent
- * @property {number} unsigned percent
- * @property {boolean} open
- * @property {boolean} in_course whether it opens from a course on a learning platform, and only there
  */
 
-/** @typedef {Task & {you: string, taken: Record<string, Taken>, handed_in: number|null, ahead: boolean, files: number}} Own as one of its students sees it */
+/**
+ * A scenario of the homework, with its expected duration.
+ * @typedef {object} AssignedScenario
+ * @property {string} id
+ * @property {string} title
+ * @property {number} minutes
+ */
 
 /**
- * @typedef {object} Row a student as the instructor sees them
+ * A student's progress in one scenario: the goals met, out of all goals.
+ * @typedef {object} Taken
+ * @property {number} met
+ * @property {number} goals
+ */
+
+/**
+ * The public description of an assignment. `homework` is its ID, and `asks` is how students identify themselves.
+ *
+ * `late_per_day` and `unsigned` are percentages. With `in_course`, it opens only from a learning platform.
+ * @typedef {object} Task
+ * @property {string} homework
+ * @property {string} code
+ * @property {string} title
+ * @property {Titled} lesson
+ * @property {AssignedScenario[]} scenarios
+ * @property {number|null} due
+ * @property {"name"|"id"|"email"} asks
+ * @property {number} late_per_day
+ * @property {number} unsigned
+ * @property {boolean} open
+ * @property {boolean} in_course
+ */
+
+/**
+ * An assignment with one student's progress. `ahead` is true if the student has unsubmitted work.
+ * @typedef {object} Own
+ * @property {string} homework
+ * @property {string} code
+ * @property {string} title
+ * @property {Titled} lesson
+ * @property {AssignedScenario[]} scenarios
+ * @property {number|null} due
+ * @property {"name"|"id"|"email"} asks
+ * @property {number} late_per_day
+ * @property {number} unsigned
+ * @property {boolean} open
+ * @property {boolean} in_course
+ * @property {string} you
+ * @property {{[key: string]: Taken}} taken
+ * @property {number|null} handed_in
+ * @property {boolean} ahead
+ * @property {number} files
+ */
+
+/**
+ * A score for the learning platform's gradebook. `told_at` is the time at which the platform accepted it.
+ *
+ * Until then, `trouble` describes the last failure. `refusal` is the code of a permanent failure.
+ * @typedef {object} Score
+ * @property {number} given
+ * @property {number} possible
+ * @property {number|null} told_at
+ * @property {string} trouble
+ * @property {string} refusal
+ */
+
+/**
+ * A student in the instructor's results. `late` is in days, and `section` comes from the learning platform.
+ * @typedef {object} Row
  * @property {string} id
  * @property {string} identity
  * @property {string} name
  * @property {boolean} listed
- * @property {Record<string, Taken>} taken
+ * @property {{[key: string]: Taken}} taken
  * @property {number|null} handed_in
- * @property {number} late days
+ * @property {number} late
  * @property {boolean} ahead
  * @property {number} files
- * @property {string} section of the course, as its platform calls it
- * @property {{given: number, possible: number, told_at: number|null, trouble: string, refusal: string}|null} score the score for the gradebook of the platform
+ * @property {string} section
+ * @property {Score|null} score
  */
 
-/** @typedef {Task & {students: Row[], missing: string[], listed: number, expires_at: number}} Results */
+/**
+ * An assignment with all its students. `missing` has the names on the class list that have not started.
+ * @typedef {object} Results
+ * @property {string} homework
+ * @property {string} code
+ * @property {string} title
+ * @property {Titled} lesson
+ * @property {AssignedScenario[]} scenarios
+ * @property {number|null} due
+ * @property {"name"|"id"|"email"} asks
+ * @property {number} late_per_day
+ * @property {number} unsigned
+ * @property {boolean} open
+ * @property {boolean} in_course
+ * @property {Row[]} students
+ * @property {string[]} missing
+ * @property {number} listed
+ * @property {number} expires_at
+ */
 
 export {};

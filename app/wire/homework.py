@@ -1,0 +1,92 @@
+"""The JSON responses of the homework routes. Times are Unix timestamps in seconds."""
+
+from __future__ import annotations
+
+from typing import Literal, TypedDict
+
+
+class Titled(TypedDict):
+    """The ID and title of a lesson."""
+
+    id: str
+    title: str
+
+
+class AssignedScenario(Titled):
+    """A scenario of the homework, with its expected duration."""
+
+    minutes: int
+
+
+class Taken(TypedDict):
+    """A student's progress in one scenario: the goals met, out of all goals."""
+
+    met: int
+    goals: int
+
+
+class Task(TypedDict):
+    """The public description of an assignment. `homework` is its ID, and `asks` is how students identify themselves.
+
+    `late_per_day` and `unsigned` are percentages. With `in_course`, it opens only from a learning platform.
+    """
+
+    homework: str
+    code: str
+    title: str
+    lesson: Titled
+    scenarios: list[AssignedScenario]
+    due: int | None
+    asks: Literal["name", "id", "email"]
+    late_per_day: float
+    unsigned: float
+    open: bool
+    in_course: bool
+
+
+class Own(Task):
+    """An assignment with one student's progress. `ahead` is true if the student has unsubmitted work."""
+
+    you: str
+    taken: dict[str, Taken]
+    handed_in: int | None
+    ahead: bool
+    files: int
+
+
+class Score(TypedDict):
+    """A score for the learning platform's gradebook. `told_at` is the time at which the platform accepted it.
+
+    Until then, `trouble` describes the last failure. `refusal` is the code of a permanent failure.
+    """
+
+    given: float
+    possible: float
+    told_at: int | None
+    trouble: str
+    refusal: str
+
+
+class Row(TypedDict):
+    """A student in the instructor's results. `late` is in days, and `section` comes from the learning platform."""
+
+    id: str
+    identity: str
+    name: str
+    listed: bool
+    taken: dict[str, Taken]
+    handed_in: int | None
+    late: int
+    ahead: bool
+    files: int
+    section: str
+    score: Score | None
+
+
+class Results(Task):
+    """An assignment with all its students. `missing` has the names on the class list that have not started."""
+
+    students: list[Row]
+    missing: list[str]
+    listed: int
+    expires_at: float

@@ -28,3 +28,19 @@ class Browser:
         transport = httpx.ASGITransport(self._app, raise_app_exceptions=False)
         async with httpx.AsyncClient(transport=transport, base_url="http://lab.example") as client:
             return await client.request(method, path, **options)
+
+
+def opened(client: Browser, **wish: str) -> dict[str, str]:
+    """Create a room and return its ID and keys."""
+    answer = client.post("/api/rooms", json=wish)
+    assert answer.status_code == 201, answer.text
+    seat: dict[str, str] = answer.json()
+    return seat
+
+
+def error_of(answer: httpx.Response) -> dict[str, Any]:
+    """Check the shape of an error response and return its body."""
+    document: dict[str, Any] = answer.json()
+    assert document.keys() == {"code", "says", "where", "legal"}
+    assert document["says"].endswith(".")
+    return document

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import random
 from typing import Any
 
 from app.data import data_folder
@@ -19,6 +20,7 @@ from app.security import Signer
 from app.settings import Settings
 from app.workers import Workers
 from raft_core.trace.digest import Digest
+from tests.app.waiting import eventually
 from tests.app.watching import Frame, ask, encoded
 from tests.lessons.samples import KINDS
 
@@ -87,7 +89,77 @@ async def again(room: Room, settings: Settings, journal: MemoryJournal) -> Room:
 
 
 async def tried(room: Room, viewer: Viewer, **frame: object) -> Frame:
+    """Send a frame and return the reply, converting a RequestError to an error frame."""
     try:
         return await ask(room, viewer, **frame)
     except RequestError as error:
         return {"type": "error", "code": error.code}
+
+
+SCRIPT = """cluster S1 S2 S3 seed=7
+run until leader != none within 10s
+client c1 put x 1
+run 200ms
+isolate S1
+run 1s
+heal
+settle
+run 300ms
+"""
+
+
+SERVERS = ("S1", "S2", "S3", "S4", "S5")
+
+
+DIRECTIVES = (
+    "crash {}",
+    "restart {}",
+    "cut {} S5",
+    "heal",
+    "settle",
+    "write x=1",
+    "get x",
+    "put x 1",
+    "drop 1",
+    "timeout {}",
+    "pause {}",
+    "resume {}",
+    "run 300ms",
+    "step 7",
+    "run until leader within 5s",
+    "transfer {}",
+    "partition {} S2 | S4 S5",
+)
+
+
+async def random_action(dice: random.Random, room: Room, viewer: Viewer) -> Frame:
+    """Perform a random user action and return the reply."""
+    branch = dice.choice(list(room.broadcast.streams))
+    last = room.broadcast.stream(branch).branch.last_position
+    match dice.randrange(10):
+        case 0:
+            return await tried(room, viewer, type="fork", request=1, branch=branch, position=dice.randrange(last + 1))
+        case 1:
+            return await tried(room, viewer, type="select_branch", branch=branch)
+        case 2:
+            return await tried(room, viewer, type="rename_branch", branch=branch, name=f"try {dice.randrange(99)}")
+        case 3:
+            await tried(room, viewer, type="play", speed=16)
+            started_us = room.branch.now_us
+            await eventually(lambda: room.branch.now_us > started_us or not room.clock.playing)
+            return await tried(room, viewer, type="pause")
+        case 4:
+            return await tried(room, viewer, type="next_interesting", request=1)
+        case _:
+            position = dice.choice([None, None, dice.randrange(last + 1)])
+            line = dice.choice(DIRECTIVES).format(dice.choice(SERVERS))
+            return await tried(
+                room, viewer, type="intervene", request=1, branch=branch, position=position, directive=line
+            )
+
+
+async def pause(room: Room) -> None:
+    """Pause playback and wait for any running tick to finish."""
+    room.clock.hold()
+    async with room.writing(tick=True):
+        room.rest()

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 from typing import TYPE_CHECKING
 
 import pytest
@@ -12,6 +11,7 @@ from app.live import lesson_actions
 from app.live.opening import OpenRoomRequest, open_room
 from app.monitoring.metrics import Metrics
 from app.workers import Workers
+from tests.app.waiting import eventually
 from tests.app.watching import Frame, ask, timed
 from tests.course import course
 
@@ -33,8 +33,8 @@ async def act(room: Room, viewer: Viewer, text: str, position: int | None = None
 
 
 async def rest(room: Room) -> None:
-    while room.clock.playing:  # noqa: ASYNC110 - the clock has no event to wait for
-        await asyncio.sleep(0.02)
+    """Wait until playback stops."""
+    await eventually(lambda: not room.clock.playing)
 
 
 def test_playback_stops_at_the_requested_condition_or_time(make_settings: MakeSettings) -> None:

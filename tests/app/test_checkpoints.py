@@ -18,8 +18,7 @@ from app.persistence.checkpoint_files import FOLDER
 from app.persistence.notes import Place
 from app.settings import Settings
 from raft_core.trace.record import write_trace
-from tests.app.persistence import again, house_of, image, opened, rooms_of, tried
-from tests.app.test_keeping import anything, stand_still
+from tests.app.persistence import again, house_of, image, opened, pause, random_action, rooms_of, tried
 from tests.app.watching import ask
 
 if TYPE_CHECKING:
@@ -61,11 +60,11 @@ def test_random_session_is_restored_from_a_checkpoint(
         room, viewer = await opened(rooms_of(house_of(settings, journal)), settings)
         viewer.rate.take = lambda: True  # type: ignore[method-assign]
         for _ in range(30):
-            await anything(dice, room, viewer)
+            await random_action(dice, room, viewer)
         await saved(room, settings, journal)
         for _ in range(10):
-            await anything(dice, room, viewer)
-        await stand_still(room)
+            await random_action(dice, room, viewer)
+        await pause(room)
         other = await again(room, settings, journal)
         assert replayed[-1] < room.steps_taken
         assert other.standing is None
@@ -93,10 +92,10 @@ def test_lesson_progress_is_restored_from_a_checkpoint(
             held = guide.held(room.branch)
             if held is not None:
                 await tried(room, viewer, type="answer", request=1, question=held.id, choice=dice.choice([None, "1"]))
-            await anything(dice, room, viewer)
+            await random_action(dice, room, viewer)
             if turn == 16:
                 await saved(room, settings, journal)
-        await stand_still(room)
+        await pause(room)
         other = await again(room, settings, journal)
         assert replayed[-1] < room.steps_taken
         assert image(other) == image(room)

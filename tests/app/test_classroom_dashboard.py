@@ -212,7 +212,7 @@ def test_updates_are_sent_only_on_change_and_at_most_four_times_a_second(serve: 
 
 def test_stalled_watcher_is_dropped_and_lagging_watcher_is_resynchronized() -> None:
     async def never(_: str) -> None:
-        await asyncio.sleep(60)
+        await asyncio.Event().wait()
 
     async def stalls() -> bool:
         watcher = Watcher("ben", presents=True)

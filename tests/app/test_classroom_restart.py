@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 import pytest
 
 from app.classroom import actions
-from app.classroom.classes import DAY_S, Classes
+from app.classroom.classes import DAY_S
 from app.classroom.documents import class_document
 from app.classroom.forgetting import forget_member
 from app.classroom.snapshot import snapshot_of
@@ -17,39 +17,15 @@ from app.classroom.state import ClassState
 from app.errors import RequestError
 from app.journal import JournalError, MemoryJournal, Record
 from app.live.opening import OpenRoomRequest, open_room
-from app.live.rooms import Rooms
-from app.monitoring.metrics import Metrics
-from app.security import Signer
 from app.wire.browser import Answer
 from app.workers import Workers
+from tests.app.class_server import ClassServer, wait_for_progress
 from tests.app.watching import ask
 from tests.course import course
 
 if TYPE_CHECKING:
     from app.classroom.session import ClassSession
-    from app.settings import Settings
     from tests.app.conftest import MakeSettings
-
-
-class Server:
-    """The server components that classes need, with a manually advanced clock."""
-
-    def __init__(self, settings: Settings, journal: MemoryJournal, rooms: Rooms | None = None) -> None:
-        self.now = 1_000_000.0
-        self.metrics = Metrics()
-        self.rooms = rooms if rooms is not None else Rooms(settings, self.metrics)
-        self.signer = Signer(settings.data_dir)
-        self.settings = settings
-        self.journal = journal
-        self.classes = Classes(settings, self.rooms, self.signer, journal, lambda: self.now)
-        self.classes.restore()
-
-    async def open(self, lesson: str | None = None, scenario: str | None = None) -> ClassSession:
-        catalogue = course()
-        room = await open_room(
-            OpenRoomRequest(lesson=lesson, scenario=scenario), catalogue, self.settings, self.metrics, Workers()
-        )
-        return (await self.classes.open("Tuesday group", "Dr. Okafor", room, lesson, scenario)).session
 
 
 def documents(session: ClassSession) -> list[Any]:
@@ -61,7 +37,7 @@ def documents(session: ClassSession) -> list[Any]:
 def test_class_is_restored_from_its_records(make_settings: MakeSettings) -> None:
     async def goes_on() -> None:
         journal = MemoryJournal()
-        first = Server(make_settings(), journal)
+        first = ClassServer(make_settings(), journal)
         session = await first.open(lesson="the-raft-algorithm", scenario="an-election")
         ben = (await first.classes.join(session, "Ben", "learner", None)).member
         ada = (await first.classes.join(session, "Ada", "learner", None)).member
@@ -73,8 +49,8 @@ def test_class_is_restored_from_its_records(make_settings: MakeSettings) -> None
         await actions.remove(session, gone.id)
         await actions.reveal(session, "what-a-timeout-does", True)
         token, _ = first.classes.token(session, ben)
-        await asyncio.sleep(0.6)
-        second = Server(first.settings, journal, first.rooms)
+        await wait_for_progress(session, ben.id)
+        second = ClassServer(first.settings, journal, first.rooms)
         again = second.classes.find(session.state.id)
         assert documents(again) == documents(session)
         assert again.state.control == ada.id
@@ -91,7 +67,7 @@ def test_class_is_restored_from_its_records(make_settings: MakeSettings) -> None
 def test_unsaved_question_outcome_is_recomputed_after_a_restart(make_settings: MakeSettings) -> None:
     async def is_found_out() -> None:
         journal = MemoryJournal()
-        server = Server(make_settings(), journal)
+        server = ClassServer(make_settings(), journal)
         session = await server.open(lesson="the-raft-algorithm", scenario="an-election")
         ben = (await server.classes.join(session, "Ben", "learner", None)).member
         room = await session.room()
@@ -105,7 +81,7 @@ def test_unsaved_question_outcome_is_recomputed_after_a_restart(make_settings: M
         stream = f"class:{session.state.id}"
         kept = [record for record in journal.read(stream) if record.kind not in ("closed", "decided")]
         await journal.replace(stream, *kept)
-        again = Server(server.settings, journal, server.rooms).classes.find(session.state.id)
+        again = ClassServer(server.settings, journal, server.rooms).classes.find(session.state.id)
         (poll,) = again.state.round.polls.values()
         assert (poll.closed, poll.votes[ben.id].right) == (False, None)
         await again.woken(room.id)
@@ -119,7 +95,7 @@ def test_unsaved_question_outcome_is_recomputed_after_a_restart(make_settings: M
 def test_change_is_rejected_if_the_journal_write_fails(make_settings: MakeSettings) -> None:
     async def refuses() -> None:
         journal = MemoryJournal()
-        server = Server(make_settings(), journal)
+        server = ClassServer(make_settings(), journal)
         session = await server.open()
         ben = (await server.classes.join(session, "Ben", "learner", None)).member
         before = documents(session)
@@ -144,12 +120,12 @@ def test_restore_skips_unknown_records_and_damaged_classes(
 ) -> None:
     async def comes_back() -> None:
         journal = MemoryJournal()
-        server = Server(make_settings(), journal)
+        server = ClassServer(make_settings(), journal)
         first, second = await server.open(), await server.open()
         journal.write_soon(Record(f"class:{first.state.id}", "sang", {"at": 1, "song": "la"}))
         journal.write_soon(Record(f"class:{second.state.id}", "joined", {"at": 1}))
         journal.write_soon(Record("class:empty", "opened", {"at": 1, "code": "AAAAAA", "title": "T"}))
-        again = Server(server.settings, journal, server.rooms).classes
+        again = ClassServer(server.settings, journal, server.rooms).classes
         assert [session.state.id for session in again.sessions] == [first.state.id]
 
     asyncio.run(comes_back())
@@ -158,10 +134,10 @@ def test_restore_skips_unknown_records_and_damaged_classes(
 def test_class_is_restored_with_its_members_if_its_room_is_gone(make_settings: MakeSettings) -> None:
     async def comes_back() -> None:
         journal = MemoryJournal()
-        server = Server(make_settings(), journal)
+        server = ClassServer(make_settings(), journal)
         session = await server.open(lesson="the-raft-algorithm", scenario="an-election")
         await server.classes.join(session, "Ben", "learner", None)
-        anew = Server(server.settings, journal)
+        anew = ClassServer(server.settings, journal)
         again = anew.classes.find(session.state.id)
         owner, ben = documents(again)
         assert owner["lesson"]["lesson"] == "the-raft-algorithm"
@@ -177,7 +153,7 @@ def test_class_is_restored_with_its_members_if_its_room_is_gone(make_settings: M
 
 def test_cookies_and_codes_expire_after_class_days(make_settings: MakeSettings) -> None:
     async def ends() -> None:
-        server = Server(make_settings(class_days=2), MemoryJournal())
+        server = ClassServer(make_settings(class_days=2), MemoryJournal())
         session = await server.open()
         ben = (await server.classes.join(session, "Ben", "learner", None)).member
         token, seconds = server.classes.token(session, ben)
@@ -195,7 +171,7 @@ def test_cookies_and_codes_expire_after_class_days(make_settings: MakeSettings) 
 
 def test_ticket_expires_after_ten_minutes(make_settings: MakeSettings) -> None:
     async def expires() -> None:
-        server = Server(make_settings(), MemoryJournal())
+        server = ClassServer(make_settings(), MemoryJournal())
         session = await server.open()
         ben = (await server.classes.join(session, "Ben", "learner", None)).member
         ticket = server.classes.ticket(session, ben.id)
@@ -208,13 +184,13 @@ def test_ticket_expires_after_ten_minutes(make_settings: MakeSettings) -> None:
 
 def test_instructor_cookie_expires_after_twelve_hours_or_a_key_change(make_settings: MakeSettings) -> None:
     settings = make_settings()
-    server = Server(settings, MemoryJournal())
+    server = ClassServer(settings, MemoryJournal())
     key = server.classes.instructor.fresh
     assert key is not None
     token = server.classes.instructor_token(key, "192.0.2.1")
     assert server.classes.is_instructor(token)
     (settings.data_dir / "instructor.key").unlink()
-    assert not Server(settings, MemoryJournal()).classes.is_instructor(token)
+    assert not ClassServer(settings, MemoryJournal()).classes.is_instructor(token)
     server.now += DAY_S // 2
     assert not server.classes.is_instructor(token)
     assert not server.classes.is_instructor("")
@@ -223,14 +199,14 @@ def test_instructor_cookie_expires_after_twelve_hours_or_a_key_change(make_setti
 def test_forgotten_member_is_erased_from_the_journal(make_settings: MakeSettings) -> None:
     async def is_forgotten() -> None:
         journal = MemoryJournal()
-        server = Server(make_settings(), journal)
+        server = ClassServer(make_settings(), journal)
         session = await server.open(lesson="the-raft-algorithm", scenario="an-election")
         ben = (await server.classes.join(session, "Ben Kowalski", "learner", None)).member
         await server.classes.join(session, "Ada", "learner", None)
         seat, _ = await actions.explore(
             session, ben, (await session.room()).words, anew=False, branch=None, position=None
         )
-        await asyncio.sleep(0.4)
+        await wait_for_progress(session, ben.id)
         await forget_member(session, ben)
         kept = json.dumps([record.data for record in journal.read(f"class:{session.state.id}")])
         assert "Kowalski" not in kept
@@ -238,9 +214,9 @@ def test_forgotten_member_is_erased_from_the_journal(make_settings: MakeSettings
         assert "Ada" in kept
         assert not server.rooms.has(seat.room)
         assert session.member(ben.id) is None
-        assert documents(Server(server.settings, journal, server.rooms).classes.find(session.state.id)) == documents(
-            session
-        )
+        assert documents(
+            ClassServer(server.settings, journal, server.rooms).classes.find(session.state.id)
+        ) == documents(session)
 
     asyncio.run(is_forgotten())
 
@@ -248,7 +224,7 @@ def test_forgotten_member_is_erased_from_the_journal(make_settings: MakeSettings
 def test_expired_class_is_deleted_once_it_has_no_connections(make_settings: MakeSettings) -> None:
     async def is_deleted() -> None:
         journal = MemoryJournal()
-        server = Server(make_settings(class_days=2), journal)
+        server = ClassServer(make_settings(class_days=2), journal)
         session = await server.open()
         room = session.state.round.room
         watcher = session.subscribers.enter(session.state.members[next(iter(session.state.members))])
@@ -294,7 +270,7 @@ def test_late_records_are_applied_to_the_previous_round() -> None:
 
 def test_ballot_is_rejected_if_the_class_changes_rooms_meanwhile(make_settings: MakeSettings) -> None:
     async def goes_on() -> None:
-        server = Server(make_settings(), MemoryJournal())
+        server = ClassServer(make_settings(), MemoryJournal())
         session = await server.open(lesson="the-raft-algorithm", scenario="an-election")
         ben = (await server.classes.join(session, "Ben", "learner", None)).member
         room = await session.room()

@@ -15,8 +15,8 @@ from app.workers import Workers
 from raft_core.trace.read import read_trace
 from raft_core.trace.record import write_trace
 from raft_core.trace.verify import verify
-from tests.app.test_guide import do
-from tests.app.watching import Frame, ask, news, timed
+from tests.app.lesson_rooms import DESIGN_QUESTION, choose, room_at_the_choice
+from tests.app.watching import Frame, ask, do, news, timed
 from tests.course import course
 from tests.lessons.samples import KINDS
 
@@ -26,21 +26,7 @@ if TYPE_CHECKING:
     from app.settings import Settings
     from tests.app.conftest import MakeSettings
 
-QUESTION = "what-guards"
 DECIDED_S = 33
-
-
-async def room_at_the_choice(settings: Settings) -> tuple[Room, Viewer]:
-    wish = OpenRoomRequest(lesson="every-kind", scenario="a-design")
-    room = await open_room(wish, load(KINDS), settings, Metrics(), Workers())
-    learner = room.enter("control")
-    await do(room, learner, "timeout S1")
-    await do(room, learner, "run until leader = S1")
-    await do(room, learner, "client c1 put x 1")
-    await do(room, learner, "run 5s")
-    assert room.guide is not None
-    assert room.guide.held(room.branch) is not None
-    return room, learner
 
 
 async def room_with_pre_vote(settings: Settings) -> tuple[Room, Viewer]:
@@ -55,10 +41,6 @@ async def room_with_pre_vote(settings: Settings) -> tuple[Room, Viewer]:
     await do(room, learner, "run until S1.term >= 3 and leader != none and converged")
     await ask(room, learner, type="answer", request=2, question="which-rule", choice="pre-vote")
     return room, learner
-
-
-async def choose(room: Room, learner: Viewer, choice: str | None) -> Frame:
-    return await ask(room, learner, type="answer", request=1, question=QUESTION, choice=choice)
 
 
 def done(room: Room) -> list[str]:
@@ -179,7 +161,7 @@ def test_question_does_not_pause_branches_that_have_not_reached_it(make_settings
         await ask(room, learner, type="select_branch", branch="main")
         held = room.guide.held(room.branch)
         assert held is not None
-        assert held.id == QUESTION
+        assert held.id == DESIGN_QUESTION
 
     timed(story())
 
@@ -250,7 +232,7 @@ def test_trace_with_a_design_can_be_verified_and_resumed(make_settings: MakeSett
         text = write_trace(room.session, room.branch, header, extras)
         trace = read_trace(text)
         assert verify(trace).identical
-        assert [(answer.question, answer.choice) for answer in trace.answers] == [(QUESTION, "pre-vote")]
+        assert [(answer.question, answer.choice) for answer in trace.answers] == [(DESIGN_QUESTION, "pre-vote")]
         workers = Workers()
         again = await open_room(OpenRoomRequest(trace=text), load(KINDS), settings, Metrics(), workers)
         workers.close()

@@ -8,74 +8,15 @@ from typing import TYPE_CHECKING
 import pytest
 
 from app.errors import RequestError
-from app.live.opening import OpenRoomRequest, open_room
 from app.live.recording import header_of, is_signed, signed_trace
-from app.monitoring.metrics import Metrics
 from app.security import Signer
-from app.workers import Workers
-from raft_core.script import RunFor, RunUntil, Show, View, parse
 from raft_core.trace.read import read_trace
 from raft_core.trace.verify import verify
-from tests.app.watching import Frame, ask, encoded, news, timed
-from tests.course import course
+from tests.app.lesson_rooms import LESSON, answer_if_asked, lesson_room, take_lesson
+from tests.app.watching import ask, do, encoded, news, timed
 
 if TYPE_CHECKING:
-    from app.live.room import Room
-    from app.live.viewer import Viewer
-    from app.settings import Settings
     from tests.app.conftest import MakeSettings
-
-LESSON = "the-raft-algorithm"
-
-
-async def lesson_room(settings: Settings) -> Room:
-    return await open_room(OpenRoomRequest(lesson=LESSON), course(), settings, Metrics(), Workers())
-
-
-async def do(room: Room, viewer: Viewer, directive: str) -> Frame:
-    return await ask(
-        room, viewer, type="intervene", request=1, directive=directive, branch=room.branch.id, position=None
-    )
-
-
-async def answer_if_asked(room: Room, viewer: Viewer) -> str | None:
-    """Answer the open question correctly, if there is one, and return its ID."""
-    assert room.guide is not None
-    held = room.guide.held(room.branch)
-    if held is None:
-        return None
-    told = await ask(room, viewer, type="answer", request=2, question=held.id, choice=held.answer)
-    assert told["type"] == "accepted"
-    return held.id
-
-
-async def take_lesson(room: Room, viewer: Viewer) -> list[str]:
-    """Run the scenario's solution, answering each question, and return the question IDs."""
-    assert room.guide is not None
-    scenario = room.guide.scenario
-    asked = [await answer_if_asked(room, viewer)]
-    for directive in parse(scenario.setup + scenario.solution).directives:
-        action = directive.action
-        if isinstance(action, Show):
-            continue
-        until_us = room.branch.now_us + action.duration_us if isinstance(action, RunFor) else 0
-        line = action.directive
-        while True:
-            told = await do(room, viewer, line)
-            assert told["type"] == "accepted", told
-            question = await answer_if_asked(room, viewer)
-            if question is None:
-                break
-            asked.append(question)
-            view = View(room.session.world(room.branch), room.session.checks(room.branch))
-            if isinstance(action, RunUntil):
-                if action.predicate.holds(view):
-                    break
-            elif isinstance(action, RunFor) and room.branch.now_us < until_us:
-                line = f"run {until_us - room.branch.now_us}us"
-            else:
-                break
-    return [question for question in asked if question is not None]
 
 
 def test_lesson_can_be_completed(make_settings: MakeSettings) -> None:

@@ -11,7 +11,6 @@ from pathlib import Path
 from typing import Any
 from zipfile import ZipFile
 
-import httpx
 import pytest
 from fastapi import FastAPI
 from fastapi.routing import APIRoute
@@ -27,7 +26,7 @@ from app.wire.schema import asyncapi, frames_schema
 from raft_core.script import parse
 from raft_core.trace.read import read_trace
 from raft_core.trace.verify import verify
-from tests.app.browser import Browser
+from tests.app.browser import Browser, error_of, opened
 
 PEOPLE = {"accept": "text/html"}
 EXTERNAL = re.compile(r"""(?:src|href|action)=["'](?:https?:)?//""")
@@ -37,20 +36,6 @@ def context_of(app: FastAPI) -> Context:
     context = app.state.context
     assert isinstance(context, Context)
     return context
-
-
-def opened(client: Browser, **wish: str) -> dict[str, str]:
-    answer = client.post("/api/rooms", json=wish)
-    assert answer.status_code == 201, answer.text
-    seat: dict[str, str] = answer.json()
-    return seat
-
-
-def trouble(answer: httpx.Response) -> dict[str, Any]:
-    document: dict[str, Any] = answer.json()
-    assert document.keys() == {"code", "says", "where", "legal"}
-    assert document["says"].endswith(".")
-    return document
 
 
 @pytest.mark.slow
@@ -77,7 +62,7 @@ def test_404_is_html_or_json_depending_on_the_accept_header(client: Browser) -> 
     assert "There is nothing at /nowhere." in page.text
     assert "the sandbox (/lab)" in page.text
     document = client.get("/nowhere", headers={"accept": "application/json"})
-    assert (document.status_code, trouble(document)["code"]) == (404, "not_found")
+    assert (document.status_code, error_of(document)["code"]) == (404, "not_found")
 
 
 def test_path_is_html_escaped_in_the_404_page(client: Browser) -> None:
@@ -177,34 +162,34 @@ def test_invalid_room_request_is_rejected_with_a_reason(
     client: Browser, wish: object, status: int, code: str, said: str
 ) -> None:
     answer = client.post("/api/rooms", json=wish)
-    found = trouble(answer)
+    found = error_of(answer)
     assert (answer.status_code, found["code"]) == (status, code)
     assert said in found["says"]
 
 
 def test_creating_a_room_requires_same_origin_json(client: Browser) -> None:
     form = client.post("/api/rooms", data={"script": "x"})
-    assert (form.status_code, trouble(form)["code"]) == (415, "bad_type")
+    assert (form.status_code, error_of(form)["code"]) == (415, "bad_type")
     foreign = client.post("/api/rooms", json={}, headers={"origin": "https://evil.example"})
-    assert (foreign.status_code, trouble(foreign)["code"]) == (403, "bad_origin")
+    assert (foreign.status_code, error_of(foreign)["code"]) == (403, "bad_origin")
     own = client.post("/api/rooms", json={}, headers={"origin": "http://lab.example"})
     assert own.status_code == 201
     json_type = {"content-type": "application/json"}
     broken = client.post("/api/rooms", content=b"{", headers=json_type)
-    assert (broken.status_code, trouble(broken)["code"]) == (422, "bad_body")
+    assert (broken.status_code, error_of(broken)["code"]) == (422, "bad_body")
     large = client.post("/api/rooms", content=b" " * 7_000_000, headers=json_type)
-    assert (large.status_code, trouble(large)["code"]) == (413, "too_large")
+    assert (large.status_code, error_of(large)["code"]) == (413, "too_large")
 
 
 def test_download_requires_the_room_key(client: Browser) -> None:
     seat = opened(client)
     wrong = client.get(f"/api/rooms/{seat['room']}/trace?key=guess")
-    assert (wrong.status_code, trouble(wrong)["code"]) == (403, "bad_key")
+    assert (wrong.status_code, error_of(wrong)["code"]) == (403, "bad_key")
     nowhere = client.get("/api/rooms/none/trace?key=guess")
-    assert (nowhere.status_code, trouble(nowhere)["code"]) == (404, "unknown_room")
+    assert (nowhere.status_code, error_of(nowhere)["code"]) == (404, "unknown_room")
     branch = client.get(f"/api/rooms/{seat['room']}/trace?key={seat['watch']}&branch=Z")
-    assert trouble(branch)["code"] == "unknown_branch"
-    assert trouble(branch)["legal"] == ["main"]
+    assert error_of(branch)["code"] == "unknown_branch"
+    assert error_of(branch)["legal"] == ["main"]
 
 
 def test_the_schemas_are_served(client: Browser) -> None:

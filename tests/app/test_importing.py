@@ -18,8 +18,7 @@ from app.routes.log_imports import MAX_CACHED, MAX_LOG_BYTES
 from raft_core.export.forms import FORMS
 from raft_core.observe.read import read_runs
 from raft_core.observe.verdict import judged, verdict_on
-from tests.app.browser import Browser
-from tests.app.test_http import opened, trouble
+from tests.app.browser import Browser, error_of, opened
 from tests.importing.logs import GOOD, text_of
 
 LOG = {"content-type": "application/x-ndjson"}
@@ -45,14 +44,14 @@ def test_lesson_recording_is_served(client: Browser) -> None:
     page = client.get("/recordings/capstone/etcd-beside-the-paper/a-leader-alone")
     assert "<title>etcd: a leader alone | Orbital Raft</title>" in page.text
     assert page.headers["content-security-policy"].startswith("default-src 'none'; script-src 'nonce-")
-    assert trouble(client.get("/recordings/capstone/etcd-beside-the-paper/setup"))["code"] == "unknown_page"
+    assert error_of(client.get("/recordings/capstone/etcd-beside-the-paper/setup"))["code"] == "unknown_page"
 
 
 @pytest.mark.slow
 def test_invalid_line_is_reported_with_its_number(client: Browser) -> None:
     answer = client.post("/api/imports", content='{"node":"n1"}\n{"node":7.5}\n', headers=LOG)
     assert answer.status_code == 422
-    told = trouble(answer)
+    told = error_of(answer)
     assert (told["code"], told["where"]) == ("bad_log", "line 2")
     assert told["says"] == "line 2: 'node' is 7.5; legal is a name of at most 40 letters, or a number."
 
@@ -63,8 +62,8 @@ def test_invalid_uploads_are_rejected(client: Browser) -> None:
     assert client.post("/api/imports", content=b"\xff", headers=LOG).status_code == 422
     assert client.post("/api/imports", content=b" " * (MAX_LOG_BYTES + 1), headers=LOG).status_code == 413
     foreign = {**LOG, "origin": "https://elsewhere.example"}
-    assert trouble(client.post("/api/imports", content="{}", headers=foreign))["code"] == "bad_origin"
-    assert trouble(client.get("/imports/nothing"))["code"] == "unknown_page"
+    assert error_of(client.post("/api/imports", content="{}", headers=foreign))["code"] == "bad_origin"
+    assert error_of(client.get("/imports/nothing"))["code"] == "unknown_page"
 
 
 @pytest.mark.slow
@@ -77,7 +76,7 @@ def test_log_with_several_runs_lists_verdicts_and_links_to_each(client: Browser)
         assert escape(line) in choice
     assert f'<a href="{page}/2">Test (3B): &lt;two&gt;, lines 14 to 15</a>' in choice
     assert "<title>out.txt | Orbital Raft</title>" in client.get(f"{page}/2").text
-    assert trouble(client.get(f"{page}/3"))["code"] == "unknown_run"
+    assert error_of(client.get(f"{page}/3"))["code"] == "unknown_run"
 
 
 @pytest.mark.slow
@@ -139,5 +138,5 @@ def test_unknown_format_error_lists_the_valid_ones(client: Browser) -> None:
     seat = opened(client)
     answer = client.get(f"/api/rooms/{seat['room']}/export/word?key={seat['watch']}")
     assert answer.status_code == 404
-    assert trouble(answer)["legal"] == list(FORMS)
+    assert error_of(answer)["legal"] == list(FORMS)
     assert client.get(f"/api/rooms/{seat['room']}/export/svg?key=wrong").status_code in (403, 404)

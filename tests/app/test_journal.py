@@ -9,7 +9,7 @@ import subprocess
 import sys
 from collections.abc import Callable, Coroutine, Iterator
 from pathlib import Path
-from time import monotonic, sleep
+from time import monotonic
 from typing import Any
 
 import pytest
@@ -18,6 +18,7 @@ from app.journal import JournalError, JournalFull, Record, SqliteJournal
 from app.journal.journal import FILE, back_up
 from app.journal.lock import FolderLock, FolderTaken
 from app.journal.store import MOST_ROWS
+from tests.app.waiting import wait_until
 from tests.app.watching import timed
 
 Open = Callable[[], SqliteJournal]
@@ -357,11 +358,7 @@ def test_reader_does_not_block_writes_and_wal_is_truncated_afterwards(open_journ
     assert monotonic() - began < 5
     assert log.stat().st_size > 0
     reader.close()
-    for _ in range(100):
-        if not log.stat().st_size:
-            break
-        sleep(0.1)
-    assert log.stat().st_size == 0
+    wait_until(lambda: log.stat().st_size == 0)
 
 
 @pytest.mark.skipif(os.name != "posix", reason="modes of files are those of POSIX")

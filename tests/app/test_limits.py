@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+import select
 import socket
-from time import monotonic, sleep
 from typing import TYPE_CHECKING
 
 import httpx
@@ -16,6 +16,7 @@ from app.bench.load.line import Line, Refused, room_path
 from app.http.rate_limits import FORGET_AT, Allowance, Presence, address_of
 from app.main import create_app
 from tests.app.browser import Browser
+from tests.app.waiting import ManualClock, wait_until
 
 if TYPE_CHECKING:
     from tests.app.conftest import MakeSettings
@@ -24,18 +25,18 @@ if TYPE_CHECKING:
 HUNDRED_MB = 100 * 1024 * 1024
 
 
-class Clock:
-    """A manually advanced clock."""
-
-    def __init__(self) -> None:
-        self.now_s = 1_000.0
-
-    def __call__(self) -> float:
-        return self.now_s
+def is_closed(connection: socket.socket, send: bytes = b"") -> bool:
+    """Send some bytes, and return whether the server has closed the connection."""
+    try:
+        connection.sendall(send)
+        readable, _, _ = select.select([connection], [], [], 0)
+        return bool(readable) and connection.recv(1) == b""
+    except OSError:
+        return True
 
 
 def test_allowance_permits_a_burst_and_refills_evenly() -> None:
-    clock = Clock()
+    clock = ManualClock()
     allowance = Allowance(6, clock)
     assert [allowance.take("a") for _ in range(7)] == [0] * 6 + [10]
     clock.now_s += 4
@@ -47,7 +48,7 @@ def test_allowance_permits_a_burst_and_refills_evenly() -> None:
 
 
 def test_addresses_with_a_full_allowance_are_evicted() -> None:
-    clock = Clock()
+    clock = ManualClock()
     allowance = Allowance(60, clock)
     for number in range(FORGET_AT):
         allowance.take(str(number))
@@ -116,13 +117,15 @@ def test_connections_per_address_are_limited(serve: StartServer) -> None:
         Line(served.port, room_path(seat["room"], seat["watch"]))
     assert "retry-after: 10" in refused.value.head.lower()
     lines.pop().close()
-    deadline = monotonic() + 120
-    while not lines[1:]:
-        assert monotonic() < deadline, "who left still counts"
+
+    def reconnect() -> bool:
         try:
             lines.append(Line(served.port, room_path(seat["room"], seat["watch"])))
         except Refused:
-            sleep(0.05)
+            return False
+        return True
+
+    wait_until(reconnect)
     for line in lines:
         line.close()
 
@@ -169,31 +172,24 @@ def test_incomplete_request_head_times_out(serve: StartServer, monkeypatch: pyte
     served = serve()
     with socket.create_connection(("127.0.0.1", served.port), timeout=120) as line:
         line.sendall(begun)
-        began = monotonic()
-        gone = False
-        while not gone and monotonic() < began + 8:
-            # Trickling bytes must not extend the timeout.
-            sleep(0.1)
-            try:
-                line.sendall(b"x" if begun else b"")
-                line.setblocking(False)
-                gone = line.recv(1) == b""
-            except BlockingIOError:
-                gone = False
-            except OSError:
-                gone = True
-        assert gone
+        # Trickling bytes must not extend the timeout.
+        wait_until(lambda: is_closed(line, send=b"x" if begun else b""))
 
 
 def test_head_timeout_does_not_apply_to_a_pipelined_request_body(
     serve: StartServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     served = serve()
-    monkeypatch.setattr(app.http.request_timeout, "HEAD_S", 0.3)
     with socket.create_connection(("127.0.0.1", served.port), timeout=120) as line:
+        # Shorten the timeout only after the first one has started, so that a slow test is not disconnected.
+        wait_until(lambda: any(connection._waiting for connection in list(served.server.server_state.connections)))
+        monkeypatch.setattr(app.http.request_timeout, "HEAD_S", 0.3)
         head = "POST /api/rooms HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nContent-Length: 2\r\n\r\n"
         line.sendall(f"GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n{head}".encode())
-        sleep(1)
+        assert b" 200 " in line.recv(4_096)
+        # When a newer idle connection is closed, the timeout has passed for this one too.
+        with socket.create_connection(("127.0.0.1", served.port), timeout=120) as idle:
+            wait_until(lambda: is_closed(idle))
         line.sendall(b"{}")
         told = b""
         while b" 201 " not in told:
@@ -207,9 +203,8 @@ def test_head_timeout_does_not_close_active_connections(serve: StartServer, monk
     served = serve()
     seat = served.open_room()
     line = served.join(seat)
-    with httpx.Client() as client:
-        for _ in range(5):
-            assert client.get(f"{served.http}/healthz").json()["status"] == "ok"
-            sleep(0.3)
+    with httpx.Client(timeout=120) as client, socket.create_connection(("127.0.0.1", served.port)) as idle:
+        # Keep sending requests until a newer idle connection has timed out.
+        wait_until(lambda: client.get(f"{served.http}/healthz").raise_for_status() and is_closed(idle))
     line.send(type="seek", request=1, branch="main", position=0)
     line.until("keyframe", lambda frame: frame["position"] == 0)

@@ -17,6 +17,7 @@ from app.bench.load.lecture import Lecture
 from app.bench.load.measures import CLUSTER, Presenter, stall
 from app.bench.server import Server
 from app.http.websocket_frames import framed
+from tests.app.waiting import wait_until
 
 if TYPE_CHECKING:
     from tests.app.conftest import Serve as StartServer
@@ -79,7 +80,7 @@ def test_a_whole_class_follows_and_the_dashboard_gets_every_answer(serve: StartS
 def test_unknown_room_sends_an_error_frame_and_closes(serve: StartServer, crowd: Crowd) -> None:
     served = serve()
     viewer = crowd.join(served.port, {"room": "nowhere", "watch": "x"})
-    crowd.run(monotonic() + 0.5)
+    wait_until(lambda: crowd.run(monotonic() + 0.05) or viewer.line.code is not None)
     assert viewer.line.code == 4404
     assert viewer.errors == ["There is no such room. It may have ended, or the server was restarted."]
 

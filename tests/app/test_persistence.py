@@ -31,13 +31,6 @@ def acted(line: Line, *directives: str) -> int:
     return position
 
 
-def ended(served: Served) -> None:
-    """Stop a server as Ctrl+C does."""
-    served.lines.close()
-    served.server.should_exit = True
-    served.thread.join(timeout=120)
-
-
 def state(served: Served, seat: dict[str, str]) -> str:
     return httpx.get(f"{served.http}/api/rooms/{seat['room']}/script?key={seat['control']}").text
 
@@ -47,7 +40,7 @@ def restart(serve: Serve) -> Callable[[Served], Served]:
     """Return a function that stops a server and starts a new one on the same folder."""
 
     def again(served: Served) -> Served:
-        ended(served)
+        served.stop()
         return serve()
 
     return again
@@ -133,7 +126,7 @@ def test_server_starts_with_a_truncated_journal(
     served = serve()
     seats = [served.open_room(script=SCRIPT) for _ in range(40)]
     path = served.context.settings.data_dir / FILE
-    ended(served)
+    served.stop()
     path.write_bytes(path.read_bytes()[: path.stat().st_size * 3 // 4])
     served = serve()
     assert "The journal was damaged" in caplog.text
@@ -161,6 +154,6 @@ def test_server_starts_from_a_live_backup(serve: Serve, tmp_path: Path, capsys: 
     assert oct(copy.stat().st_mode)[-3:] == "700"
     acted(line, "crash S2")
 
-    ended(served)
+    served.stop()
     copied = serve(data_dir=copy)
     assert state(copied, seat) == script

@@ -18,8 +18,7 @@ from app.offline.recording import recording_of_trace
 from app.workers import Workers
 from raft_core.trace.read import read_trace
 from raft_core.trace.record import write_trace
-from tests.app.test_guide import lesson_room
-from tests.app.test_replaying import opened
+from tests.app.lesson_rooms import lesson_room, opened
 from tests.app.watching import ask, encoded, timed
 from tests.grading.sessions import course
 

@@ -13,7 +13,8 @@ from app.live.recording import header_of
 from app.monitoring.metrics import Metrics
 from app.workers import Workers
 from raft_core.trace.record import Header, write_trace
-from tests.app.test_guide import LESSON, lesson_room, take_lesson
+from tests.app.lesson_rooms import LESSON, lesson_room, opened, take_lesson
+from tests.app.persistence import SCRIPT
 from tests.app.watching import encoded, news, timed
 from tests.course import course
 
@@ -22,26 +23,8 @@ if TYPE_CHECKING:
     from app.settings import Settings
     from tests.app.conftest import MakeSettings, Serve
 
-SCRIPT = """cluster S1 S2 S3 seed=7
-run until leader != none within 10s
-client c1 put x 1
-run 200ms
-isolate S1
-run 1s
-heal
-settle
-run 300ms
-"""
 
 HEADER = Header(participant="Ada", created=1_764_547_200)
-
-
-async def opened(settings: Settings, trace: str) -> Room:
-    workers = Workers()
-    try:
-        return await open_room(OpenRoomRequest(trace=trace), course(), settings, Metrics(), workers)
-    finally:
-        workers.close()
 
 
 async def trace_of_a_script(settings: Settings, script: str = SCRIPT) -> tuple[Room, str]:

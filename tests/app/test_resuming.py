@@ -13,7 +13,7 @@ from app.monitoring.metrics import Metrics
 from app.workers import Workers
 from raft_core.trace.record import write_trace
 from tests.app.conftest import MakeSettings, Serve
-from tests.app.test_designing import choose, room_at_the_choice
+from tests.app.lesson_rooms import choose, room_at_the_choice
 from tests.app.watching import encoded, timed
 from tests.lessons.samples import KINDS
 

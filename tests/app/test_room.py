@@ -8,8 +8,10 @@ from typing import TYPE_CHECKING
 import pytest
 
 from app.errors import RequestError
+from app.live.playback_clock import GATHER_S
 from app.wire.server import Branches as BranchesFrame
 from app.wire.server import Pace
+from tests.app.waiting import ManualClock
 from tests.app.watching import Frame, ask, encoded, news, room_of, steps_of, take, timed
 
 if TYPE_CHECKING:
@@ -201,31 +203,34 @@ def test_playback_follows_its_speed_and_batches_frames(make_settings: MakeSettin
         frames = room.broadcast.active.frames
         assert len(frames) <= passed_s * 30 + 2
         assert len(room.session.main.steps) > 20
-        stood = room.branch.now_us
-        await asyncio.sleep(0.1)
-        assert room.branch.now_us <= stood + 100_000, "one tick may have been under way"
+        paused_us, later = room.branch.now_us, asyncio.Event()
+        # Ticks run in order, so a tick left over from playback would run before this one.
+        room.clock.metronome.call_later(2 * GATHER_S, later.set)
+        await later.wait()
+        assert room.branch.now_us == paused_us
         assert not room.clock.playing
 
     timed(story())
 
 
-def test_clock_advances_between_events_during_playback(make_settings: MakeSettings) -> None:
+def test_clock_advances_between_events_during_playback(make_settings, monkeypatch) -> None:
+    clock = ManualClock()
+    monkeypatch.setattr("app.live.playback_clock.monotonic", clock)
+
     async def story() -> None:
         room = room_of(make_settings(), "cluster S1 S2 S3 seed=7 timing=classroom")
         teacher = room.enter("control")
-        loop = asyncio.get_running_loop()
-        began = loop.time()
         await ask(room, teacher, type="play", speed=1)
-        await asyncio.sleep(0.3)
+        clock.now_s += 0.25
         accepted = await intervene(room, teacher, "crash S3")
         crashed = room.session.timeline.step(room.branch, accepted["position"])
         assert crashed is not None
-        assert 250_000 < crashed.time_us <= (loop.time() - began) * 1_000_000
+        assert crashed.time_us == 250_000
         steps = [frame for frame in news(teacher.cursor) if frame["type"] == "steps"]
         assert steps[-1]["quiet_us"] == room.next_due_us()
-        await asyncio.sleep(0.2)
+        clock.now_s += 0.25
         await ask(room, teacher, type="pause")
-        assert 450_000 < room.branch.now_us <= (loop.time() - began) * 1_000_000
+        assert room.branch.now_us == 500_000
 
     timed(story())
 

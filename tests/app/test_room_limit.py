@@ -18,9 +18,9 @@ from app.live.room import Room
 from app.live.rooms import UNSAVED_IDLE_S, Rooms
 from app.monitoring.metrics import Metrics
 from app.settings import Settings
+from tests.app.class_server import ClassServer
 from tests.app.classmates import LESSON, of, presenter, row_of, student
 from tests.app.persistence import house_of, opened, rooms_of
-from tests.app.test_classroom_restart import Server
 from tests.app.watching import ask
 
 if TYPE_CHECKING:
@@ -42,7 +42,7 @@ async def explore(session, member):
 
 def lecture_server(settings):
     journal = MemoryJournal()
-    return Server(settings, journal, rooms_of(house_of(settings, journal)))
+    return ClassServer(settings, journal, rooms_of(house_of(settings, journal)))
 
 
 def test_250_students_explore_three_times_with_default_settings(make_settings: MakeSettings) -> None:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import socket
-from time import monotonic, sleep
 from typing import TYPE_CHECKING, Any
 
 import pytest
@@ -16,6 +15,7 @@ from app import server as server_module
 from app.wire import PROTOCOL
 from app.wire.server import SERVER_UNION
 from tests.app.line import Line, Served
+from tests.app.waiting import wait_until
 
 if TYPE_CHECKING:
     from tests.app.conftest import Serve
@@ -29,10 +29,7 @@ def metric(served: Served, name: str) -> float:
 
 def wait_for(served: Served, name: str, value: float, *, at_least: bool = False) -> None:
     """Wait until a metric reaches a value. The server updates metrics asynchronously."""
-    deadline = monotonic() + 120
-    while (found := metric(served, name)) != value and not (at_least and found > value):
-        assert monotonic() < deadline, f"{name} is {metric(served, name)}"
-        sleep(0.01)
+    wait_until(lambda: metric(served, name) >= value if at_least else metric(served, name) == value)
 
 
 def act(line: Line, directive: str, position: int | None = None, branch: str = "main") -> dict[str, Any]:
@@ -320,10 +317,7 @@ def test_stalled_viewer_is_disconnected(serve: Serve, monkeypatch: pytest.Monkey
     well.until("viewers", lambda frame: frame["count"] == 2)
     well.until("viewers", lambda frame: frame["count"] == 1)
     wait_for(served, "orbital_stalled_viewers_total", 1.0)
-    deadline = monotonic() + 120
-    while len(served.server.server_state.connections) > 1:
-        assert monotonic() < deadline, "the connection is still there"
-        sleep(0.01)
+    wait_until(lambda: len(served.server.server_state.connections) <= 1)
 
 
 def test_internal_error_closes_only_its_own_room(serve: Serve, monkeypatch: pytest.MonkeyPatch) -> None:

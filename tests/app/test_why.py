@@ -10,38 +10,17 @@ from app.errors import RequestError
 from app.explain.sentences import headline
 from app.explain.why import cite, explain
 from raft_core import event as happened
-from raft_core.sim.step import Step
-from tests.app.watching import ask, room_of, timed
+from tests.app.watching import timed
+from tests.app.why_rooms import REFUSAL, find, played
 
 if TYPE_CHECKING:
     from app.live.room import Room
     from app.wire.server import Why
     from tests.app.conftest import MakeSettings
 
-REFUSAL = """cluster S1 S2 S3 network=manual timers=manual fsync=0us
-server S1 term=2 log=1,2 commit=2
-server S2 term=2 log=1,2 commit=2
-server S3 term=2 log=1 commit=1
-"""
-
-
-async def played(make_settings: MakeSettings, script: str, *directives: str) -> Room:
-    room = room_of(make_settings(max_rate=1_000), script)
-    teacher = room.enter("control")
-    for directive in directives:
-        told = await ask(room, teacher, type="intervene", request=1, directive=directive, branch="main", position=None)
-        assert told["type"] == "accepted", told
-    return room
-
 
 def why(room: Room, position: int, server: str | None = None) -> Why:
     return explain(room.session, room.branch, position, server, 1)
-
-
-def find(room: Room, kind: type[object]) -> Step:
-    return next(
-        step for step in room.session.timeline.steps(room.branch) for event in step.events if isinstance(event, kind)
-    )
 
 
 def test_a_refused_vote_is_explained_with_both_logs(make_settings: MakeSettings) -> None:

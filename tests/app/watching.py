@@ -73,3 +73,10 @@ async def take(room: Room, viewer: Viewer, count: int, of: int = 1) -> None:
     """Send `count` step requests of `of` steps each."""
     for _ in range(count):
         await ask(room, viewer, type="step", request=0, count=of)
+
+
+async def do(room: Room, viewer: Viewer, directive: str) -> Frame:
+    """Send a directive at the end of the active branch and return the reply."""
+    return await ask(
+        room, viewer, type="intervene", request=1, directive=directive, branch=room.branch.id, position=None
+    )

@@ -17,8 +17,8 @@ from app.workers import Workers
 from raft_core.trace.read import TraceError, read_trace
 from raft_core.trace.record import write_trace
 from raft_core.trace.verify import verify
-from tests.app.test_guide import answer_if_asked, do
-from tests.app.watching import timed
+from tests.app.lesson_rooms import answer_if_asked
+from tests.app.watching import do, timed
 from tests.grading.sessions import changed, course, graded, session, the_scenario
 
 FIRST_LESSON = "the-raft-algorithm"

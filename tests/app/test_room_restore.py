@@ -10,71 +10,24 @@ import pytest
 
 from app.journal import MemoryJournal
 from app.live.recording import header_of
-from app.live.room import Room
-from app.live.viewer import Viewer
 from app.persistence.notes import OPENED, PACKED, stream_of
 from raft_core.trace.record import write_trace
-from tests.app.persistence import again, house_of, image, opened, rooms_of, tried
-from tests.app.test_designing import choose, room_at_the_choice
-from tests.app.test_guide import do
-from tests.app.test_replaying import SCRIPT
-from tests.app.watching import Frame, encoded, timed
+from tests.app.lesson_rooms import choose, room_at_the_choice
+from tests.app.persistence import (
+    SCRIPT,
+    again,
+    house_of,
+    image,
+    opened,
+    pause,
+    random_action,
+    rooms_of,
+    tried,
+)
+from tests.app.watching import do, encoded, timed
 
 if TYPE_CHECKING:
     from tests.app.conftest import MakeSettings
-
-SERVERS = ("S1", "S2", "S3", "S4", "S5")
-TRIED = (
-    "crash {}",
-    "restart {}",
-    "cut {} S5",
-    "heal",
-    "settle",
-    "write x=1",
-    "get x",
-    "put x 1",
-    "drop 1",
-    "timeout {}",
-    "pause {}",
-    "resume {}",
-    "run 300ms",
-    "step 7",
-    "run until leader within 5s",
-    "transfer {}",
-    "partition {} S2 | S4 S5",
-)
-
-
-async def anything(dice: random.Random, room: Room, viewer: Viewer) -> Frame:
-    """Perform a random user action and return the reply."""
-    branch = dice.choice(list(room.broadcast.streams))
-    last = room.broadcast.stream(branch).branch.last_position
-    match dice.randrange(10):
-        case 0:
-            return await tried(room, viewer, type="fork", request=1, branch=branch, position=dice.randrange(last + 1))
-        case 1:
-            return await tried(room, viewer, type="select_branch", branch=branch)
-        case 2:
-            return await tried(room, viewer, type="rename_branch", branch=branch, name=f"try {dice.randrange(99)}")
-        case 3:
-            await tried(room, viewer, type="play", speed=16)
-            await asyncio.sleep(0.05)
-            return await tried(room, viewer, type="pause")
-        case 4:
-            return await tried(room, viewer, type="next_interesting", request=1)
-        case _:
-            position = dice.choice([None, None, dice.randrange(last + 1)])
-            line = dice.choice(TRIED).format(dice.choice(SERVERS))
-            return await tried(
-                room, viewer, type="intervene", request=1, branch=branch, position=position, directive=line
-            )
-
-
-async def stand_still(room: Room) -> None:
-    """Pause playback and wait for any running tick to finish."""
-    room.clock.hold()
-    async with room.writing(tick=True):
-        room.rest()
 
 
 @pytest.mark.slow
@@ -84,17 +37,17 @@ def test_random_session_is_restored(make_settings: MakeSettings, seed: int) -> N
         dice, journal, settings = random.Random(seed), MemoryJournal(), make_settings()  # noqa: S311 - test data
         room, viewer = await opened(rooms_of(house_of(settings, journal)), settings)
         viewer.rate.take = lambda: True  # type: ignore[method-assign]
-        told = [await anything(dice, room, viewer) for _ in range(40)]
+        told = [await random_action(dice, room, viewer) for _ in range(40)]
         assert sum(frame.get("type") == "accepted" for frame in told) > 8
-        await stand_still(room)
+        await pause(room)
         other = await again(room, settings, journal)
         assert other.standing is None
         assert image(other) == image(room)
         # The restored room can be used and then restored again.
         rest, viewer = random.Random(seed), other.enter("control")  # noqa: S311 - test data
         for _ in range(20):
-            await anything(rest, other, viewer)
-        await stand_still(other)
+            await random_action(rest, other, viewer)
+        await pause(other)
         assert image(await again(other, settings, journal)) == image(other)
 
     asyncio.run(story())
@@ -119,8 +72,8 @@ def test_lesson_answers_and_goals_are_restored(make_settings: MakeSettings, scen
                 choices = [None, ",".join(options), *options, *frame["candidates"], "1"]
                 choice = dice.choice(choices)
                 await tried(room, viewer, type="answer", request=1, question=held.id, choice=choice)
-            await anything(dice, room, viewer)
-        await stand_still(room)
+            await random_action(dice, room, viewer)
+        await pause(room)
         assert image(await again(room, settings, journal)) == image(room)
 
     asyncio.run(story())

@@ -14,8 +14,7 @@ from app.live.room import Room
 from app.persistence.notes import DID, OPENED, stream_of
 from app.settings import Settings
 from tests.app.persistence import again, house_of, image, opened, rooms_of, tried
-from tests.app.test_guide import do
-from tests.app.watching import ask, news, timed
+from tests.app.watching import ask, do, news, timed
 
 if TYPE_CHECKING:
     from tests.app.conftest import MakeSettings
@@ -66,24 +65,35 @@ def test_failed_writes_are_retried_when_the_disk_has_space(make_settings: MakeSe
     timed(story())
 
 
-class SlowJournal(MemoryJournal):
-    """A journal whose writes take 20 ms."""
+class CancellingJournal(MemoryJournal):
+    """A journal that cancels the task in `victim` in the middle of a write."""
+
+    victim: asyncio.Task[object] | None = None
+    cancelled = 0
 
     async def write(self, *records: Record) -> None:
-        await asyncio.sleep(0.02)
+        if self.victim is not None:
+            self.cancelled += self.victim.cancel()
+        await asyncio.sleep(0)
         await super().write(*records)
 
 
 @pytest.mark.slow
 def test_cancelling_an_action_during_its_write_leaves_the_room_consistent(make_settings: MakeSettings) -> None:
     async def story() -> None:
-        journal, settings = SlowJournal(), make_settings()
+        journal, settings = CancellingJournal(), make_settings()
         room, viewer = await opened(rooms_of(house_of(settings, journal)), settings)
         for number, line in enumerate(["crash S1", "run 2s", "settle", "crash S2", "run until leader within 3s"] * 4):
             doing = asyncio.create_task(do(room, viewer, line.replace("crash", "restart") if number > 4 else line))
-            await asyncio.sleep(0.005 * (number % 7))
-            doing.cancel()
+            if number % 2:
+                # Cancel before, during or after the write, depending on the number of loop iterations.
+                for _ in range(number // 2):
+                    await asyncio.sleep(0)
+                doing.cancel()
+            else:
+                journal.victim = doing
             await asyncio.gather(doing, return_exceptions=True)
+        assert journal.cancelled > 0
         await do(room, viewer, "client c1 put x 1")
         other = await again(room, settings, journal)
         assert other.standing is None

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import time
 from typing import TYPE_CHECKING
 
 import pytest
 
+from tests.app.class_server import wait_for_progress
 from tests.app.classmates import Person, act, ask_class, end_of, person, presenter, student, vote
 
 if TYPE_CHECKING:
@@ -39,12 +39,10 @@ def test_class_continues_after_a_server_restart(serve: Serve) -> None:
             vote(line, choice)
         assert act(line, "timeout S4")["type"] == "accepted"
     assert act(alone, "crash S1")["type"] == "accepted"
-    time.sleep(1)  # a beat, after which the standings are kept
+    first.run(wait_for_progress(first.context.classes.find(owner.course["class"]), ben.id))
     before = {who.id: who.whole() for who in (owner, ben, ada)}
     ends = end_of(ben, seat), end_of(owner, owner.course["seat"])
-    first.lines.close()
-    first.server.should_exit = True
-    time.sleep(2)
+    first.stop()
     second = serve()
     owner, ben, ada = (elsewhere(who, second) for who in (owner, ben, ada))
     after = {who.id: who.whole() for who in (owner, ben, ada)}

@@ -1,0 +1,44 @@
+"""Helpers for testing classes directly, without HTTP."""
+
+from __future__ import annotations
+
+from app.classroom.classes import Classes
+from app.classroom.session import ClassSession
+from app.classroom.standing import progress_of
+from app.journal import MemoryJournal
+from app.live.opening import OpenRoomRequest, open_room
+from app.live.rooms import Rooms
+from app.monitoring.metrics import Metrics
+from app.security import Signer
+from app.settings import Settings
+from app.workers import Workers
+from tests.app.waiting import eventually
+from tests.course import course
+
+
+class ClassServer:
+    """The server components that classes need, with a manually advanced clock."""
+
+    def __init__(self, settings: Settings, journal: MemoryJournal, rooms: Rooms | None = None) -> None:
+        self.now = 1_000_000.0
+        self.metrics = Metrics()
+        self.rooms = rooms if rooms is not None else Rooms(settings, self.metrics)
+        self.signer = Signer(settings.data_dir)
+        self.settings = settings
+        self.journal = journal
+        self.classes = Classes(settings, self.rooms, self.signer, journal, lambda: self.now)
+        self.classes.restore()
+
+    async def open(self, lesson: str | None = None, scenario: str | None = None) -> ClassSession:
+        catalogue = course()
+        room = await open_room(
+            OpenRoomRequest(lesson=lesson, scenario=scenario), catalogue, self.settings, self.metrics, Workers()
+        )
+        return (await self.classes.open("Tuesday group", "Dr. Okafor", room, lesson, scenario)).session
+
+
+async def wait_for_progress(session: ClassSession, member_id: str) -> None:
+    """Wait until the class has recorded the current progress in a student's private room."""
+    member = session.state.members[member_id]
+    room = session.rooms.find(member.own.room)
+    await eventually(lambda: member.standing and member.standing.document() == progress_of(room, member.own))

@@ -35,19 +35,20 @@ LOCAL = ("http://127.", "http://localhost", "http://[::1]")
 GRACE_S = 3.0
 OPEN_FILES = (65_536, 10_240)
 """The limits on open files to try. macOS reports no hard limit, but may refuse more than 10,240."""
-LARGEST_MESSAGE = 16 * 1024 * 1024
+MAX_MESSAGE_BYTES = 16 * 1024 * 1024
 
 
 class Connection(WebSocketsSansIOProtocol):
-    """A websocket that is gone when we are done with it, even if the other side no longer takes what we sent.
+    """A WebSocket connection that closes even if the client has stopped reading.
 
-    Closing a transport waits until its buffer is empty, which for a browser that stopped reading is never.
+    Closing a transport normally waits for its write buffer to drain, which never happens with such a client.
     """
 
     async def send(self, message: ASGISendEvent) -> None:
-        """Pass on what the application sends. A denial completes the handshake; uvicorn would log it as a mistake.
+        """Send an ASGI message.
 
-        Nothing more goes to a connection that broke: asyncio would complain of every write.
+        Sending on a broken connection raises, because asyncio would otherwise log every write. A rejected handshake is
+        marked as complete, so that uvicorn does not log it as an error.
         """
         if message["type"] == "websocket.send" and self.transport.is_closing():
             raise ClientDisconnected
@@ -56,7 +57,10 @@ class Connection(WebSocketsSansIOProtocol):
             self.handshake_complete = True
 
     def write(self, text: str) -> bool:
-        """Hand a text over at once: one frame for everybody who gets the same. False when that is not possible."""
+        """Write a text frame directly to the transport, or return False if it is closed or full.
+
+        The encoded frame is shared by all connections that are sent the same text.
+        """
         is_open = self.handshake_complete and not (self.close_sent or self.disconnected or self.transport.is_closing())
         if not is_open or not self.writable.is_set():
             return False
@@ -64,17 +68,17 @@ class Connection(WebSocketsSansIOProtocol):
         return True
 
     async def run_asgi(self) -> None:
-        """Serve the connection to its end."""
+        """Run the application, then abort the connection after a grace period."""
         self.scope["extensions"][DIRECT] = self.write  # type: ignore[assignment]
         await super().run_asgi()
         self.loop.call_later(GRACE_S, self.transport.abort)
 
 
 class LabServer(uvicorn.Server):
-    """A server that tells viewers that it stops before it closes their connections."""
+    """A uvicorn server that notifies viewers before it shuts down."""
 
     async def serve_alone(self, listener: socket.socket) -> None:
-        """Serve in a process that does nothing else, so the server may decide when garbage is collected."""
+        """Serve requests and take over garbage collection. Use this only in a dedicated process."""
         context: Context = cast(FastAPI, self.config.app).state.context
         collector = asyncio.create_task(ServerCollector(context.rooms).run())
         try:
@@ -83,7 +87,7 @@ class LabServer(uvicorn.Server):
             collector.cancel()
 
     async def shutdown(self, sockets: list[socket.socket] | None = None) -> None:
-        """Accept no more connections, say goodbye to all viewers, and stop. All of it has a time limit."""
+        """Stop accepting connections, notify all viewers, and shut down within a time limit."""
         for server in self.servers:
             server.close()
         application = self.config.app
@@ -94,7 +98,7 @@ class LabServer(uvicorn.Server):
 
 
 def configure(settings: Settings, guest: GuestProgram | None = None) -> uvicorn.Config:
-    """How uvicorn runs: no access log (addresses hold keys), no compression, frames of a bounded size."""
+    """Build the uvicorn configuration. The access log is off because URLs contain keys."""
     return uvicorn.Config(
         create_app(settings, guest),
         host=settings.host,
@@ -102,11 +106,11 @@ def configure(settings: Settings, guest: GuestProgram | None = None) -> uvicorn.
         log_config=None,
         access_log=False,
         server_header=False,
-        # app/http/forwarded.py believes proxies, and only those that a setting names.
+        # app/http/forwarded.py handles proxy headers, and trusts only the configured proxies.
         proxy_headers=False,
         http=HttpConnection,
         ws=Connection,
-        ws_max_size=min(LARGEST_MESSAGE, 16 * settings.max_frame_bytes),
+        ws_max_size=min(MAX_MESSAGE_BYTES, 16 * settings.max_frame_bytes),
         ws_per_message_deflate=False,
         timeout_graceful_shutdown=2,
     )
@@ -115,9 +119,10 @@ def configure(settings: Settings, guest: GuestProgram | None = None) -> uvicorn.
 def serve(
     settings: Settings, open_browser: bool | None = None, guest: GuestProgram | None = None, *, for_class: bool = False
 ) -> int:
-    """Run the server until it is stopped; the exit code. `open_browser` None opens one where there is a screen.
+    """Run the server until it is stopped, and return the exit code.
 
-    With a guest, that program plays the servers of new sandboxes. For a class, it tells how phones come in.
+    If `open_browser` is None, a browser opens when a display is available. `guest` is a program that runs the Raft
+    servers of new sandboxes. `for_class` prints instructions for joining from a phone.
     """
     start_logging(settings.log_level)
     tune_garbage_collector()
@@ -154,7 +159,7 @@ def serve(
 
 
 def allow_many_connections() -> None:
-    """Raise our own limit of open files as far as we may: every viewer is one, and the usual 1,024 are soon gone."""
+    """Raise the limit on open files. Each viewer needs one, so the usual 1,024 is too low."""
     try:
         import resource
     except ModuleNotFoundError:
@@ -171,7 +176,7 @@ def allow_many_connections() -> None:
 
 
 def tell_instructor_key(config: uvicorn.Config) -> None:
-    """The instructor key, if it was made just now: only its hash is saved, so it is never shown again."""
+    """Print the instructor key if it was just generated. Only its hash is stored, so it cannot be shown later."""
     context = getattr(getattr(config.app, "state", None), "context", None)
     fresh = context.classes.instructor.fresh if isinstance(context, Context) else None
     if fresh is not None:
@@ -179,7 +184,7 @@ def tell_instructor_key(config: uvicorn.Config) -> None:
 
 
 def way_in(url: str) -> str:
-    """How to reach the server: its address, also as a QR code where the terminal can draw one."""
+    """Return instructions for joining, with a QR code if the terminal can display one."""
     if url.startswith(LOCAL):
         return "Only this computer can reach it. Connect to the network of your students, and start it again.\n"
     link = f"{url}join"
@@ -193,9 +198,9 @@ def way_in(url: str) -> str:
 
 
 def listen(settings: Settings) -> socket.socket:
-    """The listening socket. Raises OSError that names the address when it cannot be had."""
+    """Create the listening socket. On failure, raise an OSError that names the address."""
     family = socket.AF_INET6 if ":" in settings.host else socket.AF_INET
-    # With the protocol named, asyncio turns Nagle's algorithm off; else a second small frame waits 40 ms for the first.
+    # asyncio disables Nagle's algorithm only if the protocol is explicit. With it, small frames can wait 40 ms.
     listener = socket.socket(family, socket.SOCK_STREAM, socket.IPPROTO_TCP)
     if sys.platform != "win32":  # On Windows, this option lets two servers share a port.
         listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
@@ -204,19 +209,19 @@ def listen(settings: Settings) -> socket.socket:
     except OSError as error:
         listener.close()
         raise OSError(f"cannot listen on {settings.host}:{settings.port}: {error.strerror or error}") from None
-    # A reader of the address may connect at once, before the server has started.
+    # Listen now, because a client may connect as soon as the URL is printed.
     listener.listen(2048)
     return listener
 
 
 def address(host: str, port: int) -> str:
-    """The address to type into a browser."""
+    """Return the URL to open in a browser."""
     shown = {"0.0.0.0": "127.0.0.1", "::": "[::1]"}.get(host, f"[{host}]" if ":" in host else host)  # noqa: S104
     return f"http://{shown}:{port}/"
 
 
 def has_screen() -> bool:
-    """Whether there is a desktop that a browser could appear on."""
+    """Return whether a graphical desktop is available."""
     if sys.platform in ("win32", "darwin"):
         return True
     return bool(os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY"))

@@ -1,4 +1,4 @@
-"""The archive that makes Gradescope grade a lesson, or students' own programs: all that it needs, and no network."""
+"""Self-contained Gradescope autograder archives, for lessons and for students' own programs."""
 
 from __future__ import annotations
 
@@ -20,9 +20,9 @@ ENTRY: Final = "app.grading.autograder"
 PROGRAM_ENTRY: Final = "app.grading.program_autograder"
 CORE: Final = "raft_core"
 NOT_FOR_GRADING: Final = ("explore", "export")
-"""Parts of the core that grading has no use for."""
-WHEN: Final = (2025, 1, 1, 0, 0, 0)
-"""The same package is the same archive, byte for byte."""
+"""Subpackages of the core that lesson grading does not need."""
+TIMESTAMP: Final = (2025, 1, 1, 0, 0, 0)
+"""A fixed timestamp for all entries, which makes archives reproducible."""
 EXECUTABLE: Final = 0o755 << 16
 READABLE: Final = 0o644 << 16
 
@@ -81,7 +81,10 @@ exec python3 -I -S -B grade.py \\
 def grade_package(
     assignment: Assignment, key: bytes | None = None, roster: Mapping[str, Person] | None = None
 ) -> bytes:
-    """The archive. With the server's key it checks signatures; with a roster, whose the traces are."""
+    """Build the autograder archive for a lesson.
+
+    With the server's key, the autograder verifies signatures. With a roster, it checks who recorded each trace.
+    """
     more: dict[str, bytes] = {}
     if key is not None:
         more[KEY] = key
@@ -92,9 +95,10 @@ def grade_package(
 
 
 def program_package(assignment: Assignment, course: str, packages: str) -> bytes:
-    """The archive that builds and tests programs. It holds no key: student code runs beside it.
+    """Build the autograder archive for students' programs.
 
-    `course` is the document of `app.grading.program_autograder`, and `packages` is what its builds need of the system.
+    `course` is a serialized `app.grading.program_autograder.Course`, and `packages` lists the system packages to
+    install. The archive contains no key, because student code runs in the same container.
     """
     stages = data_folder("own_raft") / "stages"
     more = {
@@ -124,14 +128,14 @@ def _archive(
 
 
 def _add(archive: zipfile.ZipFile, name: str, content: bytes, mode: int = READABLE) -> None:
-    entry = zipfile.ZipInfo(name, WHEN)
+    entry = zipfile.ZipInfo(name, TIMESTAMP)
     entry.external_attr = mode
     entry.compress_type = zipfile.ZIP_DEFLATED
     archive.writestr(entry, content)
 
 
 def _code(root: Path, entry: str, without: Sequence[str]) -> dict[str, bytes]:
-    """The core as it is, and of the application what the autograder imports."""
+    """Collect the source of the core and of the application modules that the entry point imports."""
     code = {
         path.relative_to(root).as_posix(): path.read_bytes()
         for path in (root / CORE).rglob("*.py")
@@ -140,14 +144,14 @@ def _code(root: Path, entry: str, without: Sequence[str]) -> dict[str, bytes]:
     for path in _modules(root, entry):
         code[path.relative_to(root).as_posix()] = path.read_bytes()
         for folder in path.relative_to(root).parents:
-            # Packages say what they are and no more: what they gather for others is not needed here.
+            # Write empty `__init__.py` files, because the real ones import modules that are not included.
             if folder.parts:
                 code.setdefault((folder / "__init__.py").as_posix(), b"")
     return code
 
 
 def _modules(root: Path, entry: str) -> set[Path]:
-    """The modules of the application that the autograder needs, by following imports."""
+    """Find the application modules that the entry point imports, directly or indirectly."""
     found: set[Path] = set()
     waiting = [_file(root, entry)]
     while waiting:
@@ -165,7 +169,7 @@ def _file(root: Path, module: str) -> Path | None:
 
 
 def _imports(path: Path) -> Iterator[str]:
-    """What a module imports when it is imported; not what it imports when something is called."""
+    """Yield a module's top-level imports, ignoring those inside functions."""
     for node in ast.parse(path.read_text(encoding="utf-8")).body:
         if isinstance(node, ast.ImportFrom) and node.module is not None:
             yield node.module

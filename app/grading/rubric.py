@@ -1,4 +1,4 @@
-"""What goals and questions are worth, and what lateness costs: from a file, or from the front matter of a lesson."""
+"""Rubrics: points for goals and questions, and late penalties. They come from a file or a lesson's front matter."""
 
 from __future__ import annotations
 
@@ -28,23 +28,24 @@ KEYS: Final = (
 DAY_S: Final = 86_400
 MOST_POINTS: Final = 10_000
 END_OF_DAY: Final = time(23, 59, 59)
-UTC: Final = timezone.utc  # noqa: UP017 - an autograder may have to do with Python 3.10
+UTC: Final = timezone.utc  # noqa: UP017 - autograders may run on Python 3.10
 
 
 class RubricError(ValueError):
-    """A rubric that makes no sense, with a sentence that says what would."""
+    """The rubric is invalid. The message explains how to fix it."""
 
 
 @dataclass(slots=True, frozen=True)
 class Rubric:
-    """`worth` is by SCENARIO/ID and outweighs `goals` and `questions`, which outweigh what the lesson says.
+    """The scoring rules of an assignment.
 
-    `participation` are points for taking part in a scenario; `kept_when_wrong` is had for any answer. `answers` says
-    which of several answers to one question counts: the first or the best.
+    `worth` maps SCENARIO/ID to points. It overrides `goals` and `questions`, which override the lesson's own points.
+    `participation` is awarded for taking part in a scenario, and `kept_when_wrong` for any answer. `answers` selects
+    whether the first or the best answer to a question counts. `total` scales the maximum score.
 
-    `total` scales the whole to so many points. After `due` and the grace each day that has begun takes `late_per_day`
-    percent of the score away, `late_at_most` percent in all. `unsigned` is the percentage that a run keeps which the
-    server did not sign, such as one made on a student's laptop; None: such a run is not verified.
+    After the due date and the grace period, each started day costs `late_per_day` percent of the score, up to
+    `late_at_most` percent. `unsigned` is the percentage awarded for a run that the server did not sign, such as one
+    from a student's laptop. If it is None, such runs count as unverified.
     """
 
     worth: Mapping[str, float] = field(default_factory=dict)
@@ -62,36 +63,36 @@ class Rubric:
     unsigned: float | None = None
 
     def points(self, scenario: str, item: str, otherwise: float) -> float:
-        """What a goal or a question is worth by its name, otherwise what is given."""
+        """Return the points set for a specific goal or question, or `otherwise` if there are none."""
         return self.worth.get(f"{scenario}/{item}", otherwise)
 
     def goal_points(self, scenario: str, goal: str, otherwise: float) -> float:
-        """What a goal is worth."""
+        """Return the points for a goal."""
         return self.points(scenario, goal, otherwise if self.goals is None else self.goals)
 
     def question_points(self, scenario: str, question: str, otherwise: float) -> float:
-        """What a question is worth."""
+        """Return the points for a question."""
         return self.points(scenario, question, otherwise if self.questions is None else self.questions)
 
     def days_late(self, handed_in_s: int) -> int:
-        """The days that have begun since it was due; 0 for what is in time, or has no date."""
+        """Return the number of days late, rounded up, or 0 if the work is on time or undated."""
         if self.due_s is None or handed_in_s <= 0:
             return 0
         late_s = handed_in_s - self.due_s - self.grace_minutes * 60
         return ceil(late_s / DAY_S) if late_s > 0 else 0
 
     def kept(self, handed_in_s: int) -> float:
-        """The part of the score that lateness leaves, from 0 to 1."""
+        """Return the fraction of the score that remains after the late penalty."""
         lost = min(self.days_late(handed_in_s) * self.late_per_day, self.late_at_most)
         return max(0.0, 1 - lost / 100)
 
     @property
     def kept_unsigned(self) -> float:
-        """The part of the score that a run keeps which the server did not sign, from 0 to 1."""
+        """The fraction of the score awarded for an unsigned run."""
         return (self.unsigned or 0) / 100
 
     def check(self, items: Mapping[str, Sequence[str]]) -> None:
-        """Raise RubricError when it speaks of scenarios, goals or questions that the lesson does not have."""
+        """Raise RubricError if the rubric names a scenario, goal or question that is not in the lesson."""
         for scenario in self.scenarios:
             if scenario not in items:
                 raise RubricError(f"scenarios: {scenario!r} is not one of {', '.join(items)}")
@@ -105,7 +106,7 @@ class Rubric:
                 raise RubricError(f"points: {key!r} is not a goal or question; {scenario} has {_all(items[scenario])}")
 
     def document(self) -> dict[str, Any]:
-        """The rubric as it is read."""
+        """Serialize the rubric in the format that `read_rubric` accepts."""
         due = datetime.fromtimestamp(self.due_s, UTC).isoformat() if self.due_s is not None else None
         return {
             "points": dict(self.worth),
@@ -125,7 +126,7 @@ class Rubric:
 
 
 def read_rubric(document: object) -> Rubric:
-    """A rubric from YAML or JSON. Raises RubricError."""
+    """Build a rubric from parsed YAML or JSON, raising RubricError if it is invalid."""
     if not isinstance(document, Mapping):
         raise RubricError(f"a rubric consists of lines such as key: value; the keys are {', '.join(KEYS)}")
     document = {key.lower() if isinstance(key, str) else key: value for key, value in document.items()}
@@ -172,7 +173,7 @@ def _number(value: object, key: str, most: float) -> float:
 
 
 def _due(value: object, zone: tzinfo) -> int | None:
-    """When it is due, in seconds since 1970. A date without a time means the end of that day."""
+    """Parse a due date into a Unix timestamp. A date without a time means the end of that day."""
     if value is None:
         return None
     text = str(value).strip()

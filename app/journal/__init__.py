@@ -1,4 +1,4 @@
-"""A journal: records that are kept when the server is not. It knows streams of records, and nothing of rooms."""
+"""Durable storage for named streams of records, independent of rooms and classes."""
 
 from app.journal.journal import SqliteJournal
 from app.journal.memory import MemoryJournal

@@ -1,4 +1,4 @@
-"""The journal's figures for /metrics."""
+"""Prometheus metrics for the journal."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from app.journal.journal import SqliteJournal
 
 
 def commit_lag(registry: CollectorRegistry) -> Histogram:
-    """How long records wait for the disk."""
+    """Create the histogram of the time from queueing a record to committing it."""
     return Histogram(
         "orbital_journal_lag_seconds",
         "From the handing over of a record to its being durable.",
@@ -18,7 +18,7 @@ def commit_lag(registry: CollectorRegistry) -> Histogram:
 
 
 def watch(journal: SqliteJournal, registry: CollectorRegistry) -> None:
-    """Figures that are computed when /metrics is read."""
+    """Register gauges that are computed whenever /metrics is requested."""
     size = Gauge("orbital_journal_bytes", "Size of the journal's files.", registry=registry)
     size.set_function(lambda: journal.size)
     waiting = Gauge("orbital_journal_waiting", "Records that are not durable yet.", registry=registry)

@@ -1,7 +1,6 @@
-"""The journal of a server: a file in its data folder, and one thread that writes to it.
+"""The SQLite journal: one file in the data folder, written by a single thread.
 
-Whatever is handed over while a commit is under way goes into the next one, so that a hundred rooms wait for one turn of
-the disk and not for a hundred.
+Writes that arrive during a commit are batched into the next one, so that many rooms share one disk sync.
 """
 
 from __future__ import annotations
@@ -25,24 +24,24 @@ from app.journal.store import Encoded, Store, connect, encoded, refused, rows
 FILE: Final = "journal.sqlite"
 PROBE_S: Final = 1.0
 GATHER_S: Final = 0.1
-"""Records that nobody waits for are gathered so long: hundreds of rooms note once a second how far time ran."""
-LARGEST_BATCH: Final = 5_000
-"""Records in one commit."""
+"""The time to batch writes that no caller awaits. Hundreds of rooms may each save their clock once a second."""
+MAX_BATCH: Final = 5_000
+"""The number of records at which a batch is committed without taking more."""
 
-Tell = Callable[[JournalError | None], None]
+Listener = Callable[[JournalError | None], None]
 
 
 @dataclass(slots=True, frozen=True)
-class _Doing:
-    """Something to be done in one transaction, and who waits for it."""
+class _Write:
+    """A queued atomic write, with an optional future for its result."""
 
     records: tuple[Encoded, ...]
     since: float
     done: asyncio.Future[None] | None = None
     dropped: str | None = None
 
-    def tell(self, error: JournalError | None) -> None:
-        """Wake those who wait for the records."""
+    def resolve(self, error: JournalError | None) -> None:
+        """Resolve the future from any thread."""
         done = self.done
         if done is None:
             return
@@ -55,16 +54,19 @@ class _Doing:
             else:
                 done.set_exception(error)
 
-        # In a loop that was closed meanwhile, nothing waits any more.
+        # The event loop may have been closed in the meantime.
         with contextlib.suppress(RuntimeError):
             done.get_loop().call_soon_threadsafe(settle)
 
 
 class SqliteJournal:
-    """Streams of records in `journal.sqlite`. `repair` tells what was found to be damaged when it was opened."""
+    """A journal stored in `journal.sqlite`. `repair` describes any damage found when the file was opened."""
 
     def __init__(self, folder: Path, on_commit: Callable[[float], None] = lambda _: None) -> None:
-        """Raises OSError or ValueError when the file cannot be used. `on_commit` gets the time that a record waited."""
+        """Open the journal, raising OSError or ValueError if the file cannot be used.
+
+        `on_commit` is called with the latency of each committed write, in seconds.
+        """
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
         self.path = folder / FILE
         connection, self.repair = open_file(self.path)
@@ -74,8 +76,8 @@ class SqliteJournal:
         self._reader = connect(self.path)
         self._reading = threading.Lock()
         self._on_commit = on_commit
-        self._listeners: list[tuple[asyncio.AbstractEventLoop, Tell]] = []
-        self._queue: deque[_Doing] = deque()
+        self._listeners: list[tuple[asyncio.AbstractEventLoop, Listener]] = []
+        self._queue: deque[_Write] = deque()
         self._ready = threading.Condition()
         self._is_closing = False
         self._is_awaited = False
@@ -86,39 +88,39 @@ class SqliteJournal:
 
     @property
     def waiting(self) -> int:
-        """How many records are not durable yet."""
-        return sum(len(doing.records) for doing in list(self._queue))
+        """The number of queued records."""
+        return sum(len(write.records) for write in list(self._queue))
 
     @property
     def size(self) -> int:
-        """Bytes of the file and of the log beside it."""
+        """The size of the database and its write-ahead log, in bytes."""
         files = (self.path, self.path.with_name(f"{self.path.name}-wal"))
         return sum(file.stat().st_size for file in files if file.exists())
 
     async def write(self, *records: Record) -> None:
-        """Keep records, all or none of them; returns when they are durable. Raises JournalError, JournalFull."""
+        """Write records atomically and wait until they are durable. Raises JournalError or JournalFull."""
         if records:
-            await self._promise(records)
+            await self._submit(records)
 
     def write_soon(self, *records: Record) -> None:
-        """Keep records with the next commit."""
-        self._hand_over(_Doing(_in_bytes(records), monotonic()))
+        """Queue records for the next commit without waiting."""
+        self._enqueue(_Write(_encode(records), monotonic()))
 
     async def flush(self) -> None:
         """Wait until all queued records have been written, or have failed."""
         with contextlib.suppress(JournalError):
-            await self._promise(())
+            await self._submit(())
 
     async def replace(self, stream: str, *records: Record) -> None:
-        """Put records in the place of a whole stream, at once."""
-        await self._promise(records, stream)
+        """Replace the contents of a stream atomically."""
+        await self._submit(records, stream)
 
     def forget(self, stream: str) -> asyncio.Future[None]:
-        """Let nothing be left of a stream."""
-        return self._promise((), stream)
+        """Delete a stream and return a future for the result."""
+        return self._submit((), stream)
 
     def read(self, stream: str) -> list[Record]:
-        """The durable records of a stream in their order. Raises JournalError for what cannot be read."""
+        """Return a stream's committed records in order. Raises JournalError if they cannot be read."""
         found = []
         try:
             with self._reading:
@@ -131,11 +133,11 @@ class SqliteJournal:
         return found
 
     def streams(self, prefix: str) -> list[str]:
-        """The streams whose names begin so, in the order in which they began."""
+        """Return the names of the streams with this prefix, oldest first."""
         return list(self.last_written(prefix))
 
     def last_written(self, prefix: str) -> Mapping[str, int]:
-        """When each of those streams was written to last, in seconds since 1970."""
+        """Return the Unix time of the last write to each stream with this prefix."""
         query = (
             "SELECT stream, MAX(written) FROM record WHERE stream >= ? AND stream < ? GROUP BY stream ORDER BY MIN(id)"
         )
@@ -145,12 +147,12 @@ class SqliteJournal:
         except sqlite3.Error as error:
             raise JournalError(f"The journal cannot be read: {error}.") from None
 
-    def on_trouble(self, tell: Tell) -> None:
-        """Call this, in the event loop that runs now, whenever trouble begins or ends."""
+    def on_trouble(self, tell: Listener) -> None:
+        """Register a callback that runs in the current event loop when writes start failing or recover."""
         self._listeners.append((asyncio.get_running_loop(), tell))
 
     def close(self) -> None:
-        """Write what waits, and let go of the file."""
+        """Write the queued records and close the file."""
         with self._ready:
             self._is_closing = True
             self._ready.notify()
@@ -160,81 +162,81 @@ class SqliteJournal:
             self._reader.close()
         self._store.close()
 
-    # Handing over.
+    # Queueing.
 
-    def _promise(self, records: tuple[Record, ...], dropped: str | None = None) -> asyncio.Future[None]:
+    def _submit(self, records: tuple[Record, ...], dropped: str | None = None) -> asyncio.Future[None]:
         done: asyncio.Future[None] = asyncio.get_running_loop().create_future()
-        self._hand_over(_Doing(_in_bytes(records), monotonic(), done, dropped))
+        self._enqueue(_Write(_encode(records), monotonic(), done, dropped))
         return done
 
-    def _hand_over(self, doing: _Doing) -> None:
+    def _enqueue(self, write: _Write) -> None:
         with self._ready:
             if self._is_closing:
-                doing.tell(JournalError("The journal is closed: the server is stopping."))
+                write.resolve(JournalError("The journal is closed: the server is stopping."))
                 return
             if self._thread is None:
                 self._thread = threading.Thread(target=self._run, name="journal", daemon=True)
                 self._thread.start()
-            self._queue.append(doing)
-            self._is_awaited = self._is_awaited or doing.done is not None
-            if doing.done is not None or len(self._queue) == 1:
+            self._queue.append(write)
+            self._is_awaited = self._is_awaited or write.done is not None
+            if write.done is not None or len(self._queue) == 1:
                 self._ready.notify()
 
     # The writer's thread.
 
     def _run(self) -> None:
         while (batch := self._next_batch()) is not None:
-            if self.trouble is None or any(doing.records or doing.dropped for doing in batch):
+            if self.trouble is None or any(write.records or write.dropped for write in batch):
                 self._commit(batch)
             else:
                 # A flush writes nothing, so its success would not show that the disk works again.
-                for doing in batch:
-                    doing.tell(self.trouble)
-                self._look_for_space()
+                for write in batch:
+                    write.resolve(self.trouble)
+                self._probe()
 
-    def _next_batch(self) -> list[_Doing] | None:
-        """What waits; nothing when it is time to try again what did not work; None at the end."""
+    def _next_batch(self) -> list[_Write] | None:
+        """Wait for the next batch of writes. Return an empty list when a retry is due, and None after closing."""
         with self._ready:
             if not self._queue and not self._is_closing:
                 self._ready.wait(PROBE_S if self.trouble is not None or self._is_untidy else None)
             if self._queue and not self._is_awaited and not self._is_closing:
                 self._ready.wait(GATHER_S)
-            batch: list[_Doing] = []
+            batch: list[_Write] = []
             count = 0
-            while self._queue and count < LARGEST_BATCH:
+            while self._queue and count < MAX_BATCH:
                 batch.append(self._queue.popleft())
                 count += len(batch[-1].records)
             self._is_awaited = bool(self._queue)
             return None if not batch and self._is_closing else batch
 
-    def _commit(self, batch: list[_Doing]) -> None:
+    def _commit(self, batch: list[_Write]) -> None:
         trouble: JournalError | None = None
         try:
-            self._store.write((doing.dropped, doing.records) for doing in batch)
-            if self._is_untidy or any(doing.dropped is not None and not doing.records for doing in batch):
+            self._store.write((write.dropped, write.records) for write in batch)
+            if self._is_untidy or any(write.dropped is not None and not write.records for write in batch):
                 self._is_untidy = not self._store.tidy()
         except JournalError as error:
             trouble = error
-        except Exception as fault:  # noqa: BLE001 - the thread must survive it, and those who wait must hear of it
+        except Exception as fault:  # noqa: BLE001 - the thread must survive and report the error to callers
             self._log.error("fault", exc_info=fault)
             trouble = JournalError("The journal failed.")
         now = monotonic()
-        # The trouble is announced before the failed write is.
-        self._change(trouble)
-        for doing in batch:
-            doing.tell(trouble)
-            if trouble is None and (doing.records or doing.dropped):
-                self._on_commit(now - doing.since)
+        # Notify the listeners before failing the individual writes.
+        self._set_trouble(trouble)
+        for write in batch:
+            write.resolve(trouble)
+            if trouble is None and (write.records or write.dropped):
+                self._on_commit(now - write.since)
 
-    def _look_for_space(self) -> None:
+    def _probe(self) -> None:
         try:
             self._store.probe()
         except JournalError as error:
-            self._change(error)
+            self._set_trouble(error)
         else:
-            self._change(None)
+            self._set_trouble(None)
 
-    def _change(self, trouble: JournalError | None) -> None:
+    def _set_trouble(self, trouble: JournalError | None) -> None:
         before, self.trouble = self.trouble, trouble
         if (before is None) == (trouble is None):
             return
@@ -245,13 +247,13 @@ class SqliteJournal:
                 loop.call_soon_threadsafe(tell, trouble)
 
 
-def _in_bytes(records: tuple[Record, ...]) -> tuple[Encoded, ...]:
-    """A record that cannot be encoded is its caller's mistake, and must not fail the others of the same commit."""
+def _encode(records: tuple[Record, ...]) -> tuple[Encoded, ...]:
+    """Encode records before queueing them, so that an invalid record cannot fail a whole batch."""
     return tuple(encoded(record) for record in records)
 
 
 def back_up(source: Path, target: Path) -> int:
-    """Copy a journal while it is written to; the number of records in the copy. Raises JournalError."""
+    """Copy a journal that may be in use, and return the number of records copied. Raises JournalError."""
     try:
         with (
             contextlib.closing(sqlite3.connect(source)) as here,

@@ -1,4 +1,4 @@
-"""The lock on a data folder: it belongs to one server at a time, and is free when that one is gone, however it went."""
+"""An exclusive lock on the data folder. The operating system releases it if the server crashes."""
 
 from __future__ import annotations
 
@@ -8,19 +8,22 @@ from pathlib import Path
 from typing import Final
 
 NAME: Final = "server.lock"
-FAR: Final = 1 << 30
-"""The byte that is locked on Windows. Nobody else can read a locked byte, so it lies behind the number."""
+LOCK_OFFSET: Final = 1 << 30
+"""The offset of the byte locked on Windows. Locked bytes are unreadable, so it lies well past the process ID."""
 
 
-class FolderTaken(OSError):  # noqa: N818 - named after what happened
-    """Another server works on this folder."""
+class FolderTaken(OSError):  # noqa: N818 - named after the folder's state
+    """Another server is using the data folder."""
 
 
 class FolderLock:
-    """Held from its making to its `release`."""
+    """A lock that is held from construction until `release` is called."""
 
     def __init__(self, folder: Path) -> None:
-        """Raises FolderTaken that names the folder and the process that has it, OSError for one that is no folder."""
+        """Acquire the lock.
+
+        Raises FolderTaken if another process holds it, or OSError if the folder cannot be used.
+        """
         self._handle: int | None = None
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
         path = folder / NAME
@@ -39,7 +42,7 @@ class FolderLock:
         os.write(self._handle, f"{os.getpid()}\n".encode("ascii"))
 
     def release(self) -> None:
-        """Let another server have the folder."""
+        """Release the lock."""
         if self._handle is not None:
             os.close(self._handle)
             self._handle = None
@@ -52,7 +55,7 @@ if sys.platform == "win32":
     import msvcrt
 
     def _take(handle: int) -> None:
-        os.lseek(handle, FAR, os.SEEK_SET)
+        os.lseek(handle, LOCK_OFFSET, os.SEEK_SET)
         msvcrt.locking(handle, msvcrt.LK_NBLCK, 1)
         os.lseek(handle, 0, os.SEEK_SET)
 

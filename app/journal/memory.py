@@ -1,4 +1,4 @@
-"""A journal that forgets everything with the process: for tests, and for a server that is to keep nothing."""
+"""An in-memory journal, for tests and for servers that do not save their data."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from app.journal.record import JournalError, Record
 
 
 class MemoryJournal:
-    """Streams in a dictionary. `trouble` may be set to let every writing fail."""
+    """A journal backed by a dictionary. Set `trouble` to simulate failing writes."""
 
     def __init__(self) -> None:
         self.trouble: JournalError | None = None
@@ -18,13 +18,13 @@ class MemoryJournal:
         self._written: dict[str, int] = {}
 
     async def write(self, *records: Record) -> None:
-        """Keep records, unless there is trouble."""
+        """Append records, or raise `trouble` if it is set."""
         if self.trouble is not None:
             raise self.trouble
         self.write_soon(*records)
 
     def write_soon(self, *records: Record) -> None:
-        """Keep records."""
+        """Append records."""
         for record in records:
             self._streams.setdefault(record.stream, []).append(record)
             self._written[record.stream] = int(time())
@@ -33,33 +33,33 @@ class MemoryJournal:
         """Return at once, because records are never queued."""
 
     async def replace(self, stream: str, *records: Record) -> None:
-        """Put records in the place of a stream."""
+        """Replace the contents of a stream."""
         if self.trouble is not None:
             raise self.trouble
         self._streams[stream] = []
         self.write_soon(*records)
 
     def read(self, stream: str) -> list[Record]:
-        """The records of a stream."""
+        """Return a stream's records."""
         return list(self._streams.get(stream, []))
 
     def streams(self, prefix: str) -> list[str]:
-        """The streams whose names begin so."""
+        """Return the names of the streams with this prefix."""
         return [stream for stream in self._streams if stream.startswith(prefix)]
 
     def last_written(self, prefix: str) -> Mapping[str, int]:
-        """When each was written to last."""
+        """Return the Unix time of the last write to each stream with this prefix."""
         return {stream: self._written[stream] for stream in self.streams(prefix)}
 
     def forget(self, stream: str) -> asyncio.Future[None]:
-        """Drop a stream."""
+        """Delete a stream."""
         self._streams.pop(stream, None)
         done: asyncio.Future[None] = asyncio.get_running_loop().create_future()
         done.set_result(None)
         return done
 
     def on_trouble(self, tell: Callable[[JournalError | None], None]) -> None:
-        """There is nothing to announce: `trouble` changes only by hand."""
+        """Ignore the callback, because this journal never fails on its own."""
 
     def close(self) -> None:
-        """There is nothing to close."""
+        """Do nothing, because no file is open."""

@@ -1,4 +1,4 @@
-"""What a journal takes in and gives back, and what every journal can do."""
+"""The journal interface, its records and its errors."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from typing import Any, Protocol
 
 @dataclass(slots=True, frozen=True)
 class Record:
-    """One thing that happened in a stream, such as `room:abc` or `class:xyz`. `data` is whatever JSON can say."""
+    """An event in a stream, such as `room:abc` or `class:xyz`. `data` must be serializable as JSON."""
 
     stream: str
     kind: str
@@ -18,46 +18,46 @@ class Record:
 
 
 class JournalError(Exception):
-    """What was to be written is not durable. Nothing of it was kept; the sentence says why."""
+    """A journal operation failed. After a failed write, none of its records are stored."""
 
 
 class JournalFull(JournalError):  # noqa: N818 - named after the state of the disk
-    """There is no space left."""
+    """The disk is full."""
 
 
 class Journal(Protocol):
-    """Streams of records. What `write` has returned from outlives the process."""
+    """Named streams of records. A record is durable once `write` has returned."""
 
     @property
     def trouble(self) -> JournalError | None:
-        """Why nothing can be written just now; None when all is well."""
+        """The error that currently prevents writing, if any."""
 
     async def write(self, *records: Record) -> None:
-        """Keep records, all or none of them; returns when they are durable. Raises JournalError, JournalFull."""
+        """Write records atomically and wait until they are durable. Raises JournalError or JournalFull."""
 
     def write_soon(self, *records: Record) -> None:
-        """Keep records some time soon: what would be no loss if the power failed now."""
+        """Queue records without waiting. Use this only for data that may be lost in a power failure."""
 
     async def flush(self) -> None:
         """Wait until all queued records have been written, or have failed."""
 
     async def replace(self, stream: str, *records: Record) -> None:
-        """Put records in the place of a whole stream, at once. Raises as `write` does."""
+        """Replace the contents of a stream atomically. Raises the same errors as `write`."""
 
     def read(self, stream: str) -> list[Record]:
-        """The records of a stream in their order. Raises JournalError for what cannot be read."""
+        """Return a stream's records in order. Raises JournalError if they cannot be read."""
 
     def streams(self, prefix: str) -> list[str]:
-        """The streams whose names begin so, in the order in which they began."""
+        """Return the names of the streams with this prefix, oldest first."""
 
     def last_written(self, prefix: str) -> Mapping[str, int]:
-        """When each of those streams was written to last, in seconds since 1970."""
+        """Return the Unix time of the last write to each stream with this prefix."""
 
     def forget(self, stream: str) -> asyncio.Future[None]:
-        """Let nothing be left of a stream; done when the future is."""
+        """Delete a stream and return a future for the result."""
 
     def on_trouble(self, tell: Callable[[JournalError | None], None]) -> None:
-        """Call this, in the running event loop, whenever trouble begins or ends."""
+        """Register a callback that runs in the current event loop when writes start failing or recover."""
 
     def close(self) -> None:
-        """Write what waits, and let go of the files."""
+        """Write the queued records and close the files."""

@@ -1,6 +1,7 @@
-"""Opening the file of a journal, whatever has become of it: a damaged one is put aside, and what it still says is kept.
+"""Recovery of damaged journal files.
 
-Of each stream everything up to the first gap is kept. Records after a gap would describe a room that never existed.
+A damaged file is renamed, and its readable records are copied to a new one. Each stream is kept up to its first gap,
+because replaying later records would produce a state that never existed.
 """
 
 from __future__ import annotations
@@ -14,33 +15,36 @@ from typing import Final
 
 from app.journal.store import COLUMNS, Row, connect, prepare
 
-SIDES: Final = ("-wal", "-shm")
-TRIES: Final = 2_000
-"""So many times is another place looked at behind one that cannot be read."""
+SIDE_FILES: Final = ("-wal", "-shm")
+MAX_SKIPS: Final = 2_000
+"""The maximum number of attempts to skip past unreadable rows."""
 
 
 @dataclass(slots=True, frozen=True)
 class Repair:
-    """What was done about a damaged file."""
+    """The result of repairing a damaged file."""
 
     aside: Path
     reason: str
     records: int
     streams: int
     cut_short: tuple[str, ...]
-    """The streams of which only the beginning is left, as far as that can be seen."""
+    """The streams that are known to have been truncated."""
 
     @property
     def says(self) -> str:
-        """The repair in a sentence or two, for the person who runs the server."""
+        """A summary of the repair for the server's operator."""
         kept = f"{self.records:,} records of {self.streams:,} rooms and classes could be read and are kept"
         short = f"; of {len(self.cut_short):,} of them the end is missing" if self.cut_short else ""
         return f"The journal was damaged ({self.reason}). {kept}{short}. The damaged file is {self.aside}."
 
 
 def open_file(path: Path) -> tuple[sqlite3.Connection, Repair | None]:
-    """The journal's file, ready to be used. Raises OSError for one that cannot be had, ValueError for a stranger's."""
-    reason = _trouble_with(path)
+    """Open a journal file, repairing it if necessary.
+
+    Raises OSError if the file cannot be opened, or ValueError if it belongs to another application or a newer version.
+    """
+    reason = _find_damage(path)
     if reason is None:
         try:
             connection = connect(path)
@@ -52,7 +56,7 @@ def open_file(path: Path) -> tuple[sqlite3.Connection, Repair | None]:
         return connection, None
     aside = _put_aside(path)
     found = list(_salvaged(aside))
-    kept, cut_short = _beginnings(found)
+    kept, cut_short = _intact_prefixes(found)
     connection = connect(path)
     prepare(connection)
     connection.execute("BEGIN")
@@ -61,8 +65,8 @@ def open_file(path: Path) -> tuple[sqlite3.Connection, Repair | None]:
     return connection, Repair(aside, reason, len(kept), len({row.stream for row in kept}), cut_short)
 
 
-def _trouble_with(path: Path) -> str | None:
-    """What is wrong with a file that is there; None when nothing is."""
+def _find_damage(path: Path) -> str | None:
+    """Return a description of the file's damage, or None if it is intact or missing."""
     if not path.exists():
         return None
     connection = sqlite3.connect(path, isolation_level=None)
@@ -72,7 +76,7 @@ def _trouble_with(path: Path) -> str | None:
             for _ in connection.execute(f"SELECT {COLUMNS} FROM {row[0]} ORDER BY id DESC LIMIT 1"):  # noqa: S608
                 pass
     except sqlite3.OperationalError:
-        return None  # it cannot be opened at all; the next attempt to open it says why
+        return None  # The caller reports this error when it opens the file.
     except sqlite3.DatabaseError as error:
         return str(error)
     finally:
@@ -83,7 +87,7 @@ def _trouble_with(path: Path) -> str | None:
 def _put_aside(path: Path) -> Path:
     stamp = datetime.now(UTC).strftime("%Y%m%dT%H%M%S%f")
     aside = path.with_name(f"{path.stem}.damaged-{stamp}{path.suffix}")
-    for side in ("", *SIDES):
+    for side in ("", *SIDE_FILES):
         beside = path.with_name(path.name + side)
         if beside.exists():
             beside.rename(aside.with_name(aside.name + side))
@@ -91,13 +95,13 @@ def _put_aside(path: Path) -> Path:
 
 
 def _salvaged(path: Path) -> Iterator[Row]:
-    """Every row that can still be read, by id; where one cannot, further on is tried."""
+    """Yield the intact rows in ID order, skipping unreadable ranges."""
     connection = sqlite3.connect(path, isolation_level=None)
     try:
-        # Else SQLite would not even look into a file that is shorter than it says.
+        # Without this, SQLite rejects a file that is shorter than its header claims.
         connection.execute("PRAGMA writable_schema = ON")
         after, leap = -1, 1
-        for _ in range(TRIES):
+        for _ in range(MAX_SKIPS):
             try:
                 query = f"SELECT {COLUMNS} FROM record NOT INDEXED WHERE id > ? ORDER BY id"  # noqa: S608
                 for found in connection.execute(query, (after,)):
@@ -111,13 +115,13 @@ def _salvaged(path: Path) -> Iterator[Row]:
             except (sqlite3.DatabaseError, UnicodeDecodeError):
                 after, leap = after + leap, min(leap * 2, 1 << 20)
     except sqlite3.DatabaseError:
-        return  # there is nothing in it that could be read
+        return  # Nothing in the file is readable.
     finally:
         connection.close()
 
 
-def _beginnings(found: list[Row]) -> tuple[list[Row], tuple[str, ...]]:
-    """Of each stream the rows up to the first that is missing; and the streams in which one is."""
+def _intact_prefixes(found: list[Row]) -> tuple[list[Row], tuple[str, ...]]:
+    """Return each stream's rows up to its first gap, and the names of the streams that have a gap."""
     following: dict[str, int] = {}
     kept, cut = [], dict[str, None]()
     for row in sorted(found, key=lambda row: (row.stream, row.number)):

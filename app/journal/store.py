@@ -1,7 +1,6 @@
-"""The file of a journal: one table in SQLite, to which rows are added, and from which whole streams are taken.
+"""The journal's SQLite table. Rows are appended, and are deleted only as whole streams.
 
-Each row has its number in its stream and a checksum, so that the rest of a damaged file can be distinguished from what
-was never there.
+Each row has a checksum and a sequence number within its stream, so that corrupt and missing rows can be detected.
 """
 
 from __future__ import annotations
@@ -21,11 +20,11 @@ APPLICATION: Final = 0x4F526A6C
 VERSION: Final = 1
 BUSY_S: Final = 10.0
 TIDY_MS: Final = 100
-"""How long a reader may block all writers while the log is emptied."""
+"""The maximum time that a reader may block writes while the write-ahead log is truncated."""
 MOST_ROWS: Final = 150
-"""Rows in one statement. SQLite before 3.32 takes at most 999 values."""
+"""The maximum number of rows per INSERT. SQLite before 3.32 allows only 999 parameters."""
 PROBE_BYTES: Final = 256 * 1024
-"""So much must fit on the disk before a journal that was full takes anything again."""
+"""The free space required before a full journal accepts writes again."""
 
 SCHEMA: Final = """
 CREATE TABLE IF NOT EXISTS record (
@@ -45,7 +44,7 @@ Statement = tuple[str, list[object]]
 
 
 class Encoded(NamedTuple):
-    """A record as it will lie in the file, but for its number."""
+    """A serialized record that has no sequence number yet."""
 
     stream: str
     kind: str
@@ -53,12 +52,12 @@ class Encoded(NamedTuple):
 
 
 def encoded(record: Record) -> Encoded:
-    """A record in bytes. Raises TypeError for what JSON cannot say."""
+    """Serialize a record. Raises TypeError if its data cannot be represented as JSON."""
     return Encoded(record.stream, record.kind, orjson.dumps(record.data))
 
 
 class Row(NamedTuple):
-    """A record as it lies in the file."""
+    """A record as stored in the database."""
 
     id: int
     stream: str
@@ -70,7 +69,7 @@ class Row(NamedTuple):
 
     @property
     def is_whole(self) -> bool:
-        """Whether it is what was written."""
+        """Whether the row matches its checksum."""
         try:
             return self.sum == checksum(self.stream, self.number, self.kind, self.data)
         except (AttributeError, TypeError):
@@ -78,18 +77,18 @@ class Row(NamedTuple):
 
     @property
     def record(self) -> Record:
-        """What it says."""
+        """The decoded record."""
         return Record(self.stream, self.kind, orjson.loads(self.data))
 
 
 def checksum(stream: str, number: int, kind: str, data: bytes) -> int:
-    """A sum over everything that a row says."""
+    """Compute the CRC-32 of a row's contents."""
     return crc32(data, crc32(f"{stream}\0{number}\0{kind}\0".encode()))
 
 
 def connect(path: Path) -> sqlite3.Connection:
-    """A connection that any thread may use, one at a time. What is committed is on the disk."""
-    # SQLite gives the files that it puts beside this one the same mode.
+    """Open a connection with durable commits. Any thread may use it, but only one at a time."""
+    # SQLite creates its -wal and -shm files with the same permissions.
     path.touch(mode=0o600)
     connection = sqlite3.connect(path, timeout=BUSY_S, isolation_level=None, check_same_thread=False)
     connection.execute("PRAGMA journal_mode = WAL")
@@ -101,7 +100,7 @@ def connect(path: Path) -> sqlite3.Connection:
 
 
 def prepare(connection: sqlite3.Connection) -> None:
-    """Make the table where there is none. Raises ValueError for a file of something else, or of a later version."""
+    """Create the table if needed. Raises ValueError for a file from another application or a newer version."""
     application = connection.execute("PRAGMA application_id").fetchone()[0]
     version = connection.execute("PRAGMA user_version").fetchone()[0]
     if application not in (0, APPLICATION) or version > VERSION:
@@ -112,19 +111,22 @@ def prepare(connection: sqlite3.Connection) -> None:
 
 
 class Store:
-    """Rows in, rows out. Every method is one transaction, and raises JournalError when the disk refuses it."""
+    """Write access to the table. Methods raise JournalError if the database rejects a write."""
 
     def __init__(self, connection: sqlite3.Connection) -> None:
         self._connection = connection
         found = connection.execute("SELECT stream, MAX(number) FROM record GROUP BY stream").fetchall()
         self._last: dict[str, int] = dict(found)
 
-    def write(self, doings: Iterable[tuple[str | None, tuple[Encoded, ...]]]) -> None:
-        """Many things at once: records to be added, each after a stream that is dropped first, if one is named."""
+    def write(self, writes: Iterable[tuple[str | None, tuple[Encoded, ...]]]) -> None:
+        """Apply a batch of writes in one transaction.
+
+        Each write is a pair: a stream to delete first, or None, and the records to append.
+        """
         last: dict[str, int] = {}
-        statements = list(self._statements(doings, last))
-        # After each statement this thread waits for the interpreter's lock, on a busy server for milliseconds. So
-        # there are as few as possible, and a single one is its own transaction.
+        statements = list(self._statements(writes, last))
+        # After each statement this thread must reacquire the GIL, which takes milliseconds on a busy server. So use few
+        # statements, and skip BEGIN and COMMIT if there is only one.
         if len(statements) > 1:
             statements = [("BEGIN IMMEDIATE", []), *statements, ("COMMIT", [])]
         try:
@@ -141,12 +143,12 @@ class Store:
                 self._last[stream] = number
 
     def _statements(
-        self, doings: Iterable[tuple[str | None, tuple[Encoded, ...]]], last: dict[str, int]
+        self, writes: Iterable[tuple[str | None, tuple[Encoded, ...]]], last: dict[str, int]
     ) -> Iterator[Statement]:
-        """The statements for `write`. `last` gets the new last number of each stream that changes; -1 for none."""
+        """Yield the statements for `write`, and set `last` to each changed stream's last number (-1 if deleted)."""
         now = int(time())
         added: list[tuple[object, ...]] = []
-        for dropped, records in doings:
+        for dropped, records in writes:
             if dropped is not None:
                 yield from _inserts(added)
                 yield "DELETE FROM record WHERE stream = ?", [dropped]
@@ -157,7 +159,7 @@ class Store:
         yield from _inserts(added)
 
     def probe(self) -> None:
-        """Find out whether there is space again."""
+        """Check for free space with a test write. Raises JournalError if it fails."""
         try:
             self._connection.execute("BEGIN IMMEDIATE")
             self._connection.execute("CREATE TABLE probe (filler BLOB)")
@@ -170,7 +172,7 @@ class Store:
             raise refused(error) from None
 
     def tidy(self) -> bool:
-        """Let nothing of what was dropped be left in the log beside the file; False while a reader still needs it."""
+        """Truncate the write-ahead log to erase deleted data. Return False if a reader prevents it."""
         try:
             self._connection.execute(f"PRAGMA busy_timeout = {TIDY_MS}")
             is_busy = self._connection.execute("PRAGMA wal_checkpoint(TRUNCATE)").fetchone()[0]
@@ -180,18 +182,18 @@ class Store:
         return not is_busy
 
     def close(self) -> None:
-        """Let go of the file."""
+        """Close the connection."""
         self._connection.close()
 
 
 def rows(connection: sqlite3.Connection, stream: str) -> Iterator[Row]:
-    """The rows of a stream in their order."""
+    """Return a stream's rows in order."""
     found = connection.execute(f"SELECT {COLUMNS} FROM record WHERE stream = ? ORDER BY number", (stream,))  # noqa: S608
     return (Row(*row) for row in found)
 
 
 def refused(error: sqlite3.Error) -> JournalError:
-    """Why the disk took nothing, as an error of the journal."""
+    """Convert an SQLite error to a JournalError."""
     if getattr(error, "sqlite_errorname", "").startswith("SQLITE_FULL") or "disk is full" in str(error):
         return JournalFull("The disk is full.")
     return JournalError(f"The journal cannot be written: {error}.")

@@ -1,1 +1,1 @@
-"""Testing a student's own Raft: its processes, the stages, and what is said of a failure (docs/your-own-raft.md)."""
+"""Testing of students' own Raft programs: processes, stages and failure reports. See docs/your-own-raft.md."""

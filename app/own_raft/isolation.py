@@ -1,8 +1,8 @@
-"""Starts an untrusted program as another user, without a network or files that it can write.
+"""A sandbox that runs an untrusted program as an unprivileged user without network access.
 
-It runs as a script and imports nothing of the project: `python isolation.py MODE USER FOLDER COMMAND..`. `play` is for
-the servers of a test, each a user of its own; `build` may write into its folder; `sweep` ends what is left of
-a user. A command that cannot be locked in is not started.
+This is a standalone script: `python isolation.py MODE USER FOLDER COMMAND...`. In `play` mode, each server runs as a
+separate user and cannot write files. `build` mode may write to its folder. `sweep` kills a user's remaining processes.
+The command is not started if the sandbox cannot be set up.
 """
 
 import ctypes
@@ -22,11 +22,11 @@ ALLOWED = 0x7FFF0000
 REFUSED = 0x00050000 | 13
 KILLED = 0x80000000
 LOAD, EQUAL, AT_LEAST, RETURN = 0x20, 0x15, 0x35, 0x06
-FOREIGN = 0x40000000
-"""Where the numbers of a second way into an x86-64 kernel begin."""
+X32_CALLS = 0x40000000
+"""The first system call number of the x32 ABI, which would otherwise bypass the filter."""
 
-# What two processes could talk with: sockets, shared memory, queues, semaphores, keys, and each other's memory.
-# socket, shmget, msgget, semget, mq_open, add_key, request_key, keyctl, ptrace, process_vm_readv and -writev, io_uring.
+# The system calls that processes could use to communicate: socket, shmget, msgget, semget, mq_open, add_key,
+# request_key, keyctl, ptrace, process_vm_readv, process_vm_writev and io_uring_setup.
 CALLS = {
     "x86_64": (0xC000003E, (41, 29, 68, 64, 240, 248, 249, 250, 101, 310, 311, 425)),
     "aarch64": (0xC00000B7, (198, 194, 186, 190, 180, 217, 218, 219, 117, 270, 271, 425)),
@@ -34,7 +34,7 @@ CALLS = {
 
 
 class Instruction(ctypes.Structure):
-    """One instruction of a filter, as the kernel has it."""
+    """A BPF instruction (`struct sock_filter`)."""
 
     _fields_ = (
         ("code", ctypes.c_ushort),
@@ -45,13 +45,13 @@ class Instruction(ctypes.Structure):
 
 
 class Program(ctypes.Structure):
-    """A filter, as the kernel takes it."""
+    """A BPF program (`struct sock_fprog`)."""
 
     _fields_ = (("length", ctypes.c_ushort), ("instructions", ctypes.POINTER(Instruction)))
 
 
-def shut_off() -> None:
-    """Refuse what processes could talk with, from now on and for all children. Raises OSError."""
+def block_communication() -> None:
+    """Install a seccomp filter that blocks networking and IPC for this process and its children. Raises OSError."""
     known = CALLS.get(platform.machine())
     if known is None:
         raise OSError(f"the network cannot be turned off on {platform.machine()}")
@@ -62,7 +62,7 @@ def shut_off() -> None:
         (EQUAL, 1, 0, machine),
         (RETURN, 0, 0, KILLED),
         (LOAD, 0, 0, 0),
-        (AT_LEAST, refuse, 0, FOREIGN),
+        (AT_LEAST, refuse, 0, X32_CALLS),
         *[(EQUAL, refuse - place, 0, call) for place, call in enumerate(calls, 1)],
         (RETURN, 0, 0, ALLOWED),
         (RETURN, 0, 0, REFUSED),
@@ -74,15 +74,15 @@ def shut_off() -> None:
         raise OSError(ctypes.get_errno(), "the network cannot be turned off here")
 
 
-def become(user: int) -> None:
-    """Be another user from now on, in no group but its own. Raises OSError."""
+def switch_user(user: int) -> None:
+    """Switch permanently to a user and its group, dropping all other groups. Raises OSError."""
     os.setgroups([])
     os.setresgid(user, user, user)
     os.setresuid(user, user, user)
 
 
 def main(arguments: list[str]) -> None:
-    """Become the program."""
+    """Set up the sandbox and execute the command."""
     # Imported here, because `grade-package` loads this module on Windows too.
     import resource
 
@@ -92,14 +92,14 @@ def main(arguments: list[str]) -> None:
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
     if mode == "play":
         resource.setrlimit(resource.RLIMIT_FSIZE, (0, 0))
-        become(FIRST_USER + os.getpid() % USERS)
+        switch_user(FIRST_USER + os.getpid() % USERS)
     else:
-        become(int(user))
+        switch_user(int(user))
     if mode == "sweep":
         os.kill(-1, signal.SIGKILL)
         return
-    shut_off()
-    # From here on Python's own modules may be out of reach, so somebody else looks for the command.
+    block_communication()
+    # The new user may be unable to read Python's modules, so `env` searches the PATH instead of `os.execvpe`.
     os.execve("/usr/bin/env", ["env", *command], {"PATH": PATH, "HOME": folder, "LANG": "C.UTF-8"})  # noqa: S606
 
 

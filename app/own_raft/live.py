@@ -1,4 +1,4 @@
-"""A student's program as the servers of the lab, on the student's own machine: `orbital-raft serve --program`."""
+"""Support for `orbital-raft serve --program`, which runs a student's program as the lab's Raft servers."""
 
 from __future__ import annotations
 
@@ -10,23 +10,23 @@ from app.own_raft.process import Patience
 from app.own_raft.processes import ProgramProcesses
 
 LOOPBACK: Final = ("127.0.0.1", "localhost")
-"""Where the lab may listen, and what its visitors may call it, while a program of this machine plays."""
+"""The only hosts that the server may bind to, or be addressed as, while it runs a local program."""
 LIVE: Final = Patience(2.0, 5.0, 1.0)
-"""Nothing else is served while a program is waited for."""
+"""Short timeouts, because waiting for the program blocks the whole server."""
 
 
 @dataclass(slots=True, frozen=True)
 class GuestProgram:
-    """The program that plays in new sandboxes. It comes from the command line; nothing else can name one."""
+    """The program that runs the servers of new sandboxes. It can be set only on the command line."""
 
     command: tuple[str, ...]
 
     @property
     def name(self) -> str:
-        """What a room is called in which it plays: the last word of the command that names a file."""
+        """The program's display name: its last argument if that is a file, or else the executable."""
         files = [word for word in self.command if not word.startswith("-")]
         return Path(files[-1]).name if len(files) > 1 and Path(files[-1]).is_file() else Path(self.command[0]).name
 
     def processes(self) -> ProgramProcesses:
-        """Processes for one room. Raises OSError when the program cannot be started."""
+        """Start the processes for one room. Raises OSError if the program cannot be started."""
         return ProgramProcesses(self.command, LIVE, renews=True)

@@ -1,4 +1,4 @@
-"""One process of a program: a line goes in, and exactly one line comes out."""
+"""A child process that responds to each input line with exactly one output line."""
 
 from __future__ import annotations
 
@@ -16,29 +16,30 @@ from typing import Any, Final
 
 from raft_core.outside.moment import Silence, Trouble
 
-MOST_BYTES: Final = 4 * 1024 * 1024
-MOST_REMARKS: Final = 4_096
-"""How much is kept of what a program prints to stderr for one input: the end."""
+MAX_BYTES: Final = 4 * 1024 * 1024
+MAX_STDERR_BYTES: Final = 4_096
+"""The number of bytes kept from the end of stderr for each input."""
 NEEDS_WSL: Final = "running your own Raft needs Linux or macOS; on Windows, use WSL"
 CHUNK: Final = 65_536
 TICK_S: Final = 0.5
 IDLE_S: Final = 0.02
-"""Who uses less processor time than that in a tick does nothing."""
+"""A process that uses less CPU time than this per tick counts as idle."""
 
 
 @dataclass(slots=True, frozen=True)
 class Patience:
-    """How long a program may take to answer: seconds of processor time, of any time, and of waiting for more input."""
+    """The time limits for a response, in seconds: CPU time, wall-clock time, and time spent blocked on stdin."""
 
     working_s: float = 10.0
     at_all_s: float = 60.0
     waiting_s: float = 3.0
 
 
-class Ward:
-    """The process group of a program's processes. However this process ends, all of them end with it.
+class ProcessGroup:
+    """A process group whose members are killed when this process exits.
 
-    A small shell leads the group and waits for its input to close, which also happens when this process is killed.
+    The group leader is a shell that kills the group once its stdin closes, which happens even if this process is
+    killed.
     """
 
     def __init__(self) -> None:
@@ -51,30 +52,30 @@ class Ward:
         )
 
     @property
-    def group(self) -> int:
-        """The number of the group."""
+    def id(self) -> int:
+        """The process group ID."""
         return self._leader.pid
 
     def end(self) -> None:
-        """End whatever is left in the group."""
+        """Kill all processes in the group."""
         if self._leader.stdin is not None:
             self._leader.stdin.close()
         self._leader.wait()
 
 
 class Process:
-    """A running program. Raises OSError when it cannot be started."""
+    """A running program. The constructor raises OSError if it cannot be started."""
 
-    def __init__(self, command: tuple[str, ...], ward: Ward, patience: Patience) -> None:
+    def __init__(self, command: tuple[str, ...], group: ProcessGroup, timeouts: Patience) -> None:
         self._process = subprocess.Popen(
             command,
             bufsize=0,
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
             stderr=subprocess.PIPE,
-            **_in_group(ward.group),
+            **_in_group(group.id),
         )
-        self._patience = patience
+        self._timeouts = timeouts
         pipes = (self._process.stdin, self._process.stdout, self._process.stderr)
         self._in, self._out, self._err = [pipe.fileno() for pipe in pipes if pipe is not None]
         os.set_blocking(self._in, False)
@@ -82,39 +83,39 @@ class Process:
         self._poll.register(self._out, select.POLLIN)
         self._poll.register(self._err, select.POLLIN)
         self._is_full = False
-        self._remarks = b""
+        self._stderr = b""
 
     def ask(self, line: bytes) -> tuple[bytes, str]:
-        """Tell it a line; returns its answer, and what it printed to stderr. Raises Trouble."""
-        self._remarks = b""
+        """Send a line, and return the response and any stderr output. Raises `Trouble` if the program misbehaves."""
+        self._stderr = b""
         rest = self._write(line)
         text = b""
-        waited: _Wait | None = None
+        watchdog: _Watchdog | None = None
         while text[-1:] != b"\n" or rest:
             ready = self._poll.poll(TICK_S * 1000)
             if not ready:
-                waited = waited or _Wait(self._process.pid, self._in, self._patience)
-                waited.look()
+                watchdog = watchdog or _Watchdog(self._process.pid, self._in, self._timeouts)
+                watchdog.check()
                 continue
             for pipe, _ in ready:
                 if pipe == self._in:
                     rest = self._write(rest)
                 elif pipe == self._err:
-                    self._hear()
+                    self._read_stderr()
                 else:
                     text += self._read(text)
         if text.count(b"\n") != 1:
             first, second = text.split(b"\n")[:2]
             says = "it printed more than one line for one input"
             raise Trouble(f"{says}: {shown(first)} and {shown(second)}. Print other output to stderr")
-        return text, self._remarks.decode(errors="replace")
+        return text, self._stderr.decode(errors="replace")
 
     def is_quiet(self, for_s: float) -> bool:
-        """Whether it prints nothing for a while, now that nobody asks it."""
+        """Return whether the process writes nothing to stdout for `for_s` seconds."""
         return not any(pipe == self._out for pipe, _ in self._poll.poll(for_s * 1000))
 
     def end(self) -> None:
-        """Stop it."""
+        """Kill the process and close its pipes."""
         self._process.kill()
         self._process.wait()
         for pipe in (self._process.stdin, self._process.stdout, self._process.stderr):
@@ -122,7 +123,7 @@ class Process:
                 pipe.close()
 
     def _write(self, line: bytes) -> bytes:
-        """Write what fits into the pipe; returns the rest, and sees to it that it is written as soon as it fits."""
+        """Write as much as the pipe accepts and return the rest, polling for writability while data remains."""
         try:
             written = os.write(self._in, line)
             if written == len(line) and not self._is_full:
@@ -131,7 +132,7 @@ class Process:
         except BlockingIOError:
             rest = line
         except BrokenPipeError:
-            raise Trouble(self._ending()) from None
+            raise Trouble(self._describe_exit()) from None
         if rest and not self._is_full:
             self._poll.register(self._in, select.POLLOUT)
         elif self._is_full and not rest:
@@ -142,65 +143,65 @@ class Process:
     def _read(self, before: bytes) -> bytes:
         more = os.read(self._out, CHUNK)
         if not more:
-            raise Trouble(self._ending())
-        if len(before) + len(more) > MOST_BYTES:
-            raise Trouble(f"its answer is longer than {MOST_BYTES:,} bytes and begins with {shown(before)}")
+            raise Trouble(self._describe_exit())
+        if len(before) + len(more) > MAX_BYTES:
+            raise Trouble(f"its answer is longer than {MAX_BYTES:,} bytes and begins with {shown(before)}")
         return more
 
-    def _hear(self) -> None:
-        """Keep the end of what it prints to stderr."""
+    def _read_stderr(self) -> None:
+        """Read from stderr, keeping only the most recent output."""
         more = os.read(self._err, CHUNK)
         if not more:
             self._poll.unregister(self._err)
-        self._remarks = (self._remarks + more)[-MOST_REMARKS:]
+        self._stderr = (self._stderr + more)[-MAX_STDERR_BYTES:]
 
-    def _ending(self) -> str:
-        """How a process that closed its stdout ended, and its last words."""
+    def _describe_exit(self) -> str:
+        """Describe how the process exited after closing stdout, including its last stderr output."""
         try:
             code = self._process.wait(timeout=1)
         except subprocess.TimeoutExpired:
             return "it closed its stdout instead of answering"
         while any(pipe == self._err for pipe, _ in self._poll.poll(0)):
-            before = self._remarks
-            self._hear()
-            if self._remarks == before:
+            before = self._stderr
+            self._read_stderr()
+            if self._stderr == before:
                 break
         how = f"signal {signal.Signals(-code).name}" if code < 0 else f"exit code {code}"
-        words = self._remarks.decode(errors="replace").strip()
+        words = self._stderr.decode(errors="replace").strip()
         return f"it ended with {how} instead of answering" + (
             f". Its last output on stderr:\n{words}\n" if words else ""
         )
 
 
-class _Wait:
-    """A wait for an answer that takes long."""
+class _Watchdog:
+    """A watchdog that enforces the timeouts on a slow response."""
 
-    def __init__(self, process: int, pipe: int, patience: Patience) -> None:
+    def __init__(self, process: int, pipe: int, timeouts: Patience) -> None:
         self._process = process
         self._pipe = pipe
-        self._patience = patience
+        self._timeouts = timeouts
         self._since_s = time.monotonic()
         self._worked_s = self._last_s = processor_s(process)
         self._idle_since_s = self._since_s
 
-    def look(self) -> None:
-        """Has it had enough time? Raises Trouble."""
+    def check(self) -> None:
+        """Raise `Silence` if a timeout has expired."""
         now_s, worked_s = time.monotonic(), processor_s(self._process)
         if worked_s - self._last_s > IDLE_S or not self._is_waiting():
             self._idle_since_s = now_s
         self._last_s = worked_s
-        if now_s - self._idle_since_s >= self._patience.waiting_s:
+        if now_s - self._idle_since_s >= self._timeouts.waiting_s:
             says = "it is waiting for the next line without answering this one"
             raise Silence(f"{says}. Does it answer every input, and flush stdout afterwards?")
-        if worked_s - self._worked_s >= self._patience.working_s:
-            says = f"it did not answer within {self._patience.working_s:g} s of processor time"
+        if worked_s - self._worked_s >= self._timeouts.working_s:
+            says = f"it did not answer within {self._timeouts.working_s:g} s of processor time"
             raise Silence(f"{says}. Is there an endless loop?")
-        if now_s - self._since_s >= self._patience.at_all_s:
-            says = f"it did not answer within {self._patience.at_all_s:g} s"
+        if now_s - self._since_s >= self._timeouts.at_all_s:
+            says = f"it did not answer within {self._timeouts.at_all_s:g} s"
             raise Silence(f"{says}. Does it sleep, or wait for a lock or another process?")
 
     def _is_waiting(self) -> bool:
-        """Whether it has read all of the line, and one of its threads reads on."""
+        """Return whether the process has consumed its input and is blocked reading more."""
         # Imported here, because the server loads this module on Windows too.
         import fcntl
         import termios
@@ -224,7 +225,7 @@ def _in_group(group: int) -> dict[str, Any]:
 
 
 def processor_s(process: int) -> float:
-    """The processor time that a process has used, where the system tells; else 0."""
+    """Return the CPU time that a process has used, or 0 if it is unavailable."""
     try:
         return time.clock_gettime((~process << 3) | 2)
     except OSError:
@@ -232,6 +233,6 @@ def processor_s(process: int) -> float:
 
 
 def shown(text: bytes, most: int = 200) -> str:
-    """Some text of a program, short enough to be read."""
+    """Decode program output and truncate it for display."""
     told = text.decode(errors="replace").strip()
     return told if len(told) <= most else f"{told[: most - 3]}..."

@@ -1,4 +1,4 @@
-"""The processes of one program, which play the servers of one cluster after the other."""
+"""A pool of processes that run a student's program, one per Raft server, reused across clusters."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from collections.abc import Callable
 from types import TracebackType
 from typing import TYPE_CHECKING, Final
 
-from app.own_raft.process import Patience, Process, Ward, shown
+from app.own_raft.process import Patience, Process, ProcessGroup, shown
 from raft_core.ids import SERVER_NAMES, ServerId
 from raft_core.outside.answer import Answer, FormError, read_answer
 from raft_core.outside.moment import Moment, Silence, Trouble
@@ -16,13 +16,13 @@ from raft_core.outside.program_cluster import ProgramCluster
 if TYPE_CHECKING:
     from typing import Self
 
-LONGEST_LINE: Final = 400
-SHORT: Final = 24
-PATIENT: Final = Patience()
+MAX_SHOWN_INPUT: Final = 400
+MAX_CACHED_BYTES: Final = 24
+DEFAULT_TIMEOUTS: Final = Patience()
 
 
 class ServerProcess:
-    """A process, and the moment that it has reached; None when that is not known."""
+    """A server's process and its position in the input history, which is None if unknown."""
 
     __slots__ = ("at", "process")
 
@@ -32,30 +32,34 @@ class ServerProcess:
 
 
 class ProgramProcesses(ProgramCluster):
-    """All processes of one program. Use it in a `with` statement: they end with it.
+    """The processes of one program. Use it as a context manager to stop them on exit.
 
-    With `remembers`, what was said is kept until the next cluster begins, so that going back and forth in a run costs
-    little. `was_slow` says whether one of them did not answer in time. Raises OSError when the program cannot be
-    started.
+    The program must be deterministic, so a process that has exited or is at another point in the history is restored by
+    replaying its input. With `remembers`, responses are cached until the next cluster starts, which makes seeking
+    cheap. With `renews`, each server start gets a new process, as after a real crash; otherwise the process is reused.
+    `was_slow` records whether any process timed out.
 
-    A process is a function of its input, so one that has ended, or is elsewhere in the history, gets the same input
-    again. With `renews`, each start has a new process, as after a real crash; otherwise the process starts over.
+    The constructor raises OSError if the program cannot be started.
     """
 
     def __init__(
-        self, command: tuple[str, ...], patience: Patience = PATIENT, remembers: bool = True, renews: bool = False
+        self,
+        command: tuple[str, ...],
+        timeouts: Patience = DEFAULT_TIMEOUTS,
+        remembers: bool = True,
+        renews: bool = False,
     ) -> None:
         super().__init__(remembers)
         self._renews = renews
         self.command = command
         self.was_slow = False
-        self._patience = patience
-        # Short answers, such as {} and {"not_leader":null}, come again and again. None of them sends anything.
+        self._timeouts = timeouts
+        # Cache short answers, such as {} and {"not_leader":null}. They are frequent and contain no messages.
         self._short: dict[bytes, Answer] = {}
-        self._ward: Ward | None = None
+        self._group: ProcessGroup | None = None
         self._processes: dict[ServerId, ServerProcess] = {}
         try:
-            self._processes[1] = ServerProcess(self._new())
+            self._processes[1] = ServerProcess(self._spawn())
         except OSError:
             self.rest()
             raise
@@ -69,16 +73,16 @@ class ProgramProcesses(ProgramCluster):
         self.rest()
 
     def rest(self) -> None:
-        """End all processes. When there is something to ask, new ones start and get all input again."""
+        """Stop all processes. The next request starts new ones and replays their input."""
         for running in self._processes.values():
             running.process.end()
         self._processes = {}
-        if self._ward is not None:
-            self._ward.end()
-            self._ward = None
+        if self._group is not None:
+            self._group.end()
+            self._group = None
 
     def noisy(self, for_s: float) -> str:
-        """The first server whose process prints something while nobody asks it; "" when all are quiet."""
+        """Return the name of the first server that writes to stdout without input, or "" if none does."""
         for server, running in sorted(self._processes.items()):
             if not running.process.is_quiet(for_s):
                 return SERVER_NAMES[server]
@@ -88,39 +92,39 @@ class ProgramProcesses(ProgramCluster):
         for server, running in sorted(self._processes.items()):
             if running.at is None:
                 continue
-            process = self._new()
+            process = self._spawn()
             try:
                 for known in _path(running.at, None):
                     text, _ = process.ask(known.line)
                     if text != known.text:
                         return _difference(server, known, text)
             except Trouble as trouble:
-                return f"{SERVER_NAMES[server]}: given the same input again, {_closed(trouble.says)}"
+                return f"{SERVER_NAMES[server]}: given the same input again, {_as_sentence(trouble.says)}"
             finally:
                 process.end()
         return ""
 
-    def _new(self) -> Process:
-        if self._ward is None:
-            self._ward = Ward()
-        return Process(self.command, self._ward, self._patience)
+    def _spawn(self) -> Process:
+        if self._group is None:
+            self._group = ProcessGroup()
+        return Process(self.command, self._group, self._timeouts)
 
     def _process_at(self, server: ServerId, at: Moment | None) -> ServerProcess:
-        """The process that continues from a moment. Raises OSError."""
+        """Return the server's process, starting a new one if reaching `at` requires it. Raises OSError."""
         running = self._processes.get(server)
-        if running is not None and self._renews and running.at is not None and _begins_anew(running.at, at):
+        if running is not None and self._renews and running.at is not None and _needs_restart(running.at, at):
             self._processes.pop(server).process.end()
             running = None
         if running is None:
-            running = self._processes[server] = ServerProcess(self._new())
+            running = self._processes[server] = ServerProcess(self._spawn())
         return running
 
     def _read(self, text: bytes) -> Answer:
-        """The answer in a line. Raises FormError."""
+        """Parse a response line. Raises `FormError` if it is malformed."""
         known = self._short.get(text)
         if known is None:
             known = read_answer(text.decode("utf-8", errors="replace"))
-            if len(text) <= SHORT:
+            if len(text) <= MAX_CACHED_BYTES:
                 self._short[text] = known
         return known
 
@@ -132,22 +136,22 @@ class ProgramProcesses(ProgramCluster):
         text = b""
         try:
             if at is not None and running.at is not at:
-                _bring(server, running, at)
+                _replay_to(server, running, at)
             text, remarks = running.process.ask(line)
             running.at = Moment(at, line, text, self._read(text), remarks)
         except FormError as error:
             running.at = None
-            return Trouble(f"{error}. The input was {shown(line, LONGEST_LINE)}, and the answer was {shown(text)}")
+            return Trouble(f"{error}. The input was {shown(line, MAX_SHOWN_INPUT)}, and the answer was {shown(text)}")
         except Trouble as trouble:
             self.was_slow = self.was_slow or isinstance(trouble, Silence)
             running.process.end()
             del self._processes[server]
-            return Trouble(f"{_closed(trouble.says)} The input was {shown(line, LONGEST_LINE)}")
+            return Trouble(f"{_as_sentence(trouble.says)} The input was {shown(line, MAX_SHOWN_INPUT)}")
         return running.at
 
 
 def _path(at: Moment, after: Moment | None) -> list[Moment]:
-    """The moments from a start, or from behind a moment on the way, up to this one."""
+    """Return the moments that lead to `at`, beginning after `after` or, failing that, at the server's start."""
     path: list[Moment] = []
     moment: Moment | None = at
     while moment is not None and moment is not after:
@@ -156,13 +160,13 @@ def _path(at: Moment, after: Moment | None) -> list[Moment]:
     return path[::-1]
 
 
-def _begins_anew(reached: Moment, at: Moment | None) -> bool:
-    """Whether the way from one moment to another leads over a start."""
+def _needs_restart(reached: Moment, at: Moment | None) -> bool:
+    """Return whether going from `reached` to `at` requires restarting the server."""
     return at is None or any(moment.starts for moment in _path(at, reached)[:1])
 
 
-def _bring(server: ServerId, running: ServerProcess, at: Moment) -> None:
-    """Let a process live through everything again, up to a moment. Raises Trouble."""
+def _replay_to(server: ServerId, running: ServerProcess, at: Moment) -> None:
+    """Replay a process's input up to `at`. Raises `Trouble` if a response differs."""
     for known in _path(at, running.at):
         text, _ = running.process.ask(known.line)
         if text != known.text:
@@ -170,14 +174,14 @@ def _bring(server: ServerId, running: ServerProcess, at: Moment) -> None:
     running.at = at
 
 
-def _closed(says: str) -> str:
+def _as_sentence(says: str) -> str:
     return says if says.endswith("?") else f"{says}."
 
 
 def _difference(server: ServerId, known: Moment, text: bytes) -> str:
-    """What differs between two answers to the same inputs, and what that usually means."""
+    """Describe how two responses to the same input differ, and suggest a likely cause."""
     says = (
-        f"{SERVER_NAMES[server]}: the same inputs gave two different answers. To {shown(known.line, LONGEST_LINE)}, "
+        f"{SERVER_NAMES[server]}: the same inputs gave two different answers. To {shown(known.line, MAX_SHOWN_INPUT)}, "
         f"it said {shown(known.text)} and {shown(text)}. "
     )
     try:
@@ -193,7 +197,7 @@ def _difference(server: ServerId, known: Moment, text: bytes) -> str:
 
 
 def _sorted(value: object) -> object:
-    """The same with every list in order, so that only the order of lists is lost."""
+    """Sort all lists in a JSON value recursively, so that comparisons ignore their order."""
     if isinstance(value, dict):
         return {name: _sorted(inner) for name, inner in value.items()}
     if isinstance(value, list):

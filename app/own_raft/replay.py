@@ -1,4 +1,4 @@
-"""One script, line by line: the input of each server, its answer, and where Figure 2 differs."""
+"""Verbose replay of a script, showing each server's inputs, responses and deviations from Figure 2."""
 
 from __future__ import annotations
 
@@ -16,36 +16,36 @@ from raft_core.sim.server import Server
 from raft_core.sim.world import World
 
 
-class Teller:
-    """Looks on while a program plays, and tells of it."""
+class Printer:
+    """An observer that prints each exchange with the program."""
 
     def __init__(self, tell: Callable[[str], None]) -> None:
         self._tell = tell
-        self._referee = Reference()
+        self._reference = Reference()
 
     def saw(self, world: World, before: Node, machine: Server, moment: Moment, cause: object) -> None:
-        """Tell of an answer that took effect."""
+        """Print an input, the program's response, and any deviation from Figure 2."""
         when = f"{world.time_us / 1_000_000:9.6f} s  {SERVER_NAMES[machine.id]}"
         self._tell(f"{when} was told {moment.line.decode().strip()}")
         self._tell(f"{'':>15}said     {moment.text.decode().strip()}")
         for remark in moment.remarks.splitlines():
             self._tell(f"{'':>15}stderr   {remark}")
-        known = len(self._referee.opinions)
-        self._referee.saw(world, before, machine, moment, cause)
-        for opinion in self._referee.opinions[known:]:
+        known = len(self._reference.opinions)
+        self._reference.saw(world, before, machine, moment, cause)
+        for opinion in self._reference.opinions[known:]:
             self._tell(f"{'':>15}Figure 2 {opinion.differs}. {opinion.clause}")
 
 
 def replay(
     program: Program, script: Script, tell: Callable[[str], None], keep: Callable[[str], None] | None = None
 ) -> bool:
-    """Play a script, and tell of it; whether all went well. Raises OSError when the program cannot be started.
+    """Run a script, pass each line of output to `tell`, and return whether it passed.
 
-    `keep` gets what the program did as a log.
+    `keep` receives a log of the run. Raises OSError if the program cannot be started.
     """
-    with ProgramProcesses(program.command, program.patience) as processes:
+    with ProgramProcesses(program.command, program.timeouts) as processes:
         transcript = Transcript(Reference())
-        processes.witnesses = (Teller(tell), transcript)
+        processes.witnesses = (Printer(tell), transcript)
         outcome = run(
             script, observe=lambda session, _: transcript.look(session.world(session.main)), players=processes
         )
@@ -56,7 +56,7 @@ def replay(
         tell(f"{finding.time_us / 1_000_000:9.6f} s  {finding.property}: {finding.says}")
     failure = outcome.failure
     if failure is not None and not findings and failure.directive.startswith("expect violated."):
-        # The script of a mistake ends with what it broke.
+        # A script that reproduces a bug ends by expecting the violation, so this failure means the bug is fixed.
         tell("The mistake is gone: nothing breaks any more.")
         return True
     if failure is not None:

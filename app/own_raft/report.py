@@ -1,4 +1,4 @@
-"""The report of all stages as a document: what `orbital-raft test --json` writes, and what grading reads."""
+"""The JSON test report that `orbital-raft test --json` writes and the grader reads."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ VERSION: Final = 1
 
 
 def document(command: Sequence[str], seed: int, reports: Sequence[StageReport]) -> dict[str, Any]:
-    """The report as JSON."""
+    """Build the JSON report."""
     return {
         "format": FORMAT,
         "version": VERSION,

@@ -1,4 +1,4 @@
-"""All stages in order, each check as soon as it is known."""
+"""The test runner, which runs the stages in order and reports each result as it becomes available."""
 
 from __future__ import annotations
 
@@ -19,9 +19,9 @@ from app.own_raft.verdict import Check, of_scene, of_schedule
 from raft_core.check import PROPERTIES
 
 BATCH: Final = 25
-"""So many schedules in a row are one piece of work."""
-HASTY: Final = Patience(1.0, 5.0, 1.0)
-"""For a program that has been waited for in vain before."""
+"""The number of consecutive schedules in one worker task."""
+SHORT_TIMEOUTS: Final = Patience(1.0, 5.0, 1.0)
+"""Shorter timeouts for a program that has already timed out once."""
 
 CALM: Final = Stage("calm", "breaks nothing while servers do not crash", frozenset(PROPERTIES), "calm")
 HEALED: Final = Stage("healed", "breaks nothing, and recovers in the end", frozenset(PROPERTIES), "healed")
@@ -29,7 +29,7 @@ HEALED: Final = Stage("healed", "breaks nothing, and recovers in the end", froze
 
 @dataclass(slots=True)
 class StageReport:
-    """How a stage went: passed, failed or not_attempted."""
+    """The result of a stage. `state` is "passed", "failed" or "not_attempted"."""
 
     stage: Stage
     state: str = "passed"
@@ -38,7 +38,7 @@ class StageReport:
 
 @dataclass(slots=True, frozen=True)
 class Plan:
-    """What is tested, and how much."""
+    """The program to test, and the stages, seeds and schedules to test it with."""
 
     program: Program
     stages: tuple[Stage, ...] = STAGES
@@ -49,19 +49,19 @@ class Plan:
 
 
 class Running:
-    """One run of the command. Raises OSError when the program cannot be started."""
+    """A single test run. Running it raises OSError if the program cannot be started."""
 
     def __init__(self, plan: Plan, begins: Callable[[Stage, str], None] | None = None) -> None:
-        """`begins` hears of every check when its turn comes."""
+        """Prepare the run. `begins` is called at the start of each check."""
         self._plan = plan
         self._begins = begins or (lambda stage, check: None)
         self._program = plan.program
         self._wants: frozenset[str] = frozenset()
-        # Schedules in which nothing at all breaks need not run again for each stage.
+        # Schedules that violate no property at all need not be repeated for each stage.
         self._clean: dict[Stage, bool] = {}
 
     def stages(self) -> Iterator[StageReport]:
-        """Every stage, when it is done."""
+        """Run the stages and yield a report for each."""
         with self._pool() as pool:
             for stage in self._plan.stages:
                 report = StageReport(stage)
@@ -88,10 +88,10 @@ class Running:
             pool.shutdown(wait=True, cancel_futures=True)
 
     def _talk(self, stage: Stage) -> list[Check]:
-        with self._company() as processes:
+        with self._start_processes() as processes:
             checks = talk(processes, stage, scenes(stage.name)[0], seed_of(self._plan.seed, 1))
             self._wants = processes.wants
-            self._note(processes.was_slow)
+            self._adjust_timeouts(processes.was_slow)
         return checks
 
     def _checks(self, stage: Stage, pool: ProcessPoolExecutor | None) -> Iterator[Check]:
@@ -100,18 +100,18 @@ class Running:
             middle = (len(seeds) + 1) // 2
             halves = [tuple(some) for some in (seeds[:middle], seeds[middle:]) if some]
             self._begins(stage, scene.name)
-            broken = self._first(pool, try_scene, [(stage, scene, some) for some in halves])
+            broken = self._first_failure(pool, try_scene, [(stage, scene, some) for some in halves])
             if broken is None:
                 yield Check(scene.name)
                 continue
             self._begins(stage, f"{scene.name}: failed, looking for the shortest way there")
-            with self._company() as processes:
+            with self._start_processes() as processes:
                 yield of_scene(processes, stage, scene, broken)
         if stage.faults:
             yield self._faults(stage, pool)
 
     def _faults(self, stage: Stage, pool: ProcessPoolExecutor | None) -> Check:
-        """Schedules of faults, up to the first that breaks something."""
+        """Run fault schedules until one fails."""
         name = f"{self._plan.schedules} schedules of faults"
         self._begins(stage, name)
         whole = CALM if stage.faults == "calm" else HEALED
@@ -119,23 +119,23 @@ class Running:
             self._clean[whole] = self._schedules(whole, pool) is None
         if self._clean[whole]:
             return Check(name)
-        # What broke may be what a later stage teaches.
+        # The violated property may belong to a later stage, so check again with only this stage's properties.
         broken = self._schedules(stage, pool)
         if broken is None:
             return Check(name)
         self._begins(stage, f"{name}: failed, looking for the shortest way there")
-        with self._company() as processes:
+        with self._start_processes() as processes:
             return of_schedule(processes, name, self._plan.seed, broken)
 
     def _schedules(self, stage: Stage, pool: ProcessPoolExecutor | None) -> Broken | None:
         seed, most = self._plan.seed, self._plan.schedules
         parts = [(stage, seed, first, min(BATCH, most - first)) for first in range(0, most, BATCH)]
-        return self._first(pool, try_schedules, parts)
+        return self._first_failure(pool, try_schedules, parts)
 
-    def _first(
+    def _first_failure(
         self, pool: ProcessPoolExecutor | None, work: Callable[..., Broken | None], parts: Sequence[tuple[object, ...]]
     ) -> Broken | None:
-        """The first failure in the order of the work, whichever worker finishes first."""
+        """Run tasks and return the first failure in task order, regardless of which worker finishes first."""
         broken = None
         if pool is None:
             for part in parts:
@@ -149,13 +149,13 @@ class Running:
             for future in waiting:
                 future.cancel()
         if broken is not None:
-            self._note(broken.was_slow)
+            self._adjust_timeouts(broken.was_slow)
         return broken
 
-    def _company(self) -> ProgramProcesses:
-        return ProgramProcesses(self._program.command, self._program.patience)
+    def _start_processes(self) -> ProgramProcesses:
+        return ProgramProcesses(self._program.command, self._program.timeouts)
 
-    def _note(self, was_slow: bool) -> None:
-        """Give a program that did not answer in time less time the next time."""
+    def _adjust_timeouts(self, was_slow: bool) -> None:
+        """Shorten the timeouts after the program has timed out."""
         if was_slow:
-            self._program = replace(self._program, patience=HASTY)
+            self._program = replace(self._program, timeouts=SHORT_TIMEOUTS)

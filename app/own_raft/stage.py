@@ -1,4 +1,4 @@
-"""The stages of a student's way to a whole Raft: what each of them tests, and what it may find."""
+"""The test stages for a student's Raft, with their scripts and the properties that they check."""
 
 from __future__ import annotations
 
@@ -10,18 +10,18 @@ from raft_core.check import PROPERTIES
 from raft_core.script import Script, parse
 
 SEEDS: Final = 30
-"""Every script of a stage is run under so many seeds."""
-SENTENCE: Final = "# else: "
-"""What is wrong when the next directive of a script fails."""
+"""The number of seeds that each script is run with."""
+MESSAGE_PREFIX: Final = "# else: "
+"""The prefix of a comment that gives the failure message for the next directive."""
 
 
 @dataclass(slots=True, frozen=True)
 class Stage:
-    """One stage. `judges` are the properties that it may find broken; others are taught later.
+    """A test stage. `judges` lists the properties that it checks.
 
-    `needs` is the input for which a program has to ask before the stage can be attempted. `faults` says what is tried
-    beside the scripts: "calm" schedules divide the network and lose messages, "all" crash servers too, "healed" ones
-    end all faults, after which the cluster has to get on.
+    `needs` is an input that the program must opt in to before the stage is attempted. `faults` selects the schedules
+    that run after the scripts: "calm" partitions the network and drops messages, "all" also crashes servers, and
+    "healed" finally removes all faults and requires the cluster to recover.
     """
 
     name: str
@@ -51,7 +51,7 @@ STAGES: Final = (
 
 @dataclass(slots=True, frozen=True)
 class Scene:
-    """A script of a stage. `sentences` say, by line, what is wrong when the directive there fails."""
+    """A test script. `sentences` maps line numbers to failure messages."""
 
     name: str
     text: str
@@ -60,7 +60,7 @@ class Scene:
 
 
 def scenes(name: str) -> tuple[Scene, ...]:
-    """The scripts of a stage, in the order of their names."""
+    """Load a stage's scripts, sorted by file name."""
     folder = data_folder("own_raft") / "stages" / name
     return tuple(_scene(path.stem, path.read_text(encoding="utf-8")) for path in sorted(folder.glob("*.raft")))
 
@@ -69,8 +69,8 @@ def _scene(name: str, text: str) -> Scene:
     sentences: dict[int, str] = {}
     waiting = ""
     for number, line in enumerate(text.splitlines(), 1):
-        if line.startswith(SENTENCE):
-            waiting = line.removeprefix(SENTENCE)
+        if line.startswith(MESSAGE_PREFIX):
+            waiting = line.removeprefix(MESSAGE_PREFIX)
         elif waiting:
             sentences[number], waiting = waiting, ""
     return Scene(name.lstrip("0123456789-").replace("-", " "), text, parse(text, f"{name}.raft"), sentences)

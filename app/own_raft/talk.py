@@ -1,4 +1,4 @@
-"""The first stage: does a program hold a conversation?"""
+"""The first stage, which checks that a program follows the line protocol."""
 
 from __future__ import annotations
 
@@ -12,15 +12,15 @@ from raft_core.edition import first_world
 from raft_core.role import NEVER
 
 QUIET_S = 0.05
-"""How long a program gets no input, and must print nothing."""
+"""The time to watch an idle program for unexpected output."""
 
 
 CHECKS: Final = ("says the same again", "prints nothing else", "sets its election timer")
-"""What is looked at besides the script of the stage."""
+"""The names of the checks that follow the stage's script."""
 
 
 def talk(processes: ProgramProcesses, stage: Stage, scene: Scene, seed: int) -> list[Check]:
-    """The checks of the first stage."""
+    """Run the checks of the first stage."""
     try:
         play(processes, scene, seed, stage)
     except FoundError as found:
@@ -38,7 +38,7 @@ def talk(processes: ProgramProcesses, stage: Stage, scene: Scene, seed: int) -> 
 
 
 def _idle(processes: ProgramProcesses, scene: Scene) -> str:
-    """What is wrong with a server that waits for nothing after its start; "" for one that has set a timer."""
+    """Return an error message if a server starts without setting a timer, or "" otherwise."""
     world = first_world(scene.script.scenario, processes)
     for server in world.members():
         if server.external is not None and server.external.due_us() == NEVER:

@@ -1,4 +1,4 @@
-"""Trying a program: a script under some seeds, or some schedules of faults, up to the first thing that breaks."""
+"""Running a program against scripts and fault schedules until the first failure."""
 
 from __future__ import annotations
 
@@ -16,23 +16,23 @@ from raft_core.script import Outcome as Played
 from raft_core.session import Session
 from raft_core.sim.intervention import Crash, Intervention, Restart, Wipe
 
-TOLD_AGAIN_EVERY = 20
-"""After this many schedules, new processes get all input again and must answer the same."""
+DETERMINISM_INTERVAL = 20
+"""The number of schedules between determinism checks, which replay all input in new processes."""
 
 
 @dataclass(slots=True, frozen=True)
 class Program:
-    """What is tested: its command line, and how long it may take to answer."""
+    """The command line and timeouts of the program under test."""
 
     command: tuple[str, ...]
-    patience: Patience
+    timeouts: Patience
 
 
 @dataclass(slots=True, frozen=True)
 class Broken:
-    """What broke first: in which run, and how. A failed expectation has no finding.
+    """The first failure in a series of runs. `finding` is None if a script's expectation failed.
 
-    `number` is the seed of a script, or the number of a schedule; `was_slow` says that somebody waited in vain.
+    `number` is the script's seed or the schedule's number. `was_slow` is true if the program timed out.
     """
 
     number: int
@@ -43,7 +43,7 @@ class Broken:
 
 
 class FoundError(Exception):
-    """Ends a run with the first thing that a stage judges."""
+    """Raised to stop a run at the first violation of a property that the stage checks."""
 
     def __init__(self, session: Session, finding: Finding) -> None:
         super().__init__(finding.says)
@@ -52,12 +52,12 @@ class FoundError(Exception):
 
 
 def seed_of(seed: int, number: int) -> int:
-    """The seed of the cluster in one of the runs of a script."""
+    """Return the cluster seed for one run of a script."""
     return 1_000 * seed + number
 
 
 def play(players: ProgramCluster, scene: Scene, seed: int, stage: Stage) -> Played:
-    """Run a script. Raises FoundError when a property breaks that the stage judges."""
+    """Run a script. Raises FoundError if it violates a property that the stage checks."""
 
     def watch(session: Session, _: str) -> None:
         for finding in session.checks(session.main).findings:
@@ -68,21 +68,21 @@ def play(players: ProgramCluster, scene: Scene, seed: int, stage: Stage) -> Play
 
 
 def try_scene(program: Program, stage: Stage, scene: Scene, seeds: tuple[int, ...]) -> Broken | None:
-    """Run a script under some seeds, up to the first one with which something breaks."""
-    with ProgramProcesses(program.command, program.patience) as processes:
+    """Start the program, run a script with each seed, and return the first failure."""
+    with ProgramProcesses(program.command, program.timeouts) as processes:
         broken = scene_breaks(processes, stage, scene, seeds)
         return replace(broken, was_slow=processes.was_slow) if broken is not None else None
 
 
 def try_schedules(program: Program, stage: Stage, seed: int, first: int, count: int) -> Broken | None:
-    """Run some schedules in a row, up to the first one in which something breaks."""
-    with ProgramProcesses(program.command, program.patience, remembers=False) as processes:
+    """Start the program, run consecutive schedules, and return the first failure."""
+    with ProgramProcesses(program.command, program.timeouts, remembers=False) as processes:
         broken = schedules_break(processes, stage, seed, range(first, first + count))
         return replace(broken, was_slow=processes.was_slow) if broken is not None else None
 
 
 def scene_breaks(players: ProgramCluster, stage: Stage, scene: Scene, seeds: tuple[int, ...]) -> Broken | None:
-    """The first seed with which a script does not go as it should."""
+    """Run a script with each seed and return the first failure."""
     for seed in seeds:
         try:
             failure = play(players, scene, seed, stage).failure
@@ -96,7 +96,7 @@ def scene_breaks(players: ProgramCluster, stage: Stage, scene: Scene, seeds: tup
 
 
 def schedules_break(players: ProgramCluster, stage: Stage, seed: int, numbers: range) -> Broken | None:
-    """The first schedule in which something breaks that the stage judges."""
+    """Return the first schedule that violates a property that the stage checks."""
     for number in numbers:
         outcome = run_schedule(
             schedule_seed(seed, number),
@@ -110,11 +110,11 @@ def schedules_break(players: ProgramCluster, stage: Stage, seed: int, numbers: r
         found = [finding for finding in outcome.findings if finding.property in stage.judges]
         if found:
             return Broken(number, found[0], outcome=outcome)
-        if number % TOLD_AGAIN_EVERY == 0 and (says := players.contradiction()):
+        if number % DETERMINISM_INTERVAL == 0 and (says := players.contradiction()):
             return Broken(number, Finding("program", outcome.steps, 0, (), says), outcome=outcome)
     return None
 
 
 def is_spared(act: Intervention) -> bool:
-    """What a calm schedule does not do: servers do not crash."""
+    """Return whether calm schedules omit this intervention. They never crash, restart or wipe a server."""
     return isinstance(act, Crash | Restart | Wipe)

@@ -1,4 +1,4 @@
-"""What is said of a check: one plain sentence, the shortest schedule, and what Figure 2 would have done."""
+"""Failure reports: a short explanation, a minimal script, and the relevant rule from Figure 2."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from raft_core.script import format_scenario
 from raft_core.session import Session
 
 FEW_ROUNDS: Final = 25
-"""Where each try takes long, because somebody waits in vain or new processes have to start, there are few of them."""
+"""The maximum number of shrinking rounds when each attempt is slow because of timeouts or process restarts."""
 
 FIGURE_2: Final[dict[str, str]] = {
     "election_safety": "A candidate needs the votes of a majority, and a server gives one vote in a term (5.2).",
@@ -48,14 +48,14 @@ FIGURE_2: Final[dict[str, str]] = {
     "linearizability": "A leader answers a client once the command is committed and applied (5.3, 8).",
     "liveness": "A server stands for election if it hears from no leader, and from no candidate it votes for (5.2).",
 }
-"""What decides, where no single answer of the program differs from the reference's."""
+"""The rule to cite for each property when none of the program's responses differs from the reference."""
 
 
 @dataclass(slots=True, frozen=True)
 class Check:
-    """One thing that a stage tries. `figure_2` and `log` are "" unless it failed.
+    """The result of one check. `figure_2` and `log` are empty unless it failed.
 
-    `waits` says who waits for what at the end, where a script waited in vain.
+    If a script timed out, `waits` explains what each server was waiting for.
     """
 
     name: str
@@ -69,7 +69,7 @@ class Check:
 
 
 def of_scene(processes: ProgramProcesses, stage: Stage, scene: Scene, broken: Broken) -> Check:
-    """The verdict on a script that failed."""
+    """Build the report for a failed script."""
     if broken.finding is not None and broken.finding.property == "program" and not broken.finding.servers:
         return Check(scene.name, "failed", None, broken.finding.says, _until(scene, broken.number, None))
     reference, transcript = _watched(processes)
@@ -100,7 +100,7 @@ def of_scene(processes: ProgramProcesses, stage: Stage, scene: Scene, broken: Br
 
 
 def of_schedule(processes: ProgramProcesses, name: str, seed: int, broken: Broken) -> Check:
-    """The verdict on a schedule of faults that failed."""
+    """Build the report for a failed fault schedule."""
     if broken.outcome is None or broken.finding is None:
         raise ValueError("a schedule fails with a finding")
     outcome = replace(broken.outcome, findings=(broken.finding,))
@@ -112,7 +112,7 @@ def of_schedule(processes: ProgramProcesses, name: str, seed: int, broken: Broke
 
 
 def of_case(processes: ProgramProcesses, name: str, case: Case, origin: str) -> Check | None:
-    """Make a case smaller, and play it once more before witnesses. None when it finds nothing this time."""
+    """Shrink a failing case and replay it to build a report. Return None if the failure does not recur."""
     is_costly = case.breaks == "program"
     try:
         case, _ = shrink(case, processes, FEW_ROUNDS if is_costly else ROUNDS)
@@ -129,7 +129,7 @@ def of_case(processes: ProgramProcesses, name: str, case: Case, origin: str) -> 
 
 
 def _why_stuck(log: str) -> str:
-    """Why nothing more happens at the end of a log, as `orbital-raft import` tells it."""
+    """Explain why the cluster is stuck at the end of a log, as `orbital-raft import` does."""
     try:
         return " ".join(why_stuck(judged(read_log(log))))
     except LogError:
@@ -149,12 +149,12 @@ def _of_finding(name: str, finding: Finding, script: str, reference: Reference, 
 
 
 def _name(finding: Finding) -> str | None:
-    """The property that broke; a program that does not keep to the conversation breaks none of Raft's."""
+    """Return the name of the violated Raft property, or None for an error in the line protocol."""
     return None if finding.property == "program" else finding.property
 
 
 def _opinion(reference: Reference, finding: Finding | None) -> str:
-    """The first answer that differs from Figure 2's, if possible one of the servers that the finding is about."""
+    """Describe the first deviation from Figure 2, preferring the servers involved in the finding."""
     if finding is not None and finding.property == "program":
         return ""
     about = finding.servers if finding is not None else ()
@@ -165,7 +165,7 @@ def _opinion(reference: Reference, finding: Finding | None) -> str:
 
 
 def _case_of_session(session: Session, finding: Finding) -> Case:
-    """What was done in a script, as a case to be made smaller."""
+    """Convert a script's session to a case that can be shrunk."""
     acts: list[Act] = []
     position = 0
     for record in session.timeline.recorded(session.main):
@@ -176,7 +176,7 @@ def _case_of_session(session: Session, finding: Finding) -> Case:
 
 
 def _until(scene: Scene, seed: int, line: int | None) -> str:
-    """The script up to the directive that failed, with the seed under which it did."""
+    """Return the script up to the failed directive, using the seed that caused the failure."""
     settings = replace(scene.script.scenario.settings, seed=seed)
     lines = [f"# {scene.name}", format_scenario(replace(scene.script.scenario, settings=settings)).rstrip()]
     for directive in scene.script.directives:

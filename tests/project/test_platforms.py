@@ -1,39 +1,187 @@
 """Behaviour on other systems, as far as Linux can show it."""
 
+import json
+import os
+import shutil
 import socket
 import subprocess
 import sys
+import tomllib
+import zipfile
 from contextlib import closing
+from pathlib import Path
 
+import httpx
 import pytest
+from packaging.requirements import Requirement
 
+from app.cli import main
+from app.grading.container import MAX_WORKERS, worker_count
+from app.grading.package import grade_package
 from app.journal.store import connect
 from app.own_raft.live import GuestProgram
 from app.server import listen
 from app.settings import Settings
+from tests.grading.sessions import KEY, assignment, session, signed
+from tools.environment import succeeds
 
-WITHOUT_UNIX = """
+ROOT = Path(__file__).parents[2]
+GIB = 2**30
+NEVER_ELECTS = """
+import json, sys
+for line in sys.stdin:
+    print(json.dumps({"timers": {"election": [150000, 300000]}} if "start" in json.loads(line) else {}), flush=True)
+"""
+
+HIDE_UNIX = """
 import sys
-sys.modules.update(dict.fromkeys(["fcntl", "termios", "resource", "pwd", "grp"]))
-import asyncio, os, signal, types, uvicorn, app.journal
-del os.killpg, os.fchmod, signal.SIGKILL, signal.SIGALRM
+sys.modules.update(dict.fromkeys(["fcntl", "termios", "resource", "pwd", "grp", "pty", "tty"]))
+# The standard library and uvicorn choose by `sys.platform`, so they are imported before anything is removed.
+import asyncio, multiprocessing.connection, os, select, signal, socket, time, types, uvicorn, app.journal
+for module, names in {
+    os: "killpg fchmod lchown fork setpgid setsid getuid geteuid getloadavg sched_getaffinity sysconf statvfs",
+    signal: "SIGKILL SIGALRM SIGHUP SIGUSR1 SIGPIPE alarm setitimer",
+    select: "poll",
+    socket: "SO_REUSEPORT",
+    time: "clock_gettime tzset",
+}.items():
+    for name in names.split():
+        vars(module).pop(name, None)
 # The folder lock picks its implementation on import.
-sys.modules["msvcrt"] = types.ModuleType("msvcrt")
+sys.modules["msvcrt"] = types.SimpleNamespace(LK_NBLCK=2, locking=lambda handle, mode, size: None)
 platform, sys.platform = sys.platform, "win32"
 import app.journal.lock
 sys.platform = platform
 del sys.modules["msvcrt"]
-import app.cli, app.grading.package, app.server
-app.server.allow_many_connections()
-app.server.configure(app.server.Settings(data_dir=sys.argv[1]))
+"""
+RUN_COMMAND = "from app.cli import main; sys.exit(main())"
+IMPORT_EVERYTHING = """
+import importlib, pkgutil, raft_core
+for package in (app, raft_core):
+    for found in pkgutil.walk_packages(package.__path__, f"{package.__name__}."):
+        if not found.name.endswith("__main__"):
+            print(importlib.import_module(found.name).__name__)
 """
 
 
-@pytest.mark.slow
-def test_application_is_created_without_unix_modules(tmp_path) -> None:
-    command = [sys.executable, "-c", WITHOUT_UNIX, str(tmp_path)]
+def output_of(*command):
     result = subprocess.run(command, capture_output=True, text=True, check=False)
     assert result.returncode == 0, result.stderr
+    return result.stdout
+
+
+@pytest.fixture(scope="module")
+def python_3_10():
+    found = shutil.which("python3.10")
+    # A version manager's shim can be on the PATH without the version being installed.
+    if found is None or not succeeds([found, "--version"]):
+        pytest.skip("NO python3.10 ON THE PATH: THE AUTOGRADERS WERE NOT RUN ON GRADESCOPE'S PYTHON")
+    return found
+
+
+def run_autograder(python, archive, submitted):
+    """Unpack an autograder, grade a submission of one file, and return the results."""
+    source, submission, metadata, results = paths = [
+        archive.with_name(name) for name in ("source", "submission", "metadata.json", "results.json")
+    ]
+    shutil.unpack_archive(archive, source)
+    submission.mkdir()
+    shutil.copy(submitted, submission)
+    metadata.write_text(json.dumps({"created_at": "2025-11-18T15:00:00.000000-08:00", "users": []}))
+    output_of(python, "-I", "-S", "-B", source / "grade.py", *paths)
+    return json.loads(results.read_text(encoding="utf-8"))
+
+
+@pytest.mark.slow
+def test_lesson_autograder_runs_on_python_3_10(python_3_10, tmp_path) -> None:
+    archive, trace = tmp_path / "autograder.zip", tmp_path / "ada.trace.jsonl"
+    archive.write_bytes(grade_package(assignment(), KEY))
+    trace.write_bytes(signed(session()))
+    results = run_autograder(python_3_10, archive, trace)
+    assert results["score"] == 15, results["output"]
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(sys.platform != "linux" or os.geteuid() != 0, reason="ONLY ROOT CAN RUN PROGRAMS AS ANOTHER USER")
+def test_program_autograder_runs_on_python_3_10(python_3_10, tmp_path) -> None:
+    """The program passes one stage and fails the next, so the code that explains failures runs too."""
+    archive, rubric, program = tmp_path / "autograder.zip", tmp_path / "rubric.yaml", tmp_path / "raft.py"
+    program.write_text(NEVER_ELECTS)
+    rubric.write_text("scenarios: [talk, election]\n")
+    options = ["--run", "python3 raft.py", "--rubric", str(rubric), "--seed", "1", "--schedules", "2"]
+    assert main(["grade-package", "--program", *options, "--out", str(archive)]) == 0
+    results = run_autograder(python_3_10, archive, program)
+    assert results["score"] == 4, results
+    assert any("run until" in test["output"] for test in results["tests"]), results
+
+
+def test_java_autograder_installs_the_version_that_the_starter_needs(tmp_path) -> None:
+    path = tmp_path / "autograder.zip"
+    assert main(["grade-package", "--program", "--language", "java", "--out", str(path)]) == 0
+    with zipfile.ZipFile(path) as archive:
+        assert b" openjdk-17-jdk-headless" in archive.read("setup.sh")
+
+
+@pytest.mark.parametrize(
+    ("processors", "files", "workers"),
+    [
+        (2, {}, 2),
+        (64, {}, MAX_WORKERS),
+        (64, {"cpu.max": "max 100000", "memory.max": "max"}, MAX_WORKERS),
+        (64, {"cpu.max": "200000 100000", "memory.max": 6 * GIB}, 2),
+        (64, {"cpu.max": "50000 100000"}, 1),
+        (64, {"cpu.max": "max 100000", "memory.max": GIB * 3 // 4}, 1),
+        (64, {"cpu/cpu.cfs_quota_us": 300_000, "cpu/cpu.cfs_period_us": 100_000}, 3),
+        (64, {"cpu/cpu.cfs_quota_us": -1, "cpu/cpu.cfs_period_us": 100_000, "memory/memory.limit_in_bytes": GIB}, 2),
+    ],
+)
+def test_autograder_workers_fit_the_container(tmp_path, processors, files, workers) -> None:
+    for name, content in files.items():
+        (tmp_path / name).parent.mkdir(exist_ok=True)
+        (tmp_path / name).write_text(f"{content}\n")
+    assert worker_count(processors, tmp_path) == workers
+
+
+def dependency(name):
+    project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
+    return {requirement.name: requirement for requirement in map(Requirement, project["dependencies"])}[name]
+
+
+def test_pyjwt_with_the_broken_issuer_check_is_excluded() -> None:
+    assert list(dependency("pyjwt").specifier.filter(["2.9.0", "2.10.0"])) == []
+
+
+def test_time_zones_work_without_a_system_database() -> None:
+    assert dependency("tzdata").marker is None
+    script = """
+import zoneinfo
+zoneinfo.reset_tzpath([])
+from app.grading.rubric import read_rubric
+print(read_rubric({"due": "2026-07-01T12:00", "time_zone": "Europe/Berlin"}).document()["due"])
+"""
+    assert output_of(sys.executable, "-c", script) == "2026-07-01T10:00:00+00:00\n"
+
+
+@pytest.mark.slow
+def test_serve_responds_without_unix_modules(tmp_path) -> None:
+    options = ["serve", "--port", "0", "--no-open", "--data-dir", tmp_path / "data"]
+    command, log = [sys.executable, "-c", HIDE_UNIX + RUN_COMMAND, *options], tmp_path / "stderr"
+    with log.open("w") as stderr, subprocess.Popen(command, stdout=subprocess.PIPE, stderr=stderr, text=True) as server:
+        try:
+            greeting = server.stdout.readline()
+            assert greeting.startswith("Orbital Raft is at "), log.read_text()
+            with httpx.Client(base_url=greeting.split()[4], timeout=600, trust_env=False) as client:
+                assert "Orbital Raft" in client.get("/").text
+                assert client.post("/api/rooms", json={}).status_code == 201
+        finally:
+            server.terminate()
+    assert "Traceback" not in log.read_text()
+
+
+@pytest.mark.slow
+def test_all_modules_import_without_unix_modules() -> None:
+    imported = output_of(sys.executable, "-c", HIDE_UNIX + IMPORT_EVERYTHING).split()
+    assert {"app.cli.test_program", "app.own_raft.process", "app.grading.program_autograder"} <= set(imported)
 
 
 def test_running_a_program_on_windows_asks_for_wsl(monkeypatch) -> None:

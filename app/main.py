@@ -109,7 +109,8 @@ def furnish(settings: Settings) -> Context:
     journal = SqliteJournal(settings.data_dir, commit_lag(metrics.registry).observe)
     watch(journal, metrics.registry)
     templates, static = data_folder("templates"), data_folder("static")
-    files, languages = Files(static), Languages(templates / "words")
+    languages = Languages(templates / "words")
+    files = Files(static, languages.browser_modules())
     library, workers = library_of(settings), Workers()
     house = RoomStore(journal, signer, settings, metrics, library, languages, workers)
     rooms = Rooms(settings, metrics, house)
@@ -118,7 +119,7 @@ def furnish(settings: Settings) -> Context:
     studies = Studies(settings, rooms, signer, journal)
     studies.restore()
     tool = Tool(settings, signer)
-    pages = Templates(templates, languages, static / "js" / "words", settings.root_path, lambda: files.address)
+    pages = Templates(templates, languages, settings.root_path, lambda: files.address)
     return Context(
         settings,
         rooms,

@@ -25,13 +25,12 @@ class TranslatedTexts:
 
 
 class Templates:
-    """A multilingual template renderer. `scripts` contains the browser's translations, one folder per language."""
+    """A folder of page templates, which can be rendered in every language."""
 
     def __init__(
         self,
         folder: Path,
         languages: Languages,
-        scripts: Path,
         base: str = "",
         files: Callable[[], str] = lambda: "/static",
     ) -> None:
@@ -44,7 +43,6 @@ class Templates:
         self._environment.globals["base"] = base
         self._base, self._files = base, files
         self._languages = languages
-        self._spoken = [language.tag for language in languages if (scripts / language.tag).is_dir()]
 
     def page(self, template: str, words: Words, status: int = 200, **values: object) -> HTMLResponse:
         """Render a template as a response. It is always revalidated, because it names the current script versions."""
@@ -59,6 +57,5 @@ class Templates:
             report=TranslatedTexts(Report, words),
             files=self._base + self._files(),
             languages=self._languages.offered,
-            spoken=self._spoken,
             **values,
         )

@@ -13,6 +13,7 @@ from typing import Final
 
 from app.assets.linker import SEPARATOR, link
 from app.assets.modules import ModuleError
+from app.languages import Languages
 from app.offline.page import offline_script
 from tools.checks import DENO, OFFLINE
 from tools.environment import ROOT, Environment, executable
@@ -46,8 +47,8 @@ def all_scripts() -> Iterator[tuple[str, str]]:
         yield name, script.code
         targets = {target for module in script.modules for target in module.dynamic_imports}
         pending += [f"{name}{SEPARATOR}{target}" for target in sorted(targets)]
-    for tag in ("en", *(path.stem for path in (ROOT / "templates" / "words").iterdir())):
-        yield f"offline-{tag}.js", offline_script(MODULES, tag)
+    for words in Languages(ROOT / "templates" / "words"):
+        yield f"offline-{words.tag}.js", offline_script(MODULES, words)
 
 
 def syntax_error(scripts: Mapping[str, str]) -> str | None:

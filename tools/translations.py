@@ -1,18 +1,26 @@
-"""What there is to translate on the server, and what each language lacks of it."""
+"""Update the PO catalogues from the source code, and list the missing and outdated translations.
+
+`python -m tools.translations TAG` also creates the catalogue of a new language.
+"""
 
 from __future__ import annotations
 
-import json
 import re
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import fields
+from pathlib import Path
 from typing import Final
 
-import app.main  # noqa: F401 - reads every module that has texts
+from babel import Locale
+from babel.messages import Catalog
+from babel.messages.extract import extract_from_file
+from babel.messages.pofile import read_po, write_po
+
+import app.main  # noqa: F401 - imports every module that defines texts
 from app.data import data_folder
 from app.explain.rulebook import BOXES, asked_of_any_server
-from app.languages import ENGLISH_TAG, Languages
+from app.languages import NAME_KEY
 from app.lessons import load
 from raft_core.explain import Choice, Judgement, Sentence
 from raft_core.phrase import Texts
@@ -23,12 +31,12 @@ _NO_WORDS: Final = re.compile(r"\{[^}]*\}|^diss\. |^dissertation ")
 
 
 def english() -> dict[str, str]:
-    """Every English text by its key."""
+    """Return the server's English texts by key."""
     return {text.key: text.english for text in Texts.all()} | rule_texts()
 
 
 def rule_texts() -> dict[str, str]:
-    """What the rules and the variants say. A sentence that several have is listed once, under the first of them."""
+    """Return the texts of the rules and variants by key. A shared sentence is listed once, under its first key."""
     keys: dict[str, str] = {}
     for title, source, first in BOXES:
         keys.setdefault(title, f"box.{first}.title")
@@ -66,33 +74,64 @@ def _outcomes(place: str, usual: tuple[str, ...], sentences: tuple[Sentence, ...
 
 
 def _has_words(text: str) -> bool:
-    """Whether there is anything to translate beside numbers, signs and sections of the dissertation."""
+    """Check whether a text contains more than fields, numbers, symbols and section references."""
     return re.search("[a-z]{2}", _NO_WORDS.sub("", text)) is not None
 
 
-def lacking() -> Iterator[str]:
-    """What each language lacks, as lines for its catalogue, and what it has of texts that are gone."""
-    texts = english()
-    for words in Languages(data_folder("templates") / "words"):
-        if words.tag == ENGLISH_TAG:
-            continue
-        yield f"# templates/words/{words.tag}.yaml"
-        for key, text in texts.items():
-            made_from, translation = words.texts.get(key, ("", ""))
-            if made_from != text:
-                yield from [f"# the English was: {made_from}"] if made_from else []
-                yield f"  {key}:"
-                yield f"    {_quoted(text)}: {_quoted(translation)}"
-        yield from (f"# no longer said: {key}" for key in words.texts if key not in texts)
+def extract() -> Catalog:
+    """Collect the English texts of the server and the browser in a template catalogue."""
+    template = Catalog()
+    template.add("English", context=NAME_KEY, auto_comments=["The name of your language, in that language."])
+    for key, text in english().items():
+        template.add(text, context=key)
+    for path in sorted((data_folder("static") / "js" / "words").glob("en*.js")):
+        for line, message, _, context in extract_from_file("javascript", path, {"t": None, "tc": ((1, "c"), 2)}):
+            template.add(message, context=context, locations=[(f"static/js/words/{path.name}", line)])
+    return template
+
+
+def update(path: Path, template: Catalog) -> Catalog:
+    """Merge `template` into the catalogue at `path`, which is created if necessary.
+
+    If an English text has changed, Babel keeps its translation and marks it as fuzzy.
+    """
+    if path.exists():
+        with path.open("rb") as file:
+            catalog = read_po(file, abort_invalid=True)
+    else:
+        catalog = Catalog(Locale.parse(path.stem, sep="-"), project="Orbital Raft", header_comment="")
+    catalog.update(template, update_creation_date=False)
+    write_catalog(path, catalog)
+    return catalog
+
+
+def write_catalog(path: Path, catalog: Catalog) -> None:
+    """Write a catalogue without line numbers or wrapping, which keeps diffs small."""
+    for message in catalog:
+        # Babel guesses these flags, but the templates use neither syntax.
+        message.flags -= {"python-format", "python-brace-format"}
+    with path.open("wb") as file:
+        write_po(file, catalog, width=0, ignore_obsolete=True, include_previous=True, include_lineno=False)
+
+
+def untranslated(catalog: Catalog) -> Iterator[str]:
+    """Yield a line for each missing or fuzzy translation."""
+    for message in catalog:
+        if message.id and (message.fuzzy or not message.string):
+            context = f" ({message.context})" if message.context else ""
+            yield f"{'fuzzy' if message.string else 'missing'}: {message.id!r}{context}"
+
+
+def report(new_tags: Sequence[str]) -> Iterator[str]:
+    """Update all catalogues, and yield a line for each interface or lesson text that needs translating."""
+    folder, template = data_folder("templates") / "words", extract()
+    for path in sorted({*folder.glob("*.po"), *(folder / f"{tag}.po" for tag in new_tags)}):
+        yield from (f"templates/words/{path.name}: {line}" for line in untranslated(update(path, template)))
     for lesson in load(data_folder("lessons")).working:
-        for report in lesson.reports:
-            yield from (f"# {report.file}: missing: {name}" for name in report.missing)
-            yield from (f"# {report.file}: the English has changed: {name}" for name in report.stale)
-
-
-def _quoted(text: str) -> str:
-    return json.dumps(text, ensure_ascii=False)
+        for file in lesson.reports:
+            yield from (f"{file.file}: missing: {name}" for name in file.missing)
+            yield from (f"{file.file}: outdated: {name}" for name in file.stale)
 
 
 if __name__ == "__main__":
-    sys.stdout.write("".join(f"{line}\n" for line in lacking()))
+    sys.stdout.write("".join(f"{line}\n" for line in report(sys.argv[1:])))

@@ -14,6 +14,7 @@ import gzip
 import re
 from asyncio import to_thread
 from collections import OrderedDict
+from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cached_property, lru_cache
 from hashlib import blake2b
@@ -67,10 +68,13 @@ class File:
 class Files:
     """The files of a folder. Changed files are reloaded; new files require a restart."""
 
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, folder: Path, generated: Mapping[str, str] | None = None) -> None:
+        """Read `folder`. `generated` contains the sources of additional modules, by their paths below `js`."""
         self._folder = folder
         names = (path.relative_to(folder).as_posix() for path in sorted(folder.rglob("*")) if path.is_file())
         self._files = {name: self._read(name) for name in names}
+        for path, source in (generated or {}).items():
+            self._files[f"js/{path}"] = File(source.encode(), "text/javascript")
         self._version = self._compute_version()
         self._scripts: OrderedDict[tuple[str, str], File] = OrderedDict()
         # When a class arrives, the first request links the script and the others wait for it.

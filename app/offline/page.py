@@ -97,12 +97,12 @@ class SavedFile:
 def offline_page(session: RenderedSession, origin: Origin, files: Sequence[SavedFile]) -> str:
     """Return the HTML of an offline page."""
     static = data_folder("static")
-    modules = _packed([offline_script(static / "js", session.words.tag).encode()])
+    modules = _packed([offline_script(static / "js", session.words).encode()])
     recording = _packed(_lines(session, origin, files))
     # Derive the nonce from the content, so that the output is reproducible.
     nonce = b64encode(sha256(recording.encode()).digest()[:18]).decode()
     languages = Languages(data_folder("templates") / "words")
-    return Templates(data_folder("templates"), languages, static / "js" / "words").text(
+    return Templates(data_folder("templates"), languages).text(
         "offline.html",
         session.words,
         offline=True,
@@ -125,12 +125,11 @@ def policy_of(page: str) -> str:
     return unescape(found[1]) + "; frame-ancestors 'none'"
 
 
-def offline_script(folder: Path, tag: str) -> str:
-    """Link the modules in `folder` into the page's script, for the language `tag`."""
-    # A translation must replace the English texts before any view reads them.
-    words = f"words/{tag}.js"
-    entries = [words, ENTRY] if tag != "en" and (folder / words).exists() else [ENTRY]
-    return link_standalone(lambda path: _text(folder / path), entries).code
+def offline_script(folder: Path, words: Words) -> str:
+    """Link the modules in `folder` into the page's script, with the translations of `words`."""
+    generated = words.browser_modules()
+    # The translations must be defined before any module that uses them runs.
+    return link_standalone(lambda path: generated.get(path) or _text(folder / path), [*generated, ENTRY]).code
 
 
 def _lines(session: RenderedSession, origin: Origin, files: Sequence[SavedFile]) -> Iterator[bytes]:

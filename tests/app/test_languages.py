@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from app.data import data_folder
-from app.languages import ENGLISH, Languages, Words, wishes
+from app.languages import ENGLISH, Languages, Words, accepted_languages
 from raft_core import event as happened
 from raft_core.phrase import Text, Texts
 from tests.app.browser import Browser
@@ -42,8 +42,8 @@ def test_a_language_is_chosen(picked: str | None, accepted: str | None, tag: str
     assert LANGUAGES.choose(picked, accepted).tag == tag
 
 
-def test_wishes_are_in_the_order_of_their_weights() -> None:
-    assert wishes("en;q=0.2, de, zh-CN;q=0.7") == ["de", "zh-CN", "en"]
+def test_accepted_languages_are_sorted_by_weight() -> None:
+    assert accepted_languages("en;q=0.2, de, zh-CN;q=0.7") == ["de", "zh-CN", "en"]
 
 
 class Stories(Texts):
@@ -84,21 +84,31 @@ def test_a_phrase_survives_the_way_to_another_process() -> None:
     assert (phrase, phrase.key, phrase.values) == ("S1 lost 2 entries.", "stories.lost", {"server": "S1", "count": 2})
 
 
+HEADER = 'msgid ""\nmsgstr "Plural-Forms: nplurals=1; plural=0;\\n"\n\n'
+
+
 @pytest.mark.parametrize(
     "text",
     [
-        "name: X\n",
-        "name: X\ntexts: {}\n",
-        'name: X\nplural: "0"\ntexts: [a]\n',
-        'name: X\nplural: "0"\ntexts: {a: 1}\n',
-        "name: X\nplural: open()\ntexts: {}\n",
+        "",
         "7\n",
+        'msgid "a"\nmsgstr "b"\n',
+        HEADER.replace("plural=0", "plural=open()"),
+        HEADER + 'msgid "a"\n',
+        HEADER + 'msgid "a"\nmsgstr "b\n',
+        HEADER + 'msgid "a"\nmsgid_plural "as"\nmsgstr[0] "b"\n',
     ],
 )
-def test_a_catalogue_that_is_none_is_told_with_its_file(tmp_path: Path, text: str) -> None:
-    (tmp_path / "xx.yaml").write_text(text, encoding="utf-8")
-    with pytest.raises(ValueError, match=r"xx\.yaml is no catalogue of words"):
+def test_invalid_catalogue_is_reported_with_its_file(tmp_path: Path, text: str) -> None:
+    (tmp_path / "xx.po").write_text(text, encoding="utf-8")
+    with pytest.raises(ValueError, match=r"xx\.po is not a valid catalogue"):
         Languages(tmp_path)
+
+
+def test_browser_translations_are_served_without_the_server_texts(client: Browser) -> None:
+    script = client.get("/static/scripts/words/zh-CN.js").text
+    assert '"Command palette": ' in script
+    assert "pages.nothing_here" not in script
 
 
 def test_a_page_says_which_language_it_is_in(client: Browser) -> None:

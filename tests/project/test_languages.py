@@ -1,4 +1,4 @@
-"""Every sentence that learners read can be translated; `make translations` lists what a language lacks."""
+"""All text that students read is translatable, and the catalogues are consistent with the code."""
 
 from __future__ import annotations
 
@@ -9,17 +9,20 @@ from pathlib import Path
 from typing import Final
 
 import pytest
+from babel.messages import Catalog
+from babel.messages.pofile import read_po
 
-from app.languages import Languages, Words
+from app.languages import Languages, Words, read_words
+from app.po import parse_po
 from raft_core.phrase import Text, Texts
 from tests.course import course
 from tools.environment import ROOT
-from tools.translations import english
+from tools.translations import english, extract, untranslated, update, write_catalog
 
 TEMPLATES: Final = ROOT / "templates"
 LANGUAGES: Final = [words for words in Languages(TEMPLATES / "words") if words.tag != "en"]
 FOR_PROGRAMMERS: Final = {"reference.html"}
-"""Pages that the running server fills from its code; they are in English, like the code."""
+"""Pages that are generated from the code, and so are in English."""
 
 _TAGS: Final = re.compile(r"\{[{%#].*?[}%#]\}|<(?:script|style|svg)\b.*?</(?:script|style|svg)>", re.DOTALL)
 _ATTRIBUTE: Final = re.compile(r"""\b(?:aria-label|title|alt|placeholder)="([^"]*[A-Za-z]{2}[^"]*)\"""")
@@ -27,27 +30,68 @@ _TEXT: Final = re.compile(r">([^<>]*[A-Za-z]{2}[^<>]*)<")
 BRAND: Final = "Orbital Raft"
 
 
-def test_simplified_chinese_is_there() -> None:
+def test_simplified_chinese_is_available() -> None:
     assert [words.tag for words in LANGUAGES] == ["zh-CN"]
 
 
 @pytest.mark.parametrize("words", LANGUAGES, ids=lambda words: words.tag)
-def test_a_translation_fills_in_what_the_sentence_does(words: Words) -> None:
+def test_translations_use_the_fields_of_the_english(words: Words) -> None:
     assert [key for key, (made_from, other) in words.texts.items() if fields(made_from) != fields(other)] == []
+    assert [text for text, other in words.browser_texts.items() if not fields(other) <= fields(text)] == []
+
+
+@pytest.mark.parametrize("path", sorted((TEMPLATES / "words").glob("*.po")), ids=lambda path: path.stem)
+def test_catalogue_is_parsed_as_babel_parses_it(path: Path) -> None:
+    with path.open("rb") as file:
+        expected = [(each.context or "", each.id, each.string, each.fuzzy) for each in read_po(file)]
+    entries = parse_po(path.read_text(encoding="utf-8"))
+    assert [(each.context, each.english, each.translation, each.fuzzy) for each in entries][1:] == expected[1:]
+
+
+def test_every_text_in_the_browser_is_extracted() -> None:
+    source = "".join(path.read_text(encoding="utf-8") for path in (ROOT / "static" / "js" / "words").glob("en*.js"))
+    literal = re.compile(r'\b(?:t\(|tc\("[^".]+", )("(?:[^"\\]|\\.)*")[,)]')
+    texts = [ast.literal_eval(text) for text in literal.findall(source)]
+    assert len(texts) == len(re.findall(r"\btc?\(", source))
+    assert set(texts) == {message.id for message in extract() if message.locations}
+
+
+def test_changed_english_becomes_fuzzy_and_is_not_translated(tmp_path: Path) -> None:
+    path, old, new = tmp_path / "de.po", Catalog("de", fuzzy=False), Catalog()
+    old.add("The room has ended.", "Der Raum ist zu.", context="errors.over")
+    old.add("Save the script", "Skript speichern")
+    old.add('Say "yes"\n', 'Sag "ja"\n', context="vote")
+    write_catalog(path, old)
+    new.add("The room has now ended.", context="errors.over")
+    new.add("Save this script")
+    new.add('Say "yes"\n', context="vote")
+    new.add("Quorum")
+    assert list(untranslated(update(path, new))) == [
+        "fuzzy: 'The room has now ended.' (errors.over)",
+        "fuzzy: 'Save this script'",
+        "missing: 'Quorum'",
+    ]
+    words = read_words(path)
+    assert (words.texts, words.browser_texts, words.offered) == ({}, {'vote\x04Say "yes"\n': 'Sag "ja"\n'}, True)
+
+
+def test_new_language_is_not_offered_yet(tmp_path: Path) -> None:
+    update(tmp_path / "pt-BR.po", Catalog())
+    assert not read_words(tmp_path / "pt-BR.po").offered
 
 
 def fields(text: str) -> set[str]:
     return set(re.findall(r"\{([\w.]+)", text))
 
 
-def test_every_text_has_a_key_of_its_own() -> None:
+def test_keys_are_unique() -> None:
     keys = [text.key for text in Texts.all()]
     assert len(keys) > 300
     assert len(keys) == len(set(keys))
 
 
 @pytest.mark.slow
-def test_every_text_is_given_the_values_that_it_names() -> None:
+def test_calls_pass_all_fields_of_a_text() -> None:
     areas = {area.__name__: area for area in Texts.__subclasses__()}
     wrong = []
     for path in sorted([*(ROOT / "raft_core").rglob("*.py"), *(ROOT / "app").rglob("*.py")]):
@@ -60,7 +104,7 @@ def test_every_text_is_given_the_values_that_it_names() -> None:
 
 
 def calls(path: Path) -> Iterator[ast.Call]:
-    """The calls of something that belongs to a name: Found.both_lead(...)."""
+    """Yield the calls of attributes, such as `Found.both_lead(...)`."""
     for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
         if (
             isinstance(node, ast.Call)
@@ -71,7 +115,7 @@ def calls(path: Path) -> Iterator[ast.Call]:
 
 
 @pytest.mark.parametrize("page", sorted(TEMPLATES.glob("*.html")), ids=lambda path: path.name)
-def test_a_page_says_nothing_that_cannot_be_translated(page: Path) -> None:
+def test_templates_contain_no_literal_text(page: Path) -> None:
     if page.name in FOR_PROGRAMMERS:
         return
     bare = _TAGS.sub("", page.read_text(encoding="utf-8"))
@@ -79,18 +123,18 @@ def test_a_page_says_nothing_that_cannot_be_translated(page: Path) -> None:
     assert [text for text in said if text.replace(BRAND, "").strip(" |")] == []
 
 
-def test_every_translation_of_a_lesson_can_be_used() -> None:
+def test_lesson_translations_are_valid() -> None:
     reports = [report for lesson in course().working for report in lesson.reports]
     assert [(report.file, report.problem) for report in reports if report.problem] == []
 
 
-def test_the_rules_are_listed_with_everything_they_say() -> None:
+def test_texts_of_rules_and_variants_are_extracted() -> None:
     texts = english()
     assert texts["rule.may_grant_vote.one_vote.question"] == "Is the vote free?"
     assert texts["variant.forgets_vote.title"] == "Forgets its vote in a crash"
     assert not [key for key, text in texts.items() if text.startswith("diss. ")]
 
 
-def test_an_election_is_there_in_simplified_chinese() -> None:
+def test_election_scenario_is_translated() -> None:
     lesson = course().spoken("zh-CN").lesson("the-raft-algorithm")
     assert (lesson.title, lesson.scenario("an-election").title) == ("Raft 算法", "一次选举")

@@ -97,7 +97,7 @@ def report_page(sheet: Sheet, naming: Naming, replays: Mapping[str, str] | None 
 @cache
 def _templates() -> Templates:
     folder = data_folder("templates")
-    return Templates(folder, Languages(folder / "words"), data_folder("static") / "js" / "words")
+    return Templates(folder, Languages(folder / "words"))
 
 
 @cache

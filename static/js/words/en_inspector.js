@@ -1,256 +1,266 @@
-// Interface text of the inspector's tabs, in English.
+// Interface text of the inspector's tabs.
 
-import { count, lasting, list, plural, seconds } from "./en.js";
-import * as all from "./en_inspector.js";
-import { translatable } from "./translate.js";
+import { clauses, count, enumeration, lasting, list, roleName, seconds } from "./en.js";
+import { t, tc } from "./translate.js";
 
 /**
  * @import { Server } from "../state_types.js"
  */
 
 /** @type {Record<string, string>} */
-const columns = { follower: "Follower", nextIndex: "nextIndex", matchIndex: "matchIndex", heard: "Heard" };
+const columns = { follower: t("Follower"), nextIndex: t("nextIndex"), matchIndex: t("matchIndex"), heard: t("Heard") };
 
 export const state = {
-  server: "Server",
-  none: "none",
-  emptyLog: "empty",
+  server: t("Server"),
+  none: t("none"),
+  emptyLog: t("empty"),
   columns,
-  persistent: "Persistent state",
-  survives: "survives a crash",
-  volatile: "Volatile state",
-  lost: "lost in a crash",
-  leaders: "Leader’s volatile state",
-  resetOnElection: "reset on election",
-  configuration: "Configuration",
-  outgoing: "outgoing",
-  initial: "as set up",
-  ofSnapshot: (/** @type {number} */ index) => `as of snapshot ${count(index)}`,
-  latestAt: (/** @type {number} */ index) => `latest in log, index ${count(index)}`,
-  afterSnapshot: (/** @type {number} */ index, /** @type {number} */ term) => `after snapshot ${count(index)}, T${term}`,
-  durableTo: (/** @type {number} */ index) => (index > 0 ? `durable to ${count(index)}` : "not durable yet"),
-  durableTerm: (/** @type {number} */ term) => `T${term} on disk`,
-  durableVote: (/** @type {string} */ vote) => `${vote} on disk`,
-  disk: "Disk",
-  notDurable: "not durable yet",
-  write: (/** @type {number} */ id) => `write ${id}`,
+  persistent: t("Persistent state"),
+  survives: t("survives a crash"),
+  volatile: t("Volatile state"),
+  lost: t("lost in a crash"),
+  leaders: t("Leader’s volatile state"),
+  resetOnElection: t("reset on election"),
+  configuration: t("Configuration"),
+  outgoing: t("outgoing"),
+  initial: t("as set up"),
+  ofSnapshot: (/** @type {number} */ index) => t("as of snapshot {index}", { index: count(index) }),
+  latestAt: (/** @type {number} */ index) => t("latest in log, index {index}", { index: count(index) }),
+  afterSnapshot: (/** @type {number} */ index, /** @type {number} */ term) => t("after snapshot {index}, T{term}", { index: count(index), term }),
+  durableTo: (/** @type {number} */ index) => (index > 0 ? t("durable to {index}", { index: count(index) }) : t("not durable yet")),
+  durableTerm: (/** @type {number} */ term) => t("T{term} on disk", { term }),
+  durableVote: (/** @type {string} */ vote) => t("{vote} on disk", { vote }),
+  disk: t("Disk"),
+  notDurable: t("not durable yet"),
+  write: (/** @type {number} */ id) => t("write {id}", { id }),
   writing: (/** @type {{term: number, voted_for: string|null, last_index: number}} */ write) =>
-    `T${write.term}, vote ${write.voted_for ?? "none"}, to ${write.last_index}`,
-  durableIn: (/** @type {number} */ left_us) => (left_us > 0 ? `${lasting(Math.round(left_us / 100) * 100)} left` : "due"),
-  stopped: "waits: the disk takes no writes",
-  to: (/** @type {string[]} */ servers) => `to ${servers.join(" ")}`,
-  heldFor: (/** @type {number} */ write) => `held for write ${write}`,
-  votes: (/** @type {number} */ term) => `Votes in term ${term}`,
-  preVotes: (/** @type {number} */ term) => `Pre-votes for term ${term}`,
-  votesOf: (/** @type {number} */ granted, /** @type {number} */ needed) => `${granted} of ${needed}`,
-  granted: "granted",
-  refused: "refused",
-  waiting: "waiting",
-  never: (/** @type {number} */ term) => `never in T${term}`,
-  ago: (/** @type {number} */ age_us) => `${seconds(age_us, 2)} s`,
-  allCommitted: "Everything in the log is committed.",
+    {
+    const vote = write.voted_for ?? t("none");
+    return t("T{term}, vote {vote}, to {index}", { term: write.term, vote, index: write.last_index });
+  },
+  durableIn: (/** @type {number} */ left_us) => (left_us > 0 ? t("{duration} left", { duration: lasting(Math.round(left_us / 100) * 100) }) : t("due")),
+  stopped: t("waits: the disk takes no writes"),
+  to: (/** @type {string[]} */ servers) => t("to {servers}", { servers: servers.join(" ") }),
+  heldFor: (/** @type {number} */ write) => t("held for write {write}", { write }),
+  votes: (/** @type {number} */ term) => t("Votes in term {term}", { term }),
+  preVotes: (/** @type {number} */ term) => t("Pre-votes for term {term}", { term }),
+  votesOf: (/** @type {number} */ granted, /** @type {number} */ needed) => t("{granted} of {needed}", { granted, needed }),
+  granted: t("granted"),
+  refused: tc("state refused", "refused"),
+  waiting: t("waiting"),
+  never: (/** @type {number} */ term) => t("never in T{term}", { term }),
+  ago: (/** @type {number} */ age_us) => tc("state ago", "{seconds} s", { seconds: seconds(age_us, 2) }),
+  allCommitted: t("Everything in the log is committed."),
   moreMatches: (/** @type {number} */ index, /** @type {string[]} */ holders, /** @type {number} */ missing) =>
-    `Entry ${count(index)} is ${holders.length > 0 ? `on ${list(holders)}` : "on no disk yet"}. ` +
-    `${missing === 1 ? "One more match commits" : `${missing} more matches commit`} it.`,
-  enough: (/** @type {number} */ index, /** @type {string[]} */ holders) => `Entry ${count(index)} is on ${list(holders)}, a majority.`,
+    (holders.length > 0
+    ? t("Entry {index} is on {holders}. ", { index: count(index), holders: list(holders) })
+    : t("Entry {index} is on no disk yet. ", { index: count(index) })) +
+    (missing === 1 ? t("One more match commits it.") : t("{missing} more matches commit it.", { missing })),
+  enough: (/** @type {number} */ index, /** @type {string[]} */ holders) => t("Entry {index} is on {holders}, a majority.", { index: count(index), holders: list(holders) }),
   oldTerm: (/** @type {number} */ index, /** @type {number} */ term, /** @type {number} */ own) =>
-    `Entry ${count(index)} is on a majority, but of term ${term}. It commits together with the first entry of term ${own}.`,
-  practice: "Under way",
-  snapshot: "snapshot",
-  pairs: (/** @type {number} */ offset, /** @type {number} */ total) => `${offset} of ${plural(total, "pair")} confirmed`,
-  receivingFrom: (/** @type {string} */ id, /** @type {number} */ offset) => `from ${id}, ${plural(offset, "pair")} so far`,
-  upTo: (/** @type {number} */ index, /** @type {number} */ term) => `to index ${count(index)}, T${term}`,
-  lease: "lease",
-  leaseLeft: (/** @type {number} */ us) => (us > 0 ? `${lasting(Math.round(us / 1000) * 1000)} left` : "expired"),
-  transfer: "hands over to",
-  ordered: "told to stand",
-  catchingUp: "is catching up",
-  readOf: (/** @type {string} */ client) => `read of ${client}`,
-  readIndex: (/** @type {number|null} */ index) => (index === null ? "waits for its index" : `index ${count(index)}`),
-  readRound: (/** @type {number|null} */ round) => (round === null ? "" : `confirmed by round ${round}`),
-  forFollower: (/** @type {string} */ id) => `for ${id}`,
-  machine: (/** @type {number} */ keys) => `State machine, ${plural(keys, "key")}`,
+    t("Entry {index} is on a majority, but of term {term}. It commits together with the first entry of term {own}.", { index: count(index), term, own }),
+  practice: t("Under way"),
+  snapshot: t("snapshot"),
+  pairs: (/** @type {number} */ offset, /** @type {number} */ total) => t("{offset} of {total:pair|pairs} confirmed", { offset, total }),
+  receivingFrom: (/** @type {string} */ id, /** @type {number} */ offset) => t("from {id}, {offset:pair|pairs} so far", { id, offset }),
+  upTo: (/** @type {number} */ index, /** @type {number} */ term) => t("to index {index}, T{term}", { index: count(index), term }),
+  lease: t("lease"),
+  leaseLeft: (/** @type {number} */ us) => (us > 0 ? tc("state leaseLeft", "{duration} left", { duration: lasting(Math.round(us / 1000) * 1000) }) : t("expired")),
+  transfer: t("hands over to"),
+  ordered: t("told to stand"),
+  catchingUp: t("is catching up"),
+  readOf: (/** @type {string} */ client) => t("read of {client}", { client }),
+  readIndex: (/** @type {number|null} */ index) => (index === null ? t("waits for its index") : t("index {index}", { index: count(index) })),
+  readRound: (/** @type {number|null} */ round) => (round === null ? "" : t("confirmed by round {round}", { round })),
+  forFollower: (/** @type {string} */ id) => tc("state forFollower", "for {id}", { id }),
+  machine: (/** @type {number} */ keys) => t("State machine, {keys:key|keys}", { keys }),
   /**
    * @param {Server} server
    * @param {number|null} since_us
    * @param {number|null} left_us until its timer fires
    */
   role: (server, since_us, left_us) => {
-    const since = since_us === null ? "" : ` since ${seconds(since_us)} s`;
-    if (!server.up) return `down${since}${server.wiped ? ", disk lost" : ""}`;
-    const role = server.role.replace("_", "-");
-    const follows = server.role === "follower" && server.leader_id ? ` of ${server.leader_id}` : "";
-    const timer = left_us !== null && left_us >= 0 && server.timer?.kind === "election" ? `, timer ${seconds(left_us, 2)} s` : "";
-    return `${role}${follows}${follows ? "" : since}${server.paused ? ", paused" : timer}`;
+    const since = since_us === null ? "" : t(" since {seconds} s", { seconds: seconds(since_us) });
+    if (!server.up) return clauses([roleName(server) + since, server.wiped && t("disk lost")]);
+    const role = server.role === "follower" && server.leader_id ? t("follower of {leader}", { leader: server.leader_id }) : roleName(server) + since;
+    const timer = left_us !== null && left_us >= 0 && server.timer?.kind === "election" && t("timer {seconds} s", { seconds: seconds(left_us, 2) });
+    return clauses([role, server.paused ? t("paused") : timer]);
   },
 };
 
 export const why = {
-  none: "Select an event, a message or a log cell to see why it happened.",
-  bare: "This page does not explain this event. In a long recording, only interesting events have explanations. The lab explains every event.",
-  event: (/** @type {number} */ position) => `Event ${count(position)}`,
-  at: (/** @type {number} */ time_us) => `${seconds(time_us)} s`,
-  previous: "Previous event",
-  next: "Next event",
-  decided: (/** @type {string} */ server) => `How ${server} decided`,
-  rules: "What decided",
-  led: "What led here",
+  none: t("Select an event, a message or a log cell to see why it happened."),
+  bare: t("This page does not explain this event. In a long recording, only interesting events have explanations. The lab explains every event."),
+  event: (/** @type {number} */ position) => t("Event {position}", { position: count(position) }),
+  at: (/** @type {number} */ time_us) => t("{seconds} s", { seconds: seconds(time_us) }),
+  previous: t("Previous event"),
+  next: t("Next event"),
+  decided: (/** @type {string} */ server) => t("How {server} decided", { server }),
+  rules: t("What decided"),
+  led: t("What led here"),
   times: (/** @type {number} */ times) => `×${times}`,
-  more: (/** @type {number} */ hidden) => `${plural(hidden, "event")} between`,
-  fork: "Fork here",
-  showCause: "Show cause",
-  yes: "Yes: ",
-  no: "No: ",
-  leftOut: (/** @type {boolean} */ holds, /** @type {string} */ says) => `This rule is left out here. Raft would ${holds ? "agree" : "refuse"}: ${says}`,
+  more: (/** @type {number} */ hidden) => t("{hidden:event|events} between", { hidden }),
+  fork: t("Fork here"),
+  showCause: t("Show cause"),
+  yes: t("Yes: "),
+  no: t("No: "),
+  leftOut: (/** @type {boolean} */ holds, /** @type {string} */ says) =>
+    holds ? t("This rule is left out here. Raft would agree: {says}", { says }) : t("This rule is left out here. Raft would refuse: {says}", { says }),
   cite: (/** @type {string} */ section) =>
-    /^\d/.test(section) ? `§${section}` : section.replace(/^diss\.\s*/, "dissertation §"),
+    {
+    if (/^\d/.test(section)) return `§${section}`;
+    if (section.startsWith("diss.")) return t("dissertation §{section}", { section: section.replace(/^diss\.\s*/, "") });
+    return section.startsWith("Figure ") ? t("Figure {figure}", { figure: section.slice(7) }) : section;
+  },
   citeTitle: (/** @type {string} */ section) => {
-    if (section.startsWith("diss.")) return `Section ${section.replace(/^diss\.\s*/, "")} of Ongaro’s dissertation`;
-    if (section.startsWith("raft-dev")) return "Ongaro’s correction of his dissertation, on the mailing list raft-dev, July 2015";
-    return `${section.replace(/^\d/, "Section $&")} of the Raft paper, extended version`;
+    if (section.startsWith("diss.")) return t("Section {section} of Ongaro’s dissertation", { section: section.replace(/^diss\.\s*/, "") });
+    if (section.startsWith("raft-dev")) return t("Ongaro’s correction of his dissertation, on the mailing list raft-dev, July 2015");
+    if (section.startsWith("Figure ")) return t("Figure {figure} of the Raft paper, extended version", { figure: section.slice(7) });
+    return /^\d/.test(section)
+      ? t("Section {section} of the Raft paper, extended version", { section })
+      : t("{section} of the Raft paper, extended version", { section });
   },
-  asks: "asks",
-  decides: "decides",
-  sends: "sends",
-  has: "has",
-  olderThan: " is older than ",
-  newerThan: " is newer than ",
+  asks: t("asks"),
+  decides: t("decides"),
+  sends: t("sends"),
+  has: t("has"),
+  olderThan: t(" is older than "),
+  newerThan: t(" is newer than "),
   indexBreaksTies: (/** @type {number} */ theirs, /** @type {number} */ own) =>
-    `. The index only breaks ties, so ${theirs} and ${own} are not compared.`,
-  bothEnd: "Both logs end in ",
+    t(". The index only breaks ties, so {theirs} and {own} are not compared.", { theirs, own }),
+  bothEnd: t("Both logs end in "),
   longerWins: (/** @type {number} */ theirs, /** @type {number} */ own) =>
-    `, so length decides: ${theirs} ${theirs >= own ? "≥" : "<"} ${own}.`,
-  fromTheStart: "The entries start at index 1, so nothing before them has to match.",
+    t(", so length decides: {theirs} {sign} {own}.", { theirs, sign: theirs >= own ? "≥" : "<", own }),
+  fromTheStart: t("The entries start at index 1, so nothing before them has to match."),
   gap: (/** @type {string} */ server, /** @type {number} */ last, /** @type {number} */ prev) =>
-    `${server}’s log ends at ${last}, before index ${prev}. The entries in between are missing.`,
-  sameBefore: (/** @type {number} */ index) => `Index ${index} is of `,
-  inBoth: " in both logs, so everything before it is the same too.",
-  differs: (/** @type {number} */ index) => `At index ${index} the request says `,
+    t("{server}’s log ends at {last}, before index {prev}. The entries in between are missing.", { server, last, prev }),
+  sameBefore: (/** @type {number} */ index) => t("Index {index} is of ", { index }),
+  inBoth: t(" in both logs, so everything before it is the same too."),
+  differs: (/** @type {number} */ index) => t("At index {index} the request says ", { index }),
   played: {
-    differs: "Your program and the paper differ",
-    agrees: "Your program and the paper agree",
-    untold: "not told",
-    columns: { what: "After this", yours: "Your program", reference: "The paper" },
-    reference: "How the paper decides",
-    program: "Your program",
+    differs: t("Your program and the paper differ"),
+    agrees: t("Your program and the paper agree"),
+    untold: t("not told"),
+    columns: { what: t("After this"), yours: t("Your program"), reference: t("The paper") },
+    reference: t("How the paper decides"),
+    program: t("Your program"),
     others: {
-      differs: (/** @type {string} */ program) => `${program} and the paper differ`,
-      agrees: (/** @type {string} */ program) => `${program} and the paper agree`,
+      differs: (/** @type {string} */ program) => t("{program} and the paper differ", { program }),
+      agrees: (/** @type {string} */ program) => t("{program} and the paper agree", { program }),
     },
-    waits: "This answer takes effect once the program's data is on disk.",
-    alone: "The lab does not compare this event with the paper.",
-    preVote: "Figure 2 has no pre-votes. There, a server whose timer runs out begins a new term at once. This program first asks whether it could win (dissertation §9.6).",
-    resigns: "In Figure 2, a leader steps down only when it sees a newer term. This one saw none. Many programs also step down when no majority answers (CheckQuorum, dissertation §6.2).",
-    lines: "What the program read and printed",
-    told: "It was told",
-    said: "It answered",
-    stderr: "It printed to stderr",
+    waits: t("This answer takes effect once the program's data is on disk."),
+    alone: t("The lab does not compare this event with the paper."),
+    preVote: t("Figure 2 has no pre-votes. There, a server whose timer runs out begins a new term at once. This program first asks whether it could win (dissertation §9.6)."),
+    resigns: t("In Figure 2, a leader steps down only when it sees a newer term. This one saw none. Many programs also step down when no majority answers (CheckQuorum, dissertation §6.2)."),
+    lines: t("What the program read and printed"),
+    told: t("It was told"),
+    said: t("It answered"),
+    stderr: t("It printed to stderr"),
   },
-  against: (/** @type {string} */ server) => `, ${server} has `,
+  against: (/** @type {string} */ server) => t(", {server} has ", { server }),
 };
 
 /** @type {Record<string, [name: string, sentence: string]>} */
 export const properties = {
-  election_safety: ["Election Safety", "At most one leader per term"],
-  leader_append_only: ["Leader Append-Only", "A leader never rewrites its log"],
-  log_matching: ["Log Matching", "Same index and term, same prefix"],
-  leader_completeness: ["Leader Completeness", "Committed entries reach later leaders"],
-  state_machine_safety: ["State Machine Safety", "No two servers apply different entries at an index"],
-  linearizability: ["Linearizability", "Client history fits one order"],
-  one_vote_per_term: ["One vote per term", "One vote per server and term, even after a crash"],
-  commit_backing: ["Commit backing", "An entry is on a majority of disks when it is committed"],
-  durability: ["Durability", "What a server promised is on its disk"],
-  leader_term: ["Leaders of their term", "A leader was elected in its term, and steps down in a newer one"],
-  own_term_commit: ["Commits of the own term", "A leader commits entries of its own term by counting"],
-  monotonic_commit: ["Commit only grows", "commitIndex never falls, nothing up to it is removed"],
-  monotonic_term: ["Terms only grow", "Terms never fall, on disk or along a log"],
-  monotonic_match: ["Match only grows", "matchIndex never falls, and stays below nextIndex"],
-  apply_order: ["Apply order", "Entries are applied in order, none left out"],
-  exactly_once: ["Exactly once", "A retried command takes effect once"],
-  configuration: ["Members and majorities", "A leader has the votes of a majority, and the voters change one step at a time"],
-  snapshot: ["Snapshots", "A snapshot holds what was applied, sessions and members too"],
-  lease_exclusion: ["Leases", "Nobody else leads while a lease is valid"],
-  liveness: ["Liveness", "Once faults end, the cluster recovers in time"],
+  election_safety: [t("Election Safety"), t("At most one leader per term")],
+  leader_append_only: [t("Leader Append-Only"), t("A leader never rewrites its log")],
+  log_matching: [t("Log Matching"), t("Same index and term, same prefix")],
+  leader_completeness: [t("Leader Completeness"), t("Committed entries reach later leaders")],
+  state_machine_safety: [t("State Machine Safety"), t("No two servers apply different entries at an index")],
+  linearizability: [t("Linearizability"), t("Client history fits one order")],
+  one_vote_per_term: [t("One vote per term"), t("One vote per server and term, even after a crash")],
+  commit_backing: [t("Commit backing"), t("An entry is on a majority of disks when it is committed")],
+  durability: [t("Durability"), t("What a server promised is on its disk")],
+  leader_term: [t("Leaders of their term"), t("A leader was elected in its term, and steps down in a newer one")],
+  own_term_commit: [t("Commits of the own term"), t("A leader commits entries of its own term by counting")],
+  monotonic_commit: [t("Commit only grows"), t("commitIndex never falls, nothing up to it is removed")],
+  monotonic_term: [t("Terms only grow"), t("Terms never fall, on disk or along a log")],
+  monotonic_match: [t("Match only grows"), t("matchIndex never falls, and stays below nextIndex")],
+  apply_order: [t("Apply order"), t("Entries are applied in order, none left out")],
+  exactly_once: [t("Exactly once"), t("A retried command takes effect once")],
+  configuration: [t("Members and majorities"), t("A leader has the votes of a majority, and the voters change one step at a time")],
+  snapshot: [t("Snapshots"), t("A snapshot holds what was applied, sessions and members too")],
+  lease_exclusion: [t("Leases"), t("Nobody else leads while a lease is valid")],
+  liveness: [t("Liveness"), t("Once faults end, the cluster recovers in time")],
 };
 
 /** The paper names six; a log can be checked for five of them. @type {Record<number, string>} */
-const FIGURES = { 5: "five", 6: "six" };
+const FIGURES = { 5: t("five"), 6: t("six") };
 
 export const safety = {
-  allHold: (/** @type {number} */ of) => `All ${FIGURES[of] ?? of} properties hold`,
-  someBroken: (/** @type {number} */ holding, /** @type {number} */ of) => `${holding} of ${of} main properties hold`,
-  finerBroken: (/** @type {number} */ of) => `The ${FIGURES[of] ?? of} main properties hold, a stricter check failed`,
-  checked: (/** @type {number} */ events) => `checked after every event, ${count(events)} so far`,
-  more: "More checks",
-  holds: ", holds",
-  isBroken: ", broken",
+  allHold: (/** @type {number} */ of) => t("All {number} properties hold", { number: FIGURES[of] ?? of }),
+  someBroken: (/** @type {number} */ holding, /** @type {number} */ of) => t("{holding} of {of} main properties hold", { holding, of }),
+  finerBroken: (/** @type {number} */ of) => t("The {number} main properties hold, a stricter check failed", { number: FIGURES[of] ?? of }),
+  checked: (/** @type {number} */ events) => t("checked after every event, {events} so far", { events: count(events) }),
+  more: t("More checks"),
+  holds: t(", holds"),
+  isBroken: t(", broken"),
   name: (/** @type {string} */ property) => properties[property]?.[0] ?? property.replaceAll("_", " "),
   sentence: (/** @type {string} */ property) => properties[property]?.[1] ?? "",
-  broken: (/** @type {string} */ name) => `${name} broken`,
-  goTo: (/** @type {number} */ time_us, /** @type {number} */ position) => `Go to ${seconds(time_us)} s, event ${count(position)}`,
-  why: "Why",
-  closest: "Closest call",
-  nothingNear: "Nothing came close yet.",
+  broken: (/** @type {string} */ name) => t("{name} broken", { name }),
+  goTo: (/** @type {number} */ time_us, /** @type {number} */ position) => t("Go to {seconds} s, event {position}", { seconds: seconds(time_us), position: count(position) }),
+  why: t("Why"),
+  closest: t("Closest call"),
+  nothingNear: t("Nothing came close yet."),
   near: {
     vote: (/** @type {import("../views/inspector/closest_model.js").Call} */ { server, had, needed, index }) =>
-      `${server} reached ${had} of ${needed} votes with a log that lacks committed entry ${count(index)}. The election restriction stopped it at`,
+      t("{server} reached {had} of {needed} votes with a log that lacks committed entry {index}. The election restriction stopped it at", { server, had, needed, index: count(index) }),
     entry: (/** @type {import("../views/inspector/closest_model.js").Call} */ { server, had, needed, index, term }) =>
-      `Entry ${count(index)} of term ${term} was on ${had} of the ${needed} servers that commit it, when ${server} removed it at`,
+      t("Entry {index} of term {term} was on {had} of the {needed} servers that commit it, when {server} removed it at", { index: count(index), term, had, needed, server }),
   },
-  at: (/** @type {number} */ us) => `${seconds(us)} s`,
-  terms: (/** @type {number} */ n) => plural(n, "term"),
-  leaders: (/** @type {number} */ n) => plural(n, "leader"),
-  pairs: (/** @type {number} */ n) => `${plural(n, "pair")} of logs`,
-  entries: (/** @type {number} */ n) => plural(n, "entry", "entries"),
-  applies: (/** @type {number} */ n) => plural(n, "apply", "applies"),
-  operations: (/** @type {number} */ done, /** @type {number} */ open) => plural(done, "operation") + (open > 0 ? `, ${open} open` : ""),
+  at: (/** @type {number} */ us) => t("{seconds} s", { seconds: seconds(us) }),
+  terms: (/** @type {number} */ n) => t("{n:term|terms}", { n }),
+  leaders: (/** @type {number} */ n) => t("{n:leader|leaders}", { n }),
+  pairs: (/** @type {number} */ n) => t("{n:pair|pairs} of logs", { n }),
+  entries: (/** @type {number} */ n) => t("{n:entry|entries}", { n }),
+  applies: (/** @type {number} */ n) => t("{n:apply|applies}", { n }),
+  operations: (/** @type {number} */ done, /** @type {number} */ open) =>
+    open > 0 ? t("{done:operation|operations}, {open} open", { done, open }) : t("{done:operation|operations}", { done }),
 };
 
 export const metrics = {
-  asTable: "Show as table",
-  stability: "Leader stability",
+  asTable: t("Show as table"),
+  stability: t("Leader stability"),
   short: (/** @type {number} */ time_us) => seconds(time_us, 1),
-  ofLed: (/** @type {number} */ time_us) => `of ${seconds(time_us, 1)} s led`,
-  stabilityHead: ["Term", "Leader", "From", "To"],
-  latency: "Commit latency",
+  ofLed: (/** @type {number} */ time_us) => t("of {seconds} s led", { seconds: seconds(time_us, 1) }),
+  stabilityHead: [t("Term"), t("Leader"), t("From"), tc("metrics stabilityHead", "To")],
+  latency: t("Commit latency"),
   length: (/** @type {number} */ length_us) => lasting(length_us >= 1e5 ? Math.round(length_us / 1e4) * 1e4 : Math.round(length_us / 100) * 100),
-  noCommits: "No commits yet",
-  latencyHead: ["From", "Commits", "p50", "p99"],
-  elections: "Elections per minute",
-  soMany: (/** @type {number} */ total) => `${count(total)} in all`,
-  electionsHead: ["Time", "Candidate", "Term"],
-  snapshots: "Snapshots per minute",
-  ofThemInstalled: (/** @type {number} */ total, /** @type {number} */ installed) => `${count(total)} in all, ${count(installed)} sent`,
-  snapshotsHead: ["Time", "Server", "Up to index", ""],
-  snapshotKind: (/** @type {boolean} */ installed) => (installed ? "installed" : "taken"),
+  noCommits: t("No commits yet"),
+  latencyHead: [t("From"), t("Commits"), "p50", "p99"],
+  elections: t("Elections per minute"),
+  soMany: (/** @type {number} */ total) => t("{total} in all", { total: count(total) }),
+  electionsHead: [t("Time"), t("Candidate"), t("Term")],
+  snapshots: t("Snapshots per minute"),
+  ofThemInstalled: (/** @type {number} */ total, /** @type {number} */ installed) => t("{total} in all, {installed} sent", { total: count(total), installed: count(installed) }),
+  snapshotsHead: [t("Time"), t("Server"), t("Up to index"), ""],
+  snapshotKind: (/** @type {boolean} */ installed) => (installed ? t("installed") : t("taken")),
 };
 
 export const compare = {
-  waits: "Nothing has happened on one of the two branches yet.",
-  forked: (/** @type {number} */ us) => `The branches split at ${seconds(us)} s`,
-  changed: (/** @type {number} */ n) => (n === 0 ? "No actions on either" : n === 1 ? "One action differs" : `${count(n)} actions since`),
-  more: (/** @type {string} */ branch, /** @type {number} */ n) => `and ${count(n)} more on ${branch}`,
-  table: "How the branches compare",
+  waits: t("Nothing has happened on one of the two branches yet."),
+  forked: (/** @type {number} */ us) => t("The branches split at {seconds} s", { seconds: seconds(us) }),
+  changed: (/** @type {number} */ n) => (n === 0 ? t("No actions on either") : n === 1 ? t("One action differs") : t("{n} actions since", { n: count(n) })),
+  more: (/** @type {string} */ branch, /** @type {number} */ n) => t("and {n} more on {branch}", { n: count(n), branch }),
+  table: t("How the branches compare"),
   rows: {
-    leader: (/** @type {number} */ us) => `Leader at ${seconds(us, 1)} s`,
-    leaderless: "Time without a leader",
-    elections: "Elections started",
-    committed: "Committed up to index",
-    commit: (/** @type {number} */ index) => `Index ${count(index)} committed`,
-    removed: "Entries removed",
-    answered: "Requests answered",
-    unknown: "Requests without an answer",
-    safety: "Safety",
+    leader: (/** @type {number} */ us) => t("Leader at {seconds} s", { seconds: seconds(us, 1) }),
+    leaderless: t("Time without a leader"),
+    elections: t("Elections started"),
+    committed: t("Committed up to index"),
+    commit: (/** @type {number} */ index) => t("Index {index} committed", { index: count(index) }),
+    removed: t("Entries removed"),
+    answered: t("Requests answered"),
+    unknown: t("Requests without an answer"),
+    safety: tc("rows safety", "Safety"),
   },
-  nobody: "nobody",
-  lasting: (/** @type {number} */ us) => `${seconds(us, 2)} s`,
-  when: (/** @type {number|undefined} */ us) => (us === undefined ? "not yet" : `${seconds(us, 2)} s`),
-  safety: (/** @type {string[]} */ broken) => (broken.length === 0 ? "holds" : `${broken.join(", ")} broken`),
-  part: "Where they split",
-  first: "first difference",
-  same: "No difference yet.",
-  switchTo: (/** @type {string} */ branch) => `Switch to ${branch}`,
-  close: "Close compare",
+  nobody: t("nobody"),
+  lasting: (/** @type {number} */ us) => t("{seconds} s", { seconds: seconds(us, 2) }),
+  when: (/** @type {number|undefined} */ us) => (us === undefined ? tc("compare when", "not yet") : t("{seconds} s", { seconds: seconds(us, 2) })),
+  safety: (/** @type {string[]} */ broken) => (broken.length === 0 ? t("holds") : t("{broken} broken", { broken: enumeration(broken) })),
+  part: t("Where they split"),
+  first: t("first difference"),
+  same: t("No difference yet."),
+  switchTo: (/** @type {string} */ branch) => t("Switch to {branch}", { branch }),
+  close: t("Close compare"),
 };
-
-translatable("inspector", all);

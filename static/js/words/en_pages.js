@@ -1,19 +1,15 @@
-// Text that the pages outside the lab add to what the server wrote, in English.
+// Text that scripts add to the server-rendered pages.
 
-import { plural } from "./en.js";
-import * as all from "./en_pages.js";
-import { translatable } from "./translate.js";
+import { t } from "./translate.js";
 
 export const catalogue = {
-  resume: (/** @type {string} */ title) => `Resume “${title}”`,
-  begin: (/** @type {string} */ title) => `Begin “${title}”`,
-  done: (/** @type {number} */ minutes) => `Done, ${minutes} min`,
-  stepOf: (/** @type {number} */ at, /** @type {number} */ of) => `Step ${at} of ${of}`,
+  resume: (/** @type {string} */ title) => t("Resume “{title}”", { title }),
+  begin: (/** @type {string} */ title) => t("Begin “{title}”", { title }),
+  done: (/** @type {number} */ minutes) => t("Done, {minutes} min", { minutes }),
+  stepOf: (/** @type {number} */ at, /** @type {number} */ of) => t("Step {at} of {of}", { at, of }),
   score: (/** @type {import("../room/progress.js").Taken} */ { met, goals, points, of }) =>
-    `${met.length} of ${plural(goals, "goal")}, ${points} of ${plural(of, "point")}`,
-  scenariosDone: (/** @type {number} */ done, /** @type {number} */ all) => `${done} of ${plural(all, "scenario")} done`,
-  forgetSure: "Click again to forget it",
-  forgotten: "This browser has forgotten your progress.",
+    t("{met} of {goals:goal|goals}, {points} of {of:point|points}", { met: met.length, goals, points, of }),
+  scenariosDone: (/** @type {number} */ done, /** @type {number} */ all) => t("{done} of {all:scenario|scenarios} done", { done, all }),
+  forgetSure: t("Click again to forget it"),
+  forgotten: t("This browser has forgotten your progress."),
 };
-
-translatable("pages", all);

@@ -1,4 +1,4 @@
-// Numbers as every language of the interface writes them. Translations import this, and no catalogue that waits for them.
+// Number formatting, shared by all languages.
 
 /** @param {number} us @param {number} [digits] */
 export const seconds = (us, digits = 3) => (us / 1e6).toFixed(digits);
@@ -6,7 +6,7 @@ export const seconds = (us, digits = 3) => (us / 1e6).toFixed(digits);
 const NUMBERS = new Intl.NumberFormat("en-US");
 
 /**
- * A length of time in the unit that reads best.
+ * Format a duration in the most readable unit.
  * @param {number} us
  */
 export function lasting(us) {
@@ -21,8 +21,8 @@ export const count = (n) => NUMBERS.format(n);
 const FORMS = ["zero", "one", "two", "few", "many", "other"];
 
 /**
- * How a language says a number with its word: `counting("en")(2, "entry", "entries")` is "2 entries". The forms are in the
- * order above, without those that the language does not have.
+ * Return a function that formats a number with its noun: `counting("en")(2, "entry", "entries")` is "2 entries". The forms are in
+ * the order of `FORMS`, without those that the language lacks.
  * @param {string} language
  * @returns {(n: number, ...forms: string[]) => string}
  */

@@ -1,76 +1,44 @@
-// The words of the page's language are laid over the English ones, sentence by sentence. What is missing stays English, and
-// so does what was translated from other English than there is now.
-// A page in another language runs `words/<its tag>.js` before everything else; a page in English knows of no other.
+// Translates the browser's texts. As in gettext, the English template is the key, and `make translations` extracts it from the call.
+// A page in another language first runs `words/TAG.js`, which the server generates from `templates/words/TAG.po`.
+
+import { count, counting } from "./numbers.js";
+
+/** @typedef {{language: string, messages: Record<string, string>}} Catalog */
+/** @typedef {Record<string, unknown>} Values */
+
+const FIELD = /\{(\w+)(?::([^{}]*))?\}/g;
+const CONTEXT_SEPARATOR = "\x04";
+
+const catalog = /** @type {{orbitalRaftCatalog?: Catalog}} */ (globalThis).orbitalRaftCatalog ?? { language: "en", messages: {} };
+const countInEnglish = counting("en");
+const countInLanguage = counting(catalog.language);
+
+/** The tag of the page's language. */
+export const language = catalog.language;
 
 /**
- * A part of a catalogue: the same keys, functions of the same arguments.
- * @template T
- * @typedef {T extends string ? string
- *   : T extends (...given: infer Given) => infer Made ? (...given: Given) => Partly<Made>
- *   : T extends readonly unknown[] ? {readonly [At in keyof T]: Partly<T[At]>}
- *   : T extends object ? {[Key in keyof T]?: Partly<T[Key]>}
- *   : T} Partly
+ * Translate a template and fill in its fields: `t("{id} lost {n:entry|entries}.", { id, n })`.
+ * @param {string} english a string literal
+ * @param {Values} [values]
  */
-
-/** @typedef {{[key: string]: any}} Words */
-
-/** What was spoken, by the names of the catalogues, with what each translation was made from. @type {Map<string, [Words, MadeFrom]>} */
-const spoken = new Map();
+export const t = (english, values) => format(english, english, values);
 
 /**
- * By the path of each sentence, the digests of its English and of its translation when it was made.
- * @typedef {Record<string, string>} MadeFrom
+ * Translate like `t`, with a context for an English text that has several meanings.
+ * @param {string} context a string literal without dots, which are reserved for the server's keys
+ * @param {string} english a string literal
+ * @param {Values} [values]
  */
+export const tc = (context, english, values) => format(context + CONTEXT_SEPARATOR + english, english, values);
 
-/** @param {unknown} value @returns {value is Words} */
-const isGroup = (value) => typeof value === "object" && value !== null && !Array.isArray(value);
-
-/**
- * What changes whenever a sentence does; how its code is laid out does not count.
- * @param {unknown} words
- */
-export function digest(words) {
-  const text = typeof words === "function" ? String(words) : JSON.stringify(words, (_, value) => typeof value === "function" ? String(value) : value);
-  let hash = 0x811c9dc5;
-  for (const letter of (text ?? "").replaceAll(/\/\*.*?\*\//gs, "").replaceAll(/\s+/g, "")) hash = Math.imul(hash ^ /** @type {number} */ (letter.codePointAt(0)), 0x01000193) >>> 0;
-  return hash.toString(36);
-}
-
-/**
- * Whether the English has changed since the translation was made, and the translation has not.
- * @param {string|undefined} made
- * @param {unknown} english
- * @param {unknown} other
- */
-export function isOutdated(made, english, other) {
-  const [from, to] = made?.split(" ") ?? [];
-  return made !== undefined && from !== digest(english) && to === digest(other);
-}
-
-/**
- * @param {Words} words changed in place, so that everybody who has them sees it
- * @param {Words} other
- * @param {MadeFrom} [made]
- * @param {string} [path]
- */
-export function overlay(words, other, made = {}, path = "") {
-  for (const [key, value] of Object.entries(other)) {
-    if (isGroup(value) && isGroup(words[key])) overlay(words[key], value, made, `${path}${key}.`);
-    else if (typeof value === typeof words[key] && !isOutdated(made[path + key], words[key], value)) words[key] = value;
-  }
-}
-
-/** Takes the catalogues of the page's language. @param {Record<string, Words>} catalogues @param {Record<string, MadeFrom>} made */
-export function speak(catalogues, made) {
-  for (const [name, words] of Object.entries(catalogues)) spoken.set(name, [words, made[name] ?? {}]);
-}
-
-/**
- * The last line of every module of English words: modules that import it get them in the page's language.
- * @param {string} name of the catalogue: actions for en_actions.js, general for en.js
- * @param {Words} words all that the module exports
- */
-export function translatable(name, words) {
-  const other = spoken.get(name);
-  if (other) overlay(words, ...other);
+/** @param {string} key @param {string} english @param {Values} [values] */
+function format(key, english, values) {
+  const isTranslated = Object.hasOwn(catalog.messages, key);
+  const template = isTranslated ? catalog.messages[key] : english;
+  if (values === undefined) return template;
+  return template.replaceAll(FIELD, (_, name, forms) => {
+    if (forms !== undefined) return (isTranslated ? countInLanguage : countInEnglish)(Number(values[name]), ...forms.split("|"));
+    // A count keeps its digit grouping in a translation that needs no plural forms.
+    return english.includes(`{${name}:`) ? count(Number(values[name])) : String(values[name]);
+  });
 }

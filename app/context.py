@@ -1,4 +1,4 @@
-"""What the parts of one application share."""
+"""The services shared by all routes of an application."""
 
 from __future__ import annotations
 
@@ -25,10 +25,9 @@ from app.workers import Workers
 
 @dataclass(slots=True, frozen=True)
 class Context:
-    """Settings, rooms, counters, signing key, lessons, languages, files, pages, workers, journal, classes,
-    homework, what learning platforms know of us, the courses there: one of each.
+    """The settings and shared services of one application.
 
-    `guest` is a student's program that plays in new sandboxes.
+    `guest` is a student's program that runs the servers of new sandboxes.
     """
 
     settings: Settings
@@ -48,10 +47,10 @@ class Context:
     guest: GuestProgram | None = None
 
     def words(self, connection: HTTPConnection) -> Words:
-        """The language for a request: the one the person picked, or else the one the browser prefers."""
+        """Return the request's language: the user's choice, or else the browser's preference."""
         return self.languages.choose(connection.cookies.get(COOKIE), connection.headers.get("accept-language"))
 
     @property
     def catalogue(self) -> Catalogue:
-        """The lessons that can be had now."""
+        """The currently available lessons."""
         return self.library.catalogue

@@ -1,4 +1,4 @@
-"""What can be set of the server: by flag, else in the environment (ORBITAL_PORT), else in a file, else the default."""
+"""Server settings, read from flags, environment variables (ORBITAL_PORT), a file and defaults, in that priority."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from raft_core.text import TextError, text_of
 
 PREFIX: Final = "ORBITAL_"
 CONFIG: Final = "config"
-"""What names the file: --config and ORBITAL_CONFIG. Only this cannot be in the file itself."""
+"""The option that selects the settings file (--config, ORBITAL_CONFIG). It cannot be set in the file itself."""
 LOG_LEVELS: Final = ("debug", "info", "warning", "error")
 DAY_S: Final = 86_400
 CLASS_DAYS: Final = 60
@@ -28,13 +28,13 @@ _PATH: Final = re.compile(r"(?:/[A-Za-z0-9._~-]+)+")
 
 
 def default_data_dir(environment: Mapping[str, str] = os.environ) -> Path:
-    """Where the server keeps what must survive it: the signing key and the journal of the rooms."""
+    """Return the default folder for the signing key and the journal."""
     base = environment.get("XDG_DATA_HOME") or environment.get("LOCALAPPDATA")
     return (Path(base) if base else Path.home() / ".local" / "share") / "orbital-raft"
 
 
 class Settings(BaseModel):
-    """Where to listen, where to keep things, and how much anybody may ask for."""
+    """The server's network, storage and limit settings."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
@@ -89,7 +89,7 @@ class Settings(BaseModel):
 
     @property
     def lesson_folders(self) -> tuple[Path, ...]:
-        """The folders of lessons besides the course."""
+        """The lesson folders other than the built-in course."""
         return tuple(map(Path, str(self.lessons_dir).split(os.pathsep))) if self.lessons_dir is not None else ()
 
     @field_validator("origins", "trusted_proxies", mode="before")
@@ -126,13 +126,13 @@ class Settings(BaseModel):
 
 @dataclass(slots=True, frozen=True)
 class Sources:
-    """The settings, and where each of them is from: a flag, a variable, a line of the file, or nowhere."""
+    """The settings, with the flag, variable or file that set each one. Defaults have no entry in `origins`."""
 
     settings: Settings
     origins: Mapping[str, str]
 
     def table(self) -> str:
-        """Every setting with its value and its origin, one a line; the file `--config` reads has this form."""
+        """Format the settings as a valid `--config` file, with each value's source in a comment."""
         lines = [_line(name, getattr(self.settings, name)) for name in Settings.model_fields]
         width = max(map(len, lines))
         return "\n".join(
@@ -142,12 +142,12 @@ class Sources:
 
 
 def read_settings(environment: Mapping[str, str] = os.environ, **flags: object) -> Settings:
-    """The settings; a flag that is None was not given. Raises ValueError: what is wrong, where it is from."""
+    """Read the settings, ignoring flags that are None. Raises ValueError naming the invalid value and its source."""
     return read_sources(environment, **flags).settings
 
 
 def read_sources(environment: Mapping[str, str] = os.environ, **flags: object) -> Sources:
-    """The settings with where they are from. Raises ValueError as `read_settings` does."""
+    """Read the settings and their sources. Raises ValueError like `read_settings`."""
     file = flags.get(CONFIG) or environment.get(PREFIX + CONFIG.upper())
     given = _read_file(Path(str(file))) if file else {}
     origins = {field: f"{file}: {field}" for field in given}
@@ -168,12 +168,12 @@ def read_sources(environment: Mapping[str, str] = os.environ, **flags: object) -
 
 
 def flag_of(field: str) -> str:
-    """The flag of a setting."""
+    """Return the command-line flag for a setting."""
     return f"--{field.replace('_', '-')}"
 
 
 def _read_file(path: Path) -> dict[str, Any]:
-    """What a TOML file sets. A folder in it that is no whole path lies beside the file."""
+    """Read settings from a TOML file. Relative folder paths are resolved against the file's directory."""
     try:
         found = tomllib.loads(text_of(path.read_bytes()))
     except OSError as error:
@@ -185,7 +185,7 @@ def _read_file(path: Path) -> dict[str, Any]:
         raise ValueError(f"{path}: this is not TOML: {error}; {legal}") from None
     given: dict[str, Any] = {}
     for written, value in found.items():
-        # Flags have dashes, variables are in capitals.
+        # Also accept the spellings of flags (dashes) and environment variables (upper case).
         key = written.lower().replace("-", "_")
         if key not in Settings.model_fields:
             near = get_close_matches(key, Settings.model_fields, 1)
@@ -199,7 +199,7 @@ def _read_file(path: Path) -> dict[str, Any]:
 
 
 def _beside(file: Path, folders: str) -> str:
-    """A folder that a file names, or several."""
+    """Resolve a list of folders against the directory of `file`."""
     return os.pathsep.join(str(file.parent / Path(each).expanduser()) for each in folders.split(os.pathsep))
 
 

@@ -1,4 +1,4 @@
-"""The lessons that come with the program, read once for all tests of a process."""
+"""The built-in lessons, loaded once per test process."""
 
 from __future__ import annotations
 

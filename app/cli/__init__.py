@@ -1,4 +1,4 @@
-"""The command `orbital-raft`. Results go to stdout, everything else to stderr; bad input ends with exit code 2."""
+"""The `orbital-raft` command. Results go to stdout and diagnostics to stderr; bad input exits with status 2."""
 
 from __future__ import annotations
 
@@ -53,27 +53,27 @@ INTERRUPTED: Final = 130
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
-    """Carry out one command; returns its exit code."""
+    """Run a command and return its exit code."""
     parser = argparse.ArgumentParser("orbital-raft", description="A Raft cluster to watch, break and check.")
     parser.add_argument("--version", action="version", version=f"orbital-raft {ENGINE_VERSION}")
     commands = parser.add_subparsers(title="commands", metavar="COMMAND", required=True)
     for command in COMMANDS:
         command.register(commands)
-    chosen = parser.parse_args(arguments)
+    args = parser.parse_args(arguments)
     for stream in (sys.stdout, sys.stderr):
         if hasattr(stream, "reconfigure"):
-            # A terminal that cannot show ≥ shows its number; it does not end the run.
+            # Escape characters such as ≥ instead of failing if the terminal cannot encode them.
             stream.reconfigure(errors="backslashreplace")
     try:
-        code: int = chosen.execute(chosen)
+        code: int = args.execute(args)
         sys.stdout.flush()
     except KeyboardInterrupt:
         return INTERRUPTED
     except BrokenPipeError:
-        # The reader of the output has closed it, as `head` does. Python would complain again when it closes stdout.
+        # The reader, such as `head`, closed the pipe. Redirect stdout so that the flush at exit does not fail too.
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
         return 0
-    except Exception:  # noqa: BLE001 - the last line of defence: exit code 1 would say that an expectation failed
+    except Exception:  # noqa: BLE001 - an uncaught exception would exit with 1, which means a failed expectation
         traceback.print_exc()
         print("orbital-raft: this is a bug in Orbital Raft, not your mistake; please report it", file=sys.stderr)
         return OUR_MISTAKE

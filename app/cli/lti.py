@@ -1,4 +1,4 @@
-"""`orbital-raft lti`: which learning platforms may launch the lab from their courses."""
+"""`orbital-raft lti`: manage the learning platforms that may launch the lab."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ KINDS: Final = ("moodle", "canvas", "other")
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
-    """Describe the command."""
+    """Register the subcommand and its arguments."""
     parser = commands.add_parser(
         "lti",
         help="register learning platforms (LTI 1.3)",
@@ -57,23 +57,23 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         task.add_argument("--data-dir", metavar="DIR", help="the server's folder (as for serve)")
 
 
-def add_platform(chosen: argparse.Namespace) -> int:
-    """Register a platform; the exit code."""
+def add_platform(args: argparse.Namespace) -> int:
+    """Register a platform and return the exit code."""
     from pydantic import ValidationError
 
     from app.lti.known_platforms import platform_of
 
     try:
-        platforms = _platforms(chosen)
+        platforms = _platforms(args)
         given = {
-            "name": chosen.name,
-            "issuer": chosen.issuer,
-            "login_url": chosen.login_url,
-            "token_url": chosen.token_url,
-            "keys_url": chosen.keys_url,
-            "audience": chosen.audience,
+            "name": args.name,
+            "issuer": args.issuer,
+            "login_url": args.login_url,
+            "token_url": args.token_url,
+            "keys_url": args.keys_url,
+            "audience": args.audience,
         }
-        platform = platform_of(chosen.kind, chosen.site, chosen.client_id, chosen.deployment, given)
+        platform = platform_of(args.kind, args.site, args.client_id, args.deployment, given)
         platforms.add(platform)
     except ValidationError as error:
         found = error.errors(include_url=False)[0]
@@ -84,26 +84,26 @@ def add_platform(chosen: argparse.Namespace) -> int:
     return 0
 
 
-def invite_platform(chosen: argparse.Namespace) -> int:
-    """Print the address at which a platform can register itself; the exit code."""
+def invite_platform(args: argparse.Namespace) -> int:
+    """Print a URL for dynamic registration and return the exit code."""
     from time import time
 
     from app.lti.registration import invitation
     from app.security import Signer
 
     try:
-        signer = Signer(_data_dir(chosen))
-        note = invitation(chosen.kind, chosen.site, signer, time())
+        signer = Signer(_data_dir(args))
+        note = invitation(args.kind, args.site, signer, time())
     except (OSError, ValueError) as error:
         return _complain(str(error))
-    print(f"{chosen.lab.rstrip('/')}/lti/register/{note}")
+    print(f"{args.lab.rstrip('/')}/lti/register/{note}")
     return 0
 
 
-def list_platforms(chosen: argparse.Namespace) -> int:
-    """Print a line for each platform; the exit code."""
+def list_platforms(args: argparse.Namespace) -> int:
+    """Print the registered platforms and return the exit code."""
     try:
-        platforms = _platforms(chosen).all
+        platforms = _platforms(args).all
     except (OSError, ValueError) as error:
         return _complain(str(error))
     for platform in platforms:
@@ -113,37 +113,37 @@ def list_platforms(chosen: argparse.Namespace) -> int:
     return 0
 
 
-def remove_platform(chosen: argparse.Namespace) -> int:
-    """Take a registration away; the exit code."""
+def remove_platform(args: argparse.Namespace) -> int:
+    """Remove a platform and return the exit code."""
     try:
-        platforms = _platforms(chosen)
-        left = [platform for platform in platforms.all if platform.name != chosen.name]
+        platforms = _platforms(args)
+        left = [platform for platform in platforms.all if platform.name != args.name]
         if len(left) == len(platforms.all):
             known = ", ".join(platform.name for platform in platforms.all) or "none"
-            return _complain(f"there is no platform {chosen.name}; registered are {known}")
+            return _complain(f"there is no platform {args.name}; registered are {known}")
         platforms.write(left)
     except (OSError, ValueError) as error:
         return _complain(str(error))
-    tell(f"{chosen.name} may launch the lab no longer.")
+    tell(f"{args.name} may launch the lab no longer.")
     return 0
 
 
-def new_key(chosen: argparse.Namespace) -> int:
-    """Publish another key; the exit code."""
+def new_key(args: argparse.Namespace) -> int:
+    """Publish a new signing key and return the exit code."""
     from app.lti.own_keys import OwnKeys
 
     try:
-        OwnKeys(_data_dir(chosen)).replace()
+        OwnKeys(_data_dir(args)).replace()
     except (OSError, ValueError) as error:
         return _complain(str(error))
     tell("The new key is published now, and signs from tomorrow on.")
     return 0
 
 
-def _platforms(chosen: argparse.Namespace) -> Platforms:
+def _platforms(args: argparse.Namespace) -> Platforms:
     from app.lti.platforms import Platforms
 
-    return Platforms(_data_dir(chosen))
+    return Platforms(_data_dir(args))
 
 
 def _complain(says: str) -> int:
@@ -151,8 +151,8 @@ def _complain(says: str) -> int:
     return 2
 
 
-def _data_dir(chosen: argparse.Namespace) -> Path:
+def _data_dir(args: argparse.Namespace) -> Path:
     from app.journal.copy import folder_in_use
     from app.settings import read_settings
 
-    return folder_in_use(read_settings(data_dir=chosen.data_dir).data_dir)
+    return folder_in_use(read_settings(data_dir=args.data_dir).data_dir)

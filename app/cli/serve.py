@@ -1,4 +1,4 @@
-"""`orbital-raft serve`: the web application."""
+"""`orbital-raft serve`: run the web application."""
 
 from __future__ import annotations
 
@@ -16,14 +16,14 @@ if TYPE_CHECKING:
     from app.settings import Settings
 
 
-SEVERAL: Final = "lessons_dir"
-"""The flag that may be given several times."""
-EVERYWHERE: Final = "0.0.0.0"  # noqa: S104 - who opens a class wants its students to come in
-"""Every network that this machine is in."""
+REPEATABLE: Final = "lessons_dir"
+"""The setting whose flag can be repeated."""
+EVERYWHERE: Final = "0.0.0.0"  # noqa: S104 - students must be able to connect
+"""The address that listens on all network interfaces."""
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
-    """Describe the command."""
+    """Register the subcommand and its arguments."""
     parser = commands.add_parser(
         "serve",
         help="start the lab",
@@ -53,7 +53,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
 
 
 def _add_flags(parser: argparse.ArgumentParser) -> None:
-    """A flag for every setting. The setting itself says which values are allowed."""
+    """Add a flag for each setting. `Settings` validates the values."""
     from app.settings import Settings, flag_of
 
     group = parser.add_argument_group("settings")
@@ -61,7 +61,7 @@ def _add_flags(parser: argparse.ArgumentParser) -> None:
         says = f"{field.description}{_default(field.get_default())}".replace("%", "%%")
         if field.annotation is bool:
             group.add_argument(flag_of(name), dest=name, action=argparse.BooleanOptionalAction, help=says)
-        elif name == SEVERAL:
+        elif name == REPEATABLE:
             group.add_argument(flag_of(name), dest=name, metavar="DIR", action="append", help=says)
         else:
             group.add_argument(flag_of(name), dest=name, metavar=_metavar(name, field.annotation), help=says)
@@ -71,31 +71,31 @@ def _default(value: object) -> str:
     return f" ({value})" if isinstance(value, str | int | float) and value not in ("", False) else ""
 
 
-def _metavar(name: str, kind: Any) -> str:  # noqa: ANN401 - whatever a field is annotated with
+def _metavar(name: str, kind: Any) -> str:  # noqa: ANN401 - any type annotation
     if name.endswith("_dir"):
         return "DIR"
     kinds = get_args(kind) if get_origin(kind) in (types.UnionType, tuple) else (kind,)
     return "N" if int in kinds or float in kinds else "TEXT"
 
 
-def execute(chosen: argparse.Namespace) -> int:
-    """Serve; the exit code."""
+def execute(args: argparse.Namespace) -> int:
+    """Run the server and return the exit code."""
     from app.journal.copy import is_backup, open_backup
     from app.server import serve
     from app.settings import Settings, read_sources
 
     try:
-        flags = {name: getattr(chosen, name) for name in Settings.model_fields}
-        if flags[SEVERAL] is not None:
-            flags[SEVERAL] = os.pathsep.join(flags[SEVERAL])
-        sources = read_sources(config=chosen.config, **flags)
+        flags = {name: getattr(args, name) for name in Settings.model_fields}
+        if flags[REPEATABLE] is not None:
+            flags[REPEATABLE] = os.pathsep.join(flags[REPEATABLE])
+        sources = read_sources(config=args.config, **flags)
     except ValueError as error:
         complain(f"orbital-raft: {error}")
         return 2
-    if chosen.for_class and "host" not in sources.origins:
+    if args.for_class and "host" not in sources.origins:
         settings = sources.settings.model_copy(update={"host": EVERYWHERE})
         sources = replace(sources, settings=settings, origins={**sources.origins, "host": "--class"})
-    if chosen.show_settings:
+    if args.show_settings:
         print(sources.table())
         return 0
     if is_backup(backup := sources.settings.data_dir):
@@ -106,18 +106,18 @@ def execute(chosen: argparse.Namespace) -> int:
             return 2
         complain(f"orbital-raft: {backup} is a backup and stays unchanged; the server works on its copy in {copy}")
         sources = replace(sources, settings=sources.settings.model_copy(update={"data_dir": copy}))
-    if chosen.program is None:
-        return serve(sources.settings, chosen.open, for_class=chosen.for_class)
+    if args.program is None:
+        return serve(sources.settings, args.open, for_class=args.for_class)
     try:
-        guest = _guest(chosen.program, sources.settings)
+        guest = _guest(args.program, sources.settings)
     except ValueError as error:
         complain(f"orbital-raft: --program: {error}")
         return 2
-    return serve(sources.settings, chosen.open, guest)
+    return serve(sources.settings, args.open, guest)
 
 
 def _guest(text: str, settings: Settings) -> GuestProgram:
-    """The program that is to play. Raises ValueError when it cannot, or when others than this machine could come in."""
+    """Check the `--program` command. Raises ValueError if it cannot start or the server is reachable remotely."""
     from app.own_raft.live import LOOPBACK, GuestProgram
 
     if settings.host not in LOOPBACK or settings.trusted_proxies:

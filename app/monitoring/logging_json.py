@@ -1,6 +1,6 @@
-"""The server's log: one JSON object per line on standard error.
+"""Structured logging: one JSON object per line on stderr.
 
-Request lines are written here and not by the web server, because a query string may hold a room's key.
+Requests are logged here rather than by uvicorn, because query strings can contain room keys.
 """
 
 from __future__ import annotations
@@ -17,12 +17,12 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 LOGGER: Final = "orbital"
 
 _PRIVATE: Final = re.compile(r"(/(?:lti/report|lti/register|imports)/).+", re.DOTALL)
-"""The paths that hold a secret: anyone who knows one can open a report or a log, or register a platform."""
+"""Paths that contain a secret token, which grants access to a report, a log or platform registration."""
 _PLAIN: Final = frozenset(vars(logging.makeLogRecord({})))
 
 
 class JsonFormatter(logging.Formatter):
-    """A record as JSON: time, level, logger, message, whatever `extra` brought, and a traceback if there is one."""
+    """A JSON formatter with time, level, logger, message, `extra` fields and any traceback."""
 
     def format(self, record: logging.LogRecord) -> str:
         line: dict[str, object] = {
@@ -38,7 +38,7 @@ class JsonFormatter(logging.Formatter):
 
 
 def start_logging(level: str) -> None:
-    """Let everything be logged as JSON. The web server itself only speaks up when something is wrong."""
+    """Configure JSON logging. uvicorn and websockets log only warnings and errors."""
     handler = logging.StreamHandler()
     handler.setFormatter(JsonFormatter())
     logging.basicConfig(level=level.upper(), handlers=[handler], force=True)
@@ -47,7 +47,7 @@ def start_logging(level: str) -> None:
 
 
 class RequestLog:
-    """Writes a line for every request: method, path without its query, status, milliseconds."""
+    """Middleware that logs each request's method, path, status and duration. The query string is omitted."""
 
     def __init__(self, app: ASGIApp) -> None:
         self.app = app

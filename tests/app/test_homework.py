@@ -1,4 +1,4 @@
-"""Homework by a link: students say who they are, work alone, and hand in; the instructor sees it and grades it."""
+"""Homework: students identify themselves, work and submit, and the instructor reviews and grades."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ import time
 from base64 import b64decode
 from csv import DictReader
 from io import BytesIO, StringIO
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 from zipfile import ZipFile
 
 import pytest
@@ -15,7 +15,9 @@ import pytest
 from app.grading.sources import find
 from app.offline.export import page_of_trace
 from raft_core.trace.read import read_trace
-from tests.app.classmates import LESSON, SCENARIO, Person, act, instructor, person, vote
+from tests.app.classmates import LESSON, SCENARIO, act, instructor, person, vote
+from tests.app.homework import begin, enter, grades, hand_in, scores, set_homework, work
+from tests.app.waiting import wait_for_next_second
 from tests.grading.sessions import session, signed
 from tests.grading.test_package import Autograder
 
@@ -23,51 +25,12 @@ if TYPE_CHECKING:
     from pathlib import Path
 
     from tests.app.conftest import Serve
-    from tests.app.line import Line, Served
 
 LIST = "Name,ID,Email\nAda Lovelace,S1,ada@example.edu\nBen Stone,S2,ben@example.edu\nWei Wang,S3,w1@example.edu\n"
-WEEK_S = 7 * 86_400
-
-
-def set_homework(teacher: Person, **more: Any) -> dict[str, Any]:
-    wish = {"title": "Week 3", "lesson": LESSON, "scenarios": [SCENARIO], "due": int(time.time()) + WEEK_S, **more}
-    made: dict[str, Any] = teacher.ask("POST", "/api/homework", wish, 201)
-    return made
-
-
-def begin(served: Served, homework: dict[str, Any], identity: str, **more: Any) -> Person:
-    who = person(served)
-    who.ask("POST", "/api/homework/begin", {"code": homework["code"], "identity": identity, **more}, 201)
-    return who
-
-
-def enter(who: Person, homework: dict[str, Any], **more: Any) -> Line:
-    path = f"/api/homework/{homework['homework']}/room"
-    return who.enter(who.ask("POST", path, {"scenario": SCENARIO, **more})["seat"])
-
-
-def hand_in(who: Person, homework: dict[str, Any]) -> dict[str, Any]:
-    answer: dict[str, Any] = who.ask("POST", f"/api/homework/{homework['homework']}/hand-in", {})
-    return answer
-
-
-def work(line: Line) -> None:
-    """One right answer, and the first goal."""
-    assert vote(line, "stands")["type"] == "accepted"
-    assert act(line, "timeout S4")["type"] == "accepted"
-
-
-def grades(teacher: Person, homework: dict[str, Any], form: str = "totals", **more: Any) -> dict[str, Any]:
-    answer: dict[str, Any] = teacher.ask("POST", f"/api/homework/{homework['homework']}/grades", {"form": form, **more})
-    return answer
-
-
-def scores(teacher: Person, homework: dict[str, Any], **more: Any) -> dict[str, float]:
-    return {one["student"]: one["score"] for one in grades(teacher, homework, **more)["students"]}
 
 
 @pytest.mark.slow
-def test_homework_is_taken_handed_in_and_graded(serve: Serve) -> None:
+def test_homework_is_started_submitted_and_graded(serve: Serve) -> None:
     served = serve()
     teacher = instructor(served)
     homework = set_homework(teacher, asks="email", students=LIST)
@@ -86,7 +49,7 @@ def test_homework_is_taken_handed_in_and_graded(serve: Serve) -> None:
     assert ben.refused("GET", f"/api/homework/{homework['homework']}/results") == (403, "instructor_only")
 
 
-def test_the_server_signs_who_somebody_is_into_every_trace(serve: Serve, tmp_path: Path) -> None:
+def test_traces_include_the_student_identity(serve: Serve, tmp_path: Path) -> None:
     served = serve()
     homework = set_homework(instructor(served), asks="id")
     ada = begin(served, homework, "S1")
@@ -98,7 +61,7 @@ def test_the_server_signs_who_somebody_is_into_every_trace(serve: Serve, tmp_pat
 
 
 @pytest.mark.slow
-def test_what_was_handed_in_survives_a_restart(serve: Serve) -> None:
+def test_submission_survives_a_restart(serve: Serve) -> None:
     served = serve()
     teacher = instructor(served)
     homework = set_homework(teacher)
@@ -114,12 +77,12 @@ def test_what_was_handed_in_survives_a_restart(serve: Serve) -> None:
     assert scores(other, homework) == {"Ada": 2}
     back = person(again)
     back.client.cookies = cookies
-    # The run is where she left it.
+    # The room continues at its previous position.
     seat = back.ask("POST", f"/api/homework/{homework['homework']}/room", {"scenario": SCENARIO})["seat"]
     assert act(back.enter(seat), "crash S5")["position"] == 2
 
 
-def test_an_identity_is_somebodys_and_a_personal_link_leads_back(serve: Serve) -> None:
+def test_identity_is_unique_and_recoverable_with_a_personal_link(serve: Serve) -> None:
     served = serve()
     teacher = instructor(served)
     homework = set_homework(teacher, students=LIST)
@@ -138,7 +101,7 @@ def test_an_identity_is_somebodys_and_a_personal_link_leads_back(serve: Serve) -
 
 
 @pytest.mark.slow
-def test_who_starts_over_keeps_the_first_answer(serve: Serve) -> None:
+def test_first_answer_counts_after_starting_over(serve: Serve) -> None:
     served = serve()
     teacher = instructor(served)
     homework = set_homework(teacher)
@@ -146,15 +109,15 @@ def test_who_starts_over_keeps_the_first_answer(serve: Serve) -> None:
     first = enter(ada, homework)
     vote(first, "asks")
     act(first, "timeout S4")
-    # Answers are told apart by the second in which they were given.
-    time.sleep(1.1)
+    # Answers are ordered by timestamps in whole seconds.
+    wait_for_next_second()
     work(enter(ada, homework, anew=True))
     hand_in(ada, homework)
     assert scores(teacher, homework) == {"Ada": 1}
 
 
 @pytest.mark.slow
-def test_a_missed_button_costs_nobody_the_work(serve: Serve) -> None:
+def test_unsubmitted_work_is_collected_at_the_due_date(serve: Serve) -> None:
     served = serve()
     teacher = instructor(served)
     homework = set_homework(teacher, late_per_day=50)
@@ -168,14 +131,14 @@ def test_a_missed_button_costs_nobody_the_work(serve: Serve) -> None:
     (row,) = teacher.ask("GET", f"{path}/results")["students"]
     assert (row["late"], row["ahead"]) == (0, False)
     assert scores(teacher, homework) == {"Ada": 2}
-    # What comes later is late, and takes nothing away from what was in time.
+    # A late submission does not reduce the score for work that was on time.
     act(line, "crash S5")
     hand_in(ada, homework)
     assert scores(teacher, homework) == {"Ada": 2}
 
 
 @pytest.mark.slow
-def test_the_instructor_decides_what_a_recording_of_ones_own_laptop_is_worth(serve: Serve) -> None:
+def test_unsigned_trace_earns_the_configured_percentage(serve: Serve) -> None:
     served = serve()
     teacher = instructor(served)
     homework = set_homework(teacher)
@@ -189,7 +152,7 @@ def test_the_instructor_decides_what_a_recording_of_ones_own_laptop_is_worth(ser
 
 
 @pytest.mark.slow
-def test_an_offline_page_of_the_homework_counts_like_the_work_in_it(serve: Serve) -> None:
+def test_offline_page_is_graded_like_its_traces(serve: Serve) -> None:
     served = serve()
     teacher = instructor(served)
     homework = set_homework(teacher)
@@ -204,7 +167,7 @@ def test_an_offline_page_of_the_homework_counts_like_the_work_in_it(serve: Serve
 
 
 @pytest.mark.slow
-def test_a_friends_file_earns_nothing(serve: Serve) -> None:
+def test_another_students_trace_earns_nothing(serve: Serve) -> None:
     served = serve()
     teacher = instructor(served)
     homework = set_homework(teacher, unsigned=0)
@@ -215,12 +178,12 @@ def test_a_friends_file_earns_nothing(serve: Serve) -> None:
     assert ben.refused("POST", path, {"text": "my homework"}) == (422, "bad_file")
     other = signed(session(LESSON, "split-votes", participant="Ben"), key).decode()
     assert ben.refused("POST", path, {"text": other}) == (422, "bad_file")
-    # Who recorded a run that names nobody, nobody knows.
+    # An anonymous trace is accepted but cannot be attributed to the student.
     ben.ask("POST", path, {"text": signed(session(participant=""), key).decode()})
     assert scores(teacher, homework) == {"Ben": 0}
 
 
-def test_gradescope_gets_an_autograder_that_knows_the_class_list(serve: Serve) -> None:
+def test_autograder_includes_the_class_list(serve: Serve) -> None:
     served = serve()
     teacher = instructor(served)
     homework = set_homework(teacher, asks="id", students=LIST)
@@ -232,10 +195,10 @@ def test_gradescope_gets_an_autograder_that_knows_the_class_list(serve: Serve) -
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("identity", "score"), [("ada@example.edu", 2), ("ben@example.edu", 0)])
-def test_what_a_student_downloads_counts_on_gradescope_for_that_student_alone(
+def test_downloaded_work_counts_on_gradescope_only_for_its_author(
     serve: Serve, tmp_path: Path, identity: str, score: int
 ) -> None:
-    """Ada hands it in there, whoever did it."""
+    """Ada submits the archive to Gradescope in both cases."""
     served = serve()
     teacher = instructor(served)
     homework = set_homework(teacher, asks="email", students=LIST)
@@ -289,7 +252,7 @@ def test_closing_collects_work_and_later_work_does_not_count(serve: Serve) -> No
 
 
 @pytest.mark.slow
-def test_a_recording_that_cannot_be_read_to_its_end_is_refused(serve: Serve) -> None:
+def test_truncated_or_corrupt_upload_is_rejected(serve: Serve) -> None:
     served = serve()
     homework = set_homework(instructor(served))
     path = f"/api/homework/{homework['homework']}"

@@ -21,6 +21,12 @@ def wait_until(condition: Callable[[], object]) -> None:
         time.sleep(POLL_S)
 
 
+def wait_for_next_second() -> None:
+    """Wait until the wall clock's second changes, so that timestamps in whole seconds differ."""
+    second = int(time.time())
+    wait_until(lambda: int(time.time()) > second)
+
+
 async def eventually(condition: Callable[[], object]) -> None:
     """Poll until `condition` returns a true value, without blocking the event loop."""
     async with asyncio.timeout(TIMEOUT_S):

@@ -1,4 +1,4 @@
-"""What tests of launches ask for: a school, and an application that it has registered."""
+"""Fixtures for LTI tests: a test platform, and an application that is registered with it."""
 
 from __future__ import annotations
 
@@ -18,14 +18,14 @@ from tests.lti.school import School
 
 @pytest.fixture
 def school() -> Iterator[School]:
-    """A school with a web server on the loopback."""
+    """Start a test platform on a loopback port."""
     with School() as running:
         yield running
 
 
 @pytest.fixture(scope="module")
 def shared(tmp_path_factory: pytest.TempPathFactory) -> Iterator[FastAPI]:
-    """An application for all tests of a module: to make one takes longer than most of them."""
+    """Create one application per module, because that takes longer than most tests."""
     application = create_app(Settings(data_dir=tmp_path_factory.mktemp("data")))
     yield application
     application.state.context.workers.close()
@@ -33,7 +33,7 @@ def shared(tmp_path_factory: pytest.TempPathFactory) -> Iterator[FastAPI]:
 
 @pytest.fixture
 def lab(school: School, shared: FastAPI) -> FastAPI:
-    """An application that the school may launch, and in which nobody has been."""
+    """Reset the shared application and register the test platform with it."""
     context = shared.state.context
     context.studies._studies.clear()
     context.classes._sessions.clear()

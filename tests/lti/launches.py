@@ -1,4 +1,4 @@
-"""A launch step by step, as the browsers of two sites take it, with a place to forge something at each step."""
+"""A client that performs LTI launches step by step, so that tests can tamper with each step."""
 
 from __future__ import annotations
 
@@ -24,14 +24,14 @@ Claims = dict[str, Any]
 
 @dataclass
 class Browser:
-    """A browser with its cookies, in the process of the application."""
+    """An in-process HTTP client that keeps cookies."""
 
     app: FastAPI
     school: School
     cookies: httpx.Cookies = field(default_factory=httpx.Cookies)
 
     def ask(self, method: str, url: str, **options: Any) -> httpx.Response:
-        """What the lab answers."""
+        """Send a request to the lab."""
 
         async def asked() -> httpx.Response:
             transport = httpx.ASGITransport(self.app, raise_app_exceptions=False)
@@ -43,21 +43,21 @@ class Browser:
         return asyncio.run(asked())
 
     def begin(self, user: str, link: str) -> dict[str, str]:
-        """Click a link; what the lab wants to know from the school."""
+        """Start a login for a link and return the lab's authentication request parameters."""
         answer = self.ask("GET", self.school.begin(user, link))
         assert answer.status_code == 303, code_of(answer)
         return dict(parse_qsl(urlsplit(answer.headers["location"]).query))
 
     def end(self, asked: dict[str, str], change: Callable[[Claims], object] = lambda _: None) -> httpx.Response:
-        """Bring back what the school says, with a change that its own key signs."""
+        """Finish a launch with an ID token whose claims `change` modifies before signing."""
         return self.bring(asked["state"], token(self.school, asked, change))
 
     def bring(self, state: str, id_token: str, **more: str) -> httpx.Response:
-        """Bring a token to the lab."""
+        """Post an ID token to the launch endpoint."""
         return self.ask("POST", "/lti/launch", data={"state": state, "id_token": id_token, **more})
 
     def launch(self, user: str, link: str, change: Callable[[Claims], object] = lambda _: None) -> httpx.Response:
-        """All of it."""
+        """Perform a complete launch."""
         return self.end(self.begin(user, link), change)
 
 
@@ -67,7 +67,7 @@ def token(
     change: Callable[[Claims], object] = lambda _: None,
     headers: dict[str, str] | None = None,
 ) -> str:
-    """What the school signs, after a change."""
+    """Return an ID token signed by the platform, after applying `change` to its claims."""
     message = school.message(asked)
     message._registration = school.get_registration()
     claims = message.get_launch_data()[0]
@@ -83,6 +83,6 @@ def token(
 
 
 def code_of(answer: httpx.Response) -> tuple[int, str]:
-    """The status of a page that refuses a launch, and its code."""
+    """Return the status and error code of a launch error page."""
     found = re.search(r'data-code="([^"]+)"', answer.text)
     return answer.status_code, unescape(found[1]) if found else answer.text[:200]

@@ -1,7 +1,6 @@
-"""A school whose learning platform is lti1p3platform: a course with links, people, a gradebook, and a web server.
+"""A test LMS built on lti1p3platform, with a course, users, a gradebook and a web server.
 
-What is signed, checked and answered is that package's. Here is only what it leaves to a platform: who there is, which
-links a course has, and the pages.
+The package signs and verifies all messages. This module supplies only the users, links and pages.
 """
 
 from __future__ import annotations
@@ -38,14 +37,14 @@ addEventListener("message", ({ data, source, origin }) => {
   if (subject === "lti.put_data") kept[key] = value;
   if (key) source.postMessage({ subject: `${subject}.response`, message_id, key, value: kept[key] }, origin);
 });</script>"""
-"""What a course keeps for a tool whose cookies are blocked (LTI Client Side postMessages)."""
+"""The platform's storage for tools whose cookies are blocked (LTI Client Side postMessages)."""
 CHOOSE = "choose"
-"""The hint of a launch in which an instructor chooses a link."""
+"""The message hint for a Deep Linking launch."""
 
 
 @cache
 def new_key() -> tuple[Any, str, str]:
-    """A private key, its public key and their name. They are made and read once: that takes longer than most tests."""
+    """Return a private key, its public key and its key ID. They are cached because generating them is slow."""
     private = rsa.generate_private_key(65_537, 2_048)
     public = private.public_key().public_bytes(
         serialization.Encoding.PEM, serialization.PublicFormat.SubjectPublicKeyInfo
@@ -54,7 +53,7 @@ def new_key() -> tuple[Any, str, str]:
 
 
 class Registered(Registration):
-    """The lab as the school knows it, with a key that is read already."""
+    """The lab's registration with the platform, using the cached key ID."""
 
     def get_kid(self) -> str:
         return new_key()[2]
@@ -62,7 +61,7 @@ class Registered(Registration):
 
 @dataclass
 class Someone:
-    """A person of the course."""
+    """A member of the course."""
 
     id: str
     name: str
@@ -78,7 +77,7 @@ PEOPLE = (Someone("okafor", "Dr. Okafor", "Instructor"), Someone("ada", "Ada Lov
 
 @dataclass
 class Link:
-    """A link of the course, with a column in the gradebook if it is graded."""
+    """A course link. A graded link has a gradebook column."""
 
     id: str
     title: str
@@ -88,14 +87,14 @@ class Link:
 
 
 class Asked(Request):
-    """A request as the package wants to see it."""
+    """A request adapter for lti1p3platform."""
 
     def build_metadata(self, request: Any) -> Any:
         return request
 
 
 class Login(OIDCLoginAbstract):
-    """The beginning of a launch."""
+    """The OIDC login initiation that starts a launch."""
 
     def set_lti_message_hint(self, **kwargs: Any) -> None:
         self._lti_message_hint = kwargs["hint"]
@@ -105,14 +104,14 @@ class Login(OIDCLoginAbstract):
 
 
 class Message(LTIAdvantageMessageLaunchAbstract):
-    """The end of it."""
+    """The launch message that completes a login."""
 
     def render_launch_form(self, launch_data: dict[str, Any], **_: Any) -> dict[str, Any]:
         return launch_data
 
 
 class Grades(AssignmentsGradesService):
-    """The gradebook as the package asks for it."""
+    """The gradebook service (Assignment and Grade Services)."""
 
     school: School
 
@@ -142,7 +141,7 @@ class Grades(AssignmentsGradesService):
 
 
 class Names(NamesRoleProvisioningService):
-    """The people of the course as the package asks for them, on pages."""
+    """The paginated roster service (Names and Role Provisioning Services)."""
 
     school: School
 
@@ -159,7 +158,7 @@ class Names(NamesRoleProvisioningService):
 
 
 class School(LTI1P3PlatformConfAbstract):
-    """The platform. `tool` is where the lab is; `scores` are all that came, the newest last."""
+    """The test platform. `tool` is the lab's URL, and `scores` lists the received scores, oldest first."""
 
     def init_platform_config(self, **_: Any) -> None:
         self.people = list(PEOPLE)
@@ -187,7 +186,7 @@ class School(LTI1P3PlatformConfAbstract):
                 pass
 
         self._server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
-        # Another site than the lab at 127.0.0.1, as it is everywhere but in a test.
+        # Use localhost, so that browsers treat the platform and the lab at 127.0.0.1 as different sites.
         self.url = f"http://localhost:{self._server.server_port}"
 
     def __enter__(self) -> Self:
@@ -202,7 +201,7 @@ class School(LTI1P3PlatformConfAbstract):
         raise NotImplementedError
 
     def register(self, tool: str) -> Platform:
-        """Register the lab here; what the lab has to know of the school."""
+        """Register the lab as a tool, and return the platform configuration that the lab needs."""
         self.tool = tool
         private, public, _ = new_key()
         registration = Registered()
@@ -222,20 +221,20 @@ class School(LTI1P3PlatformConfAbstract):
         )
 
     def link(self, identity: str, title: str, custom: dict[str, str], maximum: float | None = None) -> Link:
-        """Put a link into the course."""
+        """Add a link to the course."""
         link = self.links[identity] = Link(identity, title, f"{self.tool}/lti/launch", custom, maximum)
         if maximum is not None:
             self.add_column({"id": identity, "label": title, "scoreMaximum": maximum, "resourceLinkId": identity})
         return link
 
     def add_column(self, column: dict[str, Any]) -> dict[str, Any]:
-        """Another column of the gradebook."""
+        """Add a gradebook column."""
         identity = column.get("id", f"column-{len(self.columns)}")
         self.columns[identity] = {**column, "id": f"{self.url}/lineitems/{identity}"}
         return self.columns[identity]
 
     def begin(self, user: str, hint: str) -> str:
-        """The address at which somebody who clicks a link begins to log in at the lab."""
+        """Return the login initiation URL for a user who clicks a link."""
         login = Login(None, self)
         login.set_lti_message_hint(hint=hint)
         if hint in self.links:
@@ -244,7 +243,7 @@ class School(LTI1P3PlatformConfAbstract):
         return f"{address}&{urlencode({'lti_storage_target': self.storage_target})}" if self.storage_target else address
 
     def message(self, asked: dict[str, str]) -> Message:
-        """What the school says to a login, to be signed."""
+        """Build the unsigned launch message for an authentication request."""
         who = next(one for one in self.people if one.id == asked["login_hint"])
         link = self.links.get(asked["lti_message_hint"])
         message = Message(Asked({"get_data": asked, "form_data": {}}), self)
@@ -262,7 +261,7 @@ class School(LTI1P3PlatformConfAbstract):
     # The web server.
 
     def answer(self, request: BaseHTTPRequestHandler, more: dict[str, str]) -> None:
-        """Answer a request for one of the pages, or for a service."""
+        """Handle a request for a page or an LTI service."""
         parts = urlsplit(request.path)
         self.asked.append(f"{request.command} {parts.path}")
         query, body = dict(parse_qsl(parts.query)), more.get("body", "")
@@ -333,7 +332,7 @@ class School(LTI1P3PlatformConfAbstract):
         return found.code, found.media_type, json.dumps(found.result)
 
     def _registered(self, path: str, body: str) -> dict[str, Any]:
-        """Dynamic registration, which the package does not have."""
+        """Implement dynamic registration, which lti1p3platform lacks."""
         if path == "/openid-configuration":
             return {
                 "issuer": self.url,
@@ -364,7 +363,7 @@ class School(LTI1P3PlatformConfAbstract):
         return f"<form method='post' action='{target}'>{fields}</form><script>document.forms[0].submit()</script>"
 
     def _chosen(self, form: dict[str, str], user: str) -> str:
-        """What an instructor has chosen in the lab becomes a link of the course."""
+        """Add the content from a Deep Linking response to the course as links."""
         for item in self.validate_deeplinking_resp(form):
             column = item.get("lineItem", {})
             self.link(f"link-{len(self.links) + 1}", item["title"], item.get("custom", {}), column.get("scoreMaximum"))

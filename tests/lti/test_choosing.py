@@ -1,4 +1,4 @@
-"""An instructor chooses in the lab what a link of the course opens (Deep Linking 2.0)."""
+"""Deep Linking 2.0: an instructor chooses the content of a course link."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def hidden(page: str, name: str) -> str:
 
 
 def choose(browser: Browser, **fields: str) -> dict[str, Any]:
-    """Choose something; the link that the school takes from the answer."""
+    """Submit a choice and return the content item that the platform receives."""
     page = browser.launch("okafor", CHOOSE).text
     answer = browser.ask("POST", "/lti/choose", data={"wish": hidden(page, "wish"), **fields}, headers={"Origin": LAB})
     policy = answer.headers["content-security-policy"]
@@ -34,7 +34,7 @@ def choose(browser: Browser, **fields: str) -> dict[str, Any]:
     return found
 
 
-def test_a_homework_with_a_due_date_becomes_a_link_with_a_column(lab: FastAPI, school: School) -> None:
+def test_homework_with_a_due_date_becomes_a_graded_link(lab: FastAPI, school: School) -> None:
     browser = Browser(lab, school)
     item = choose(browser, chosen="the-raft-algorithm/an-election", due=str(DUE), title="Week 3", opens="")
     assert item == {
@@ -64,7 +64,7 @@ def test_a_homework_with_a_due_date_becomes_a_link_with_a_column(lab: FastAPI, s
     ],
     ids=["a lesson", "the project", "a class"],
 )
-def test_the_catalogue_also_has(
+def test_lessons_the_project_and_classes_can_be_linked(
     fields: dict[str, str], title: str, custom: dict[str, str], lab: FastAPI, school: School
 ) -> None:
     item = choose(Browser(lab, school), **fields)
@@ -72,7 +72,7 @@ def test_the_catalogue_also_has(
     assert ("lineItem" in item) == ("opens" not in custom)
 
 
-def test_only_who_teaches_adds_links_and_only_the_platform_gets_them(lab: FastAPI, school: School) -> None:
+def test_deep_linking_requires_a_teacher_and_the_platforms_return_url(lab: FastAPI, school: School) -> None:
     browser = Browser(lab, school)
     assert code_of(browser.launch("ada", CHOOSE)) == (403, "teachers_only")
     elsewhere = browser.launch(

@@ -1,52 +1,19 @@
-"""Homework and its course: scores arrive in the gradebook, names come from the platform (LTI Advantage)."""
+"""LTI Advantage: scores are sent to the platform's gradebook, and the roster comes from the platform."""
 
 from __future__ import annotations
-
-import time
-from collections.abc import Callable
-from typing import Any
-from urllib.parse import parse_qsl, urlsplit
 
 import httpx
 import pytest
 
 from app.lti import course
-from tests.app.classmates import SCENARIO, Person, act, person, vote
+from tests.app.classmates import SCENARIO, act, vote
 from tests.app.conftest import Serve
-from tests.app.line import Served
-from tests.lti.launches import CLAIM, token
 from tests.lti.school import School
-
-ELECTION = {"lesson": "the-raft-algorithm", "scenario": SCENARIO}
-
-
-def launch(served: Served, school: School, user: str, link: str, **custom: str) -> Person:
-    """Somebody who has followed a link; the loopback may do without encryption, so the cookies are taken over."""
-    who = person(served)
-    asked = dict(parse_qsl(urlsplit(who.client.get(school.begin(user, link)).headers["location"]).query))
-    carry(who)
-    signed = token(school, asked, lambda claims: claims.setdefault(f"{CLAIM}custom", {}).update(custom))
-    answer = who.client.post("/lti/launch", data={"state": asked["state"], "id_token": signed})
-    assert answer.status_code == 303, answer.text
-    carry(who)
-    return who
-
-
-def carry(who: Person) -> None:
-    known = {cookie.name: cookie.value or "" for cookie in who.client.cookies.jar}
-    who.client.cookies = httpx.Cookies(known)
-
-
-def until(arrived: Callable[[], Any], patience_s: float = 60) -> Any:
-    deadline = time.monotonic() + patience_s
-    while not (found := arrived()):
-        assert time.monotonic() < deadline, "it did not come"
-        time.sleep(0.05)
-    return found
+from tests.lti.students import ELECTION, launch, until
 
 
 @pytest.mark.slow
-def test_a_score_arrives_by_itself_and_again_when_it_is_better(
+def test_score_is_sent_automatically_and_updated_when_it_improves(
     serve: Serve, school: School, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(course, "AGAIN_S", (0.2,))

@@ -1,4 +1,4 @@
-"""The lab never replaces a real grade in a platform's gradebook, and stops sending what a platform refuses for good."""
+"""The lab never overwrites a real grade in the LMS, and does not retry scores that are permanently rejected."""
 
 from __future__ import annotations
 
@@ -16,9 +16,10 @@ from app.lti.launch import ADMINISTRATORS, MEMBERSHIP, teaches
 from app.settings import DAY_S
 from raft_core import ENGINE_VERSION
 from tests.app.classmates import SCENARIO, Person
-from tests.app.test_homework import work
+from tests.app.homework import work
+from tests.app.waiting import wait_for_next_second
 from tests.lti.launches import Browser, code_of
-from tests.lti.test_course import ELECTION, launch, until
+from tests.lti.students import ELECTION, launch, until
 
 ADMINISTRATOR = ADMINISTRATORS[0]
 LEARNER, INSTRUCTOR = f"{MEMBERSHIP}#Learner", f"{MEMBERSHIP}#Instructor"
@@ -158,7 +159,7 @@ def test_a_restored_copy_sends_no_old_scores(served, serve, school, tmp_path):
     served.stop()
     school.is_down = False
     # The journal counts whole seconds.
-    time.sleep(1.1)
+    wait_for_next_second()
     assert main(["restore", str(served.context.settings.data_dir), str(tmp_path / "appeal")]) == 0
     restored = serve(data_dir=tmp_path / "appeal")
     (student,) = restored.context.studies.all[0].task.students.values()

@@ -1,4 +1,4 @@
-"""Launches from a course: who comes in, and every check of the specification (LTI Core 1.3, Security Framework 1.0)."""
+"""LTI launches: user identity, and the checks required by LTI Core 1.3 and Security Framework 1.0."""
 
 from __future__ import annotations
 
@@ -24,32 +24,32 @@ ELECTION = {"lesson": "the-raft-algorithm", "scenario": "an-election"}
 
 @pytest.fixture
 def browser(lab: FastAPI, school: School) -> Browser:
-    """A browser that has never been here; the course has a link to a scenario."""
+    """Add a scenario link to the course and return a client without cookies."""
     school.link("week-3", "Week 3", ELECTION)
     return Browser(lab, school)
 
 
-def test_a_student_is_who_the_platform_says(browser: Browser, lab: FastAPI, school: School) -> None:
+def test_student_identity_comes_from_the_platform(browser: Browser, lab: FastAPI, school: School) -> None:
     answer = browser.launch("ada", "week-3")
     assert answer.status_code == 303, code_of(answer)
     (study,) = lab.state.context.studies.all
     assert answer.headers["location"] == f"/lab?homework={study.task.id}&scenario=an-election"
     own = browser.ask("GET", f"/api/homework/{study.task.id}").json()
     assert (own["title"], own["you"]) == ("Week 3", "Ada Lovelace")
-    # What the journal has is all that is needed after a restart.
+    # The journal contains everything needed after a restart.
     again = Task(study.task.id)
     for record in lab.state.context.journal.read(f"homework:{study.task.id}"):
         again.apply(record.kind, record.data)
     assert (again.place, again.services, again.students) == (study.task.place, study.task.services, study.task.students)
     assert again.services["home"] == LAB
-    # Another browser of hers continues the same work; nobody else gets it, whatever they are called.
+    # The same user continues in another browser; a different user with the same name is a new student.
     Browser(lab, school).launch("ada", "week-3")
     school.people.append(Someone("ada-2", "Ada Lovelace"))
     Browser(lab, school).launch("ada-2", "week-3")
     assert [student.identity for student in study.task.students.values()] == ["Ada Lovelace", "Ada Lovelace (2)"]
 
 
-def test_homework_of_a_course_opens_from_the_course_alone(browser: Browser, lab: FastAPI, school: School) -> None:
+def test_course_homework_cannot_be_joined_by_code(browser: Browser, lab: FastAPI, school: School) -> None:
     browser.launch("ada", "week-3")
     (study,) = lab.state.context.studies.all
     stranger = Browser(lab, school)
@@ -58,13 +58,13 @@ def test_homework_of_a_course_opens_from_the_course_alone(browser: Browser, lab:
         assert (answer.status_code, answer.json()["code"]) == (403, "opens_elsewhere")
 
 
-def test_who_teaches_the_course_gets_its_dashboard_and_no_other(browser: Browser, lab: FastAPI, school: School) -> None:
+def test_teacher_can_open_only_their_own_courses_results(browser: Browser, lab: FastAPI, school: School) -> None:
     answer = browser.launch("okafor", "week-3")
     (study,) = lab.state.context.studies.all
     assert answer.headers["location"] == f"/homework/results#{study.task.id}"
     results = f"/api/homework/{study.task.id}/results"
     assert browser.ask("GET", results).json()["title"] == "Week 3"
-    # The server's own key is for its instructor alone: it signs the work of every course.
+    # Only the server's instructor may get the signing key, because it covers every course.
     assert browser.ask("GET", f"/api/homework/{study.task.id}/autograder").json()["code"] == "instructor_only"
     other = Browser(lab, school)
     other.launch("okafor", "week-3", lambda claims: claims[f"{CLAIM}context"].update(id="course-8"))
@@ -74,9 +74,7 @@ def test_who_teaches_the_course_gets_its_dashboard_and_no_other(browser: Browser
     assert student.ask("GET", results).json()["code"] == "instructor_only"
 
 
-def test_a_class_is_opened_by_who_teaches_and_joined_by_students(
-    browser: Browser, lab: FastAPI, school: School
-) -> None:
+def test_teacher_creates_a_class_and_students_join_it(browser: Browser, lab: FastAPI, school: School) -> None:
     school.link("live", "Tuesday", {**ELECTION, "opens": "class"})
     assert code_of(browser.launch("ada", "live")) == (404, "no_class_yet")
     teacher = Browser(lab, school)
@@ -84,7 +82,7 @@ def test_a_class_is_opened_by_who_teaches_and_joined_by_students(
     (session,) = lab.state.context.classes.sessions
     identity = session.state.id
     assert browser.launch("ada", "live").headers["location"] == f"/lab?class={identity}"
-    # Whoever follows the link again is who they were.
+    # A second launch by the same user creates no new member.
     Browser(lab, school).launch("ada", "live")
     assert [(each.name, each.role) for each in session.state.present_members] == [
         ("Dr. Okafor", "owner"),
@@ -92,10 +90,10 @@ def test_a_class_is_opened_by_who_teaches_and_joined_by_students(
     ]
 
 
-def test_a_link_for_which_nothing_is_chosen_says_so(browser: Browser, school: School) -> None:
+def test_link_without_content_is_rejected_until_a_teacher_chooses_some(browser: Browser, school: School) -> None:
     school.link("empty", "Empty", {})
     assert code_of(browser.launch("ada", "empty")) == (404, "nothing_chosen")
-    # Who teaches the course can choose it then, also where the platform has no Deep Linking.
+    # A teacher can choose the content on launch, even if the platform lacks Deep Linking.
     teacher = Browser(browser.app, school)
     wish = re.search(r'name="wish" value="([^"]+)"', teacher.launch("okafor", "empty").text)
     assert wish is not None
@@ -141,19 +139,19 @@ FORGED: dict[str, tuple[str, Any]] = {
 
 
 @pytest.mark.parametrize("case", FORGED)
-def test_a_launch_is_refused_when(case: str, browser: Browser, lab: FastAPI) -> None:
+def test_launch_with_invalid_claims_is_rejected(case: str, browser: Browser, lab: FastAPI) -> None:
     code, change = FORGED[case]
     assert code_of(browser.launch("ada", "week-3", change)) == (403, code)
     assert lab.state.context.studies.all == []
 
 
-def test_clocks_may_differ_by_a_little(browser: Browser) -> None:
+def test_small_clock_skew_is_tolerated(browser: Browser) -> None:
     now = int(time.time())
     assert browser.launch("ada", "week-3", put(iat=now + 30, exp=now + 330)).status_code == 303
     assert browser.launch("ada", "week-3", put(iat=now - 330, exp=now - 30, aud=["the-lab"])).status_code == 303
 
 
-def test_a_launch_counts_once(browser: Browser, school: School) -> None:
+def test_replayed_launch_is_rejected(browser: Browser, school: School) -> None:
     asked = browser.begin("ada", "week-3")
     cookies = dict(browser.cookies)
     signed = token(school, asked)
@@ -162,17 +160,17 @@ def test_a_launch_counts_once(browser: Browser, school: School) -> None:
     assert code_of(browser.bring(asked["state"], signed)) == (403, "launched_before")
 
 
-def test_a_launch_ends_in_the_browser_in_which_it_began(browser: Browser, lab: FastAPI, school: School) -> None:
+def test_launch_must_finish_in_the_browser_that_started_it(browser: Browser, lab: FastAPI, school: School) -> None:
     asked = browser.begin("ada", "week-3")
     victim = Browser(lab, school)
     answer = victim.end(asked)
-    # Instead of going on, it offers to begin anew.
+    # The page offers to restart the login instead.
     assert answer.status_code == 200
     assert "/lti/login?" in answer.text
     assert lab.state.context.studies.all == []
 
 
-def test_a_state_is_ours_and_of_this_process(browser: Browser, lab: FastAPI) -> None:
+def test_forged_or_expired_state_is_rejected(browser: Browser, lab: FastAPI) -> None:
     asked = browser.begin("ada", "week-3")
     assert code_of(browser.end({**asked, "state": asked["state"][:-1] + "x"})) == (403, "bad_state")
     assert code_of(browser.end({**asked, "state": ""})) == (403, "bad_state")
@@ -181,7 +179,7 @@ def test_a_state_is_ours_and_of_this_process(browser: Browser, lab: FastAPI) -> 
     assert code_of(browser.end(asked)) == (403, "login_expired")
 
 
-def test_the_platform_signs_with_a_key_that_it_has(browser: Browser, school: School) -> None:
+def test_token_must_be_signed_with_a_known_platform_key(browser: Browser, school: School) -> None:
     asked = browser.begin("ada", "week-3")
     good = token(school, asked)
     head, body, signature = good.split(".")
@@ -190,12 +188,12 @@ def test_the_platform_signs_with_a_key_that_it_has(browser: Browser, school: Sch
     unknown = token(school, asked, headers={"kid": "another"})
     assert code_of(browser.bring(asked["state"], unknown)) == (403, "unknown_key")
     assert code_of(browser.bring(asked["state"], "nonsense")) == (403, "not_a_token")
-    # None of this cost the student the launch, and the keys were asked for once.
+    # The failed attempts did not consume the login, and the key set was fetched only once.
     assert browser.bring(asked["state"], good).status_code == 303
     assert school.asked.count("GET /keys") == 1
 
 
-def test_a_platform_may_change_its_keys(school: School) -> None:
+def test_platform_key_rotation_is_supported(school: School) -> None:
     now = [0.0]
     platform, keys = school.register(LAB), KeySets(lambda: now[0])
     (old,) = school.get_jwks()["keys"]
@@ -205,7 +203,7 @@ def test_a_platform_may_change_its_keys(school: School) -> None:
 
     assert known(old["kid"])
     school.get_jwks = lambda: {"keys": [{**old, "kid": "next"}]}
-    # A forged token may name any key, so the platform is not asked for each of them.
+    # Refetching is rate-limited, because a forged token can name any key.
     assert not known("next")
     now[0] += 11
     assert known("next")
@@ -213,7 +211,7 @@ def test_a_platform_may_change_its_keys(school: School) -> None:
     assert school.asked == ["GET /keys"] * 2
 
 
-def test_a_token_that_is_not_signed_by_a_key_pair_is_refused(browser: Browser, school: School) -> None:
+def test_unsigned_and_hmac_tokens_are_rejected(browser: Browser, school: School) -> None:
     asked = browser.begin("ada", "week-3")
     claims: Claims = jwt.decode(token(school, asked), options={"verify_signature": False})
     for key, algorithm in ((None, "none"), ("x" * 32, "HS256")):
@@ -221,12 +219,12 @@ def test_a_token_that_is_not_signed_by_a_key_pair_is_refused(browser: Browser, s
         assert code_of(browser.bring(asked["state"], forged)) == (403, "bad_signature")
 
 
-def test_a_platform_that_is_out_of_reach_is_named(browser: Browser, school: School) -> None:
+def test_unreachable_platform_returns_502(browser: Browser, school: School) -> None:
     school.is_down = True
     assert code_of(browser.launch("ada", "week-3")) == (502, "platform_silent")
 
 
-def test_a_login_comes_from_a_registered_platform_and_leads_to_the_lab(browser: Browser, school: School) -> None:
+def test_login_requires_a_registered_platform_and_a_local_target(browser: Browser, school: School) -> None:
     begins = school.begin("ada", "week-3")
     for change, code in (
         (("client_id=the-lab", "client_id=another"), "unknown_platform"),
@@ -238,20 +236,20 @@ def test_a_login_comes_from_a_registered_platform_and_leads_to_the_lab(browser: 
     assert code_of(answer) == (403, "platform_refused")
 
 
-def test_a_platform_may_post_the_beginning_of_a_login(browser: Browser, school: School) -> None:
+def test_login_initiation_accepts_post(browser: Browser, school: School) -> None:
     path, _, query = school.begin("ada", "week-3").partition("?")
     kind = {"Content-Type": "application/x-www-form-urlencoded"}
     assert browser.ask("POST", path, content=query, headers=kind).status_code == 303
 
 
-def test_cookies_hold_in_the_frames_of_that_course(browser: Browser, school: School) -> None:
+def test_cookies_are_partitioned_for_use_in_frames(browser: Browser, school: School) -> None:
     begun = browser.ask("GET", school.begin("ada", "week-3")).headers["set-cookie"]
     entered = browser.launch("ada", "week-3").headers["set-cookie"]
     for cookie in (begun, entered):
         assert {"secure", "samesite=none", "partitioned", "httponly"} <= set(cookie.lower().split("; "))
 
 
-def test_only_registered_platforms_frame_the_lab(browser: Browser, lab: FastAPI, school: School) -> None:
+def test_only_registered_platforms_may_frame_the_lab(browser: Browser, lab: FastAPI, school: School) -> None:
     headers = browser.ask("GET", "/").headers
     assert headers["content-security-policy"].endswith(f"; frame-ancestors {school.url}")
     assert "x-frame-options" not in headers
@@ -261,7 +259,7 @@ def test_only_registered_platforms_frame_the_lab(browser: Browser, lab: FastAPI,
     assert headers["x-frame-options"] == "DENY"
 
 
-def test_a_browser_that_blocks_cookies_goes_on_with_what_the_platform_kept(
+def test_launch_falls_back_to_platform_storage_if_cookies_are_blocked(
     browser: Browser, lab: FastAPI, school: School
 ) -> None:
     school.storage_target = "post_message_forwarding"
@@ -273,7 +271,7 @@ def test_a_browser_that_blocks_cookies_goes_on_with_what_the_platform_kept(
     asked = dict(parse_qsl(urlsplit(unescape(found[1])).query))
     blocked = Browser(lab, school)
     signed = token(school, asked)
-    # Without a cookie the lab asks the platform's page; only what that one kept lets the launch count.
+    # Without the cookie, the launch succeeds only with the secret from the platform's storage.
     assert f'data-key="{told["key"]}"' in blocked.bring(asked["state"], signed).text
     assert "/lti/login?" in blocked.bring(asked["state"], signed, stored="guessed").text
     window = blocked.bring(asked["state"], signed, stored=told["secret"])
@@ -287,7 +285,7 @@ def test_a_browser_that_blocks_cookies_goes_on_with_what_the_platform_kept(
     assert entered.headers["location"].startswith("/lab?homework=")
 
 
-def test_keys_are_known_before_they_sign_and_after(tmp_path: Any) -> None:
+def test_rotated_keys_are_published_before_and_after_use(tmp_path: Any) -> None:
     now = [1_000_000]
     keys = OwnKeys(tmp_path, lambda: now[0])
 
@@ -306,7 +304,7 @@ def test_keys_are_known_before_they_sign_and_after(tmp_path: Any) -> None:
     assert (tmp_path / "lti-keys.json").stat().st_mode & 0o077 == 0
 
 
-def test_a_page_lists_what_a_platform_has_to_know(browser: Browser) -> None:
+def test_registration_page_lists_the_endpoints(browser: Browser) -> None:
     page = browser.ask("GET", "/lti").text
     canvas = browser.ask("GET", "/lti/canvas.json").json()
     for address in (canvas["oidc_initiation_url"], canvas["target_link_uri"], canvas["public_jwk_url"]):

@@ -1,4 +1,4 @@
-"""Registering platforms: by hand, or by themselves after an invitation."""
+"""Manual and dynamic registration of platforms."""
 
 from __future__ import annotations
 
@@ -22,11 +22,11 @@ def lti(folder: Path, *arguments: str) -> int:
     return main(["lti", *arguments, "--data-dir", str(folder)])
 
 
-def test_a_platform_is_registered_by_its_address(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_platform_is_registered_from_its_url(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert lti(tmp_path, *MOODLE, "--deployment", "1") == 0
     canvas = ("add", "canvas", "https://school.instructure.com", "--client-id", "100", "--deployment", "*")
     assert lti(tmp_path, *canvas) == 0
-    # The same platform again: another deployment takes the place of the first.
+    # Registering the same platform again replaces its deployments.
     assert lti(tmp_path, *MOODLE, "--deployment", "2") == 0
     canvas_now, moodle = Platforms(tmp_path).all
     assert (moodle.issuer, moodle.deployments) == ("https://moodle.school.example", ("2",))
@@ -47,20 +47,20 @@ def test_a_platform_is_registered_by_its_address(tmp_path: Path, capsys: pytest.
         (("add", "other", "https://learn.school.example"), "--login-url, --token-url, --keys-url must say"),
     ],
 )
-def test_a_wrong_registration_says_what_is_needed(
+def test_invalid_registration_explains_the_problem(
     arguments: tuple[str, ...], says: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert lti(tmp_path, *arguments, "--client-id", "abc", "--deployment", "1") == 2
     assert says in capsys.readouterr().err
 
 
-def test_a_file_that_was_broken_by_hand_names_the_place(tmp_path: Path) -> None:
+def test_invalid_platforms_file_reports_the_location(tmp_path: Path) -> None:
     (tmp_path / "lti-platforms.toml").write_text('[[platform]]\nname = "School"\n', encoding="utf-8")
     with pytest.raises(ValueError, match=r"lti-platforms\.toml: platform 1: issuer: Field required"):
         Platforms(tmp_path)
 
 
-def test_only_addresses_of_a_registered_platform_are_asked(school: School) -> None:
+def test_requests_go_only_to_registered_platform_urls(school: School) -> None:
     platform = school.register(LAB)
     for url in ("https://elsewhere.example/scores", "file:///etc/hosts", school.url.replace("localhost", "127.0.0.1")):
         with pytest.raises(PlatformError, match="is no address of School"):
@@ -68,14 +68,16 @@ def test_only_addresses_of_a_registered_platform_are_asked(school: School) -> No
     assert school.asked == []
 
 
-def test_an_invited_platform_registers_itself(lab: FastAPI, school: School, capsys: pytest.CaptureFixture[str]) -> None:
+def test_invited_platform_registers_dynamically(
+    lab: FastAPI, school: School, capsys: pytest.CaptureFixture[str]
+) -> None:
     platforms = lab.state.context.lti.platforms
     platforms.write([])
     assert lti(platforms.path.parent, "invite", "other", school.url, LAB) == 0
     invitation = capsys.readouterr().out.strip()
     asked = f"?openid_configuration={quote(school.url)}/openid-configuration&registration_token=once"
     browser = Browser(lab, school)
-    # The keys of another site would let that site launch in the name of this one.
+    # A key set on another site would let that site impersonate the platform.
     school.elsewhere = "https://elsewhere.example"
     assert code_of(browser.ask("GET", invitation + asked)) == (403, "not_registered")
     school.elsewhere = ""

@@ -1,1 +1,1 @@
-"""The pages, requests and socket of a class."""
+"""The pages, HTTP API and WebSocket of classes."""

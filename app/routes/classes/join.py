@@ -1,4 +1,4 @@
-"""Coming into a class over HTTP: as its instructor, by its code, with a ticket."""
+"""Routes for instructor sign-in and for creating and joining classes."""
 
 from __future__ import annotations
 
@@ -35,22 +35,22 @@ from app.routes.classes.requests import (
 )
 from app.texts import Errors
 
-MOST_LISTS: Final = 10
+MAX_LISTS: Final = 10
 
 
 def instructor_router(context: Context, classes: Classes) -> APIRouter:
-    """The routes for instructors."""
+    """Create the routes for instructor sign-in."""
     router = APIRouter()
     asking = Asking(context, classes)
 
     @router.get("/api/instructor")
     async def instructor(request: Request) -> JSONResponse:
-        """Whether this browser has shown the instructor key."""
+        """Return whether the client is signed in as the instructor."""
         return JSONResponse({"known": asking.is_instructor(request)}, headers=FRESH)
 
     @router.post("/api/instructor")
     async def show_key(request: Request) -> JSONResponse:
-        """Show the instructor key."""
+        """Sign in with the instructor key."""
         body = await asking.body(request, Key)
         token = classes.instructor_token(body.key, address_of(request))
         answer = JSONResponse({"known": True})
@@ -59,7 +59,7 @@ def instructor_router(context: Context, classes: Classes) -> APIRouter:
 
     @router.delete("/api/instructor")
     async def forget_key(request: Request) -> JSONResponse:
-        """Be the instructor no longer."""
+        """Sign out as the instructor."""
         asking.check_origin(request)
         answer = JSONResponse({"known": False})
         take_back(request, answer, INSTRUCTOR_COOKIE)
@@ -69,13 +69,13 @@ def instructor_router(context: Context, classes: Classes) -> APIRouter:
 
 
 def opening_router(context: Context, classes: Classes) -> APIRouter:
-    """The routes of the instructor's classes."""
+    """Create the routes for creating and listing classes."""
     router = APIRouter()
     asking = Asking(context, classes)
 
     @router.post("/api/classes")
     async def open_class(request: Request) -> JSONResponse:
-        """Open a class, and the presenter's room."""
+        """Create a class and its presenter's room."""
         body = await asking.body(request, Opening, LARGEST_TABLE)
         asking.check_instructor(request)
         read_title(body.title)
@@ -90,7 +90,7 @@ def opening_router(context: Context, classes: Classes) -> APIRouter:
 
     @router.get("/api/classes")
     async def list_classes(request: Request) -> JSONResponse:
-        """The classes of this server, for the instructor."""
+        """List the server's classes. Requires the instructor key."""
         asking.check_instructor(request)
         known = [
             {
@@ -108,20 +108,20 @@ def opening_router(context: Context, classes: Classes) -> APIRouter:
 
     @router.get("/api/lists")
     async def class_lists(request: Request) -> JSONResponse:
-        """The class lists that classes and homework have, so that nobody has to paste one again."""
+        """Return the most recent class lists from classes and homework, for reuse."""
         asking.check_instructor(request)
         lists = [(session.state.opened, session.state.title, session.state.class_list) for session in classes.sessions]
         lists += [(study.task.set, study.task.title, study.task.class_list) for study in context.studies.all]
         known: dict[str, dict[str, object]] = {}
         for _, title, people in sorted(lists, key=lambda each: each[0], reverse=True):
             text = as_table(people)
-            if text and len(known) < MOST_LISTS:
+            if text and len(known) < MAX_LISTS:
                 known.setdefault(text, {"title": title, "students": len(people), "text": text})
         return JSONResponse(list(known.values()), headers=FRESH)
 
     @router.post("/api/classes/{identity}/owner")
     async def own_again(request: Request, identity: str) -> JSONResponse:
-        """Be the owner of a class again, in another browser."""
+        """Sign in as a class's owner from another browser."""
         await asking.body(request, Nothing)
         if not _taught(context, request, identity):
             asking.check_instructor(request)
@@ -133,7 +133,7 @@ def opening_router(context: Context, classes: Classes) -> APIRouter:
 
     @router.post("/api/classes/{identity}/qr")
     async def draw(request: Request, identity: str) -> JSONResponse:
-        """A link as a QR code: rows of modules, 1 for a dark one. Asked for with a body, which no log keeps."""
+        """Return a link's QR code as rows of 0 (light) and 1 (dark). POST keeps the link out of access logs."""
         body = await asking.body(request, Linked)
         _, member = asking.member(request, identity)
         check_role(member, *PRESENTING)
@@ -144,13 +144,13 @@ def opening_router(context: Context, classes: Classes) -> APIRouter:
 
 
 def joining_router(context: Context, classes: Classes) -> APIRouter:
-    """The routes for joining a class."""
+    """Create the routes for joining a class."""
     router = APIRouter()
     asking = Asking(context, classes)
 
     @router.post("/api/classes/look")
     async def look(request: Request) -> JSONResponse:
-        """What class a code is of, and whether one is in it already."""
+        """Look up a class by its join code, and report whether the client is already a member."""
         body = await asking.body(request, Code)
         session = classes.look(body.code, address_of(request))
         member = classes.member(session, token_in(request, cookie_of(session.state.id)))
@@ -168,7 +168,7 @@ def joining_router(context: Context, classes: Classes) -> APIRouter:
 
     @router.post("/api/classes/join")
     async def join(request: Request) -> JSONResponse:
-        """Come into a class."""
+        """Join a class."""
         body = await asking.body(request, Joining)
         session = classes.look(body.code, address_of(request))
         member = classes.member(session, token_in(request, cookie_of(session.state.id)))
@@ -176,7 +176,7 @@ def joining_router(context: Context, classes: Classes) -> APIRouter:
 
     @router.post("/api/classes/{identity}/back")
     async def come_back(request: Request, identity: str) -> JSONResponse:
-        """Come back on another device, with a ticket of the presenter's."""
+        """Rejoin on another device with a ticket from the presenter."""
         body = await asking.body(request, Ticket)
         return _welcome(request, classes, classes.come_back(classes.find(identity), body.ticket, address_of(request)))
 
@@ -192,7 +192,7 @@ def _taught(context: Context, request: Request, identity: str) -> bool:
 
 
 def _welcome(request: Request, classes: Classes, joined: Joined) -> JSONResponse:
-    """Who one is now, where to go, and the cookie."""
+    """Respond with the member's identity and room key, and set the class cookie."""
     session, member = joined.session, joined.member
     document = {
         "class": session.state.id,

@@ -1,4 +1,4 @@
-"""The pages of a class: the way in, opening one, and the dashboard. Their scripts speak with the class itself."""
+"""HTML pages for joining, creating and monitoring a class. Their scripts load the data from the API."""
 
 from __future__ import annotations
 
@@ -10,29 +10,29 @@ from starlette.responses import HTMLResponse
 from app.context import Context
 from app.lessons.document import catalogue_document
 
-LONGEST_CODE: Final = 12
-"""Of a typed join code, with spaces and dashes; a longer text is no code."""
+MAX_CODE_LENGTH: Final = 12
+"""The maximum length of a typed join code, including spaces and dashes."""
 
 
 def class_pages_router(context: Context) -> APIRouter:
-    """Joining, opening, and looking after a class."""
+    """Create the routes for the class pages."""
     router = APIRouter(default_response_class=HTMLResponse)
 
     @router.get("/classroom")
     async def classroom(request: Request, lesson: str = "", scenario: str = "") -> HTMLResponse:
-        """The two doors: join a class, or open one."""
+        """Render the page that offers to join or create a class."""
         words = context.words(request)
         lessons = catalogue_document(context.catalogue.spoken(words.tag))
         return context.templates.page("classroom.html", words, lessons=lessons, wanted=f"{lesson}/{scenario}")
 
     @router.get("/join")
     async def join(request: Request, code: str = "") -> HTMLResponse:
-        """A code and a name; a link has the code behind the hash, where no log of a server keeps it."""
-        return context.templates.page("join.html", context.words(request), code=code[:LONGEST_CODE].upper())
+        """Render the join form. Join links put the code in the URL fragment, which servers do not log."""
+        return context.templates.page("join.html", context.words(request), code=code[:MAX_CODE_LENGTH].upper())
 
     @router.get("/class")
     async def dashboard(request: Request) -> HTMLResponse:
-        """The students and their goals. The class is behind the hash, and the script asks for permission."""
+        """Render the dashboard. The class ID is in the URL fragment, and the API checks access."""
         return context.templates.page("class.html", context.words(request))
 
     return router

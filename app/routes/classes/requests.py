@@ -1,4 +1,4 @@
-"""Requests of a class: their bodies, where they may come from, and who asks."""
+"""Request models and authorization for the class API."""
 
 from __future__ import annotations
 
@@ -23,20 +23,20 @@ from app.live.room import Room
 from app.texts import Errors
 from app.wire.classroom import Role
 
-LARGEST_BODY: Final = 16_384
+MAX_BODY_BYTES: Final = 16_384
 LARGEST_TABLE: Final = 4 * 1024 * 1024
-"""Bytes of a class list or an exported gradebook."""
+"""The size limit in bytes for a request with a class list or an exported gradebook."""
 FRESH: Final = {"Cache-Control": "no-store"}
 
 
 class Body(BaseModel):
-    """What a request brings."""
+    """The base class for request bodies. Validation is strict and rejects unknown fields."""
 
     model_config = ConfigDict(extra="forbid", strict=True)
 
 
 class Nothing(Body):
-    """Nothing is needed."""
+    """An empty request body."""
 
 
 class Linked(Body):
@@ -46,13 +46,13 @@ class Linked(Body):
 
 
 class Key(Body):
-    """The instructor key."""
+    """A request to sign in with the instructor key."""
 
     key: str = Field(max_length=200)
 
 
 class Opening(Body):
-    """A class to open."""
+    """A request to create a class."""
 
     title: str = Field(max_length=200)
     name: str = Field(max_length=200)
@@ -62,20 +62,20 @@ class Opening(Body):
 
 
 class Moving(Body):
-    """What the class continues with."""
+    """A request to move the class to another lesson or scenario."""
 
     lesson: str | None = Field(None, max_length=200)
     scenario: str | None = Field(None, max_length=200)
 
 
 class Code(Body):
-    """A typed code."""
+    """A request to look up a join code."""
 
     code: str = Field(max_length=200)
 
 
 class Joining(Body):
-    """Who wants to come in."""
+    """A request to join a class."""
 
     code: str = Field(max_length=200)
     name: str = Field("", max_length=200)
@@ -84,13 +84,13 @@ class Joining(Body):
 
 
 class Ticket(Body):
-    """What the presenter gave."""
+    """A request to rejoin with a ticket from the presenter."""
 
     ticket: str = Field(max_length=1_000)
 
 
 class Exploring(Body):
-    """Where one wants to leave the class; nothing said is here and now."""
+    """A request for a private room. By default it starts at the presenter's current position."""
 
     anew: bool = False
     branch: str | None = Field(None, max_length=16)
@@ -98,7 +98,7 @@ class Exploring(Body):
 
 
 class Switching(Body):
-    """Switches of the class; those that are not named stay."""
+    """A request to change class settings. Omitted fields are unchanged."""
 
     locked: bool | None = None
     frozen: bool | None = None
@@ -108,20 +108,20 @@ class Switching(Body):
 
 
 class Handing(Body):
-    """Who is to have the control; null is the presenter."""
+    """A request to give control to a member, or with null back to the presenter."""
 
     member: str | None = Field(max_length=100)
 
 
 class Revealing(Body):
-    """What everybody is to see."""
+    """A request to show or hide a question's results."""
 
     question: str = Field(max_length=200)
     revealed: bool = True
 
 
 class Voting(Body):
-    """What becomes of an open vote: closed now (0), in so many seconds, or not by itself (null)."""
+    """A request to close a vote after `seconds`. 0 closes it immediately, and null cancels the countdown."""
 
     question: str = Field(max_length=200)
     seconds: int | None = Field(ge=0, le=3_600)
@@ -131,27 +131,27 @@ Option = Annotated[str, Field(min_length=1, max_length=LONGEST)]
 
 
 class Inventing(Body):
-    """A question that the presenter makes up."""
+    """A request to ask a custom question."""
 
     prompt: str = Field(min_length=1, max_length=LONGEST)
     options: list[Option] = Field(min_length=2, max_length=MOST_OPTIONS)
 
 
 class Answering(Body):
-    """An answer to it."""
+    """An answer to a custom question."""
 
     question: str = Field(max_length=200)
     choice: str = Field(max_length=200)
 
 
 class Raising(Body):
-    """Whether a hand is up."""
+    """A request to raise or lower a hand."""
 
     up: bool
 
 
 class Becoming(Body):
-    """What a member is to be."""
+    """A request to change a member's role."""
 
     role: Literal["presenter", "learner"]
 
@@ -160,14 +160,14 @@ B = TypeVar("B", bound=Body)
 
 
 class Asking:
-    """Finds out what a request wants, and who makes it. Raises RequestError for what may not be asked so."""
+    """Body parsing and authorization for class requests. Failures raise RequestError."""
 
     def __init__(self, context: Context, classes: Classes) -> None:
         self._settings = context.settings
         self._classes = classes
 
-    async def body(self, request: Request, kind: type[B], largest: int = LARGEST_BODY) -> B:
-        """The body, from our own pages and as JSON: no form of another site can send it."""
+    async def body(self, request: Request, kind: type[B], largest: int = MAX_BODY_BYTES) -> B:
+        """Parse and validate the body. It must be same-origin JSON, which cross-site forms cannot send."""
         self.check_origin(request)
         check_type(request)
         content = await read_body(request, largest)
@@ -182,15 +182,15 @@ class Asking:
             ) from None
 
     def check_origin(self, request: Request) -> None:
-        """Raises RequestError for a page of another site."""
+        """Raise RequestError for a cross-origin request."""
         check_origin(request, self._settings, Errors.origin_not_allowed)
 
     def is_instructor(self, request: Request) -> bool:
-        """Whether this browser has shown the instructor key."""
+        """Return whether the client is signed in as the instructor."""
         return self._classes.is_instructor(token_in(request, INSTRUCTOR_COOKIE))
 
     def check_instructor(self, request: Request) -> None:
-        """Raises RequestError unless this browser has shown the instructor key."""
+        """Raise RequestError unless the client is signed in as the instructor."""
         if not self.is_instructor(request):
             says = Errors.instructor_key_needed()
             raise RequestError("instructor_only", says, where="cookie", legal="POST /api/instructor", status=403)
@@ -198,7 +198,7 @@ class Asking:
     def member(
         self, request: Request, identity: str, *roles: Role, may_be_over: bool = False
     ) -> tuple[ClassSession, Member]:
-        """The class and the member who asks. With `roles`, only members with one of them may ask."""
+        """Return the class and the requesting member, who must have one of `roles` if any are given."""
         session = self._classes.find(identity)
         member = self._classes.member(session, token_in(request, cookie_of(identity)))
         if member is None:
@@ -212,17 +212,17 @@ class Asking:
         return session, member
 
     def session(self, request: Request, identity: str, *roles: Role, may_be_over: bool = False) -> ClassSession:
-        """The class, for those who have one of the roles."""
+        """Return the class, after checking that the requesting member has one of `roles`."""
         return self.member(request, identity, *roles, may_be_over=may_be_over)[0]
 
 
-async def new_room(context: Context, request: Request, wish: Opening | Moving) -> Room:
+async def new_room(context: Context, request: Request, body: Opening | Moving) -> Room:
     """Create a presenter's room without registering it. The room limit does not apply to it."""
-    wanted = OpenRoomRequest(lesson=wish.lesson, scenario=wish.scenario)
+    wanted = OpenRoomRequest(lesson=body.lesson, scenario=body.scenario)
     words = context.words(request)
     return await open_room(wanted, context.catalogue, context.settings, context.metrics, context.workers, words)
 
 
 def taken_in(room: Room) -> tuple[str | None, str | None]:
-    """The lesson and the scenario of a room."""
+    """Return the IDs of a room's lesson and scenario, or two Nones for a sandbox."""
     return (room.guide.lesson.id, room.guide.scenario.id) if room.guide is not None else (None, None)

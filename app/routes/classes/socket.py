@@ -1,4 +1,4 @@
-"""The websocket of a class: the dashboard of its presenters, and what followers have to know."""
+"""The class WebSocket, which streams dashboard updates to presenters and class state to students."""
 
 from __future__ import annotations
 
@@ -33,12 +33,12 @@ from app.wire import PROTOCOL
 from app.wire.classroom import Show, View
 
 SHOW: Final[TypeAdapter[Show]] = TypeAdapter(Show)
-CONNECTIONS: Final = 6
-"""Of one member to one class: tabs, and a projector."""
+MAX_CONNECTIONS: Final = 6
+"""The maximum number of connections per member, allowing for several tabs and a projector."""
 
 
 def class_socket_router(context: Context, classes: Classes) -> APIRouter:
-    """The route /ws/classes/{class}."""
+    """Create the /ws/classes/{identity} route."""
     router = APIRouter()
     settings, metrics = context.settings, context.metrics
 
@@ -74,14 +74,14 @@ def _admit(classes: Classes, websocket: WebSocket, identity: str) -> tuple[Class
         raise RequestError("not_a_member", Errors.not_in_class(), where="cookie", status=401)
     if session.state.ended:
         raise RequestError("class_over", Errors.class_over(), where="class", status=410)
-    if session.subscribers.count(member.id) >= CONNECTIONS:
-        legal = Legal.most_tabs(CONNECTIONS)
+    if session.subscribers.count(member.id) >= MAX_CONNECTIONS:
+        legal = Legal.most_tabs(MAX_CONNECTIONS)
         raise RequestError("too_many_tabs", Errors.too_many_tabs(), legal=legal, status=503)
     return session, member
 
 
 async def _serve(websocket: WebSocket, session: ClassSession, watcher: Watcher, context: Context) -> None:
-    """Read and send until either side ends it."""
+    """Exchange frames until either side closes the connection."""
     reading = _read(websocket, session, watcher, context)
     sending = watcher.run(websocket.send_text, context.settings.stall_seconds)
     if await until_one_ends(reading, sending) and watcher.is_over:
@@ -90,20 +90,23 @@ async def _serve(websocket: WebSocket, session: ClassSession, watcher: Watcher, 
 
 
 async def _read(websocket: WebSocket, session: ClassSession, watcher: Watcher, context: Context) -> None:
-    """Take frames one by one; a bad one is answered and closes nothing. Raises WebSocketDisconnect at the end."""
+    """Handle incoming frames in order.
+
+    An invalid frame gets an error reply and leaves the connection open. Raises WebSocketDisconnect when it closes.
+    """
     while True:
         text = await received(websocket)
         try:
             show(session, watcher, text)
         except RequestError as error:
             context.metrics.errors.labels(error.code).inc()
-            # A browser that sends nonsense faster than it reads the answers gets no more of them.
+            # Drop error replies for a client that sends invalid frames faster than it reads.
             if not watcher.is_behind:
                 watcher.send(error_frame(error).encode())
 
 
 def show(session: ClassSession, watcher: Watcher, text: str | bytes) -> None:
-    """Show the class what a member looks at. Raises RequestError if they may not do that, or for another frame."""
+    """Broadcast a member's view to the class. Raises RequestError for an invalid frame or missing permission."""
     member = session.member(watcher.member)
     if member is None or not (member.presents or session.state.control == member.id):
         raise RequestError("not_allowed", Errors.only_leaders_show(), where="type", status=403)

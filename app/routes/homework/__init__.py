@@ -1,1 +1,1 @@
-"""Homework over HTTP: what students ask, what instructors ask, and the pages."""
+"""The pages and HTTP API of homework."""

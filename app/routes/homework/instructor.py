@@ -1,4 +1,4 @@
-"""What instructors ask of homework over HTTP: setting it, seeing who has handed in, and the grades."""
+"""The homework API for instructors: creating homework, viewing submissions and grading."""
 
 from __future__ import annotations
 
@@ -27,13 +27,13 @@ from app.texts import Errors
 
 
 def setting_router(context: Context) -> APIRouter:
-    """The routes of all homework."""
+    """Create the routes for listing and creating homework."""
     router = APIRouter(prefix="/api/homework")
     asking, studies = AskingStudents(context), context.studies
 
     @router.get("")
     async def everything(request: Request) -> JSONResponse:
-        """All homework of this server."""
+        """List all homework on this server."""
         asking.check_instructor(request)
         known = [
             {
@@ -48,30 +48,30 @@ def setting_router(context: Context) -> APIRouter:
 
     @router.post("")
     async def set_homework(request: Request) -> JSONResponse:
-        """Set homework."""
+        """Create a homework assignment."""
         body = await asking.body(request, Setting, LARGEST_TABLE)
         asking.check_instructor(request)
-        wish = body.model_dump(exclude={"students"})
-        wish["scenarios"] = _scenarios(context, body)
-        study = await studies.set(wish, read_class_list(body.students))
+        fields = body.model_dump(exclude={"students"})
+        fields["scenarios"] = _scenarios(context, body)
+        study = await studies.set(fields, read_class_list(body.students))
         return _results(context, study, 201)
 
     return router
 
 
 def results_router(context: Context) -> APIRouter:
-    """The routes of one homework."""
+    """Create the routes for managing one assignment."""
     router = APIRouter(prefix="/api/homework/{identity}")
     asking, studies = AskingStudents(context), context.studies
 
     @router.get("/results")
     async def results(request: Request, identity: str) -> JSONResponse:
-        """Who has handed in, and how far the others are."""
+        """Return each student's progress and submission status."""
         return _results(context, asking.overseen(request, identity))
 
     @router.patch("")
     async def change(request: Request, identity: str) -> JSONResponse:
-        """Change the date, the title, what counts; close it, or open it again."""
+        """Change the title, due date or grading rules, or close or reopen the assignment."""
         body = await asking.body(request, Changing)
         study = asking.overseen(request, identity)
         changes = body.model_dump(exclude_unset=True)
@@ -83,7 +83,7 @@ def results_router(context: Context) -> APIRouter:
 
     @router.post("/scores")
     async def resend_scores(request: Request, identity: str) -> JSONResponse:
-        """Send the scores again that have not arrived in the gradebook of the course."""
+        """Resend the scores that have not reached the LMS gradebook."""
         await asking.body(request, Nothing)
         study = asking.overseen(request, identity)
         await context.courses.resend(study)
@@ -91,31 +91,31 @@ def results_router(context: Context) -> APIRouter:
 
     @router.delete("")
     async def forget(request: Request, identity: str) -> JSONResponse:
-        """Delete the homework with everything that was done for it."""
+        """Delete the assignment and all student work."""
         asking.check_origin(request)
         await studies.forget(asking.overseen(request, identity))
         return JSONResponse({})
 
     @router.post("/grades")
     async def make(request: Request, identity: str) -> JSONResponse:
-        """Grade what was handed in, and answer with totals or with a file."""
-        wish = await asking.body(request, Grading, LARGEST_TABLE)
+        """Grade the submissions, and return the totals or a file."""
+        body = await asking.body(request, Grading, LARGEST_TABLE)
         study = asking.overseen(request, identity)
-        making = grades(study, context.signer, context.workers, context.library.folders, wish.wanted)
-        return await answer(making, wish, study.task.code, _list_document(study.task), studies.expires_at(study))
+        making = grades(study, context.signer, context.workers, context.library.folders, body.wanted)
+        return await answer(making, body, study.task.code, _list_document(study.task), studies.expires_at(study))
 
     @router.put("/list")
     async def keep_list(request: Request, identity: str) -> JSONResponse:
-        """Keep the class list, in place of the one before."""
-        wish = await asking.body(request, Listing, LARGEST_TABLE)
+        """Replace the class list."""
+        body = await asking.body(request, Listing, LARGEST_TABLE)
         study = asking.overseen(request, identity)
-        people = read_class_list(wish.text)
+        people = read_class_list(body.text)
         await study.log.write("listed", people=[asdict(person) for person in people])
         return JSONResponse(_list_document(study.task), headers=FRESH)
 
     @router.get("/handed-in")
     async def handed_in(request: Request, identity: str) -> Response:
-        """Everything that was handed in, as signed traces."""
+        """Download all submissions as signed traces."""
         study = asking.overseen(request, identity)
         folders = {
             student.identity.replace("/", "_"): [(each.name, each.text) for each in study.inbox.read(student.id)]
@@ -125,8 +125,8 @@ def results_router(context: Context) -> APIRouter:
 
     @router.get("/autograder")
     async def autograder(request: Request, identity: str) -> Response:
-        """An autograder for Gradescope, with the server's key and the class list in it."""
-        # With the key, one could sign traces of every course.
+        """Download a Gradescope autograder that contains the server's key and the class list."""
+        # Course teachers are not enough here: the key can sign traces for every course.
         asking.check_instructor(request)
         task = studies.find(identity).task
         assigned = assignments(context.library.folders, {task.lesson: task.scenarios}, Wanted(points=task.points))
@@ -139,21 +139,21 @@ def results_router(context: Context) -> APIRouter:
 
 
 def students_router(context: Context) -> APIRouter:
-    """The routes of an instructor about one student."""
+    """Create the routes for managing one student."""
     router = APIRouter(prefix="/api/homework/{identity}/members/{member}")
     asking, studies = AskingStudents(context), context.studies
 
     @router.put("/entry")
     async def identify(request: Request, identity: str, member: str) -> JSONResponse:
-        """Say who a student is on the class list."""
-        wish = await asking.body(request, Identifying)
+        """Link a student to a class list entry."""
+        body = await asking.body(request, Identifying)
         study = asking.overseen(request, identity)
-        await study.log.write("identified", member=study.find(member).id, entry=wish.entry)
+        await study.log.write("identified", member=study.find(member).id, entry=body.entry)
         return JSONResponse(_list_document(study.task), headers=FRESH)
 
     @router.post("/link")
     async def link(request: Request, identity: str, member: str) -> JSONResponse:
-        """What goes into the personal link of a student who has lost it."""
+        """Return a token for a student who has lost their personal link."""
         await asking.body(request, Nothing)
         study = asking.overseen(request, identity)
         token, _ = studies.token(study, study.find(member))
@@ -161,7 +161,7 @@ def students_router(context: Context) -> APIRouter:
 
     @router.post("/forget")
     async def forget(request: Request, identity: str, member: str) -> JSONResponse:
-        """Delete a student: the name, the work."""
+        """Delete a student's name and work."""
         await asking.body(request, Nothing)
         study = asking.overseen(request, identity)
         await study.forget_student(study.find(member))
@@ -171,13 +171,13 @@ def students_router(context: Context) -> APIRouter:
 
 
 def drawing_router(context: Context) -> APIRouter:
-    """The route of links for cameras."""
+    """Create the QR code route."""
     router = APIRouter()
     asking = AskingStudents(context)
 
     @router.post("/api/qr")
     async def draw(request: Request) -> JSONResponse:
-        """A link as a QR code: rows of modules, 1 for a dark one."""
+        """Return a link's QR code as rows of 0 (light) and 1 (dark)."""
         body = await asking.body(request, Linked)
         asking.check_instructor(request)
         rows = segno.make_qr(body.link, error="m").matrix
@@ -192,7 +192,7 @@ def _results(context: Context, study: Study, status: int = 200) -> JSONResponse:
 
 
 def _scenarios(context: Context, body: Setting) -> list[str]:
-    """The scenarios of the homework: all of the lesson where none is named. Raises RequestError."""
+    """Return the requested scenarios in lesson order, or all of them if none is given. Raises RequestError."""
     catalogue = context.catalogue
     try:
         lesson = catalogue.lesson(body.lesson)
@@ -207,7 +207,7 @@ def _scenarios(context: Context, body: Setting) -> list[str]:
 
 
 def _roster(task: Task) -> dict[str, Person]:
-    """The class list by everything that students may be called in a trace."""
+    """Index the class list by every identifier that a trace may use for a student."""
     roster: dict[str, Person] = {}
     for person in task.class_list:
         for name in (task.identity_of(person), person.name, person.id, person.email, person.login):

@@ -1,4 +1,4 @@
-"""The pages of homework: doing it, setting it, and who has handed in."""
+"""HTML pages for doing, creating and reviewing homework."""
 
 from __future__ import annotations
 
@@ -10,24 +10,24 @@ from app.lessons.document import catalogue_document
 
 
 def homework_pages_router(context: Context) -> APIRouter:
-    """Doing homework, setting it, and looking after it."""
+    """Create the routes for the homework pages."""
     router = APIRouter(prefix="/homework", default_response_class=HTMLResponse)
 
     @router.get("")
     async def student(request: Request) -> HTMLResponse:
-        """The page for students. The homework is behind the hash, which no server log records."""
+        """Render the student page. The homework code is in the URL fragment, which servers do not log."""
         return context.templates.page("homework.html", context.words(request), script="student", width="door")
 
     @router.get("/new")
     async def new(request: Request, lesson: str = "", scenario: str = "") -> HTMLResponse:
-        """The form by which an instructor sets homework."""
+        """Render the form for creating homework."""
         words = context.words(request)
         lessons = catalogue_document(context.catalogue.spoken(words.tag))
         return context.templates.page("homework_set.html", words, lessons=lessons, wanted=f"{lesson}/{scenario}")
 
     @router.get("/results")
     async def results(request: Request) -> HTMLResponse:
-        """Who has handed in; the script asks whether one may see it."""
+        """Render the results page. The API checks access when the page loads its data."""
         return context.templates.page("homework.html", context.words(request), script="results", width="wide")
 
     return router

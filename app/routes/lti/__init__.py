@@ -1,1 +1,1 @@
-"""What learning platforms ask for, and the pages that people see on their way from a course."""
+"""LTI 1.3 endpoints, and the pages shown during a launch."""

@@ -1,4 +1,4 @@
-"""Where a launch leads: who somebody is from now on in this browser, and the page that opens."""
+"""Resolution of a verified launch to a target page and the cookies that sign the user in."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ SEE_OTHER: Final = 303
 
 @dataclass(slots=True, frozen=True)
 class Pass:
-    """A cookie: its name, what it holds, and for how many seconds."""
+    """A cookie's name, value and lifetime in seconds."""
 
     cookie: str
     token: str
@@ -41,13 +41,13 @@ class Pass:
 
 @dataclass(slots=True, frozen=True)
 class Arrival:
-    """A page, and the cookies with which it opens."""
+    """The target page of a launch, with the cookies that it needs."""
 
     path: str
     passes: tuple[Pass, ...]
 
     def lead(self, request: Request, root_path: str) -> Response:
-        """Lead a browser there with the cookies, also where our pages are in a frame."""
+        """Redirect to the page, setting cookies that also work inside a frame."""
         answer = RedirectResponse(root_path + self.path, SEE_OTHER, FRESH)
         for each in self.passes:
             give(request, answer, each.cookie, each.token, each.seconds, in_frames=True)
@@ -59,22 +59,22 @@ def _date(seconds: int) -> str:
 
 
 def arrival_of(document: Mapping[str, Any]) -> Arrival:
-    """An arrival that a browser brings back."""
+    """Rebuild an Arrival from its serialized form."""
     return Arrival(document["path"], tuple(Pass(**each) for each in document["passes"]))
 
 
 class Arriving:
-    """Brings people where their link leads. Raises RequestError where that is nowhere."""
+    """A resolver from launches to homework or classes. It raises RequestError if a launch has no target."""
 
     def __init__(self, context: Context) -> None:
         self._context = context
 
     def is_empty(self, launch: Launch) -> bool:
-        """Whether nobody has chosen yet what a link opens."""
+        """Return whether no content has been chosen for the launched link yet."""
         return content_of(launch, self._context.catalogue) is None and self._context.studies.known(launch.place) is None
 
     async def arrive(self, request: Request, launch: Launch) -> Arrival:
-        """Homework for a student, its results for those who teach; or the class that is going on."""
+        """Return the launch's target: the live class, the homework for a student, or its results for a teacher."""
         studies, place = self._context.studies, launch.place
         content = content_of(launch, self._context.catalogue)
         if content is not None and content.is_class:
@@ -108,7 +108,7 @@ class Arriving:
             raise HomeworkDeletedError(Launches.homework_long_past(_date(due)), advice)
 
     def teach(self, study: Study, place: Place) -> Arrival:
-        """The results, for somebody who teaches the course."""
+        """Return the results page, for a teacher of the course."""
         token, seconds = self._context.studies.teacher_token(place)
         return Arrival(f"/homework/results#{study.task.id}", (Pass(place.cookie, token, seconds),))
 
@@ -121,7 +121,7 @@ class Arriving:
         return Arrival(path, (Pass(homework_cookie(task.id), token, seconds),))
 
     async def _join(self, request: Request, launch: Launch, content: Content) -> Arrival:
-        """The class behind the link. The first who teaches the course opens it."""
+        """Join the link's class. The first teacher to launch the link creates it."""
         classes, account = self._context.classes, Account(launch.user, launch.person)
         session = classes.at(launch.place)
         if session is not None:
@@ -135,7 +135,7 @@ class Arriving:
         path = f"/class#{quote(identity)}" if joined.member.presents else f"/lab?{urlencode({'class': identity})}"
         passes = [Pass(cookie_of(identity), *classes.token(joined.session, joined.member))]
         if launch.teaches:
-            # It opens the course's earlier classes too, whose own cookies expire before their grades do.
+            # This cookie also opens the course's earlier classes, whose own cookies expire before their grades do.
             passes.append(Pass(launch.place.cookie, *self._context.studies.teacher_token(launch.place)))
         return Arrival(path, tuple(passes))
 

@@ -1,4 +1,4 @@
-"""The catalogue inside a platform: an instructor chooses what a link opens."""
+"""LTI Deep Linking: the catalogue in which an instructor chooses the content of a link."""
 
 from __future__ import annotations
 
@@ -27,11 +27,11 @@ from app.texts import Errors, Launches
 WISH: Final = "wish"
 CHOOSE_S: Final = 3_600
 PROJECT: Final = ("capstone", "write-it")
-"""The scenario that leads to a Raft of one's own."""
+"""The scenario that introduces the build-your-own-Raft project."""
 
 
 def choosing_page(context: Context, request: Request, wish: Wish) -> HTMLResponse:
-    """The catalogue, with what is needed to answer the platform."""
+    """Render the catalogue, with the signed state needed to respond to the platform."""
     words = context.words(request)
     catalogue = context.catalogue.spoken(words.tag)
     lesson, scenario = PROJECT
@@ -50,12 +50,12 @@ def choosing_page(context: Context, request: Request, wish: Wish) -> HTMLRespons
 
 
 def choosing_router(context: Context) -> APIRouter:
-    """The route to which the catalogue sends what was chosen."""
+    """Create the route that receives the instructor's choice."""
     router = APIRouter(prefix="/lti")
 
     @router.post("/choose")
     async def choose(request: Request) -> Response:
-        """Sign the answer, and let the browser bring it to the platform."""
+        """Sign the Deep Linking response and return a form that posts it to the platform."""
         try:
             check_origin(request, context.settings, Errors.origin_not_allowed)
             form = await read_form(request)
@@ -75,7 +75,7 @@ def choosing_router(context: Context) -> APIRouter:
         item = item_of(content, title, url, context.catalogue, graded=wish.graded)
         token = await to_thread(context.lti.own_keys.sign, answer_to(wish, platform, [item], int(time())))
         page = fresh_page(context, request, "lti_chosen.html", back=wish.back, token=token)
-        # A form of ours goes to another site here, and to no other.
+        # Allow this form to post to the platform's return URL, and nowhere else.
         policy = policy_for(context.lti.platforms.origins)
         page.headers[POLICY_HEADER] = policy.replace("form-action 'self'", f"form-action {origin_of(wish.back)}")
         return page

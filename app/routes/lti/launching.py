@@ -1,4 +1,4 @@
-"""The way from a course into the lab: the login that a platform begins, and the launch that ends it."""
+"""The LTI launch flow: OIDC login initiation, followed by the launch request."""
 
 from __future__ import annotations
 
@@ -32,20 +32,20 @@ ARRIVAL: Final = "arrival"
 
 
 def launching_router(context: Context) -> APIRouter:
-    """The addresses that a platform calls."""
+    """Create the endpoints that a platform calls."""
     router = APIRouter(prefix="/lti")
     tool, arriving = context.lti, Arriving(context)
 
     @router.get("/keys")
     async def own_keys() -> JSONResponse:
-        """The public keys of the lab."""
+        """Return the lab's public keys as a JSON Web Key Set."""
         if not tool.platforms.all:
             return JSONResponse({"keys": []}, headers=FRESH)
         return JSONResponse(await to_thread(tool.own_keys.public), headers=FRESH)
 
     @router.api_route("/login", methods=["GET", "POST"])
     async def login(request: Request) -> Response:
-        """Begin a login, and send the browser back to the platform."""
+        """Start an OIDC login and redirect to the platform."""
         try:
             leaving = tool.logins.begin(await read_form(request), home_of(request))
         except RequestError as error:
@@ -62,7 +62,7 @@ def launching_router(context: Context) -> APIRouter:
 
     @router.post("/launch")
     async def launch(request: Request) -> Response:
-        """End a login, and open what the link is for."""
+        """Verify a launch and open its target."""
         try:
             form = await read_form(request)
             if "error" in form:
@@ -80,15 +80,15 @@ def launching_router(context: Context) -> APIRouter:
 
     @router.get("/report/{homework}/{member}/{signature}")
     async def report(request: Request, homework: str, member: str, signature: str) -> Response:
-        """The report on a student's work, to which the gradebook of the platform links."""
+        """Return the report on a student's work, which the platform's gradebook links to."""
         page = await context.courses.report(homework, member, signature)
-        # The page has scripts and styles of its own, and says in its head which.
+        # The page declares its own policy for its inline scripts and styles.
         policy = "frame-ancestors 'none'"
         return HTMLResponse(page, headers={**FRESH, POLICY_HEADER: policy})
 
     @router.post("/enter")
     async def enter(request: Request) -> Response:
-        """Go on in a window of one's own, where no cookie is blocked."""
+        """Continue a launch in a separate window, where cookies are not blocked."""
         try:
             check_origin(request, context.settings, Errors.origin_not_allowed)
             form = await read_form(request)
@@ -103,7 +103,7 @@ def launching_router(context: Context) -> APIRouter:
 async def _open(
     context: Context, request: Request, launched: Launch, arriving: Arriving, *, has_cookie: bool
 ) -> Response:
-    """What a launch that counts leads to."""
+    """Open the target of a verified launch."""
     if launched.message == "LtiDeepLinkingRequest":
         return choosing_page(context, request, wish_of(launched))
     if launched.teaches and arriving.is_empty(launched):
@@ -119,7 +119,7 @@ async def _open(
 def _without_cookie(
     context: Context, request: Request, form: Mapping[str, str], begun: Begun, platform: Platform
 ) -> Response:
-    """The browser blocks cookies in frames: ask the platform for what it kept, or else offer a window of one's own."""
+    """Handle blocked third-party cookies: try the platform's storage, or else offer to open a new window."""
     if begun.storage and "stored" not in form:
         kept = {"key": begun.cookie, "frame": begun.storage, "origin": _store(platform)}
         sent = {"state": form.get("state", ""), "id_token": form.get("id_token", "")}
@@ -132,5 +132,5 @@ def _without_cookie(
 
 
 def _store(platform: Platform) -> str:
-    """The origin that keeps things for us: that of the login, and nobody else's."""
+    """Return the only origin trusted for platform storage: that of the login URL."""
     return origin_of(platform.login_url)

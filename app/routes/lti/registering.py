@@ -1,4 +1,4 @@
-"""What a platform has to know of the lab: a page to copy it from, and the file that Canvas reads."""
+"""Platform registration: a page of URLs, Canvas's JSON configuration, and dynamic registration."""
 
 from __future__ import annotations
 
@@ -26,12 +26,12 @@ PLACEMENTS: Final = (
 
 
 def registering_router(context: Context) -> APIRouter:
-    """The pages for setting up the lab in a platform."""
+    """Create the routes for registering the lab with a platform."""
     router = APIRouter(prefix="/lti")
 
     @router.get("")
     async def page(request: Request) -> HTMLResponse:
-        """The addresses to paste."""
+        """Render the URLs that an administrator enters in the platform."""
         home = home_of(request)
         launch = f"{home}{LAUNCH}"
         addresses = (
@@ -48,14 +48,14 @@ def registering_router(context: Context) -> APIRouter:
 
     @router.get("/canvas.json")
     async def canvas(request: Request) -> JSONResponse:
-        """Everything that Canvas wants to know."""
+        """Return the JSON configuration for Canvas."""
         return JSONResponse(canvas_document(home_of(request)))
 
     @router.get("/register/{note}")
     async def register_platform(
         request: Request, note: str, openid_configuration: str = "", registration_token: str = ""
     ) -> HTMLResponse:
-        """Register the platform that was invited."""
+        """Perform dynamic registration for an invited platform."""
         framers: tuple[str, ...] = ()
         try:
             guest = invited(note, context.signer, time())
@@ -73,7 +73,7 @@ def registering_router(context: Context) -> APIRouter:
 
 
 def canvas_document(home: str) -> dict[str, Any]:
-    """The configuration of an LTI key of Canvas."""
+    """Build the configuration for a Canvas LTI developer key."""
     launch = f"{home}{LAUNCH}"
     placements = [
         {"placement": placement, "message_type": message, "target_link_uri": launch, "text": TITLE}

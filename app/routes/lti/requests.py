@@ -1,4 +1,4 @@
-"""Requests of learning platforms: their forms, our own address, and what is said when a launch fails."""
+"""Helpers for LTI requests: form parsing, the lab's base URL and error pages."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ from app.http.request_body import read_body
 from app.routes.classes.requests import FRESH
 from app.texts import Launches
 
-LARGEST_FORM: Final = 256 * 1024
+MAX_FORM_BYTES: Final = 256 * 1024
 FORM: Final = "application/x-www-form-urlencoded"
 
 
 class HomeworkDeletedError(RequestError):
-    """A launch of a link whose homework is gone. Trying again cannot help, so it carries its own advice."""
+    """A launch of a link whose homework was deleted. Retrying cannot help, so the error includes other advice."""
 
     def __init__(self, says: str, advice: str) -> None:
         super().__init__("homework_deleted", says, where="launch", status=410)
@@ -28,22 +28,22 @@ class HomeworkDeletedError(RequestError):
 
 
 async def read_form(request: Request) -> dict[str, str]:
-    """The fields of a form, or of the address where there is none. Raises RequestError."""
+    """Return the form fields, or the query parameters of a GET request. Raises RequestError."""
     if request.method == "GET":
         return dict(request.query_params)
     check_type(request, FORM)
-    body = await read_body(request, LARGEST_FORM)
+    body = await read_body(request, MAX_FORM_BYTES)
     return dict(parse_qsl(body.decode("utf-8", "replace"), keep_blank_values=True))
 
 
 def home_of(request: Request) -> str:
-    """Where browsers find the lab, as a platform has to know it."""
+    """Return the lab's public base URL."""
     root: str = request.scope.get("root_path", "")
     return f"{request.url.scheme}://{request.url.netloc}{root}"
 
 
 def tell(context: Context, request: Request, error: RequestError) -> HTMLResponse:
-    """A page for the person who followed a link in a course."""
+    """Render the error page for a failed launch."""
     context.metrics.errors.labels(error.code).inc()
     words = context.words(request)
     says = error.spoken(words).says
@@ -58,8 +58,8 @@ def tell(context: Context, request: Request, error: RequestError) -> HTMLRespons
     return page
 
 
-def fresh_page(context: Context, request: Request, template: str, **values: Any) -> HTMLResponse:  # noqa: ANN401 - of the page
-    """A page that nobody keeps: something secret may be in it."""
+def fresh_page(context: Context, request: Request, template: str, **values: Any) -> HTMLResponse:  # noqa: ANN401 - template values
+    """Render a page that must not be cached, because it may contain secrets."""
     page = context.templates.page(template, context.words(request), **values)
     page.headers.update(FRESH)
     return page

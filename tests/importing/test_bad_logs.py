@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from app.offline.imported_log import tell_log
+from app.offline.imported_log import render_log
 from raft_core.observe.observation import LogError
 from raft_core.observe.observed import Observed
 from raft_core.observe.read import read_log
@@ -132,7 +132,7 @@ def test_corrupted_values_raise_only_log_errors(text: str) -> None:
         if rng.random() < 0.2:
             rng.shuffle(lines)
         with contextlib.suppress(LogError):
-            tell_log(Observed(read_log("\n".join(map(json.dumps, lines)))), "mangled")
+            render_log(Observed(read_log("\n".join(map(json.dumps, lines)))), "mangled")
             read += 1
     assert 0 < read < 250
 

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from app.cli import main
-from app.offline.imported_log import tell_log
+from app.offline.imported_log import render_log
 from app.own_raft.process import Patience
 from app.own_raft.running import Plan, Running
 from app.own_raft.stage import STAGES
@@ -55,7 +55,7 @@ def test_empty_project_fails_with_advice_on_the_first_step(tmp_path: Path, capsy
     # In the lab, the Why panel compares the program's answer at each step with Figure 2.
     log = read_log(script.with_suffix(".jsonl").read_text(encoding="utf-8"))
     assert log.failed.startswith(nobody["says"])
-    rows = tell_log(Observed(log), "").reasons.rows
+    rows = render_log(Observed(log), "").reasons.rows
     timers = [row["played"] for row in rows if "played" in row and '"timer":"election"' in row["played"]["told"]]
     assert all(played["said"].startswith("{") for played in timers)
 

@@ -17,7 +17,7 @@ from app.live.room import Room
 from app.live.viewer import Viewer
 from app.main import create_app
 from app.monitoring.metrics import Metrics
-from app.offline.imported_log import tell_log
+from app.offline.imported_log import render_log
 from app.own_raft.live import GuestProgram
 from app.settings import Settings
 from app.workers import Workers
@@ -87,7 +87,7 @@ def test_explanations_compare_the_program_with_figure_2(tmp_path: Path) -> None:
                 for position in range(1, room.branch.last_position + 1)
             ]
             # The exported log contains the same comparisons, without the running program.
-            log = tell_log(Observed(read_log(log_of(room.session.timeline, room.branch))), "raft.py")
+            log = render_log(Observed(read_log(log_of(room.session.timeline, room.branch))), "raft.py")
             kept = [row["played"] for row in log.reasons.rows if "played" in row]
             live = [each["played"] for each in told if each["played"] is not None]
             assert [each for each in live if each["compared"]] == [each for each in kept if each["compared"]]

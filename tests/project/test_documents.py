@@ -8,6 +8,7 @@ from typing import Any, Final
 
 import pytest
 
+from raft_core.variant import VARIANTS
 from tools.__main__ import COMMANDS
 from tools.environment import ROOT
 
@@ -34,6 +35,20 @@ def test_documented_commands_exist(document: str) -> None:
 def test_documented_files_exist(document: str) -> None:
     for target in re.findall(r"\]\(([^)#]+)[^)]*\)", text(document)):
         assert "://" in target or (ROOT / document).parent.joinpath(target).exists(), f"{document} refers to {target}"
+
+
+@pytest.mark.parametrize("document", DOCUMENTS)
+def test_linked_sections_exist(document: str) -> None:
+    for target, anchor in re.findall(r"\]\(([^):#]+\.md)?#([^)]+)\)", text(document)):
+        page = (ROOT / document).parent / target if target else ROOT / document
+        headings = re.findall(r"^#+ (.*)$", page.read_text(encoding="utf-8"), re.MULTILINE)
+        anchors = {re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in headings}
+        assert anchor in anchors, f"{document} refers to {target}#{anchor}"
+
+
+def test_every_variant_is_in_the_catalogue() -> None:
+    rows = re.findall(r"^\| `(\w+)` \| (.+?) \|", text("docs/variants.md"), re.MULTILINE)
+    assert dict(rows) == {name: ", ".join(variant.ids) for name, variant in VARIANTS.items()}
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,4 @@
-"""Words of the lessons are explained in one line, where somebody who reads on meets them first."""
+"""Glossary terms get a one-line explanation at their first occurrence in a lesson."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 LINE = 22
 
 
-def test_a_word_is_explained_once_in_whatever_form_it_comes() -> None:
+def test_term_is_explained_once_in_any_inflection() -> None:
     first, second = explained([html_of("Two leaders."), html_of("The leader writes.")])
     assert first == (
         '<p>Two <span class="word" data-says="The server that takes all writes and sends them to the others.">'
@@ -25,24 +25,24 @@ def test_a_word_is_explained_once_in_whatever_form_it_comes() -> None:
     assert second == "<p>The leader writes.</p>"
 
 
-def test_the_longest_word_counts_and_part_of_a_word_is_none() -> None:
+def test_longest_term_wins_and_partial_words_do_not_match() -> None:
     (text,) = explained([html_of("An election timer; the terminal.")])
     assert text.count('class="word"') == 1
     assert ">election timer</span>" in text
 
 
-def test_nothing_is_marked_in_an_action_or_in_code() -> None:
+def test_terms_in_actions_and_code_are_not_marked() -> None:
     html = html_of("[Crash the leader]{crash {leader}} and `leader`")
     assert list(explained([html])) == [html]
 
 
 @pytest.mark.parametrize("word", words(), ids=lambda word: word.name)
-def test_an_explanation_is_one_line_with_a_source_that_exists(word: Word) -> None:
+def test_explanation_is_short_and_cites_a_known_source(word: Word) -> None:
     assert word_count(word.says) <= LINE
     assert not word.source or is_known(word.source, {})
 
 
-def test_all_of_them_stand_on_a_page_with_the_works_that_are_cited(client: Browser) -> None:
+def test_glossary_page_lists_all_terms_and_cited_works(client: Browser) -> None:
     page = client.get("/words").text
     for word in words():
         assert f"<dt>{word.name}</dt>" in page

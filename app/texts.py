@@ -1,12 +1,14 @@
-"""What pages and errors say."""
+"""The English texts of the server: pages, reports and errors. `templates/words` has their translations."""
 
 from raft_core.phrase import Text, Texts
 
 
 class Pages(Texts):
-    """The pages, and the names of rooms."""
+    """Page content and room titles."""
 
     nothing_here = Text("Nothing here")
+    # The title of an error page. English shows only the HTTP reason phrase, such as "Forbidden".
+    http_status = Text("{reason}")
     something_went_wrong = Text("Something went wrong")
     room = Text("room {name}")
     script = Text("Script")
@@ -151,7 +153,7 @@ class Pages(Texts):
 
 
 class Report(Texts):
-    """The report on a student's sessions."""
+    """The grading report of one student."""
 
     title = Text("Report, {name}")
     handed_in = Text("Handed in {moment}.")
@@ -204,16 +206,29 @@ class Report(Texts):
 
 
 class Parts(Texts):
-    """What the server adds to what the engine says."""
+    """Fragments that are combined with the engine's texts or inserted into other texts."""
 
     sentence = Text("{clause}.")
     edge_only = Text("{directive} lets time pass, and time passes at the live edge only")
     does_not_hold = Text("{predicate} does not hold here")
     forked = Text("You changed what happens after {seconds} s. This new run is branch {name}, and the old run is kept.")
+    roster_unreadable = Text("the roster cannot be read: {reason}")
+    roster_header = Text(
+        "a roster is CSV with a header: participant,name and, if you have them, id,login,email;"
+        " the header here is {header}"
+    )
+    roster_empty = Text(
+        "a roster is CSV with a header: participant,name and, if you have them, id,login,email; this file is empty"
+    )
+    the_sandbox = Text("the sandbox")
+    answered_already = Text("question {question} is already answered; the first answer counts")
+    other_question_open = Text("question {question} is not open; the open question is {open}")
+    no_question_open = Text("question {question} is not open; no question is open")
+    not_an_answer = Text("{choice} is not an answer to {question}; answers are {answers}")
 
 
 class ClassRoles(Texts):
-    """The roles in a class."""
+    """The names of the roles in a class."""
 
     learner = Text("learner")
     presenter = Text("presenter")
@@ -222,7 +237,7 @@ class ClassRoles(Texts):
 
 
 class Errors(Texts):
-    """Why something cannot be done."""
+    """Error messages."""
 
     nothing_at = Text("There is nothing at {path}.")
     no_such_server = Text("There is no {server}.")
@@ -351,10 +366,29 @@ class Errors(Texts):
     link_not_valid = Text("This link is not valid. Ask your instructor for another.")
     origin_cannot_connect = Text("Pages from {origin} cannot connect here.")
     too_many_connections = Text("Your address has too many open connections.")
+    name_needed = Text("Enter a name using printable characters.")
+    identity_needed = Text("Enter your name, student ID or e-mail address.")
+    title_needed = Text("Enter a title using printable characters.")
+    unexpected = Text("Found {found}.")
+    unexpected_because = Text("Found {found}: {problem}.")
+    lesson_broken = Text("The lesson {name} cannot be opened.\n{reasons}")
+    unknown_lesson = Text("There is no lesson {name}; lessons are {lessons}.")
+    unknown_scenario = Text("Lesson {lesson} has no scenario {name}; its scenarios are {scenarios}.")
+    lesson_not_edited = Text("No lesson {lesson} is being written here.")
+    frame_too_large = Text("The frame has {size} bytes.")
+    frame_not_json = Text("The frame is not JSON: {reason}.")
+    frame_not_an_object = Text("The frame is not a JSON object.")
+    frame_without_type = Text("The frame has no type.")
+    unknown_frame_type = Text("{type} is not a type of frame.")
+    room_deleted = Text("The room was deleted by its owner, with everything that was kept of it.")
+    room_idle = Text("This room was closed because nobody had watched it for a long time.")
+    server_stopping = Text("The server is stopping.")
+    room_evicted = Text("The room was closed to make space for another.")
+    room_closed_after_viewing = Text("The room was opened only for viewing, and is now closed.")
 
 
 class Launches(Texts):
-    """Why a launch from a learning platform does not count."""
+    """Reasons for rejecting a launch from a learning platform."""
 
     title = Text("The lab could not be opened from your course")
     again = Text(
@@ -410,7 +444,7 @@ class Launches(Texts):
 
 
 class Legal(Texts):
-    """What would be possible instead."""
+    """Descriptions of valid input, for the `legal` field of an error."""
 
     lessons_or_sandbox = Text("the lessons ({home}) or the sandbox ({lab})")
 
@@ -466,3 +500,8 @@ class Legal(Texts):
     recording = Text("a file that ends in .trace.jsonl, or an offline page")
     most_logs_a_minute = Text("at most {most} logs a minute")
     most_connections = Text("at most {most} connections")
+    at_most = Text("at most {most}")
+    json_object = Text("a JSON object")
+    object_with_type = Text('an object with a "type"')
+    the_trace = Text("the trace")
+    room_bodies = Text("{empty}, {lesson}, {script} or {trace}")

@@ -18,6 +18,7 @@ from app.live.recording import header_of, signed_trace
 from app.live.room import Room
 from app.security import Signer
 from app.spreadsheets import for_excel
+from app.texts import Errors
 from raft_core.sim.timeline import Branch
 from raft_core.trace.record import Answered, Extras
 
@@ -85,7 +86,7 @@ async def archive(session: ClassSession, signer: Signer, names: bool) -> AsyncIt
                 told = [participant, shown, name, job.kind, lesson, left_at, entry.points, entry.possible]
                 table.writerow([_text(cell) if isinstance(cell, str) else cell for cell in told])
             if job.private is not None and not was_awake and not room.viewers:
-                session.rooms.close(room, "idle", "The room was only looked at.")
+                session.rooms.close(room, "idle", Errors.room_closed_after_viewing())
             yield sink.take()
             await asyncio.sleep(0)
         _write(folder, INDEX, for_excel(index.getvalue()))

@@ -26,7 +26,7 @@ def read_class_list(text: str) -> list[Person]:
     except RosterError as error:
         legal = Legal.class_list()
         raise RequestError(
-            "bad_list", Errors.not_a_class_list(str(error)), where="text", legal=legal, status=422
+            "bad_list", Errors.not_a_class_list(error.args[0]), where="text", legal=legal, status=422
         ) from None
     if len(people) > MOST_PEOPLE:
         legal = Legal.most_students(f"{MOST_PEOPLE:,}")

@@ -177,7 +177,7 @@ class Classes:
     def close_all(self) -> None:
         """The server is stopping."""
         for session in self.sessions:
-            session.subscribers.end(ClassOver(code="stopping", says="The server is stopping."))
+            session.subscribers.end(ClassOver(code="stopping", says=Errors.server_stopping()))
 
     # Coming in.
 

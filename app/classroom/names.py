@@ -44,17 +44,17 @@ def new_instructor_key() -> str:
 
 def read_name(typed: str) -> str:
     """A typed name. Raises RequestError if it is empty."""
-    return _text(typed, LONGEST_NAME, "name", "A name is needed that can be read.")
+    return _text(typed, LONGEST_NAME, "name", Errors.name_needed())
 
 
 def read_identity(typed: str) -> str:
     """What a student typed to say who they are. Raises RequestError if it is empty."""
-    return _text(typed, LONGEST_IDENTITY, "identity", "Say who you are.")
+    return _text(typed, LONGEST_IDENTITY, "identity", Errors.identity_needed())
 
 
 def read_title(typed: str) -> str:
     """The title of a class. Raises RequestError for none."""
-    return _text(typed, LONGEST_TITLE, "title", "A title is needed that can be read.")
+    return _text(typed, LONGEST_TITLE, "title", Errors.title_needed())
 
 
 def distinct(name: str, taken: Collection[str], longest: int = LONGEST_NAME) -> str:

@@ -14,6 +14,7 @@ from app.classroom.live_class import LiveClass
 from app.classroom.snapshot import ClassSnapshot, snapshot_of
 from app.classroom.standing import progress_of
 from app.classroom.state import Member
+from app.languages import ENGLISH, Words
 from app.live.room import Room
 from app.live.viewer import Stalled
 from app.wire.classroom import (
@@ -45,8 +46,9 @@ MOST_UNSENT: Final = 32
 class Watcher:
     """One connection to the class: the frames still to send, and what its member was last told about themselves."""
 
-    def __init__(self, member: str, presents: bool) -> None:
+    def __init__(self, member: str, presents: bool, words: Words = ENGLISH) -> None:
         self.member = member
+        self.words = words
         self.presents = presents
         self.me: Me | None = None
         self.is_over = False
@@ -77,7 +79,7 @@ class Watcher:
 
     def end(self, last: ClassOver) -> None:
         """Send the last frame."""
-        self.begin(last.encode())
+        self.begin(last.model_copy(update={"says": self.words(last.says)}).encode())
         self.is_over = True
 
     async def run(self, send: Callable[[str], Awaitable[None]], stall_s: float) -> None:
@@ -126,9 +128,9 @@ class Subscribers:
         """How many connections a member has."""
         return sum(watcher.member == member for watcher in self._watchers)
 
-    def enter(self, member: Member) -> Watcher:
+    def enter(self, member: Member, words: Words = ENGLISH) -> Watcher:
         """Let a member watch; the first frame is the whole."""
-        watcher = Watcher(member.id, member.presents)
+        watcher = Watcher(member.id, member.presents, words)
         self._begin(watcher, snapshot_of(self._live))
         self._watchers.add(watcher)
         self.stir_all()

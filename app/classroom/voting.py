@@ -11,7 +11,7 @@ from app.classroom.session import ClassSession
 from app.classroom.state import Member, Poll
 from app.errors import RequestError
 from app.live.commands import answer
-from app.texts import Errors
+from app.texts import Errors, Legal
 from app.wire.browser import Answer
 
 MOST_OPTIONS: Final = 8
@@ -55,7 +55,7 @@ async def ask_class(session: ClassSession, prompt: str, options: Sequence[str]) 
     polls = session.state.round.polls
     if sum(poll.own for poll in polls.values()) >= MOST_QUESTIONS:
         says = Errors.too_many_own_questions()
-        raise RequestError("questions_limit", says, legal=f"at most {MOST_QUESTIONS}", status=409)
+        raise RequestError("questions_limit", says, legal=Legal.at_most(MOST_QUESTIONS), status=409)
     async with session.lock:
         for poll in polls.values():
             if poll.own and not poll.closed:

@@ -8,6 +8,7 @@ from typing import Final
 
 from app.grading.people import Person, plain
 from app.spreadsheets import TableError, read_table
+from app.texts import Parts
 
 COLUMNS: Final[Mapping[str, Sequence[str]]] = {
     "participant": ("participant", "pseudonym"),
@@ -39,12 +40,10 @@ def read_roster(text: str) -> dict[str, Person]:
     try:
         rows = read_table(text.removeprefix("\ufeff")).rows
     except TableError as error:
-        raise RosterError(f"the roster cannot be read: {error}") from None
+        raise RosterError(Parts.roster_unreadable(str(error))) from None
     columns = _columns(rows[0]) if rows else {}
     if "name" not in columns and "last" not in columns and "participant" not in columns:
-        found = f"the header here is {', '.join(rows[0])}" if rows else "this file is empty"
-        says = "a roster is CSV with a header: participant,name and, if you have them, id,login,email"
-        raise RosterError(f"{says}; {found}")
+        raise RosterError(Parts.roster_header(", ".join(rows[0])) if rows else Parts.roster_empty())
     people = [(cells.get("participant", ""), _person(cells)) for cells in _cells(rows[1:], columns)]
     same_name = Counter(plain(person.name) for _, person in people)
     roster: dict[str, Person] = {}

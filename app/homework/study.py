@@ -249,7 +249,7 @@ class Study:
                 found.append(Recording(stem, text, now))
                 await asyncio.sleep(0)
         if not was_awake and not room.viewers:
-            self._rooms.close(room, "idle", "The room was only looked at.")
+            self._rooms.close(room, "idle", Errors.room_closed_after_viewing())
         return found
 
     # The end.

@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 
 from app.lessons.judging import Asked
 from app.lessons.question import Design, Question
+from app.texts import Parts
 
 
 class AnswerRefused(ValueError):  # noqa: N818 - named after what happened, as the refusal of an intervention is
@@ -71,7 +72,7 @@ class Answers:
                 raise self.not_open(question)
             question = known
         if question.id in self.given:
-            raise AnswerRefused(f"question {question.id} is already answered; the first answer counts")
+            raise AnswerRefused(Parts.answered_already(question.id))
         asked = self.asked.get(question.id)
         if asked is None or isinstance(question, Design):
             raise self.not_open(question.id)
@@ -79,8 +80,9 @@ class Answers:
 
     def not_open(self, question: str) -> AnswerRefused:
         """What to say to an answer when another question is open, or none."""
-        there = f"the open question is {self.open.id}" if self.open is not None else "no question is open"
-        return AnswerRefused(f"question {question} is not open; {there}")
+        if self.open is None:
+            return AnswerRefused(Parts.no_question_open(question))
+        return AnswerRefused(Parts.other_question_open(question=question, open=self.open.id))
 
     def close(self, question: Question | str | None = None, choice: str | None = None) -> Answer:
         """Record the answer to a question that was asked. `close(choice)` answers the open question."""
@@ -99,4 +101,4 @@ def check_choice(question: Question, choice: str | None, candidates: Sequence[st
     """Raise AnswerRefused for a choice that the question does not know."""
     if choice is not None and not question.accepts(choice, candidates):
         legal = question.legal(candidates)
-        raise AnswerRefused(f"{choice!r} is not an answer to {question.id}; answers are {legal}")
+        raise AnswerRefused(Parts.not_an_answer(choice=repr(choice), question=question.id, answers=legal))

@@ -299,7 +299,8 @@ def _parse(line: str) -> Action:
         return parse_directive(line)
     except ScriptError as error:
         where = f"directive, column {error.column}"
-        says = f"Found {error.found}" + (f": {error.problem}." if error.problem else ".")
+        found, problem = error.found, error.problem
+        says = Errors.unexpected_because(found=found, problem=problem) if problem else Errors.unexpected(found)
         raise RequestError("bad_directive", says, where=where, legal=error.legal) from None
 
 

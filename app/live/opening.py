@@ -20,6 +20,7 @@ from app.own_raft.live import GuestProgram
 from app.settings import Settings
 from app.texts import Errors, Legal, Pages
 from app.workers import Workers
+from raft_core.phrase import Phrases
 from raft_core.script import ScriptError, parse
 from raft_core.script.words import MAX_BYTES
 from raft_core.sim.settings import EDITION, Scenario
@@ -125,18 +126,18 @@ def _from_lesson(name: str, chosen: str | None, builder: _Builder) -> Room:
     catalogue = builder.catalogue
     for broken in catalogue.broken:
         if broken.id == name:
-            says = "\n".join([f"The lesson {name} cannot be opened.", *broken.reasons])
+            says = Errors.lesson_broken(name=name, reasons="\n".join(broken.reasons))
             raise RequestError("broken_lesson", says, where="lesson", legal=_lessons(catalogue), status=422)
     try:
         lesson = catalogue.lesson(name)
-    except KeyError as error:
-        says = f"{str(error.args[0])[:1].upper()}{str(error.args[0])[1:]}."
+    except KeyError:
+        says = Errors.unknown_lesson(name=repr(name), lessons=", ".join(_lessons(catalogue)) or Phrases.none())
         raise RequestError("unknown_lesson", says, where="lesson", legal=_lessons(catalogue), status=404) from None
     try:
         scenario = lesson.scenario(chosen) if chosen is not None else lesson.scenarios[0]
-    except KeyError as error:
+    except KeyError:
         legal = [candidate.id for candidate in lesson.scenarios]
-        says = f"{str(error.args[0])[:1].upper()}{str(error.args[0])[1:]}."
+        says = Errors.unknown_scenario(lesson=lesson.id, name=repr(chosen), scenarios=", ".join(legal))
         raise RequestError("unknown_scenario", says, where="scenario", legal=legal, status=404) from None
     setup = parse(scenario.setup, f"{lesson.id}/{scenario.id}/setup.raft").scenario
     return builder.room(setup, scenario.title, (lesson, scenario))

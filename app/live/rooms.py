@@ -145,7 +145,7 @@ class Rooms:
     async def forget(self, room: Room) -> None:
         """End a room for good, and keep nothing of it."""
         room.log = NullRoomLog()
-        self.close(room, "forgotten", "The room was deleted by its owner, with everything that was kept of it.")
+        self.close(room, "forgotten", Errors.room_deleted())
         if self._store is not None:
             await self._store.forget(room.id)
 
@@ -265,16 +265,16 @@ class Rooms:
         longest_s = self._settings.idle_minutes * 60
         for room in list(self._rooms.values()):
             if room.is_over:
-                self.close(room, "fault", "The room has ended.")
+                self.close(room, "fault", Errors.room_over())
             elif not room.viewers and monotonic() - room.seen_at > longest_s and not _is_kept(room):
-                self.close(room, "idle", "This room was closed because nobody had watched it for a long time.")
+                self.close(room, "idle", Errors.room_idle())
             elif not room.viewers and not room.clock.playing:
                 room.dismiss()
 
     def close_all(self) -> None:
         """The server is stopping."""
         for room in list(self._rooms.values()):
-            self.close(room, "stopping", "The server is stopping.")
+            self.close(room, "stopping", Errors.server_stopping())
 
     async def farewell(self, longest_s: float) -> None:
         """The server is about to stop: time stands still, everybody gets what is left to say to them and goes.
@@ -295,7 +295,7 @@ class Rooms:
             return True
         candidates = sorted(filter(self._can_unload, self._rooms.values()), key=self._unload_order)
         for room in candidates[:excess]:
-            self.close(room, "evicted", "The room made way for another.")
+            self.close(room, "evicted", Errors.room_evicted())
         return len(candidates) >= excess
 
     def _can_unload(self, room: Room) -> bool:

@@ -14,7 +14,7 @@ from app.live.broadcast import Broadcast
 from app.live.cursor import Cursor, Outgoing
 from app.monitoring.metrics import Metrics
 from app.settings import Settings
-from app.wire.server import ServerFrame
+from app.wire.server import Error, ServerFrame
 
 Role = Literal["control", "watch"]
 
@@ -78,6 +78,9 @@ class Viewer:
 
     def reply(self, frame: ServerFrame | str, *, last: bool = False) -> None:
         """Send a frame to this viewer alone: ahead of the broadcast, or with `last` once the viewer has caught up."""
+        if isinstance(frame, Error):
+            # All viewers get the same error when a room ends, so it is translated here.
+            frame = frame.model_copy(update={"says": self.words(frame.says)})
         queue = self._last_replies if last else self._replies
         queue.append(frame if isinstance(frame, str) else frame.encode())
         if len(self._replies) + len(self._last_replies) >= MAX_REPLIES:

@@ -13,6 +13,7 @@ from app.errors import RequestError
 from app.lesson_tools.check import check_scenario
 from app.lessons import BrokenLesson
 from app.lessons.load import load_lesson
+from app.texts import Errors
 
 MAX_CACHED = 100
 """The maximum number of cached check results."""
@@ -28,7 +29,7 @@ def authoring_router(context: Context) -> APIRouter:
         """Return the lesson's revision, its load errors, and the problems found in the scenario."""
         lessons = [lesson for lesson in context.catalogue.lessons if lesson.id == lesson_id]
         if not lessons:
-            raise RequestError("not_found", f"No lesson {lesson_id} is being written here.", status=404)
+            raise RequestError("not_found", Errors.lesson_not_edited(lesson_id), status=404)
         revision = context.library.revision(lesson_id)
         document: dict[str, Any] = {"revision": revision, "broken": [], "problems": []}
         (lesson,) = lessons

@@ -16,7 +16,7 @@ from app.lessons.citations import DISSERTATION, PAPER
 from app.lessons.document import catalogue_document
 from app.lessons.words import words
 from app.security import HEADERS
-from app.texts import Errors, Legal, Pages
+from app.texts import Errors, Legal, Pages, Parts
 
 API_PREFIXES = ("/api/", "/schema/", "/ws/", "/static/", "/healthz", "/metrics")
 
@@ -87,7 +87,7 @@ def tell_errors(app: FastAPI, context: Context) -> None:
         if not isinstance(error, RequestError):
             raise error
         context.metrics.errors.labels(error.code).inc()
-        return respond(request, error, error.status, HTTPStatus(error.status).phrase)
+        return respond(request, error, error.status, Pages.http_status(HTTPStatus(error.status).phrase))
 
     async def on_http_error(request: Request, error: Exception) -> Response:
         status = error.status_code if isinstance(error, HTTPException) else 404
@@ -96,8 +96,8 @@ def tell_errors(app: FastAPI, context: Context) -> None:
             legal = Legal.lessons_or_sandbox(home=f"{base}/", lab=f"{base}/lab")
             told = RequestError("not_found", Errors.nothing_at(request.url.path), where="path", legal=legal)
             return respond(request, told, status, Pages.nothing_here())
-        phrase = HTTPStatus(status).phrase
-        return respond(request, RequestError(phrase.lower().replace(" ", "_"), f"{phrase}."), status, phrase)
+        phrase = Pages.http_status(HTTPStatus(status).phrase)
+        return respond(request, RequestError(phrase.lower().replace(" ", "_"), Parts.sentence(phrase)), status, phrase)
 
     async def on_server_error(request: Request, error: Exception) -> Response:
         says = Errors.fault()

@@ -8,6 +8,7 @@ import orjson
 from pydantic import BaseModel, ConfigDict, Field, TypeAdapter, ValidationError
 
 from app.errors import RequestError
+from app.texts import Errors, Legal
 
 MIN_SPEED: Final = 0.1
 MAX_SPEED: Final = 20.0
@@ -188,21 +189,23 @@ def read_frame(text: str | bytes, max_bytes: int) -> AnyBrowserFrame:
     """Parse and validate a frame. Raise RequestError with the problem, its location and the allowed values."""
     size = len(text.encode("utf-8", "surrogatepass")) if isinstance(text, str) else len(text)
     if size > max_bytes:
-        raise RequestError("too_large", f"The frame has {size} bytes.", legal=f"at most {max_bytes} bytes")
+        raise RequestError("too_large", Errors.frame_too_large(size), legal=Legal.most_bytes(max_bytes))
     try:
         document: Any = orjson.loads(text)
     except orjson.JSONDecodeError as error:
         where = f"line {error.lineno}, column {error.colno}"
         raise RequestError(
-            "not_json", f"The frame is not JSON: {error.msg}.", where=where, legal="a JSON object"
+            "not_json", Errors.frame_not_json(error.msg), where=where, legal=Legal.json_object()
         ) from None
     if not isinstance(document, dict):
-        raise RequestError("not_an_object", "The frame is not a JSON object.", legal='an object with a "type"')
+        raise RequestError("not_an_object", Errors.frame_not_an_object(), legal=Legal.object_with_type())
     request = document.get("request")
     number = request if isinstance(request, int) and not isinstance(request, bool) else None
     kind = document.get("type")
     if not isinstance(kind, str) or kind not in _BY_TYPE:
-        said = "The frame has no type." if "type" not in document else f"{str(kind)[:40]!r} is not a type of frame."
+        said = (
+            Errors.frame_without_type() if "type" not in document else Errors.unknown_frame_type(repr(str(kind)[:40]))
+        )
         raise RequestError("unknown_type", said, where="type", legal=list(_BY_TYPE), request=number)
     try:
         return BROWSER_UNION.validate_python(document)

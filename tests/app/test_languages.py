@@ -2,14 +2,23 @@
 
 from __future__ import annotations
 
+import asyncio
+import json
 import pickle
 import re
+from collections.abc import Callable
 from pathlib import Path
 
 import pytest
 
+from app.classroom.class_list import read_class_list
+from app.classroom.names import read_identity
+from app.classroom.subscribers import Watcher
 from app.data import data_folder
+from app.errors import RequestError
 from app.languages import ENGLISH, Languages, Words, accepted_languages
+from app.texts import Errors
+from app.wire.classroom import ClassOver
 from raft_core import event as happened
 from raft_core.phrase import Text, Texts
 from tests.app.browser import Browser
@@ -193,3 +202,24 @@ def test_a_viewer_gets_what_the_checkers_say_in_their_language(make_settings: Ma
         assert phrases["found.both_lead"] == "{one} 和 {other} 都领导任期 {term}。"
 
     timed(story())
+
+
+@pytest.mark.parametrize(
+    ("read", "text", "says"),
+    [(read_identity, " ", "请输入你的姓名"), (read_class_list, "a,b\n1,2", "这里的表头是 a, b")],
+)
+def test_input_errors_are_translated(read: Callable[[str], object], text: str, says: str) -> None:
+    with pytest.raises(RequestError) as raised:
+        read(text)
+    assert says in raised.value.spoken(LANGUAGES.words("zh-CN")).says
+
+
+def test_last_frame_of_a_class_is_translated() -> None:
+    watcher, sent = Watcher("ben", presents=False, words=LANGUAGES.words("zh-CN")), []
+
+    async def send(text: str) -> None:
+        sent.append(json.loads(text)["says"])
+
+    watcher.end(ClassOver(code="stopping", says=Errors.server_stopping()))
+    asyncio.run(watcher.run(send, 60))
+    assert sent == ["服务器正在停止。"]

@@ -58,7 +58,7 @@ def class_socket_router(context: Context, classes: Classes) -> APIRouter:
             spoken = error.spoken(context.words(websocket))
             await last_word(websocket, spoken, codes.get(error.code, TRY_LATER), metrics)
             return
-        watcher = session.subscribers.enter(member)
+        watcher = session.subscribers.enter(member, context.words(websocket))
         try:
             await _serve(websocket, session, watcher, context)
         finally:

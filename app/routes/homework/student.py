@@ -24,7 +24,7 @@ from app.live.opening import OpenRoomRequest, open_room
 from app.live.room import Room
 from app.routes.classes.requests import FRESH, Code, Nothing
 from app.routes.homework.requests import LARGEST_FILE, AskingStudents, Beginning, File, Link, Opening, cookie_of
-from app.texts import Errors, Legal
+from app.texts import Errors, Legal, Parts
 from raft_core.text import TextError, text_of
 from raft_core.trace.read import TraceError, read_header, read_trace
 
@@ -170,7 +170,7 @@ def _check_trace(text: str, study: Study, student: Student, key: bytes) -> None:
         raise RequestError("bad_file", says, where="text", legal=legal, status=422)
     lesson, _, scenario = header.lesson.partition("/")
     if lesson != study.task.lesson or scenario not in study.task.scenarios:
-        says = Errors.recording_of_another(header.lesson or "the sandbox")
+        says = Errors.recording_of_another(header.lesson or Parts.the_sandbox())
         raise RequestError("bad_file", says, where="text", legal=list(study.task.scenarios), status=422)
     names_another = header.participant and plain(header.participant) != plain(student.identity)
     is_signed = check_signature(text.encode(), key) == "valid"

@@ -295,6 +295,7 @@ class Errors(Texts):
     only_in_script_files = Text("{directive} works only in a script file.")
     body_not_a_log = Text("The body must be a log.")
     no_such_run = Text("This log has no such run.")
+    bad_log_line = Text("line {line}: {reason}.")
     log_too_large = Text("The log is too large.")
     origin_cannot_import = Text("Pages from {origin} cannot open logs here.")
     no_such_recording = Text("There is no such recording.")

@@ -44,7 +44,9 @@ class Imports:
         answer = await self._context.workers.submit(read_first, content)
         if answer.line and not answer.wants_pattern:
             where = f"line {answer.line}"
-            raise RequestError("bad_log", f"{where}: {answer.says}.", where=where, status=422)
+            raise RequestError(
+                "bad_log", Errors.bad_log_line(line=answer.line, reason=answer.says), where=where, status=422
+            )
         token = new_token()
         self._logs[token] = name, answer
         if len(self._logs) > MAX_CACHED:

@@ -18,11 +18,12 @@ from app.context import Context
 from app.data import data_folder
 from app.homework.studies import Studies
 from app.http.forwarded import Proxied
-from app.journal import SqliteJournal
+from app.journal import Journal, SqliteJournal
 from app.journal.copy import BACKUP_NOTE, open_backup
 from app.journal.figures import commit_lag, watch
 from app.languages import Languages
 from app.lessons import Library
+from app.lessons.history import packaged_files
 from app.live.room_store import RoomStore
 from app.live.rooms import Rooms
 from app.lti.course import Courses
@@ -95,11 +96,18 @@ def answer_heads(router: APIRouter) -> None:
             route.methods = {"GET", "HEAD"}
 
 
-def library_of(settings: Settings) -> Library:
+def library_of(settings: Settings, journal: Journal | None = None) -> Library:
     """The course and the added lessons, or only the added ones."""
     own = settings.lesson_folders
     first, *more = own if own and settings.replace_course else (data_folder("lessons"), *own)
-    return Library(first, settings.authoring, more)
+    return Library(first, settings.authoring, more, journal)
+
+
+def store_added_lessons(library: Library, journal: Journal) -> None:
+    """Store the lessons that are not in the package, so that work from before an upgrade survives their next edit."""
+    for lesson in library.catalogue.working:
+        if lesson.revision.id not in packaged_files(lesson.id) and (records := library.history.records(lesson)):
+            journal.write_soon(*records)
 
 
 def furnish(settings: Settings) -> Context:
@@ -111,12 +119,13 @@ def furnish(settings: Settings) -> Context:
     templates, static = data_folder("templates"), data_folder("static")
     languages = Languages(templates / "words")
     files = Files(static, languages.browser_modules())
-    library, workers = library_of(settings), Workers()
+    library, workers = library_of(settings, journal), Workers()
+    store_added_lessons(library, journal)
     house = RoomStore(journal, signer, settings, metrics, library, languages, workers)
     rooms = Rooms(settings, metrics, house)
     classes = Classes(settings, rooms, signer, journal)
     classes.restore()
-    studies = Studies(settings, rooms, signer, journal)
+    studies = Studies(settings, rooms, signer, journal, library.history)
     studies.restore()
     tool = Tool(settings, signer)
     pages = Templates(templates, languages, settings.root_path, lambda: files.address)
@@ -134,7 +143,7 @@ def furnish(settings: Settings) -> Context:
         classes,
         studies,
         tool,
-        Courses(tool, studies, signer, workers, lambda: library.folders),
+        Courses(tool, studies, signer, workers),
     )
 
 

@@ -159,7 +159,9 @@ async def move(session: ClassSession, room: Room, lesson: str | None, scenario: 
     session.take_in(room)
     await session.rooms.keep(room)
     async with session.lock:
-        await session.log.write("moved", room=room.id, lesson=lesson, scenario=scenario, title=room.title)
+        await session.log.write(
+            "moved", room=room.id, lesson=lesson, scenario=scenario, title=room.title, revision=room.revision
+        )
     if left is not None:
         left.clock.pause()
     session.view = None

@@ -60,8 +60,13 @@ class Entry:
     possible: int | None = None
 
 
-async def archive(session: ClassSession, signer: Signer, names: bool) -> AsyncIterator[bytes]:
-    """The archive in pieces: traces of the class, of private rooms, and of what was answered while following."""
+async def archive(
+    session: ClassSession, signer: Signer, names: bool, lost: list[Job] | None = None
+) -> AsyncIterator[bytes]:
+    """Yield the archive in chunks: the traces of the class, of private rooms, and of answers given while following.
+
+    Rooms that cannot be opened are appended to `lost`.
+    """
     sink = _Sink()
     index = StringIO()
     table = csv.writer(index)
@@ -74,12 +79,14 @@ async def archive(session: ClassSession, signer: Signer, names: bool) -> AsyncIt
             shown = job.member.name if names else ""
             left_at = job.private.position if job.private is not None else ""
             if room is None:
+                if lost is not None:
+                    lost.append(job)
                 # The row shows that there was something.
                 table.writerow([_text(participant), _text(shown), "", f"{job.kind}, lost", "", left_at, "", ""])
                 continue
-            lesson = room.guide.id if room.guide is not None else ""
+            lesson = room.lesson_name
             for entry in _entries(job, room):
-                header = header_of(room.id, lesson, participant, entry.given_until)
+                header = header_of(room.id, lesson, participant, entry.given_until, room.revision)
                 text = signed_trace(room.session, entry.branch, signer, header, entry.extras)
                 name = f"{_folder(job.member, names)}/{job.kind}-{room.id[:6]}-{entry.branch.id}.trace.jsonl"
                 _write(folder, name, text)
@@ -122,7 +129,8 @@ def entries_of_private_room(room: Room, private: Private | None) -> list[Entry]:
     """
     guide, entries = room.guide, list[Entry]()
     if guide is None:
-        return entries
+        # The room's lesson cannot be found. Its run is still listed, so that the grades can explain that.
+        return [Entry(room.branch, Extras())]
     points = {each: own_points(guide, each, private) for each in room.session.timeline.branches.values()}
     known: set[str] = set()
     for branch in sorted(points, key=lambda each: (points[each], each is room.branch), reverse=True):

@@ -116,7 +116,8 @@ class Poll:
 class Round:
     """One presenter's room: what the class does together, until it moves to another.
 
-    `standings` is how far everybody had come alone when it moved.
+    `standings` is how far everybody had come alone when it moved. `revision` is that of the lesson; rounds of early
+    versions have none, and their rooms are matched to one.
     """
 
     room: str
@@ -125,6 +126,7 @@ class Round:
     title: str
     polls: dict[str, Poll] = field(default_factory=dict)
     standings: dict[str, Standing] = field(default_factory=dict)
+    revision: str = ""
 
 
 class ClassState(Fold):
@@ -195,7 +197,8 @@ class ClassState(Fold):
         if self.rounds:
             standings = {member.id: member.standing for member in self.members.values()}
             self.round.standings = {name: standing for name, standing in standings.items() if standing is not None}
-        self.rounds.append(Round(data["room"], data["lesson"], data["scenario"], data["title"]))
+        revision = data.get("revision", "")
+        self.rounds.append(Round(data["room"], data["lesson"], data["scenario"], data["title"], revision=revision))
         self.control = None
         self.durations = {}
         for member in self.members.values():

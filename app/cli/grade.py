@@ -17,6 +17,8 @@ if TYPE_CHECKING:
     from app.grading.results import Result
     from app.grading.sheet import Book, Sheet
     from app.grading.sources import Source
+    from app.lessons import Catalogue, Lesson
+    from app.lessons.history import LessonHistory
 
 BAD_INPUT: Final = 2
 BAR: Final = 30
@@ -153,12 +155,18 @@ def add_lesson_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--rubric", metavar="FILE", type=Path, help="points and lateness, as YAML or JSON (the lesson's)"
     )
+    parser.add_argument(
+        "--revision",
+        metavar="ID",
+        help="judge every trace by this revision of the lesson, or by 'current' (the one it was recorded with)",
+    )
 
 
 def assignments_for(chosen: argparse.Namespace) -> Mapping[str, Assignment]:
     """What can be graded under the chosen rubric. Raises FileTrouble and RubricError."""
     from app.data import data_folder
-    from app.grading.compile import assignments_of, rubric_in
+    from app.grading.compile import assignment_of, assignments_of, rubric_in
+    from app.journal import JournalError
     from app.lessons import load
 
     try:
@@ -166,11 +174,34 @@ def assignments_for(chosen: argparse.Namespace) -> Mapping[str, Assignment]:
         catalogue = load(chosen.lessons_dir or data_folder("lessons"))
         if rubric is not None and chosen.lesson is None and len(catalogue.working) > 1:
             raise FileTrouble("a rubric is for one lesson; say with --lesson for which")
-        return assignments_of(catalogue, chosen.lesson, rubric)
+        history = history_in(chosen.data_dir, catalogue)
+        if chosen.revision is None:
+            return assignments_of(catalogue, chosen.lesson, rubric, history)
+        if chosen.lesson is None:
+            raise FileTrouble("a revision belongs to one lesson; name it with --lesson")
+        return {chosen.lesson: assignment_of(_revision(history, chosen.lesson, chosen.revision), rubric)}
     except KeyError as error:
         raise FileTrouble(f"--lesson: {error.args[0]}") from None
-    except OSError as error:
+    except (OSError, JournalError) as error:
         raise FileTrouble(str(error)) from None
+
+
+def history_in(data_dir: Path | None, catalogue: Catalogue) -> LessonHistory:
+    """Return the history of the lessons, with the revisions stored in a data folder if one is given."""
+    from app.journal.journal import FILE
+    from app.journal.reader import JournalReader
+    from app.lessons.history import LessonHistory
+
+    has_journal = data_dir is not None and (data_dir / FILE).is_file()
+    return LessonHistory(lambda: catalogue, JournalReader(data_dir / FILE) if data_dir and has_journal else None)
+
+
+def _revision(history: LessonHistory, lesson: str, revision: str) -> Lesson:
+    found = history.current(lesson) if revision == "current" else history.find(lesson, revision)
+    if found is None:
+        known = ", ".join(each.revision.id for each in history.revisions(lesson)) or "none"
+        raise FileTrouble(f"--revision: {lesson} has no revision {revision!r}; its revisions are {known}")
+    return found
 
 
 def _check_options(chosen: argparse.Namespace) -> None:

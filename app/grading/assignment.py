@@ -15,6 +15,7 @@ from typing import Any, Final
 from app.grading.rubric import Rubric, read_rubric
 from app.lessons.model import Goal, Scenario, Step
 from app.lessons.question import Design, Item, Number, Option, Order, Pick, Prediction, Question, Reading
+from app.lessons.revision import Revision
 from raft_core.script import parse
 from raft_core.sim.settings import Scenario as Setup
 
@@ -23,18 +24,28 @@ VERSION: Final = 1
 
 _KINDS: Final[Mapping[str, type[Question]]] = {kind.kind: kind for kind in (Prediction, Pick, Order, Number, Design)}
 _KEPT: Final = ("id", "title", "goals", "question", "remember")
-_LISTS: Final = ("sources", "among", "then", "parts", "do")
+_LISTS: Final = ("sources", "among", "then", "parts", "do", "editions")
 _PAIRS: Final = ("remember", "outcome")
 
 
 @dataclass(slots=True, frozen=True)
 class Assignment:
-    """A lesson as it is graded: the scenarios that count, in order, and what they are worth."""
+    """A lesson as it is graded: the scenarios that count, in order, and what they are worth.
+
+    `others` are the other revisions of the lesson whose traces count too. The rubric applies to all of them.
+    """
 
     lesson: str
     title: str
     scenarios: tuple[Scenario, ...]
     rubric: Rubric = field(default_factory=Rubric)
+    revision: Revision = field(default_factory=Revision)
+    others: tuple[Assignment, ...] = ()
+
+    @property
+    def revisions(self) -> tuple[Assignment, ...]:
+        """This revision, followed by the others."""
+        return (self, *self.others)
 
     def scenario(self, scenario: str) -> Scenario | None:
         """The scenario with an id; None when none of that name counts."""
@@ -64,10 +75,18 @@ class Assignment:
         return self.total * self.scale
 
     def with_rubric(self, rubric: Rubric) -> Assignment:
-        """The same under a rubric. Raises RubricError when it speaks of what is not there."""
-        rubric.check({scenario.id: _ids(scenario) for scenario in self.scenarios})
+        """Return a copy that uses a rubric. Raises RubricError if that names something that no revision has."""
+        items: dict[str, dict[str, None]] = {}
+        for revision in self.revisions:
+            for scenario in revision.scenarios:
+                items.setdefault(scenario.id, {}).update(dict.fromkeys(_ids(scenario)))
+        rubric.check({scenario: tuple(ids) for scenario, ids in items.items()})
+        return self._restricted(rubric)
+
+    def _restricted(self, rubric: Rubric) -> Assignment:
         kept = [scenario for scenario in self.scenarios if not rubric.scenarios or scenario.id in rubric.scenarios]
-        return replace(self, scenarios=tuple(kept), rubric=rubric)
+        others = tuple(other._restricted(rubric) for other in self.others)
+        return replace(self, scenarios=tuple(kept), rubric=rubric, others=others)
 
 
 @lru_cache(maxsize=256)
@@ -96,11 +115,14 @@ def write_assignment(assignment: Assignment) -> dict[str, Any]:
                 "number": scenario.number,
                 "title": scenario.title,
                 "setup": scenario.setup,
+                "fingerprint": scenario.fingerprint,
                 "steps": [_step_document(step) for step in scenario.steps],
             }
             for scenario in assignment.scenarios
         ],
         "rubric": assignment.rubric.document(),
+        "revision": asdict(assignment.revision),
+        "others": [write_assignment(other) for other in assignment.others],
     }
 
 
@@ -114,6 +136,8 @@ def read_assignment(document: Mapping[str, Any]) -> Assignment:
         document["title"],
         tuple(_scenario(each) for each in document["scenarios"]),
         read_rubric(document["rubric"]),
+        Revision(**_frozen(document.get("revision", {}))),
+        tuple(read_assignment(other) for other in document.get("others", ())),
     )
 
 
@@ -141,6 +165,7 @@ def _scenario(document: Mapping[str, Any]) -> Scenario:
         document["setup"],
         "",
         Path(),
+        fingerprint=document.get("fingerprint", ""),
     )
 
 

@@ -18,7 +18,7 @@ from app.grading.formats.document import VISIBLE, gradescope_document
 from app.grading.judge import Grader
 from app.grading.people import plain
 from app.grading.results import Result
-from app.grading.sheet import Sheet
+from app.grading.sheet import sheet_of
 from app.grading.signature import read_key
 from app.grading.sources import find
 from app.grading.work import grade_one
@@ -66,7 +66,7 @@ def grade(source: Path, submission: Path, about: Submission) -> dict[str, Any]:
     grader = Grader({assignment.lesson: assignment}, key, assignment.lesson)
     found = [grade_one(grader, each) for each in find([str(submission)])]
     results = [_of_whom(replace(result, created=_handed_in(result, about)), about, roster) for result in found]
-    document = gradescope_document(Sheet("", assignment, tuple(results)))
+    document = gradescope_document(sheet_of("", assignment, results))
     if not found:
         document["output"] += (
             "\nNo trace was handed in. Traces end in .trace.jsonl, and a zip archive can contain several."

@@ -54,7 +54,13 @@ def combine(scenario: Scenario, results: Sequence[Result], rubric: Rubric) -> Co
 
     If no trace is verified, the result is the one that would have scored most. It is shown, and counts nothing.
     """
-    found = [result for result in results if result.scenario == scenario.id and result.status != "not_graded"]
+    found = [
+        result
+        for result in results
+        if result.scenario == scenario.id
+        and result.status != "not_graded"
+        and result.fingerprint in ("", scenario.fingerprint)
+    ]
     if not found:
         return None
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from pathlib import Path
 
 import yaml
@@ -11,14 +11,21 @@ import yaml
 from app.grading.assignment import Assignment
 from app.grading.rubric import Rubric, RubricError, read_rubric
 from app.lessons import Catalogue, Lesson
+from app.lessons.history import LessonHistory
 from raft_core.text import TextError, text_of
 
 MOST_BYTES = 256 * 1024
 
 
-def assignment_of(lesson: Lesson, rubric: Rubric | None = None) -> Assignment:
-    """A lesson as it is graded, under the given rubric or the one in its front matter. Raises RubricError."""
-    found = Assignment(lesson.id, lesson.title, lesson.scenarios)
+def assignment_of(lesson: Lesson, rubric: Rubric | None = None, revisions: Iterable[Lesson] = ()) -> Assignment:
+    """Return a lesson's assignment, under the given rubric or the one in its front matter. Raises RubricError.
+
+    Traces of the given `revisions` of the lesson count too, each under its own rules.
+    """
+    known = {each.revision.id: each for each in revisions}
+    own = known.pop(lesson.revision.id, lesson).revision
+    others = tuple(Assignment(each.id, lesson.title, each.scenarios, revision=each.revision) for each in known.values())
+    found = Assignment(lesson.id, lesson.title, lesson.scenarios, revision=own, others=others)
     try:
         return found.with_rubric(rubric if rubric is not None else read_rubric(lesson.rubric))
     except RubricError as error:
@@ -26,11 +33,24 @@ def assignment_of(lesson: Lesson, rubric: Rubric | None = None) -> Assignment:
 
 
 def assignments_of(
-    catalogue: Catalogue, only: str | None = None, rubric: Rubric | None = None
+    catalogue: Catalogue, only: str | None = None, rubric: Rubric | None = None, history: LessonHistory | None = None
 ) -> Mapping[str, Assignment]:
-    """Every lesson that can be graded, or one. Raises KeyError for one that is not there, RubricError."""
-    lessons = [catalogue.lesson(only)] if only is not None else catalogue.working
-    return {lesson.id: assignment_of(lesson, rubric) for lesson in lessons}
+    """Return the assignments of all lessons, or of `only` one, with every revision in the history.
+
+    Without a history, only the revisions in the package are known. Raises KeyError for an unknown lesson, and
+    RubricError.
+    """
+    history = history if history is not None else LessonHistory(lambda: catalogue)
+    broken = {lesson.id for lesson in catalogue.broken}
+    found: dict[str, Assignment] = {}
+    for lesson in [only] if only is not None else history.lesson_ids():
+        revisions = history.revisions(lesson)
+        if lesson in broken and only is None:
+            continue
+        # `Catalogue.lesson` raises the error that explains what is wrong.
+        first = revisions[0] if revisions and lesson not in broken else catalogue.lesson(lesson)
+        found[lesson] = assignment_of(first, rubric, revisions)
+    return found
 
 
 def rubric_in(path: Path) -> Rubric:

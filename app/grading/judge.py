@@ -9,14 +9,15 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Final
 
-from app.grading.assignment import Assignment, setup_of
-from app.grading.lesson_replay import LessonReplay, TooLongError
+from app.grading.assignment import Assignment
+from app.grading.lesson_replay import TooLongError
+from app.grading.matching import best_replay, possible_versions
 from app.grading.results import ClusterAction, Result, Status
 from app.grading.signature import SAYS, Signature, check_signature
 from app.grading.verdicts import answers_of, claims_of, goals_of
 from raft_core.text import TextError, text_of
 from raft_core.trace.read import Trace, TraceError, read_header, read_trace
-from raft_core.trace.verify import Verification, verify
+from raft_core.trace.verify import Verification
 
 MAX_POSITIONS: Final = 1_000_000
 """Longer traces are not executed again: a room of the lab ends long before."""
@@ -60,28 +61,39 @@ class Grader:
             if lesson:
                 reason = f"there is no lesson {lesson!r}; lessons are {there}"
             return replace(result, status="not_graded", reason=reason)
-        scenario = assignment.scenario(result.scenario)
-        if scenario is None:
-            ids = ", ".join(scenario.id for scenario in assignment.scenarios)
+        revisions = _revisions_for(trace, assignment)
+        found = [(each, scenario) for each in revisions if (scenario := each.scenario(result.scenario)) is not None]
+        if not found:
+            ids = ", ".join(scenario.id for scenario in revisions[0].scenarios)
             reason = f"there is no scenario {result.scenario!r} that counts; {lesson} has {ids}"
             return replace(result, status="not_graded", reason=reason)
-        result = replace(result, title=scenario.title)
-        if setup_of(scenario.setup) != trace.scenario:
-            reason = "it starts with a different cluster than the scenario, or the scenario has changed since"
+        result = replace(result, title=found[0][1].title)
+        is_foreign = trace.header.revision not in ("", revisions[0].revision.id)
+        foreign = f"it was recorded with another revision of the lesson ({trace.header.revision})"
+        versions = possible_versions(trace, (scenario for _, scenario in found))
+        if not versions:
+            reason = "it starts with a different cluster than the scenario"
+            reason = f"{foreign}, and {reason}" if is_foreign else f"{reason}, or the scenario has changed since"
             return replace(result, status="not_verified", reason=reason, position=0)
         if trace.end["position"] > MAX_POSITIONS:
             reason = f"it has {trace.end['position']:,} events; at most {MAX_POSITIONS:,} are replayed"
             return replace(result, status="not_verified", reason=reason)
-        replay = LessonReplay(scenario, trace, self.detailed)
         try:
-            verification = verify(trace, replay, replay.refuse)
+            replay, verification = best_replay(trace, versions, self.detailed)
         except TooLongError as error:
             return replace(result, status="not_verified", reason=str(error))
+        scenario = replay.progress.scenario
+        revision = next(each.revision.id for each, version in found if version is scenario)
+        claims = claims_of(scenario, trace, replay) if verification.identical else ()
         reason = _why_not(verification, result.signature)
         status: Status = "not_verified" if reason else "verified"
         if verification.identical and reason and (kept := assignment.rubric.unsigned) is not None:
             status = "not_signed"
             reason = f"it was recorded on another server, or its text was changed; it counts {kept:g} percent"
+        if claims and is_foreign:
+            # The claims may be true under the rules that the student saw, so they are no sign of forgery.
+            note = f"{foreign}; under revision {revision} some of its goals or answers do not count"
+            claims, reason = (), f"{reason}; {note}" if reason else note
         return replace(
             result,
             status=status,
@@ -90,11 +102,22 @@ class Grader:
             steps=verification.steps,
             goals=goals_of(assignment, scenario, replay, trace.header.given_until),
             answers=answers_of(assignment, scenario, replay, trace.header),
-            claims=claims_of(scenario, trace, replay) if verification.identical else (),
+            claims=claims,
             actions=_actions(trace, verification.steps) if self.detailed else (),
             reigns=tuple(replay.reigns()),
-            timed_acts=len(replay.timed_acts),
+            timed_acts=replay.timed_acts.count,
+            revision=revision,
+            fingerprint=scenario.fingerprint,
         )
+
+
+def _revisions_for(trace: Trace, assignment: Assignment) -> list[Assignment]:
+    """Return the revisions that may judge a trace: the one it names, or else all, the most likely first."""
+    header = trace.header
+    named = [each for each in assignment.revisions if header.revision and each.revision.id == header.revision]
+    return named or sorted(
+        assignment.revisions, key=lambda each: each.revision.rank(header.created, trace.scenario.edition)
+    )
 
 
 def _why_not(verification: Verification, signature: Signature) -> str:

@@ -7,6 +7,7 @@ from time import monotonic
 from typing import Final
 
 from app.explain.sentences import Steps, headline
+from app.grading.copies import TimedActs
 from app.grading.results import LeaderPeriod
 from app.lessons.answers import AnswerRefused, Answers
 from app.lessons.model import Scenario
@@ -41,7 +42,7 @@ class LessonReplay:
     """Sees every step of a replay, lets the lesson see it, and answers what was answered.
 
     `says` has what happened at each position at which anything changed for the lesson. `refused_answers` are those
-    that the questions do not know. `timed_acts` are the moments at which the participant acted while time was running.
+    that the questions do not know. `timed_acts` counts the actions that were timed by hand.
     """
 
     def __init__(self, scenario: Scenario, trace: Trace, detailed: bool = False) -> None:
@@ -49,11 +50,7 @@ class LessonReplay:
         self.given: Final = {answer.question: answer for answer in trace.answers}
         self.says: Final[dict[int, str]] = {0: Steps.begins()}
         self.refused_answers: Final[list[str]] = []
-        self.timed_acts: Final[list[int]] = []
-        given_until = trace.header.given_until
-        self._own_acts = {
-            record.position for record in trace.records if given_until is None or record.position > given_until
-        }
+        self.timed_acts: Final = TimedActs(trace)
         self._recorded = RecordedAnswers(trace.answers)
         self._detailed = detailed
         self._view: View | None = None
@@ -73,9 +70,7 @@ class LessonReplay:
             self._observe(world, checks, step)
         if self._detailed and (step is None or step.interesting):
             self._watch_leader(world)
-        # Time stands still at events: a lesson pauses there for everybody, and so do those who step.
-        if position in self._own_acts and time_us > self._now_us:
-            self.timed_acts.append(time_us)
+        self.timed_acts.observe(world)
         self._now_us = time_us
 
     def _observe(self, world: World, checks: Checks, step: Step | None) -> None:

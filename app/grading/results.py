@@ -111,7 +111,8 @@ class LeaderPeriod:
 @dataclass(slots=True, frozen=True)
 class Result:
     """One trace, graded. `claims` says where the trace tells something else than its replay shows; `acts` counts the
-    participant's own interventions, and `timed_acts` those that were made while time was running.
+    participant's own interventions, and `timed_acts` those that were timed by hand. `revision` and `fingerprint`
+    identify the lesson and the scenario that judged it.
 
     Goals and answers of a trace that is not verified are kept as what they would have been worth; they count nothing.
     """
@@ -140,6 +141,8 @@ class Result:
     actions: tuple[ClusterAction, ...] = ()
     reigns: tuple[LeaderPeriod, ...] = field(default=())
     timed_acts: int = 0
+    revision: str = ""
+    fingerprint: str = ""
 
     @property
     def verified(self) -> bool:

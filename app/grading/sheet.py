@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from typing import Final
 
 from app.grading.assignment import Assignment
 from app.grading.combine import Combined, combine
+from app.grading.copies import MIN_TIMED_ACTS
 from app.grading.results import Result
 from app.lessons.model import Scenario
 
@@ -102,22 +102,46 @@ class Book:
         return [*(result for sheet in self.sheets for result in sheet.results), *(result for _, result in self.loose)]
 
     @property
-    def twins(self) -> list[tuple[str, ...]]:
-        """Students who did the same at the same microseconds, though time was running: most likely a copy.
+    def possible(self) -> float:
+        """The highest possible score on any sheet. Sheets differ if students worked on different revisions."""
+        return max((sheet.possible for sheet in self.sheets), default=0)
 
-        Runs in which everybody acted only while time stood still are the same by themselves.
-        """
+    @property
+    def twins(self) -> list[tuple[str, ...]]:
+        """Students with the same run, including actions that were timed by hand: one of them has copied it."""
         found: dict[tuple[str, str], dict[str, Result]] = {}
         for sheet in self.sheets:
             for result in sheet.results:
-                if result.verified and result.timed_acts and result.acts >= FEWEST_ACTS:
+                if result.verified and result.timed_acts >= MIN_TIMED_ACTS:
                     found.setdefault((result.digest, result.scenario), {})[sheet.student] = result
         # A group that hands in one file together has copied nothing.
         return sorted({tuple(runs) for runs in found.values() if len({id(run) for run in runs.values()}) > 1})
 
 
-FEWEST_ACTS: Final = 3
-"""Runs with so few interventions may well be the same by chance."""
+def sheet_of(student: str, assignment: Assignment, results: Sequence[Result]) -> Sheet:
+    """Return a student's sheet, in which each scenario is the version that the student worked on.
+
+    Unless the rubric lists the scenarios, those of the student's latest revision count. So a scenario that was added
+    to the lesson later is not missing, and one that was removed keeps its points.
+    """
+    if not assignment.others:
+        return Sheet(student, assignment, tuple(results))
+    revisions = {each.revision.id: each for each in assignment.revisions}
+    judged = [result for result in results if result.revision and result.revision in revisions]
+    judged.sort(key=lambda result: (result.verified, result.created), reverse=True)
+    base = revisions[judged[0].revision] if judged and not assignment.rubric.scenarios else assignment
+    taken: dict[str, list[Scenario]] = {}
+    for result in judged:
+        if (version := revisions[result.revision].scenario(result.scenario)) is not None:
+            taken.setdefault(version.id, []).append(version)
+
+    def points(version: Scenario) -> float:
+        combined = combine(version, results, assignment.rubric)
+        return combined.points if combined is not None else 0
+
+    scenarios = {scenario.id: scenario for scenario in base.scenarios}
+    scenarios |= {scenario: max(versions, key=points) for scenario, versions in taken.items()}
+    return Sheet(student, replace(base, scenarios=tuple(scenarios.values()), others=()), tuple(results))
 
 
 def book_of(
@@ -142,7 +166,7 @@ def book_of(
         else:
             sorted_in.setdefault((student, lesson), []).append(result)
     order: Sequence[tuple[str, str]] = sorted(sorted_in)
-    sheets = [Sheet(student, assignments[lesson], tuple(sorted_in[student, lesson])) for student, lesson in order]
+    sheets = [sheet_of(student, assignments[lesson], sorted_in[student, lesson]) for student, lesson in order]
     reason = "it is the run that the class was shown"
     loose += [(result.participant, replace(result, status="not_graded", reason=reason)) for result in presented]
     return Book(tuple(sheets), tuple(loose), tuple(dict.fromkeys(notes)))

@@ -7,10 +7,10 @@ import io
 import zipfile
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from pathlib import Path
 
 from app.classroom.class_list import first_of_each, known_people
-from app.grading.formats.dashboard import REPORTS, Graded, Wanted, assignments, with_everybody, write
+from app.grading.assignment import Assignment
+from app.grading.formats.dashboard import REPORTS, Graded, Wanted, assignment_for, with_everybody, write
 from app.grading.judge import Grader
 from app.grading.naming import PSEUDONYM, Naming
 from app.grading.people import Person, plain
@@ -31,10 +31,9 @@ class _Homework:
     each: all by their ids.
     """
 
-    lessons: Sequence[Path]
+    assigned: Mapping[str, Assignment]
     key: bytes
     lesson: str
-    scenarios: Sequence[str]
     handed_in: Mapping[str, Sequence[Recording]]
     identities: Mapping[str, str]
     people: Mapping[str, Person]
@@ -45,7 +44,6 @@ async def grades(
     study: Study,
     signer: Signer,
     workers: Workers,
-    lessons: Sequence[Path],
     wanted: Wanted,
     only: Student | None = None,
 ) -> Graded:
@@ -61,10 +59,9 @@ async def grades(
         known = known_people(task.named, task.class_list)
     handed_in = await asyncio.to_thread(lambda: {student: study.inbox.read(student) for student in students})
     homework = _Homework(
-        lessons,
+        assignments_of(study, wanted),
         signer.key,
         task.lesson,
-        task.scenarios,
         handed_in,
         {student: task.students[student].identity for student in students},
         people,
@@ -73,9 +70,17 @@ async def grades(
     return await workers.submit(graded, homework, wanted)
 
 
+def assignments_of(study: Study, wanted: Wanted) -> dict[str, Assignment]:
+    """Return the homework's assignment by its lesson, or nothing if the lesson is unknown. Raises RubricError."""
+    revisions = study.revisions()
+    if not revisions or wanted.lesson not in (None, study.task.lesson):
+        return {}
+    return {study.task.lesson: assignment_for(revisions[0], study.task.scenarios, wanted, revisions)}
+
+
 def graded(homework: _Homework, wanted: Wanted) -> Graded:
     """Execute every run again and write the grades. For a worker: it takes as long as all the runs together."""
-    assigned = assignments(homework.lessons, {homework.lesson: homework.scenarios}, wanted)
+    assigned = homework.assigned
     grader = Grader(assigned, homework.key, homework.lesson, detailed=wanted.form == REPORTS)
     naming = Naming(wanted.names, homework.people, homework.key)
     traces = [

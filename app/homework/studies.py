@@ -21,9 +21,12 @@ from app.grading.people import Person
 from app.homework.deleted_links import DeletedLinks, Deletion
 from app.homework.study import PREFIX, Listener, Study
 from app.homework.task import DAY_S, Student, Task
-from app.journal import Journal
+from app.journal import Journal, JournalError
+from app.lessons import Lesson
+from app.lessons.history import LessonHistory
 from app.live.rooms import Rooms
 from app.monitoring.logging_json import LOGGER
+from app.persistence.room_log import read_only
 from app.security import Signer
 from app.settings import Settings
 from app.texts import Errors, Legal
@@ -40,12 +43,19 @@ class Studies:
     """The homework by its ids."""
 
     def __init__(
-        self, settings: Settings, rooms: Rooms, signer: Signer, journal: Journal, clock: Callable[[], float] = time
+        self,
+        settings: Settings,
+        rooms: Rooms,
+        signer: Signer,
+        journal: Journal,
+        history: LessonHistory,
+        clock: Callable[[], float] = time,
     ) -> None:
         self._settings = settings
         self._rooms = rooms
         self._signer = signer
         self._journal = journal
+        self._history = history
         self._clock = clock
         self._studies: dict[str, Study] = {}
         self.retention = Retention(settings)
@@ -85,11 +95,21 @@ class Studies:
             raise RequestError("homework_limit", says, legal=Legal.most_homework(MOST), status=503)
         study = self._study(Task(secrets.token_hex(8)))
         title = read_title(settings.pop("title"))
-        await study.log.write("set", code=self._free_code(), title=title, **settings)
+        lesson = self._history.current(settings["lesson"])
+        revision = await self._store(lesson) if lesson is not None else ""
+        await study.log.write("set", code=self._free_code(), title=title, revision=revision, **settings)
         if people:
             await study.log.write("listed", people=[asdict(person) for person in people])
         self._studies[study.task.id] = study
         return study
+
+    async def _store(self, lesson: Lesson) -> str:
+        """Store the revision of a lesson, and return its ID. Raises RequestError if the journal cannot save it."""
+        try:
+            await self._journal.write(*self._history.records(lesson))
+        except JournalError as error:
+            raise read_only(error) from None
+        return lesson.revision.id
 
     async def at(self, place: Place, settings: dict[str, Any]) -> Study:
         """The homework behind a link of a course. The first who follows the link sets it."""
@@ -206,7 +226,7 @@ class Studies:
         return study.task.students.get(capability.member) if capability is not None else None
 
     def _study(self, task: Task) -> Study:
-        return Study(task, self._rooms, self._signer, self._journal, self._clock, self.listeners)
+        return Study(task, self._rooms, self._signer, self._journal, self._clock, self._history, self.listeners)
 
     def _check_space(self, task: Task) -> None:
         if len(task.students) >= self._settings.max_members:

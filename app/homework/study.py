@@ -6,6 +6,7 @@ import asyncio
 import secrets
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from typing import Any, Final
 
 from app.classroom.archive import entries_of_private_room
@@ -16,6 +17,9 @@ from app.errors import RequestError
 from app.homework.inbox import Inbox, Recording
 from app.homework.task import DAY_S, Student, Task
 from app.journal import Journal
+from app.lessons import Catalogue, Lesson
+from app.lessons.history import LessonHistory
+from app.lessons.revision import LAST_UNNAMED_EDITION
 from app.live.commands import WATCHERS_MAY
 from app.live.recording import signed_trace
 from app.live.room import Admitted, Room
@@ -27,7 +31,6 @@ from app.wire.browser import AnyBrowserFrame
 from app.wire.classroom import Seat
 from app.wire.server import Question, ServerFrame
 from raft_core.sim.timeline import Branch
-from raft_core.trace.record import Header
 
 PREFIX: Final = "homework:"
 """What the streams of homework begin with."""
@@ -54,6 +57,7 @@ class Study:
         signer: Signer,
         journal: Journal,
         clock: Callable[[], float],
+        history: LessonHistory,
         listeners: Sequence[Listener] = (),
     ) -> None:
         """`listeners` hear of students of a course whose score may be better now."""
@@ -63,12 +67,27 @@ class Study:
         self._rooms = rooms
         self._signer = signer
         self._clock = clock
+        self._history = history
         self.lock = asyncio.Lock()
         self._listeners = listeners
         self._points: dict[str, int] = {}
         self._locks: dict[str, asyncio.Lock] = {}
         self._collecting = asyncio.Lock()
         self._loaded_at = int(clock())
+
+    def revisions(self) -> list[Lesson]:
+        """Return the revisions of the lesson whose work counts: only the one that the homework was set with.
+
+        If the homework names none, return all that have its scenarios, the most likely first.
+        """
+        task = self.task
+        found = self._history.candidates(task.lesson, task.revision, task.set, LAST_UNNAMED_EDITION)
+        return [each for each in found if {scenario.id for scenario in each.scenarios}.issuperset(task.scenarios)]
+
+    @property
+    def catalogue(self) -> Catalogue:
+        """A catalogue that contains only the homework's lesson, as it was when the homework was set."""
+        return Catalogue(tuple(self.revisions()[:1]))
 
     def find(self, identity: str) -> Student:
         """A student. Raises RequestError if there is no such student."""
@@ -232,22 +251,20 @@ class Study:
         """Of the branch of a room with the most points, and of others that add a goal; none if the room is lost."""
         was_awake = self._rooms.is_awake(name)
         try:
-            await self._rooms.wake(name, self.seat(student, name).key)
+            await self._rooms.wake(name, self.seat(student, name).key, over_limit=True)
             room = self._rooms.find(name)
         except RequestError as error:
             if error.code in LOST:
                 return []
             raise
-        found = []
-        if room.guide is not None:
-            days = self.task.days_late(now)
-            for entry in entries_of_private_room(room, None):
-                header = Header(room.guide.id, student.identity, room.id, now)
-                text = signed_trace(room.session, entry.branch, self._signer, header, entry.extras)
-                late = f"-late{days}" if days else ""
-                stem = f"{room.guide.scenario.id}-{room.id[:6]}-{entry.branch.id}{late}"
-                found.append(Recording(stem, text, now))
-                await asyncio.sleep(0)
+        found, days = [], self.task.days_late(now)
+        for entry in entries_of_private_room(room, None):
+            header = replace(room.header(entry.branch), participant=student.identity, created=now)
+            text = signed_trace(room.session, entry.branch, self._signer, header, entry.extras)
+            late = f"-late{days}" if days else ""
+            stem = f"{room.lesson_name.partition('/')[2]}-{room.id[:6]}-{entry.branch.id}{late}"
+            found.append(Recording(stem, text, now))
+            await asyncio.sleep(0)
         if not was_awake and not room.viewers:
             self._rooms.close(room, "idle", Errors.room_closed_after_viewing())
         return found
@@ -273,7 +290,7 @@ class Study:
         for student in students:
             for _, name in student.rooms:
                 with suppress(RequestError):
-                    await self._rooms.wake(name, self.seat(student, name).key)
+                    await self._rooms.wake(name, self.seat(student, name).key, over_limit=True)
                     await self._rooms.forget(self._rooms.find(name))
                 self._rooms.hosts.pop(name, None)
 

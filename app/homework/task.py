@@ -86,6 +86,8 @@ class Task(Fold):
         self.code = ""
         self.title = ""
         self.lesson = ""
+        self.revision = ""
+        """The revision of the lesson that the homework was set with. Homework of early versions names none."""
         self.scenarios: tuple[str, ...] = ()
         self.asks: Asks = "name"
         self.due: int | None = None
@@ -177,6 +179,7 @@ class Task(Fold):
 
     def _on_set(self, data: Mapping[str, Any]) -> None:
         self.set, self.code, self.lesson = data["at"], data["code"], data["lesson"]
+        self.revision = data.get("revision", "")
         self.scenarios, self.asks = tuple(data["scenarios"]), data["asks"]
         self.place = Place(**data["place"]) if data.get("place") else None
         self._on_changed(data)

@@ -20,7 +20,8 @@ from app.lesson_tools.rehearsal import can_be_rehearsed, rehearse
 from app.lesson_tools.trial import IDLE_US, Trial, do_nothing, solution_place, solve
 from app.lesson_tools.wording import style_warnings, wording, wording_of
 from app.lessons.error import ScriptError
-from app.lessons.load import FOLDER, LESSON_FILE, SCENARIO_FILE, load, misnamed
+from app.lessons.files import FOLDER
+from app.lessons.load import LESSON_FILE, SCENARIO_FILE, load, misnamed
 from app.lessons.model import BrokenLesson, Catalogue, Lesson, Scenario, TranslationReport
 from raft_core.text import printable
 

@@ -10,7 +10,8 @@ from typing import Final
 
 from app.data import data_folder
 from app.lessons.blocks import A_NAME, NAME
-from app.lessons.load import FOLDER, LESSON_FILE, SCENARIO_FILE, SETUP_FILE, SOLUTION_FILE, numbered
+from app.lessons.files import FOLDER, numbered
+from app.lessons.load import LESSON_FILE, SCENARIO_FILE, SETUP_FILE, SOLUTION_FILE
 
 TEMPLATE: Final = "template"
 SCENARIO_FILES: Final = (SCENARIO_FILE, SETUP_FILE, SOLUTION_FILE)

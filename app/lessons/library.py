@@ -5,7 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from pathlib import Path
 
-from app.lessons.load import gathered, load_lesson, numbered
+from app.lessons.files import numbered
+from app.lessons.history import LessonHistory, RevisionJournal
+from app.lessons.load import gathered, load_lesson
 from app.lessons.model import BrokenLesson, Catalogue, Lesson
 
 Stamp = tuple[tuple[str, int, int], ...]
@@ -16,10 +18,15 @@ class Library:
     """Folders of lessons, `more` behind the first. With `authoring`, a lesson whose files changed is read again by the
     next who asks.
 
+    `history` also has their earlier revisions, including those stored in the journal.
+
     Raises FileNotFoundError when there is no such folder.
     """
 
-    def __init__(self, folder: Path, authoring: bool = False, more: Sequence[Path] = ()) -> None:
+    def __init__(
+        self, folder: Path, authoring: bool = False, more: Sequence[Path] = (), journal: RevisionJournal | None = None
+    ) -> None:
+        self.history = LessonHistory(lambda: self.catalogue, journal)
         self.folder = folder
         self.folders = (folder, *more)
         self.authoring = authoring

@@ -11,19 +11,20 @@ import re
 from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
-from typing import Final
+from typing import Any, Final
 
 from app.lessons.blocks import outline
 from app.lessons.error import LessonError, Place, ScriptError, shown
+from app.lessons.files import FOLDER, LessonFiles, numbered
 from app.lessons.front_matter import FrontMatter, split
 from app.lessons.model import BrokenLesson, Catalogue, Lesson, Onward, Scenario, TranslationReport
 from app.lessons.parse import Source, parse_scenario
 from app.lessons.render import html_of
+from app.lessons.revision import Revision, revision_id, scenario_fingerprint
 from app.lessons.translation import Document, check_texts_only, notes_of, read_notes, translated
 from raft_core.ids import server_name
-from raft_core.script import Script, parse
+from raft_core.script import Script, format_scenario, parse
 from raft_core.sim.intervention import ChangeMembership
-from raft_core.text import TextError, text_of
 
 LESSON_FILE: Final = "lesson.md"
 SCENARIO_FILE: Final = "scenario.md"
@@ -41,11 +42,9 @@ LESSON_KEYS: Final = (
     "names",
     "rubric",
 )
-MOST_BYTES: Final = 256 * 1024
 
 TRANSLATION: Final = re.compile(r"(lesson|scenario)\.([a-z]{2,3}(?:-[A-Za-z0-9]{2,8})*)\.md")
 """A file that has the texts of another one in a language: scenario.zh-CN.md."""
-FOLDER: Final = re.compile(r"(\d{2,4})-([a-z0-9]+(?:-[a-z0-9]+)*)")
 
 
 def load(folder: Path, *more: Path) -> Catalogue:
@@ -77,8 +76,7 @@ def gathered(folders: Sequence[Sequence[Lesson | BrokenLesson]]) -> Catalogue:
 def _numbered(lesson: Lesson | BrokenLesson, number: int) -> Lesson | BrokenLesson:
     if isinstance(lesson, BrokenLesson):
         return replace(lesson, number=number)
-    others = {tag: replace(other, number=number) for tag, other in lesson.translations.items()}
-    return replace(lesson, number=number, translations=others)
+    return with_translations(lesson, number=number)
 
 
 def catalogue_of(found: Sequence[Lesson | BrokenLesson]) -> Catalogue:
@@ -110,29 +108,43 @@ def _going_on(lesson: Lesson | BrokenLesson, after: Lesson | BrokenLesson | None
 
 
 def load_lesson(folder: Path, above: Path) -> Lesson | BrokenLesson:
-    """One lesson. File names in its reasons are relative to `above`."""
+    """Load one lesson from disk. Errors name files relative to `above`."""
+    return read_lesson(LessonFiles(folder, above))
+
+
+def with_translations(lesson: Lesson, **changes: Any) -> Lesson:  # noqa: ANN401 - as dataclasses.replace
+    """Replace fields in a lesson and in all its translations."""
+    translations = {tag: replace(other, **changes) for tag, other in lesson.translations.items()}
+    return replace(lesson, translations=translations, **changes)
+
+
+def read_lesson(files: LessonFiles) -> Lesson | BrokenLesson:
+    """Parse the files of one lesson."""
+    folder = files.folder
     number, slug = _number_and_slug(folder.name)
     reasons: list[str] = []
     document: Document | None = None
     title = slug
     try:
-        document = _document(folder / LESSON_FILE, above)
+        document = _document(folder / LESSON_FILE, files)
         title = document.front.text("title")
         document.front.allow(*LESSON_KEYS)
         _same_id(document.front, slug)
     except ScriptError as error:
         reasons.append(str(error))
     scenarios: list[Scenario] = []
-    for place in numbered(folder):
+    for place in files.scenario_folders():
         try:
-            scenarios.append(_scenario(place, above, document, len(scenarios) + 1))
+            scenarios.append(_scenario(place, files, document, len(scenarios) + 1))
         except ScriptError as error:
             reasons.append(str(error))
     if not scenarios and not reasons:
         reasons.append(f"{folder.name}: no scenario; a folder such as 01-an-election with {SCENARIO_FILE} makes one")
     if document is not None and not reasons:
         try:
-            return _translated(_lesson(document, number, slug, tuple(scenarios), folder), document, above)
+            lesson = _translated(_lesson(document, number, slug, tuple(scenarios), folder), document, files)
+            identity = revision_id(slug, {each.id: each.fingerprint for each in scenarios}, lesson.rubric)
+            return with_translations(lesson, revision=Revision(identity, (), files.modified_s), files=files.texts)
         except ScriptError as error:
             reasons.append(str(error))
     return BrokenLesson(slug, number, title, tuple(reasons), folder)
@@ -162,13 +174,13 @@ def _lesson(document: Document, number: int, slug: str, scenarios: tuple[Scenari
 
 
 def _scenario(
-    folder: Path, above: Path, lesson: Document | None, number: int, document: Document | None = None
+    folder: Path, files: LessonFiles, lesson: Document | None, number: int, document: Document | None = None
 ) -> Scenario:
     """A scenario from its folder; its text may be given, in another language."""
     _, slug = _number_and_slug(folder.name)
-    document = document if document is not None else _document(folder / SCENARIO_FILE, above)
-    setup, solution = (_read(folder / name, above) for name in (SETUP_FILE, SOLUTION_FILE))
-    script = parse(setup, _name(folder / SETUP_FILE, above))
+    document = document if document is not None else _document(folder / SCENARIO_FILE, files)
+    setup, solution = (files.read(folder / name) for name in (SETUP_FILE, SOLUTION_FILE))
+    script = parse(setup, files.name(folder / SETUP_FILE))
     if script.directives:
         first = script.directives[0]
         legal = "cluster, server and client lines; what is done is for the learner, and for solution.raft"
@@ -180,7 +192,8 @@ def _scenario(
             Place(document.front.file, 1, 1), f"the id {shown(scenario.id)}", f"{slug}, as the folder says"
         )
     names = lesson.front.stations("names") if lesson is not None else {}
-    return replace(scenario, names={**names, **scenario.names})
+    fingerprint = scenario_fingerprint(format_scenario(script.scenario), scenario.steps)
+    return replace(scenario, names={**names, **scenario.names}, fingerprint=fingerprint)
 
 
 def _members(setup: Script, whole: str) -> tuple[str, ...]:
@@ -199,50 +212,51 @@ def _members(setup: Script, whole: str) -> tuple[str, ...]:
 # Other languages.
 
 
-def _translated(lesson: Lesson, document: Document, above: Path) -> Lesson:
+def _translated(lesson: Lesson, document: Document, files: LessonFiles) -> Lesson:
     """A lesson with its translations. A file with an error is left out, and reported."""
-    tags = sorted({found[2] for found in map(TRANSLATION.fullmatch, _files(lesson)) if found is not None})
+    folders = [lesson.folder, *(scenario.folder for scenario in lesson.scenarios)]
+    names = [name for folder in folders for name in files.names_in(folder)]
+    tags = sorted({found[2] for found in map(TRANSLATION.fullmatch, names) if found is not None})
     reports: list[TranslationReport] = []
     translations: dict[str, Lesson] = {}
     for tag in tags:
-        texts = _other(lesson.folder / LESSON_FILE, above, tag, reports) or document
-        scenarios = [_scenario_in(scenario, above, document, tag, reports) for scenario in lesson.scenarios]
+        texts = _other(lesson.folder / LESSON_FILE, files, tag, reports) or document
+        scenarios = [_scenario_in(scenario, files, document, tag, reports) for scenario in lesson.scenarios]
         try:
             translations[tag] = _lesson(texts, lesson.number, lesson.id, tuple(scenarios), lesson.folder)
         except ScriptError as error:
             reports.append(TranslationReport(tag, texts.front.file, problem=str(error)))
             translations[tag] = replace(lesson, scenarios=tuple(scenarios))
     languages = (*lesson.languages, *tags)
-    translations = {tag: replace(translation, languages=languages) for tag, translation in translations.items()}
-    return replace(lesson, languages=languages, translations=translations, reports=tuple(reports))
+    return with_translations(replace(lesson, translations=translations, reports=tuple(reports)), languages=languages)
 
 
 def _scenario_in(
-    scenario: Scenario, above: Path, lesson: Document, tag: str, reports: list[TranslationReport]
+    scenario: Scenario, files: LessonFiles, lesson: Document, tag: str, reports: list[TranslationReport]
 ) -> Scenario:
-    other = _other(scenario.folder / SCENARIO_FILE, above, tag, reports)
+    other = _other(scenario.folder / SCENARIO_FILE, files, tag, reports)
     if other is None:
         return scenario
     try:
-        return _scenario(scenario.folder, above, lesson, scenario.number, other)
+        return _scenario(scenario.folder, files, lesson, scenario.number, other)
     except ScriptError as error:
-        file = _name(translation_of(scenario.folder / SCENARIO_FILE, tag), above)
+        file = files.name(translation_of(scenario.folder / SCENARIO_FILE, tag))
         reports.append(TranslationReport(tag, file, problem=str(error)))
         return scenario
 
 
-def _other(path: Path, above: Path, tag: str, reports: list[TranslationReport]) -> Document | None:
+def _other(path: Path, files: LessonFiles, tag: str, reports: list[TranslationReport]) -> Document | None:
     """A file with the texts of its translation; None when there is none, or none that can be used."""
     there = translation_of(path, tag)
-    if not there.exists():
+    if not files.exists(there):
         return None
-    name = _name(there, above)
+    name = files.name(there)
     try:
-        texts = _document(there, above)
+        texts = _document(there, files)
         check_texts_only(texts)
         notes = there.with_suffix(".json")
-        digests = read_notes(_read(notes, above), _name(notes, above)) if notes.exists() else {}
-        merged, findings = translated(_document(path, above), texts, digests)
+        digests = read_notes(files.read(notes), files.name(notes)) if files.exists(notes) else {}
+        merged, findings = translated(_document(path, files), texts, digests)
     except ScriptError as error:
         reports.append(TranslationReport(tag, name, problem=str(error)))
         return None
@@ -262,7 +276,8 @@ def note_translation(path: Path) -> list[str]:
         raise LessonError(
             Place(path.name, 1, 1), shown(path.name), "the translation of a lesson, such as scenario.zh-CN.md"
         )
-    original, texts = _document(path.with_name(f"{found[1]}.md"), path.parent), _document(path, path.parent)
+    files = LessonFiles(path.parent, path.parent)
+    original, texts = _document(path.with_name(f"{found[1]}.md"), files), _document(path, files)
     check_texts_only(texts)
     notes = notes_of(original, texts)
     _, findings = translated(original, texts, notes)
@@ -270,14 +285,9 @@ def note_translation(path: Path) -> list[str]:
     return findings.missing
 
 
-def _files(lesson: Lesson) -> list[str]:
-    folders = [lesson.folder, *(scenario.folder for scenario in lesson.scenarios)]
-    return [path.name for folder in folders for path in folder.iterdir()]
-
-
-def _document(path: Path, above: Path) -> Document:
-    name = _name(path, above)
-    front = split(_read(path, above), name)
+def _document(path: Path, files: LessonFiles) -> Document:
+    name = files.name(path)
+    front = split(files.read(path), name)
     return Document(front, outline(front.rest, name, front.first_line))
 
 
@@ -287,18 +297,14 @@ def _same_id(front: FrontMatter, slug: str) -> None:
         raise LessonError(place, shown(front.name("id")), f"{slug}, as the folder says")
 
 
-def numbered(folder: Path) -> list[Path]:
-    """The folders inside that begin with a number, in order."""
-    found = [place for place in folder.iterdir() if place.is_dir() and FOLDER.fullmatch(place.name)]
-    return sorted(found, key=lambda place: (int(place.name.partition("-")[0]), place.name))
-
-
 def misnamed(folder: Path) -> list[str]:
     """The folders that hold a lesson or a scenario, and are passed over because of their names."""
     places = {path.parent for name in (LESSON_FILE, SCENARIO_FILE) for path in folder.glob(f"**/{name}")}
     # New lessons are made from the template, which is none itself.
     return sorted(
-        _name(place, folder) for place in places if not FOLDER.fullmatch(place.name) and place.name != "template"
+        place.relative_to(folder).as_posix()
+        for place in places
+        if not FOLDER.fullmatch(place.name) and place.name != "template"
     )
 
 
@@ -307,22 +313,3 @@ def _number_and_slug(name: str) -> tuple[int, str]:
     if found is None:
         raise ValueError(f"{name!r} is not the folder of a lesson; write two digits or more, - and a name")
     return int(found[1]), found[2]
-
-
-def _name(path: Path, above: Path) -> str:
-    return path.relative_to(above).as_posix()
-
-
-def _read(path: Path, above: Path) -> str:
-    """The text of a file. Raises LessonError when it is missing, too long, or not text."""
-    name = _name(path, above)
-    try:
-        data = path.read_bytes()
-    except OSError as error:
-        raise LessonError(Place(name, 1, 1), "no such file", f"a file {path.name}", error.strerror or "") from None
-    if len(data) > MOST_BYTES:
-        raise LessonError(Place(name, 1, 1), f"{len(data):,} bytes", f"at most {MOST_BYTES:,} bytes")
-    try:
-        return text_of(data)
-    except TextError as error:
-        raise LessonError(Place(name, error.line, error.column), error.found, "UTF-8 text", error.advice) from None

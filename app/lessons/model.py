@@ -13,6 +13,7 @@ from typing import Any, Final, Literal
 
 from app.lessons.acts import Act
 from app.lessons.question import Question, Remembered
+from app.lessons.revision import Revision
 
 Mode = Literal["eventually", "always", "never"]
 MODES: Final[tuple[Mode, ...]] = ("eventually", "always", "never")
@@ -72,7 +73,8 @@ class Step:
 class Scenario:
     """One run of a cluster with its steps. `number` counts within the lesson from 1; `notes` are for the presenter.
 
-    `program` is the name of the program that played the servers in its recordings.
+    `program` is the name of the program that played the servers in its recordings. Scenarios with the same
+    `fingerprint` judge every run in the same way.
     """
 
     id: str
@@ -89,6 +91,7 @@ class Scenario:
     solution: str
     folder: Path
     program: str = ""
+    fingerprint: str = ""
 
     @property
     def recordings(self) -> Mapping[str, Path]:
@@ -139,7 +142,7 @@ class Lesson:
 
     `rubric` is what it says about its grading (see `app.grading.rubric`). `languages` are those it can be taken in;
     `translations` has it in others than English, by tag, and `reports` says what is wrong with those. `onward` is where
-    its learners continue afterwards.
+    its learners continue afterwards. `files` are the sources that it was parsed from.
     """
 
     id: str
@@ -160,6 +163,8 @@ class Lesson:
     translations: Mapping[str, Lesson] = field(default_factory=dict)
     reports: tuple[TranslationReport, ...] = ()
     onward: Onward | None = None
+    revision: Revision = field(default_factory=Revision)
+    files: Mapping[str, str] = field(default_factory=dict, repr=False)
 
     @property
     def minutes(self) -> int:

@@ -12,8 +12,9 @@ from app.errors import RequestError
 from app.languages import ENGLISH, Words
 from app.lessons import Catalogue, Lesson
 from app.lessons import Scenario as LessonScenario
+from app.lessons.history import LessonHistory
 from app.live.directives import run_directive
-from app.live.replay import lesson_of, read, replay, verified
+from app.live.replay import best_version_of, read, replay, verified
 from app.live.room import Room
 from app.monitoring.metrics import Metrics
 from app.own_raft.live import GuestProgram
@@ -83,16 +84,18 @@ async def open_room(
     workers: Workers,
     words: Words = ENGLISH,
     guest: GuestProgram | None = None,
+    history: LessonHistory | None = None,
 ) -> Room:
     """A new room, ready to be entered, in the language of the person who opens it. Raises RequestError if that fails.
 
-    With a guest, that program plays the servers wherever there is neither a lesson nor a trace.
+    With a guest, that program plays the servers wherever there is neither a lesson nor a trace. A trace opens with its
+    revision of the lesson from the `history`.
     """
     builder = _Builder(catalogue.spoken(words.tag), settings, metrics, workers, words, guest)
     if wish.trace is not None:
         if wish.lesson is not None or wish.scenario is not None or wish.script is not None:
             raise RequestError("bad_body", Errors.trace_with_others(), where="body", legal=Legal.a_trace(), status=422)
-        room = await _from_trace(wish.trace, builder)
+        room = await _from_trace(wish.trace, builder, history or LessonHistory(lambda: catalogue))
         return _resumed(room) if wish.resume else room
     if wish.script is not None:
         if wish.lesson is not None or wish.scenario is not None:
@@ -159,7 +162,7 @@ async def _from_script(text: str, edition: int, builder: _Builder) -> Room:
     return room
 
 
-async def _from_trace(text: str, builder: _Builder) -> Room:
+async def _from_trace(text: str, builder: _Builder, history: LessonHistory) -> Room:
     """A room in which a trace was replayed."""
     trace = read(text)
     if trace.end["position"] > builder.settings.max_steps:
@@ -167,7 +170,10 @@ async def _from_trace(text: str, builder: _Builder) -> Room:
         legal = Legal.most_steps(f"{builder.settings.max_steps:,}")
         raise RequestError("too_large", says, where="trace", legal=legal, status=413)
     verification = await builder.workers.submit(verified, text)
-    lesson = lesson_of(trace, builder.catalogue)
+    versions = history.scenarios_of(trace, builder.words.tag)
+    lesson = versions[0] if versions else None
+    if len(versions) > 1:
+        lesson = versions[await builder.workers.submit(best_version_of, text, [scenario for _, scenario in versions])]
     room = builder.room(trace.scenario, lesson[1].title if lesson is not None else builder.words(Pages.trace()), lesson)
     await replay(room, trace, verification)
     return room

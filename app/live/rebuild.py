@@ -43,6 +43,8 @@ class Rebuilding:
         self._room = room
         self._notes = notes
         self.digests = Digests()
+        self.unasked = 0
+        """The number of saved answers that the room's lesson did not ask for."""
         self._slice_began = monotonic()
 
     async def run(self) -> ReplayDiverged | None:
@@ -128,16 +130,18 @@ class Rebuilding:
         return (note for note in later if "at" in note.data and note.data["branch"] == branch.id)
 
     def _answer(self, branch: Branch, note: Note) -> None:
-        room = self._room
-        # An answer that the lesson of today does not ask for is left out.
-        with contextlib.suppress(RequestError):
-            if room.guide is not None:
-                data = note.data
-                question = room.guide.answer(branch, data["question"], data["choice"], data.get("answered_s"))
-                if note.data.get("told"):
-                    room.tell_question(question)
-                else:
-                    answered(room, question)
+        room, data = self._room, note.data
+        if room.guide is None:
+            return
+        try:
+            question = room.guide.answer(branch, data["question"], data["choice"], data.get("answered_s"))
+        except RequestError:
+            self.unasked += 1
+            return
+        if data.get("told"):
+            room.tell_question(question)
+        else:
+            answered(room, question)
 
     async def _take(self, branch: Branch, step: Step) -> None:
         self._room.take(step)

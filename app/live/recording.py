@@ -37,6 +37,8 @@ def is_signed(text: str, signer: Signer) -> bool:
     return signer.holds((body + newline).encode(), line["value"])
 
 
-def header_of(room: str, lesson: str, participant: str = "", given_until: int | None = None) -> Header:
-    """The header of a trace that is written now."""
-    return Header(lesson, participant, room, int(time()), given_until)
+def header_of(
+    room: str, lesson: str, participant: str = "", given_until: int | None = None, revision: str = ""
+) -> Header:
+    """Return the header of a trace that is written now."""
+    return Header(lesson, participant, room, int(time()), given_until, revision)

@@ -5,10 +5,13 @@ from __future__ import annotations
 import asyncio
 import contextlib
 from collections import deque
+from collections.abc import Sequence
 from typing import Final
 
 from app.errors import RequestError
-from app.lessons.recorded import RecordedAnswers, lesson_of
+from app.grading.matching import best_version
+from app.lessons import Scenario
+from app.lessons.recorded import RecordedAnswers
 from app.live.room import Room
 from app.texts import Errors, Legal
 from app.wire.server import Replay
@@ -17,8 +20,6 @@ from raft_core.trace.record import Declined
 from raft_core.trace.replay import ReplayError
 from raft_core.trace.replay import replay as do_again
 from raft_core.trace.verify import Verification, verify
-
-__all__ = ["lesson_of", "read", "replay", "verified"]
 
 BREATHE_EVERY: Final = 64
 
@@ -37,6 +38,11 @@ def read(text: str) -> Trace:
 def verified(text: str) -> Verification:
     """How its replay compares. For a worker: it takes as long as the run did."""
     return verify(read_trace(text))
+
+
+def best_version_of(text: str, versions: Sequence[Scenario]) -> int:
+    """Return the index of the scenario version that fits a trace best. Call this in a worker process."""
+    return best_version(read_trace(text), versions)
 
 
 async def replay(room: Room, trace: Trace, verification: Verification) -> None:

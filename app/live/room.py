@@ -128,6 +128,9 @@ class Room:
         self.broadcast = Broadcast(self.session)
         self.clock = PlaybackClock(self)
         self.guide = Guide(*lesson, self.session, words) if lesson is not None else None
+        # A saved room keeps these names even if its lesson cannot be found, so that grades can say what is missing.
+        self.lesson_name = self.guide.id if self.guide is not None else ""
+        self.revision = lesson[0].revision.id if lesson is not None else ""
         self.workers = workers or Workers()
         self.search: Search | None = None
         self.replay: Replay | None = None
@@ -200,8 +203,8 @@ class Room:
 
     def header(self, branch: Branch) -> Header:
         """The header of a branch's trace: of which lesson it is, whose, and from where on."""
-        whose = self.host.whose(self.id, branch) if self.host is not None else ()
-        return header_of(self.id, self.guide.id if self.guide is not None else "", *whose)
+        participant, given_until = self.host.whose(self.id, branch) if self.host is not None else ("", None)
+        return header_of(self.id, self.lesson_name, participant, given_until, self.revision)
 
     def announce(self) -> None:
         """Wake every viewer: something is new."""

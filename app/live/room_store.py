@@ -14,12 +14,11 @@ from typing import Final, TypeVar
 from app.errors import RequestError
 from app.journal import Journal, JournalError
 from app.languages import Languages
-from app.lessons import Library
-from app.lessons.recorded import recorded_lesson
+from app.lessons import Lesson, Library, Scenario
 from app.live import checkpoint
 from app.live.first_notes import first_notes
 from app.live.read_only import set_read_only
-from app.live.rebuild import Rebuilding
+from app.live.rebuild import Rebuilding, ReplayDiverged
 from app.live.room import Room
 from app.live.viewer import Role
 from app.monitoring.logging_json import LOGGER
@@ -36,12 +35,15 @@ from app.workers import Workers
 from raft_core import ENGINE_VERSION
 from raft_core.edition import FIRST
 from raft_core.script import parse
+from raft_core.sim.settings import Scenario as Setup
 
 PACK_FROM: Final = 50
 """A room with more records than these is packed when it is replayed."""
 DAY_S: Final = 86_400
 
 T = TypeVar("T")
+Version = tuple[Lesson, Scenario] | None
+"""A scenario in one revision of its lesson; None for a room without a lesson."""
 
 
 @dataclass
@@ -79,6 +81,7 @@ class RoomStore:
     def begin(self, room: Room) -> None:
         """Save a room from now on: it gets its keys and its log, which is durable after the first commit."""
         room.control, room.watch = self.keys(room.id)
+        self._store_revision(room)
         log = RoomLog(self.journal, room.id)
         log.begin(first_notes(room, int(time())))
         room.log = log
@@ -88,32 +91,52 @@ class RoomStore:
         try:
             records = self.journal.read(stream_of(identity))
             opened, *rest = unpacked(records)
-            room = self._open(identity, opened.data)
+            versions = self._versions(opened.data)
+            room = self._open(identity, opened.data, versions[0])
         except (JournalError, ValueError, KeyError, TypeError):
             self._log.exception("cannot be opened", extra={"room": identity})
             says = Errors.room_unreadable()
             raise RequestError("room_damaged", says, where="room", legal=Legal.another_room(), status=410) from None
         notes = [opened, *rest]
-        rebuilding = await self._from_checkpoint(room, notes)
+        rebuilding = await self._from_checkpoint(room, notes) if len(versions) == 1 else None
         parted = await rebuilding.run() if rebuilding is not None else None
         if rebuilding is None or parted is not None:
-            room = self._open(identity, opened.data)
-            rebuilding = Rebuilding(room, rest)
-            parted = await rebuilding.run()
+            room, rebuilding, parted = await self._replay(identity, notes, versions)
         room.generations = _lives(opened, rest, room)
         kept_engine = opened.data["engine"]
         if parted is not None:
             reason = "other_engine" if kept_engine != ENGINE_VERSION else "differs"
             set_read_only(room, Standing(reason=reason, kept_engine=kept_engine, position=parted.position))
             return room
-        if kept_engine != ENGINE_VERSION:
-            notes[0] = Note(OPENED, {**opened.data, "engine": ENGINE_VERSION})
-        if len(records) > PACK_FROM or kept_engine != ENGINE_VERSION:
+        # A room of an early version is matched to its revision only once.
+        matched = {"revision": room.revision} if room.revision and not opened.data.get("revision") else {}
+        notes[0] = Note(OPENED, {**opened.data, **matched, "engine": ENGINE_VERSION})
+        if len(records) > PACK_FROM or notes[0] != opened:
+            self._store_revision(room)
             await self._pack(identity, notes)
         room.log = RoomLog(self.journal, identity, rebuilding.digests, Place().next(notes))
         life = room.generations.now
         room.log.note(RESTORED, life=life.name, began_at=life.began_at)
         return room
+
+    async def _replay(
+        self, identity: str, notes: Sequence[Note], versions: Sequence[Version]
+    ) -> tuple[Room, Rebuilding, ReplayDiverged | None]:
+        """Replay a room under the first version of its scenario that asks for all saved answers, or for the most."""
+        opened, *rest = notes
+        tried = []
+        for version in versions:
+            room = self._open(identity, opened.data, version)
+            rebuilding = Rebuilding(room, rest)
+            tried.append((room, rebuilding, await rebuilding.run()))
+            if not rebuilding.unasked:
+                break
+        return min(tried, key=lambda each: each[1].unasked)
+
+    def _store_revision(self, room: Room) -> None:
+        """Queue the room's lesson for the journal, which commits it no later than the room's next note."""
+        if room.guide is not None and (records := self.library.history.records(room.guide.lesson)):
+            self.journal.write_soon(*records)
 
     async def save_checkpoint(self, room: Room) -> None:
         """Save a room as it stands, so that it opens fast. Raises RequestError when the journal takes nothing."""
@@ -160,16 +183,26 @@ class RoomStore:
         with contextlib.suppress(JournalError):
             await self.journal.replace(stream, *packed(stream, notes))
 
-    def _open(self, identity: str, opened: Data) -> Room:
-        setup = parse(opened["script"], "kept", opened.get("edition", FIRST)).scenario
+    def _versions(self, opened: Data) -> Sequence[Version]:
+        """Return the versions of its scenario that a saved room may have been opened with, the most likely first."""
+        language = self.languages.words(opened["language"]).tag
+        name, revision = opened["lesson"], opened.get("revision", "")
+        return self.library.history.scenarios_for(name, revision, opened["created"], _setup(opened), language) or [None]
+
+    def _open(self, identity: str, opened: Data, version: Version) -> Room:
         words = self.languages.words(opened["language"])
-        lesson = recorded_lesson(opened["lesson"], setup, self.library.catalogue.spoken(words.tag))
-        room = Room(setup, self.settings, self.metrics, opened["title"], lesson, self.workers, words)
+        room = Room(_setup(opened), self.settings, self.metrics, opened["title"], version, self.workers, words)
+        if version is None:
+            room.lesson_name, room.revision = opened["lesson"], opened.get("revision", "")
         room.id = identity
         room.control, room.watch = self.keys(identity)
         if opened["replay"] is not None:
             room.replay = Replay(**opened["replay"])
         return room
+
+
+def _setup(opened: Data) -> Setup:
+    return parse(opened["script"], "kept", opened.get("edition", FIRST)).scenario
 
 
 def _lives(opened: Note, notes: Sequence[Note], room: Room) -> Generations:

@@ -10,11 +10,10 @@ from __future__ import annotations
 import asyncio
 import json
 import logging
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping
 from concurrent.futures import BrokenExecutor
 from dataclasses import asdict
 from io import BytesIO
-from pathlib import Path
 from time import monotonic, time
 from typing import Any, Final
 from zipfile import ZipFile
@@ -59,14 +58,11 @@ Key = tuple[str, str]
 class Courses:
     """Keeps the homework of courses and their platforms up to date with each other."""
 
-    def __init__(
-        self, tool: Tool, studies: Studies, signer: Signer, workers: Workers, lessons: Callable[[], Sequence[Path]]
-    ) -> None:
+    def __init__(self, tool: Tool, studies: Studies, signer: Signer, workers: Workers) -> None:
         self._tool = tool
         self._studies = studies
         self._signer = signer
         self._workers = workers
-        self._lessons = lessons
         self._due: dict[Key, float] = {}
         self._tries: dict[Key, int] = {}
         self._requested: set[Key] = set()
@@ -132,7 +128,7 @@ class Courses:
         if not same_token(self.report_of(study, student), f"{identity}/{member}/{signature}"):
             raise RequestError("bad_ticket", Errors.link_not_valid(), where="path", status=403)
         wanted = Wanted(form=REPORTS, names=True)
-        made = await grades(study, self._signer, self._workers, self._lessons(), wanted, student)
+        made = await grades(study, self._signer, self._workers, wanted, student)
         with ZipFile(BytesIO(made.content)) as archive:
             return archive.read(archive.namelist()[0]).decode()
 
@@ -209,7 +205,7 @@ class Courses:
 
     async def _score(self, study: Study, student: Student) -> tuple[float, float]:
         wanted = Wanted(form=TOTALS, names=True)
-        made = await grades(study, self._signer, self._workers, self._lessons(), wanted, student)
+        made = await grades(study, self._signer, self._workers, wanted, student)
         (row,) = json.loads(made.content)["students"]
         return row["score"], row["possible"]
 

@@ -7,8 +7,9 @@ from time import time
 from typing import Final
 
 from app.data import data_folder
-from app.lessons import load
-from app.lessons.recorded import lesson_of
+from app.grading.matching import best_version
+from app.lessons import Catalogue, Lesson, Scenario, load
+from app.lessons.history import LessonHistory
 from app.live.recording import script_of, signed_trace
 from app.offline.page import Origin, SavedFile, offline_page
 from app.offline.recording import Difference, Recording, recording_of_trace
@@ -23,6 +24,12 @@ from raft_core.trace.record import Extras, Header
 LONGEST: Final = 100_000
 """Events of one page, on all branches together."""
 STDIN: Final = "-"
+
+
+def lesson_of(trace: Trace, catalogue: Catalogue) -> tuple[Lesson, Scenario] | None:
+    """Return the lesson and scenario that a trace was recorded with, or None if no known revision fits."""
+    versions = LessonHistory(lambda: catalogue).scenarios_of(trace)
+    return versions[best_version(trace, [scenario for _, scenario in versions])] if versions else None
 
 
 def page_of_trace(

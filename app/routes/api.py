@@ -50,8 +50,10 @@ def api_router(context: Context) -> APIRouter:
         wish = await _wish(request)
         context.rooms.check_space()
         words = context.words(request)
+        # Authors want to see their latest change, so their traces do not open with a stored revision.
+        history = None if context.settings.authoring else context.library.history
         room = await open_room(
-            wish, context.catalogue, context.settings, context.metrics, context.workers, words, context.guest
+            wish, context.catalogue, context.settings, context.metrics, context.workers, words, context.guest, history
         )
         await context.rooms.keep(room)
         return JSONResponse({"room": room.id, "control": room.control, "watch": room.watch}, 201)

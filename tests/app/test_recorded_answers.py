@@ -10,10 +10,10 @@ from app.classroom.archive import entries_of_private_room
 from app.classroom.state import Private
 from app.grading.compile import assignments_of
 from app.grading.judge import Grader
-from app.lessons.recorded import lesson_of
 from app.live.opening import OpenRoomRequest, open_room
 from app.live.recording import header_of
 from app.monitoring.metrics import Metrics
+from app.offline.export import lesson_of
 from app.offline.recording import recording_of_trace
 from app.workers import Workers
 from raft_core.trace.read import read_trace

@@ -77,7 +77,7 @@ def test_graded_work_is_deleted_on_the_date_shown_and_not_before(serve, monkeypa
     assert scores(teacher, homework) == {"Ada": 2}
     assert all(rooms.has(room) for room in served.context.studies.all[0].task.room_names)
     tidy_at(served, monkeypatch, homework_ends)
-    assert served.context.journal.streams("") == []
+    assert served.context.journal.streams("") == served.context.journal.streams("lesson:"), "only lessons are left"
 
 
 @pytest.fixture

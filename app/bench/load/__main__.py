@@ -15,9 +15,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(
         "python3 -m tools bench-load", description="Measures a server under the load of many viewers, on the loopback."
     )
-    parser.add_argument(
-        "--viewers", type=int, default=options.viewers, help=f"per room or class ({options.viewers})"
-    )
+    parser.add_argument("--viewers", type=int, default=options.viewers, help=f"per room or class ({options.viewers})")
     parser.add_argument("--sandboxes", type=int, default=options.sandboxes, help=f"rooms ({options.sandboxes})")
     parser.add_argument("--students", type=int, default=options.students, help=f"that arrive ({options.students})")
     parser.add_argument("--seconds", type=float, default=options.seconds, help=f"for each ({options.seconds:.0f})")

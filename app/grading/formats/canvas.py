@@ -51,7 +51,7 @@ def canvas_csv(book: Book, naming: Naming, title: str | None = None) -> str:
     all of them, so these are left out; `nameless` lists them.
     """
     name = title or (book.sheets[0].assignment.title if book.sheets else "Orbital Raft")
-    possible = number(book.sheets[0].possible) if book.sheets else ""
+    possible = number(book.possible) if book.sheets else ""
     rows: list[Sequence[object]] = [(*IDENTITY, name), (f"    {POSSIBLE}", "", "", "", "", possible)]
     left_out = nameless(book, naming)
     for sheet in book.sheets:
@@ -94,7 +94,7 @@ def fill_in(gradebook: str, book: Book, naming: Naming, title: str | None = None
         if place in sheets:
             value = str(number(sheets[place].score))
         elif POSSIBLE in row[0] and at is None and book.sheets:
-            value = str(number(book.sheets[0].possible))
+            value = str(number(book.possible))
         filled.append([*(row[column] for column in kept), value])
     out = io.StringIO()
     csv.writer(out, lineterminator="\n").writerows(filled)

@@ -7,8 +7,6 @@ import json
 import zipfile
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from functools import lru_cache
-from pathlib import Path
 from typing import Any, Final
 
 from app.grading.assignment import Assignment
@@ -16,12 +14,13 @@ from app.grading.compile import assignment_of
 from app.grading.formats.exports import export
 from app.grading.formats.files import files_of
 from app.grading.formats.tables import csv_text
-from app.grading.formats.telling import number
+from app.grading.formats.telling import number, result_says, revision_notes
 from app.grading.naming import Naming
 from app.grading.people import Person
+from app.grading.results import Result
 from app.grading.rubric import read_rubric
 from app.grading.sheet import Book, Sheet
-from app.lessons import Library
+from app.lessons import Lesson
 
 TOTALS: Final = "totals"
 TOTALS_CSV: Final = "totals-csv"
@@ -50,21 +49,12 @@ class Graded:
     notes: tuple[str, ...] = ()
 
 
-def assignments(lessons: Sequence[Path], taken: Mapping[str, Sequence[str]], wanted: Wanted) -> dict[str, Assignment]:
-    """What is graded: the scenarios that were `taken` of each lesson, or the whole lesson where none is named."""
-    found = {}
-    for lesson in _library(*lessons).catalogue.working:
-        if lesson.id in taken and wanted.lesson in (None, lesson.id):
-            rubric = read_rubric({**lesson.rubric, **wanted.points})
-            scenarios = tuple(taken[lesson.id]) or rubric.scenarios
-            found[lesson.id] = assignment_of(lesson, replace(rubric, scenarios=scenarios))
-    return found
-
-
-@lru_cache(maxsize=4)
-def _library(folder: Path, *more: Path) -> Library:
-    """The lessons of this process, which reads a file again only when it has changed."""
-    return Library(folder, authoring=True, more=more)
+def assignment_for(
+    lesson: Lesson, scenarios: Sequence[str], wanted: Wanted, revisions: Iterable[Lesson] = ()
+) -> Assignment:
+    """Return the assignment for some scenarios of a lesson, or for all if none is named. Raises RubricError."""
+    rubric = read_rubric({**lesson.rubric, **wanted.points})
+    return assignment_of(lesson, replace(rubric, scenarios=tuple(scenarios) or rubric.scenarios), revisions)
 
 
 def with_everybody(book: Book, assigned: Mapping[str, Assignment], students: Iterable[str]) -> Book:
@@ -107,11 +97,18 @@ def _totals(book: Book, naming: Naming) -> dict[str, Any]:
                 "possible": number(sheet.possible),
                 "id": naming.person(sheet.student).id if naming.with_names else "",
                 "listed": naming.person(sheet.student).has_identifier,
+                "problems": [_problem(result) for result in sheet.results if result.reason],
             }
             for sheet in book.sheets
         ],
         "same_runs": [[naming.shown(student) for student in students] for students in book.twins],
+        "notes": revision_notes(book),
     }
+
+
+def _problem(result: Result) -> str:
+    """Explain why a run does not count in full."""
+    return f"{result.title or result.scenario or result.file}: {result_says(result)}"
 
 
 def _totals_csv(book: Book, naming: Naming) -> str:

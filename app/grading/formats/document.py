@@ -63,6 +63,7 @@ def _result(result: Result, naming: Naming) -> dict[str, Any]:
         "position": result.position,
         "lesson": result.lesson,
         "scenario": result.scenario,
+        "revision": result.revision,
         "signature": result.signature,
         "created": result.created,
         "steps": result.steps,

@@ -10,6 +10,7 @@ from typing import Final
 from app.grading.formats.canvas import canvas_csv, fill_in, nameless
 from app.grading.formats.document import grades_document
 from app.grading.formats.tables import MOST_IN_MOODLE, is_in_moodle, items_csv, moodle_csv, moodle_scale, table_text
+from app.grading.formats.telling import revision_notes
 from app.grading.formats.xapi import statements
 from app.grading.naming import Naming
 from app.grading.sheet import Book
@@ -42,6 +43,7 @@ def export(form: str, book: Book, naming: Naming, title: str | None = None, grad
     if gradebook is not None:
         return _filled(gradebook, book, known, title)
     notes = _of_canvas(book, known) if form == "canvas-csv" else _of_moodle(book, known) if form == "moodle-csv" else []
+    notes += revision_notes(book) if form in OF_ONE_LESSON else []
     write: dict[str, Callable[[], str]] = {
         "table": lambda: table_text(book, naming),
         "json": lambda: json.dumps(grades_document(book, naming), indent=1, ensure_ascii=False) + "\n",
@@ -60,7 +62,7 @@ def _filled(gradebook: str, book: Book, naming: Naming, title: str | None) -> Ex
     if filled.new_column:
         nearest = f"; did you mean {filled.nearest!r}?" if filled.nearest else ""
         notes.append(f"the gradebook has no assignment {filled.new_column!r}, so Canvas will create it{nearest}")
-    return Export(filled.text, tuple(notes))
+    return Export(filled.text, (*notes, *revision_notes(book)))
 
 
 def _of_canvas(book: Book, naming: Naming) -> list[str]:

@@ -7,7 +7,7 @@ import io
 from collections.abc import Iterable, Sequence
 from typing import Final
 
-from app.grading.formats.telling import SAYS_STATE, answer_says, goal_says, number, result_says, seconds
+from app.grading.formats.telling import SAYS_STATE, answer_says, goal_says, number, result_says, revision_notes, seconds
 from app.grading.naming import Naming
 from app.grading.people import Person
 from app.grading.results import SAYS_STATUS, Result
@@ -56,10 +56,11 @@ def _notes(book: Book, naming: Naming) -> Iterable[str]:
     for sheet in book.sheets:
         for result in sheet.results:
             about = result.scenario or "a file"
-            if result.status != "verified":
+            if result.reason:
                 yield f"{naming.shown(sheet.student)}, {about}{_file(result, naming)}: {_says(result)}"
             for claim in result.claims:
                 yield f"{naming.shown(sheet.student)}, {about}{_file(result, naming)}: {claim}"
+    yield from revision_notes(book)
     for students in book.twins:
         names = ", ".join(naming.shown(student) for student in students)
         yield f"{names}: the same run, event for event. One of them may have handed in a copy."
@@ -171,8 +172,7 @@ def is_in_moodle(person: Person) -> bool:
 
 def moodle_scale(book: Book) -> float:
     """The factor that keeps all grades within Moodle's limit."""
-    possible = max((sheet.possible for sheet in book.sheets), default=0)
-    return MOST_IN_MOODLE / possible if possible > MOST_IN_MOODLE else 1
+    return MOST_IN_MOODLE / book.possible if book.possible > MOST_IN_MOODLE else 1
 
 
 def _feedback(sheet: Sheet) -> str:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Final
 
 from app.grading.results import SAYS_STATUS, AnswerResult, GoalResult, Result
+from app.grading.sheet import Book
 
 SAYS_STATE: Final = {
     "right": "right",
@@ -68,8 +69,20 @@ def result_says(result: Result) -> str:
     """How a trace was found."""
     if result.status == "verified":
         return (
-            f"{result.reason}."
+            f"{result.reason[:1].upper()}{result.reason[1:]}."
             if result.reason
             else f"Verified: {result.steps:,} events were replayed, and all of them match."
         )
     return f"{SAYS_STATUS[result.status].capitalize()}: {result.reason}."
+
+
+def revision_notes(book: Book) -> list[str]:
+    """Return a sentence for each lesson in which the possible points differ between students."""
+    totals: dict[str, set[float]] = {}
+    for sheet in book.sheets:
+        totals.setdefault(sheet.assignment.lesson, set()).add(number(sheet.possible))
+    return [
+        f"Students worked on different revisions of {lesson}, with {min(found)} to {max(found)} possible points."
+        for lesson, found in totals.items()
+        if len(found) > 1
+    ]

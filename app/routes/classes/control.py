@@ -11,12 +11,11 @@ from app.classroom import actions, documents, voting
 from app.classroom.actions import PRESENTING
 from app.classroom.capability import cookie_of, take_back
 from app.classroom.classes import TICKET_S, Classes
+from app.classroom.gradebook import lesson_of
 from app.classroom.names import read_title
 from app.classroom.snapshot import earlier_scene, snapshot_of
-from app.classroom.state import Round
 from app.context import Context
 from app.errors import RequestError
-from app.lessons import Scenario
 from app.routes.classes.requests import (
     FRESH,
     Answering,
@@ -134,7 +133,8 @@ def presenting_router(context: Context, classes: Classes) -> APIRouter:
         if not 0 <= number < len(rounds):
             legal = f"0 to {len(rounds) - 1}"
             raise RequestError("unknown_round", Errors.no_such_round(), legal=legal, status=404)
-        scenario = _scenario(context, rounds[number])
+        lesson = await lesson_of(session, rounds[number], context.library.history)
+        scenario = lesson.scenario(rounds[number].scenario or "") if lesson is not None else None
         return JSONResponse(documents.earlier_document(earlier_scene(session, number, scenario)), headers=FRESH)
 
     @router.post("/vote")
@@ -221,14 +221,6 @@ def members_router(context: Context, classes: Classes) -> APIRouter:
         return JSONResponse({})
 
     return router
-
-
-def _scenario(context: Context, each: Round) -> Scenario | None:
-    """The scenario of a round, if the lesson is still there."""
-    try:
-        return context.catalogue.lesson(each.lesson or "").scenario(each.scenario or "")
-    except KeyError:
-        return None
 
 
 ROUTERS: Final = (class_router, presenting_router, members_router)

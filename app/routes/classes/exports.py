@@ -40,7 +40,7 @@ def keeping_router(context: Context, classes: Classes) -> APIRouter:
     async def table(request: Request, identity: str, names: bool = False) -> Response:
         """What everybody's traces are worth, executed again: a line for each goal and question."""
         session = asking.session(request, identity, *PRESENTING, may_be_over=True)
-        made = await grades(session, context.signer, context.workers, context.library.folders, Wanted(names=names))
+        made = await grades(session, context.signer, context.workers, context.library.history, Wanted(names=names))
         headers = {"Content-Disposition": _saved_as(session.state.code, names, "csv"), **FRESH}
         return Response(made.content, media_type="text/csv; charset=utf-8", headers=headers)
 

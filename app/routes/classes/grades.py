@@ -96,7 +96,7 @@ def grades_router(context: Context, classes: Classes) -> APIRouter:
         """Grade everybody, and answer with totals or with a file."""
         wish = await asking.body(request, Grading, LARGEST_TABLE)
         session = asking.session(request, identity, *PRESENTING, may_be_over=True)
-        making = grades(session, context.signer, context.workers, context.library.folders, wish.wanted)
+        making = grades(session, context.signer, context.workers, context.library.history, wish.wanted)
         return await answer(making, wish, session.state.code, _list_document(session), classes.expires_at(session))
 
     @router.get("/retention")

@@ -13,11 +13,11 @@ from app.classroom.class_list import list_document, read_class_list
 from app.classroom.names import read_title
 from app.context import Context
 from app.errors import RequestError
-from app.grading.formats.dashboard import Wanted, assignments
+from app.grading.formats.dashboard import Wanted
 from app.grading.package import grade_package
 from app.grading.people import Person
 from app.homework.documents import results_document, task_document
-from app.homework.gradebook import grades, recordings_zip
+from app.homework.gradebook import assignments_of, grades, recordings_zip
 from app.homework.study import Study
 from app.homework.task import Task
 from app.routes.classes.grades import Grading, Identifying, Listing, answer
@@ -37,7 +37,7 @@ def setting_router(context: Context) -> APIRouter:
         asking.check_instructor(request)
         known = [
             {
-                **task_document(study.task, context.catalogue),
+                **task_document(study.task, study.catalogue),
                 "expires_at": studies.expires_at(study),
                 "students": len(study.task.students),
                 "handed_in": sum(each.handed_in is not None for each in study.task.students.values()),
@@ -101,7 +101,7 @@ def results_router(context: Context) -> APIRouter:
         """Grade the submissions, and return the totals or a file."""
         body = await asking.body(request, Grading, LARGEST_TABLE)
         study = asking.overseen(request, identity)
-        making = grades(study, context.signer, context.workers, context.library.folders, body.wanted)
+        making = grades(study, context.signer, context.workers, body.wanted)
         return await answer(making, body, study.task.code, _list_document(study.task), studies.expires_at(study))
 
     @router.put("/list")
@@ -128,8 +128,9 @@ def results_router(context: Context) -> APIRouter:
         """Download a Gradescope autograder that contains the server's key and the class list."""
         # Course teachers are not enough here: the key can sign traces for every course.
         asking.check_instructor(request)
-        task = studies.find(identity).task
-        assigned = assignments(context.library.folders, {task.lesson: task.scenarios}, Wanted(points=task.points))
+        study = studies.find(identity)
+        task = study.task
+        assigned = assignments_of(study, Wanted(points=task.points))
         if task.lesson not in assigned:
             raise RequestError("unknown_lesson", Errors.homework_lesson_gone(), where="lesson", status=404)
         package = grade_package(assigned[task.lesson], context.signer.key, _roster(task))
@@ -187,7 +188,7 @@ def drawing_router(context: Context) -> APIRouter:
 
 
 def _results(context: Context, study: Study, status: int = 200) -> JSONResponse:
-    document = results_document(study, context.catalogue, context.studies.expires_at(study))
+    document = results_document(study, study.catalogue, context.studies.expires_at(study))
     return JSONResponse(document, status, headers=FRESH)
 
 

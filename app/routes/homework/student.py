@@ -35,7 +35,7 @@ def beginning_router(context: Context) -> APIRouter:
     asking, studies = AskingStudents(context), context.studies
 
     def welcome(request: Request, study: Study, student: Student, status: int) -> JSONResponse:
-        answer = JSONResponse(own_document(study, student, context.catalogue), status, headers=FRESH)
+        answer = JSONResponse(own_document(study, student, study.catalogue), status, headers=FRESH)
         asking.remember(request, answer, study, student)
         return answer
 
@@ -50,7 +50,7 @@ def beginning_router(context: Context) -> APIRouter:
         names = [task.identity_of(person) for person in task.class_list] if task.asks == "name" else []
         free = [name for name in names if task.taken_by(name) is None]
         you = student.identity if student is not None else None
-        return JSONResponse({**task_document(task, context.catalogue), "names": free, "you": you}, headers=FRESH)
+        return JSONResponse({**task_document(task, study.catalogue), "names": free, "you": you}, headers=FRESH)
 
     @router.post("/begin")
     async def begin(request: Request) -> JSONResponse:
@@ -84,7 +84,7 @@ def taking_router(context: Context) -> APIRouter:
     async def whole(request: Request, identity: str) -> JSONResponse:
         """The homework, and how far one is."""
         study, student = asking.student(request, identity)
-        return JSONResponse(own_document(study, student, context.catalogue), headers=FRESH)
+        return JSONResponse(own_document(study, student, study.catalogue), headers=FRESH)
 
     @router.get("/link")
     async def link(request: Request, identity: str) -> JSONResponse:
@@ -105,7 +105,7 @@ def taking_router(context: Context) -> APIRouter:
                 raise RequestError("homework_closed", Errors.homework_closed(), where="homework", status=403)
             context.rooms.check_space()
             wish = OpenRoomRequest(lesson=study.task.lesson, scenario=body.scenario)
-            return await open_room(wish, context.catalogue, context.settings, context.metrics, context.workers, words)
+            return await open_room(wish, study.catalogue, context.settings, context.metrics, context.workers, words)
 
         seat = await study.seat_of(student, body.scenario, body.anew, new_room)
         return JSONResponse({"seat": seat.model_dump()}, headers=FRESH)
@@ -117,7 +117,7 @@ def taking_router(context: Context) -> APIRouter:
         study, student = asking.student(request, identity)
         _check_open(study)
         await study.hand_in(student)
-        return JSONResponse(own_document(study, student, context.catalogue), headers=FRESH)
+        return JSONResponse(own_document(study, student, study.catalogue), headers=FRESH)
 
     @router.post("/files")
     async def hand_in_file(request: Request, identity: str) -> JSONResponse:
@@ -133,7 +133,7 @@ def taking_router(context: Context) -> APIRouter:
             _check_trace(trace, study, student, context.signer.key)
             await asyncio.to_thread(_check_complete, trace)
         await study.hand_in_files(student, traces)
-        return JSONResponse(own_document(study, student, context.catalogue), headers=FRESH)
+        return JSONResponse(own_document(study, student, study.catalogue), headers=FRESH)
 
     @router.get("/traces")
     async def traces(request: Request, identity: str) -> Response:

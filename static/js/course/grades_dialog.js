@@ -6,10 +6,10 @@ import { grading as words } from "../words/en_class.js";
 import { ask, readText, ApiError } from "./api.js";
 import { deletionNotice } from "./retention.js";
 
-/** @typedef {{student: string, lesson: string, score: number, possible: number, id: string, listed: boolean}} Total */
+/** @typedef {{student: string, lesson: string, score: number, possible: number, id: string, listed: boolean, problems: string[]}} Total */
 /** @typedef {{id: string, title: string, possible: number}} Graded */
 /** @typedef {{students: number, unknown: string[], entries: {entry: string, name: string}[], members: {member: string, name: string, entry: string|null}[]}} ClassList */
-/** @typedef {{lessons: Graded[], students: Total[], same_runs: string[][], list: ClassList, expires_at: number}} Totals */
+/** @typedef {{lessons: Graded[], students: Total[], same_runs: string[][], notes: string[], list: ClassList, expires_at: number}} Totals */
 
 const COUNTING = /** @type {const} */ (["goals", "questions", "participation", "total"]);
 const PLATFORMS = /** @type {const} */ (["canvas-csv", "moodle-csv", "totals-csv", "reports"]);
@@ -134,7 +134,8 @@ function createForm(of) {
       setText(deletion, deletionNotice(known.expires_at));
       draw();
       setText(status, words.graded(known.students.filter((one) => one.lesson === lesson.value).length));
-      tell(known.same_runs.map(words.sameRun));
+      const problems = known.students.flatMap(({ student, problems }) => problems.map((problem) => `${student}, ${problem}`));
+      tell([...problems, ...known.notes, ...known.same_runs.map(words.sameRun)]);
     });
 
   lesson.addEventListener("change", draw);

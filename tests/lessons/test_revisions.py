@@ -1,0 +1,77 @@
+"""A revision is identified by the rules of a lesson, and the package keeps every revision of the course."""
+
+import pytest
+
+from app.lessons import Catalogue, Lesson, load
+from app.lessons.history import LessonHistory, packaged_files, packaged_folder, read_packaged, read_revision
+from app.lessons.history import revision_document as document_of
+from tests.course import course
+from tests.lessons.edits import copy_course, replace_in
+
+RELEASED = {
+    "first-steps": {"27441ac1c82c": (2,)},
+    "why-consensus-is-hard": {"0fba4b2aef72": (1,), "cb3adf3b61ed": (2,)},
+    "the-raft-algorithm": {"28d0b9cc8da7": (1, 2)},
+    "raft-in-practice": {"531311baf5c0": (1, 2)},
+    "capstone": {"20130cffb126": (1,), "3d4476d0cfd1": (2,)},
+}
+"""The revisions of the releases whose saved work names none, with the editions that those releases recorded."""
+LESSON = "why-consensus-is-hard"
+GENERALS = "01-why-consensus-is-hard/03-two-generals"
+
+
+@pytest.mark.parametrize("lesson", course().working, ids=lambda lesson: lesson.id)
+def test_the_current_revision_is_packaged(lesson: Lesson) -> None:
+    assert lesson.revision.id in packaged_files(lesson.id), "its rules have changed: run `python -m tools.revisions`"
+
+
+@pytest.mark.slow
+def test_no_packaged_revision_is_lost() -> None:
+    history = LessonHistory(lambda: Catalogue(()))
+    for lesson, revisions in RELEASED.items():
+        found = {each.revision.id: each.revision.editions for each in history.revisions(lesson)}
+        assert found.items() >= revisions.items()
+    for path in packaged_folder().iterdir():
+        document = read_packaged(path)
+        assert set(document["earlier"]) <= set(packaged_files(read_revision(document).id)), "a revision was deleted"
+
+
+def test_a_stored_revision_has_the_same_steps_and_translations() -> None:
+    lesson = course().lesson("the-raft-algorithm")
+    again = read_revision(document_of(lesson))
+    assert (again.revision, again.languages) == (lesson.revision, lesson.languages)
+    for ours, theirs in ((lesson, again), (lesson.translations["zh-CN"], again.translations["zh-CN"])):
+        assert [each.steps for each in ours.scenarios] == [each.steps for each in theirs.scenarios]
+
+
+def edited(tmp_path, *edits):
+    folder = copy_course(tmp_path / "lessons")
+    for other in folder.iterdir():
+        if other.is_dir() and not other.name.endswith(LESSON):
+            other.rename(tmp_path / other.name)
+    for file, old, new in edits:
+        replace_in(folder / GENERALS / file, old, new)
+    return load(folder)
+
+
+@pytest.mark.parametrize(
+    ("edit", "is_new"),
+    [
+        (("setup.raft", "seed=", "seed=1"), True),
+        (("scenario.md", "committed.list", "committed.other"), True),
+        (("scenario.md", "Two generals", "Two armies"), False),
+        (("setup.raft", "cluster ", "# A comment.\ncluster "), False),
+        (("solution.raft", "run 1s", "run 2s"), False),
+    ],
+)
+def test_only_a_change_of_the_rules_makes_a_new_revision(tmp_path, edit, is_new) -> None:
+    assert (edited(tmp_path, edit).lesson(LESSON).revision.id != course().lesson(LESSON).revision.id) == is_new
+
+
+def test_an_earlier_revision_gets_the_current_texts_of_unchanged_scenarios(tmp_path) -> None:
+    catalogue = edited(
+        tmp_path, ("setup.raft", "seed=", "seed=1"), ("../01-the-runbook/scenario.md", "The runbook", "The checklist")
+    )
+    earlier = LessonHistory(lambda: catalogue).find(LESSON, course().lesson(LESSON).revision.id)
+    assert earlier.scenario("the-runbook").title == "The checklist and the gap"
+    assert earlier.scenario("two-generals").setup == course().lesson(LESSON).scenario("two-generals").setup

@@ -1,4 +1,4 @@
-"""The application, put together."""
+"""The application factory."""
 
 from __future__ import annotations
 
@@ -51,14 +51,14 @@ from app.templates import Templates
 from app.workers import Workers
 from raft_core import ENGINE_VERSION
 
-LONGEST_SAVING_S: Final = 1.0
-"""How long a server that stops may save what lets rooms open fast."""
+SAVE_TIMEOUT_S: Final = 1.0
+"""The time limit for saving room checkpoints at shutdown."""
 
 
 def create_app(settings: Settings | None = None, guest: GuestProgram | None = None) -> FastAPI:
-    """An application with rooms of its own. Raises OSError or ValueError when its data folder cannot be used.
+    """Create the application. Raises OSError or ValueError if the data folder is unusable.
 
-    While a guest plays, only visitors from this machine are served.
+    With a `guest` program, only requests for a loopback host name are accepted.
     """
     settings = settings if settings is not None else Settings()
     if (settings.data_dir / BACKUP_NOTE).exists():
@@ -66,21 +66,21 @@ def create_app(settings: Settings | None = None, guest: GuestProgram | None = No
     context = replace(furnish(settings), guest=guest)
 
     @contextlib.asynccontextmanager
-    async def life(_: FastAPI) -> AsyncIterator[None]:
+    async def lifespan(_: FastAPI) -> AsyncIterator[None]:
         async with housekeeping(context):
             yield
 
-    # No pages from FastAPI: they load scripts from another host. /reference is our own.
-    app = FastAPI(title="Orbital Raft", version=ENGINE_VERSION, lifespan=life, docs_url=None, redoc_url=None)
+    # FastAPI's documentation pages load scripts from a CDN, so /reference replaces them.
+    app = FastAPI(title="Orbital Raft", version=ENGINE_VERSION, lifespan=lifespan, docs_url=None, redoc_url=None)
     app.openapi_url = None
     app.state.context = context
     app.add_middleware(SecurityHeaders, framers=lambda: context.lti.platforms.origins)
     app.add_middleware(RequestLog)
     app.add_middleware(Proxied, settings=settings)
     if guest is not None:
-        # A page elsewhere may give this machine a name of its own, and then counts as one of ours.
+        # Prevent DNS rebinding, which would make another site's page same-origin.
         app.add_middleware(TrustedHostMiddleware, allowed_hosts=LOOPBACK, www_redirect=False)
-    # Ahead of everything else: most of what is asked for is a file.
+    # Mount static files first, because they account for most requests.
     app.mount("/static", context.files, name="static")
     for router in routers(context):
         answer_heads(router)
@@ -90,14 +90,14 @@ def create_app(settings: Settings | None = None, guest: GuestProgram | None = No
 
 
 def answer_heads(router: APIRouter) -> None:
-    """Let HEAD be asked wherever GET may: monitors and `curl -I` do."""
+    """Allow HEAD on every GET route, for monitors and `curl -I`."""
     for route in router.routes:
         if isinstance(route, APIRoute) and route.methods == {"GET"}:
             route.methods = {"GET", "HEAD"}
 
 
 def library_of(settings: Settings, journal: Journal | None = None) -> Library:
-    """The course and the added lessons, or only the added ones."""
+    """Create the lesson library from the built-in course, the configured folders, or both."""
     own = settings.lesson_folders
     first, *more = own if own and settings.replace_course else (data_folder("lessons"), *own)
     return Library(first, settings.authoring, more, journal)
@@ -111,7 +111,7 @@ def store_added_lessons(library: Library, journal: Journal) -> None:
 
 
 def furnish(settings: Settings) -> Context:
-    """Everything that the parts of an application share; the classes that there were are there again."""
+    """Create the application's shared services, and restore its classes and homework."""
     metrics = Metrics()
     signer = Signer(settings.data_dir)
     journal = SqliteJournal(settings.data_dir, commit_lag(metrics.registry).observe)
@@ -121,8 +121,8 @@ def furnish(settings: Settings) -> Context:
     files = Files(static, languages.browser_modules())
     library, workers = library_of(settings, journal), Workers()
     store_added_lessons(library, journal)
-    house = RoomStore(journal, signer, settings, metrics, library, languages, workers)
-    rooms = Rooms(settings, metrics, house)
+    store = RoomStore(journal, signer, settings, metrics, library, languages, workers)
+    rooms = Rooms(settings, metrics, store)
     classes = Classes(settings, rooms, signer, journal)
     classes.restore()
     studies = Studies(settings, rooms, signer, journal, library.history)
@@ -149,9 +149,9 @@ def furnish(settings: Settings) -> Context:
 
 @contextlib.asynccontextmanager
 async def housekeeping(context: Context) -> AsyncIterator[None]:
-    """What is done as long as the application runs, and in the end."""
+    """Run the background tasks while the application is up, and clean up at shutdown."""
     context.rooms.listen()
-    chores = [
+    tasks = [
         asyncio.create_task(context.rooms.sweep_forever()),
         asyncio.create_task(context.rooms.save_forever()),
         asyncio.create_task(context.classes.tidy_forever()),
@@ -160,9 +160,9 @@ async def housekeeping(context: Context) -> AsyncIterator[None]:
         asyncio.create_task(measure_loop_lag(context.metrics)),
     ]
     yield
-    for chore in chores:
-        chore.cancel()
-    await context.rooms.save_all(LONGEST_SAVING_S)
+    for task in tasks:
+        task.cancel()
+    await context.rooms.save_all(SAVE_TIMEOUT_S)
     context.classes.close_all()
     context.rooms.close_all()
     context.workers.close()
@@ -170,7 +170,7 @@ async def housekeeping(context: Context) -> AsyncIterator[None]:
 
 
 def routers(context: Context) -> Iterator[APIRouter]:
-    """All that can be asked for."""
+    """Yield all routers."""
     yield api_router(context)
     yield reading_router(context)
     yield downloads_router(context)

@@ -33,27 +33,27 @@ from raft_core.trace.record import Extras, write_trace
 
 RECORDED = "recorded-run"
 """The placeholder name of a scenario exported from a run. Authors rename the folder."""
-LARGEST_BODY = max(6 * MAX_BYTES, 2 * MAX_TRACE)
+MAX_BODY_BYTES = max(6 * MAX_BYTES, 2 * MAX_TRACE)
 """The request size limit. JSON escaping can make a script six times as long, and a trace twice as long."""
 
 
 def api_router(context: Context) -> APIRouter:
     """Create the routes for rooms, health checks and metrics."""
-    router = APIRouter(dependencies=[Depends(_waker(context))])
+    router = APIRouter(dependencies=[Depends(_room_loader(context))])
     openings = Allowance(context.settings.max_openings)
 
     @router.post("/api/rooms")
     async def open_a_room(request: Request) -> JSONResponse:
         """Create a room and return its keys."""
         check_origin(request, context.settings, Errors.origin_cannot_open)
-        _check_pace(openings, request)
-        wish = await _wish(request)
+        _check_rate(openings, request)
+        body = await _parse_body(request)
         context.rooms.check_space()
         words = context.words(request)
         # Authors want to see their latest change, so their traces do not open with a stored revision.
         history = None if context.settings.authoring else context.library.history
         room = await open_room(
-            wish, context.catalogue, context.settings, context.metrics, context.workers, words, context.guest, history
+            body, context.catalogue, context.settings, context.metrics, context.workers, words, context.guest, history
         )
         await context.rooms.keep(room)
         return JSONResponse({"room": room.id, "control": room.control, "watch": room.watch}, 201)
@@ -115,13 +115,13 @@ def reading_router(context: Context) -> APIRouter:
 
 def downloads_router(context: Context) -> APIRouter:
     """Create the routes that download a room's branch in various formats."""
-    router = APIRouter(dependencies=[Depends(_waker(context))])
+    router = APIRouter(dependencies=[Depends(_room_loader(context))])
     pages = RoomPages(context.signer)
 
     @router.get("/api/rooms/{room_id}/trace")
     async def trace(room_id: str, key: str = "", branch: str | None = None) -> Response:
         """Download the signed trace of a branch."""
-        room, found = _recorded(context, room_id, key, branch)
+        room, found = _replayable_branch(context, room_id, key, branch)
         guide = room.guide
         extras = guide.extras(found) if guide is not None else Extras()
         text = signed_trace(room.session, found, context.signer, room.header(found), extras)
@@ -145,7 +145,7 @@ def downloads_router(context: Context) -> APIRouter:
     @router.get("/api/rooms/{room_id}/scenario")
     async def scenario(room_id: str, key: str = "", branch: str | None = None) -> Response:
         """Download a branch as a ZIP archive of lesson scenario files."""
-        room, found = _recorded(context, room_id, key, branch)
+        room, found = _replayable_branch(context, room_id, key, branch)
         text = write_trace(room.session, found, room.header(found))
         archive = await context.workers.submit(scenario_archive, text, RECORDED)
         return _download(archive, f"{_stem(room, found)}.zip", "application/zip")
@@ -164,7 +164,7 @@ def downloads_router(context: Context) -> APIRouter:
     @router.get("/api/rooms/{room_id}/export/{form}")
     async def export(room_id: str, form: str, key: str = "", branch: str | None = None) -> Response:
         """Download a branch in another tool's format."""
-        room, found = _recorded(context, room_id, key, branch)
+        room, found = _replayable_branch(context, room_id, key, branch)
         if form not in FORMS:
             says = Errors.no_such_format(repr(form))
             raise RequestError("unknown_form", says, where="form", legal=list(FORMS), status=404)
@@ -175,7 +175,7 @@ def downloads_router(context: Context) -> APIRouter:
     return router
 
 
-def _waker(context: Context) -> Callable[[Request], Awaitable[None]]:
+def _room_loader(context: Context) -> Callable[[Request], Awaitable[None]]:
     """Create a dependency that loads a saved room before a request with its key is handled."""
 
     async def wake(request: Request) -> None:
@@ -186,17 +186,17 @@ def _waker(context: Context) -> Callable[[Request], Awaitable[None]]:
     return wake
 
 
-def _check_pace(openings: Allowance, request: Request) -> None:
+def _check_rate(openings: Allowance, request: Request) -> None:
     wait_s = openings.take(address_of(request))
     if wait_s:
         says = Errors.too_many_openings(wait_s)
         raise too_many("openings_limit", says, Legal.most_rooms_a_minute(openings.most), wait_s)
 
 
-async def _wish(request: Request) -> OpenRoomRequest:
+async def _parse_body(request: Request) -> OpenRoomRequest:
     """Read and validate the body of a request to create a room."""
     check_type(request)
-    body = await read_body(request, LARGEST_BODY)
+    body = await read_body(request, MAX_BODY_BYTES)
     try:
         return OpenRoomRequest.model_validate_json(body)
     except ValidationError as error:
@@ -216,7 +216,7 @@ def _branch(context: Context, room_id: str, key: str, branch: str | None) -> tup
     return room, stream.branch
 
 
-def _recorded(context: Context, room_id: str, key: str, branch: str | None) -> tuple[Room, Branch]:
+def _replayable_branch(context: Context, room_id: str, key: str, branch: str | None) -> tuple[Room, Branch]:
     """Return a room and a replayable branch. Raises RequestError if an external program runs the servers."""
     room, found = _branch(context, room_id, key, branch)
     if room.processes is not None:

@@ -23,8 +23,8 @@ from raft_core import event as happened
 from raft_core.phrase import Text, Texts
 from tests.app.browser import Browser
 from tests.app.conftest import MakeSettings
-from tests.app.test_why import REFUSAL, find, played
 from tests.app.watching import ask, timed
+from tests.app.why_rooms import REFUSAL, find, played
 
 LANGUAGES = Languages(data_folder("templates") / "words")
 

@@ -14,7 +14,7 @@ from app.journal.copy import BACKUP_NOTE, WORKING_COPY
 from app.live import room_store
 from app.settings import DAY_S, read_settings
 from tests.app.classmates import LESSON, SCENARIO, instructor, person
-from tests.app.test_homework import begin, enter, hand_in, scores, set_homework, work
+from tests.app.homework import begin, enter, hand_in, scores, set_homework, work
 
 SHIPPED = Path(__file__).parents[2] / "docs" / "operating" / "orbital-raft.toml"
 
@@ -82,7 +82,7 @@ def test_graded_work_is_deleted_on_the_date_shown_and_not_before(serve, monkeypa
 
 @pytest.fixture
 def old_backup(serve, tmp_path):
-    """A backup whose room and homework expired long ago, the homework, the room, and the instructor key."""
+    """Return a backup with a long-expired room and homework, along with the homework, room ID and instructor key."""
     served = serve()
     served.context.studies._clock = lambda: time.time() - 900 * DAY_S
     served.context.studies.expires_at = lambda _: 2**40

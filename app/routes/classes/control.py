@@ -1,4 +1,4 @@
-"""What is asked of a class over HTTP by those who are in it."""
+"""The HTTP API for the members of a class."""
 
 from __future__ import annotations
 
@@ -37,13 +37,13 @@ from app.texts import Errors
 
 
 def class_router(context: Context, classes: Classes) -> APIRouter:
-    """The routes for all members of a class."""
+    """Create the routes for all members of a class."""
     router = APIRouter(prefix="/api/classes/{identity}")
     asking = Asking(context, classes)
 
     @router.get("")
     async def whole(request: Request, identity: str) -> JSONResponse:
-        """The class as one sees it: what the socket sends first."""
+        """Return the member's view of the class, the same as the WebSocket's first frame."""
         session, member = asking.member(request, identity, may_be_over=True)
         await session.woken(session.state.round.room)
         document = documents.class_document(snapshot_of(session), member)
@@ -51,7 +51,7 @@ def class_router(context: Context, classes: Classes) -> APIRouter:
 
     @router.post("/explore")
     async def explore(request: Request, identity: str) -> JSONResponse:
-        """Leave the class for a private room."""
+        """Open a private room for the student."""
         body = await asking.body(request, Exploring)
         session, member = asking.member(request, identity)
         seat, is_new = await actions.explore(
@@ -61,7 +61,7 @@ def class_router(context: Context, classes: Classes) -> APIRouter:
 
     @router.post("/return")
     async def come_back(request: Request, identity: str) -> JSONResponse:
-        """Follow the presenter again."""
+        """Return the key to the presenter's room, so that the student can follow again."""
         await asking.body(request, Nothing)
         session, member = asking.member(request, identity)
         room = await session.room()
@@ -69,7 +69,7 @@ def class_router(context: Context, classes: Classes) -> APIRouter:
 
     @router.post("/leave")
     async def leave(request: Request, identity: str) -> JSONResponse:
-        """Let this browser forget the class; what was done in it stays."""
+        """Delete the browser's class cookie. The member's work is kept."""
         await asking.body(request, Nothing)
         answer = JSONResponse({})
         take_back(request, answer, cookie_of(identity), in_frames=context.lti.is_used)
@@ -77,7 +77,7 @@ def class_router(context: Context, classes: Classes) -> APIRouter:
 
     @router.post("/hand")
     async def raise_hand(request: Request, identity: str) -> JSONResponse:
-        """Raise the student's hand, or lower it."""
+        """Raise or lower the student's hand."""
         body = await asking.body(request, Raising)
         session, member = asking.member(request, identity, "learner")
         await actions.raise_hand(session, member, body.up)
@@ -85,7 +85,7 @@ def class_router(context: Context, classes: Classes) -> APIRouter:
 
     @router.post("/answer")
     async def answer(request: Request, identity: str) -> JSONResponse:
-        """Answer a question that the presenter made up."""
+        """Answer a custom question from the presenter."""
         body = await asking.body(request, Answering)
         session, member = asking.member(request, identity, "learner")
         await voting.answer_class(session, member, body.question, body.choice)
@@ -93,7 +93,7 @@ def class_router(context: Context, classes: Classes) -> APIRouter:
 
     @router.post("/control")
     async def hand(request: Request, identity: str) -> JSONResponse:
-        """Hand the control, take it back, give it back."""
+        """Grant, revoke or give back control of the presenter's room."""
         body = await asking.body(request, Handing)
         session, member = asking.member(request, identity)
         await actions.hand(session, member, body.member)
@@ -103,13 +103,13 @@ def class_router(context: Context, classes: Classes) -> APIRouter:
 
 
 def presenting_router(context: Context, classes: Classes) -> APIRouter:
-    """The routes for presenters."""
+    """Create the routes for presenters."""
     router = APIRouter(prefix="/api/classes/{identity}")
     asking = Asking(context, classes)
 
     @router.patch("")
     async def switch(request: Request, identity: str) -> JSONResponse:
-        """Lock, freeze, hide names, let the class follow, give it another title."""
+        """Change the class's title, or its locked, frozen, names-hidden and follow-me flags."""
         body = await asking.body(request, Switching)
         session = asking.session(request, identity, *PRESENTING)
         switches: dict[str, Any] = body.model_dump(exclude_none=True)
@@ -120,14 +120,14 @@ def presenting_router(context: Context, classes: Classes) -> APIRouter:
 
     @router.post("/reveal")
     async def reveal(request: Request, identity: str) -> JSONResponse:
-        """Let everybody see how the class answered."""
+        """Show or hide a question's results for the students."""
         body = await asking.body(request, Revealing)
         session = asking.session(request, identity, *PRESENTING)
         return JSONResponse((await actions.reveal(session, body.question, body.revealed)).model_dump())
 
     @router.get("/rounds/{number}")
     async def earlier(request: Request, identity: str, number: int) -> JSONResponse:
-        """How everybody stood in a scenario that the class did before; the first has the number 0."""
+        """Return the results of an earlier scenario. Rounds are numbered from 0."""
         session = asking.session(request, identity, *PRESENTING, may_be_over=True)
         rounds = session.state.rounds
         if not 0 <= number < len(rounds):
@@ -139,7 +139,7 @@ def presenting_router(context: Context, classes: Classes) -> APIRouter:
 
     @router.post("/vote")
     async def close_vote(request: Request, identity: str) -> JSONResponse:
-        """Close a vote, now or in so many seconds."""
+        """Close a vote, or start or cancel its countdown."""
         body = await asking.body(request, Voting)
         session = asking.session(request, identity, *PRESENTING)
         if body.seconds == 0:
@@ -150,7 +150,7 @@ def presenting_router(context: Context, classes: Classes) -> APIRouter:
 
     @router.post("/questions")
     async def ask_class(request: Request, identity: str) -> JSONResponse:
-        """Ask the class a question that the presenter wrote."""
+        """Ask the class a custom question."""
         body = await asking.body(request, Inventing)
         session = asking.session(request, identity, *PRESENTING)
         poll = await voting.ask_class(session, body.prompt, body.options)
@@ -158,7 +158,7 @@ def presenting_router(context: Context, classes: Classes) -> APIRouter:
 
     @router.post("/room")
     async def move(request: Request, identity: str) -> JSONResponse:
-        """Go on in another room, with another lesson or the same."""
+        """Move the class to a new room, with the same or another lesson."""
         body = await asking.body(request, Moving)
         session, member = asking.member(request, identity, *PRESENTING)
         room = await new_room(context, request, body)
@@ -167,7 +167,7 @@ def presenting_router(context: Context, classes: Classes) -> APIRouter:
 
     @router.post("/call")
     async def call(request: Request, identity: str) -> JSONResponse:
-        """Call everybody back to the class."""
+        """Call all exploring students back to the presenter's room."""
         await asking.body(request, Nothing)
         session = asking.session(request, identity, *PRESENTING)
         session.subscribers.call()
@@ -185,20 +185,20 @@ def presenting_router(context: Context, classes: Classes) -> APIRouter:
 
 
 def members_router(context: Context, classes: Classes) -> APIRouter:
-    """The routes of presenters about members."""
+    """Create the routes with which presenters manage members."""
     router = APIRouter(prefix="/api/classes/{identity}")
     asking = Asking(context, classes)
 
     @router.post("/members/{other}/ticket")
     async def ticket(request: Request, identity: str, other: str) -> JSONResponse:
-        """Let a member come back on another device."""
+        """Issue a ticket with which a member can rejoin on another device."""
         await asking.body(request, Nothing)
         session = asking.session(request, identity, *PRESENTING)
         return JSONResponse({"ticket": classes.ticket(session, other), "minutes": TICKET_S // 60}, headers=FRESH)
 
     @router.post("/members/{other}/hand")
     async def lower_hand(request: Request, identity: str, other: str) -> JSONResponse:
-        """Lower a student's hand, or raise it."""
+        """Lower or raise a student's hand."""
         body = await asking.body(request, Raising)
         session = asking.session(request, identity, *PRESENTING)
         await actions.raise_hand(session, actions.member_of(session, other), body.up)
@@ -206,7 +206,7 @@ def members_router(context: Context, classes: Classes) -> APIRouter:
 
     @router.post("/members/{other}/role")
     async def set_role(request: Request, identity: str, other: str) -> JSONResponse:
-        """Make a student a presenter, or a presenter a student."""
+        """Change a member's role to presenter or learner."""
         body = await asking.body(request, Becoming)
         session = asking.session(request, identity, "owner")
         await actions.set_role(session, other, body.role)
@@ -214,7 +214,7 @@ def members_router(context: Context, classes: Classes) -> APIRouter:
 
     @router.post("/members/{other}/remove")
     async def remove(request: Request, identity: str, other: str) -> JSONResponse:
-        """Take a member out."""
+        """Remove a member from the class."""
         await asking.body(request, Nothing)
         session = asking.session(request, identity, *PRESENTING)
         await actions.remove(session, other)

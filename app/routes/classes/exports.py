@@ -1,4 +1,4 @@
-"""What is kept of a class over HTTP: the archive of it, its grades, and its being deleted."""
+"""Routes for exporting and deleting a class's data."""
 
 from __future__ import annotations
 
@@ -24,13 +24,13 @@ from app.routes.classes.requests import (
 
 
 def keeping_router(context: Context, classes: Classes) -> APIRouter:
-    """The routes that save the work of a class."""
+    """Create the export and deletion routes."""
     router = APIRouter(prefix="/api/classes/{identity}")
     asking = Asking(context, classes)
 
     @router.get("/traces")
     async def traces(request: Request, identity: str, names: bool = False) -> Response:
-        """Everybody's signed traces."""
+        """Download a ZIP archive of all members' signed traces."""
         session = asking.session(request, identity, *PRESENTING, may_be_over=True)
         headers = {"Content-Disposition": _saved_as(session.state.code, names, "zip"), **FRESH}
         pieces = archive(session, context.signer, names)
@@ -38,7 +38,7 @@ def keeping_router(context: Context, classes: Classes) -> APIRouter:
 
     @router.get("/gradebook")
     async def table(request: Request, identity: str, names: bool = False) -> Response:
-        """What everybody's traces are worth, executed again: a line for each goal and question."""
+        """Replay and grade the traces, and return a CSV with one row per student and goal or question."""
         session = asking.session(request, identity, *PRESENTING, may_be_over=True)
         made = await grades(session, context.signer, context.workers, context.library.history, Wanted(names=names))
         headers = {"Content-Disposition": _saved_as(session.state.code, names, "csv"), **FRESH}
@@ -46,7 +46,7 @@ def keeping_router(context: Context, classes: Classes) -> APIRouter:
 
     @router.post("/forget")
     async def forget_me(request: Request, identity: str) -> JSONResponse:
-        """Delete a member's own work in the class, and their name."""
+        """Delete the requesting member's name and work."""
         await asking.body(request, Nothing)
         session, member = asking.member(request, identity, may_be_over=True)
         await forget_member(session, member)
@@ -56,7 +56,7 @@ def keeping_router(context: Context, classes: Classes) -> APIRouter:
 
     @router.post("/members/{other}/forget")
     async def forget_other(request: Request, identity: str, other: str) -> JSONResponse:
-        """Delete a member: the name, the answers, the private rooms."""
+        """Delete another member's name, answers and private rooms."""
         await asking.body(request, Nothing)
         session = asking.session(request, identity, *PRESENTING, may_be_over=True)
         await forget_member(session, actions.member_of(session, other, may_be_removed=True))
@@ -64,7 +64,7 @@ def keeping_router(context: Context, classes: Classes) -> APIRouter:
 
     @router.delete("")
     async def forget(request: Request, identity: str) -> JSONResponse:
-        """Delete the class with everything that was done in it."""
+        """Delete the class and all its data."""
         asking.check_origin(request)
         session = asking.session(request, identity, "owner", may_be_over=True)
         await classes.forget(session)
@@ -76,7 +76,7 @@ def keeping_router(context: Context, classes: Classes) -> APIRouter:
 
 
 def _saved_as(code: str, names: bool, ending: str) -> str:
-    """How a browser names the file: one with names in it is not to be passed on by mistake."""
+    """Return the Content-Disposition header. Files with names are marked, so that they are not shared by mistake."""
     return f'attachment; filename="orbital-raft-{code}{"-with-names" if names else ""}.{ending}"'
 
 

@@ -1,4 +1,4 @@
-"""The grades of a class over HTTP: totals for the dashboard, files for learning platforms, and the class list."""
+"""Routes for class grades: dashboard totals, LMS exports and the class list."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from app.grading.formats.dashboard import REPORTS, TOTALS, TOTALS_CSV, Graded, W
 from app.grading.formats.exports import ExportError
 from app.routes.classes.requests import FRESH, LARGEST_TABLE, Asking, Body
 
-MOST_POINTS: Final = 10_000
+MAX_POINTS: Final = 10_000
 ENDINGS: Final = {
     TOTALS_CSV: "-totals.csv",
     "canvas-csv": "-canvas.csv",
@@ -34,18 +34,18 @@ ENDINGS: Final = {
 
 
 class Points(Body):
-    """Points of every goal and every question, and for taking part. What is not given is as the lesson has it."""
+    """Overrides for the grading rubric. Omitted fields keep the lesson's values."""
 
-    goals: float | None = Field(None, ge=0, le=MOST_POINTS)
-    questions: float | None = Field(None, ge=0, le=MOST_POINTS)
-    participation: float | None = Field(None, ge=0, le=MOST_POINTS)
-    total: float | None = Field(None, gt=0, le=MOST_POINTS)
+    goals: float | None = Field(None, ge=0, le=MAX_POINTS)
+    questions: float | None = Field(None, ge=0, le=MAX_POINTS)
+    participation: float | None = Field(None, ge=0, le=MAX_POINTS)
+    total: float | None = Field(None, gt=0, le=MAX_POINTS)
     late_per_day: float | None = Field(None, ge=0, le=100)
     unsigned: float | None = Field(None, ge=0, le=100)
 
 
 class Grading(Body):
-    """The grades that somebody wants, and for Canvas the gradebook that they go into."""
+    """A request for grades. The Canvas format also needs the exported gradebook to fill in."""
 
     form: Literal["totals", "totals-csv", "canvas-csv", "moodle-csv", "reports"]
     lesson: str | None = Field(None, max_length=200)
@@ -54,50 +54,50 @@ class Grading(Body):
 
     @property
     def wanted(self) -> Wanted:
-        """The same as a gradebook takes it."""
+        """The request as grading options."""
         return Wanted(self.form, True, self.lesson, self.points.model_dump(exclude_none=True), self.gradebook)
 
 
 async def answer(
-    making: Awaitable[Graded], wish: Grading, code: str, listed: dict[str, Any], expires_at: int
+    making: Awaitable[Graded], body: Grading, code: str, listed: dict[str, Any], expires_at: int
 ) -> JSONResponse:
-    """The grades as a document with the class list, or as a file. Raises RequestError if a platform takes none."""
+    """Respond with the totals and the class list, or with a file. Raises RequestError if the export fails."""
     try:
         made = await making
     except (ExportError, GradebookError) as error:
         says = f"{str(error)[:1].upper()}{str(error)[1:]}."
         raise RequestError("bad_grades", says, where="form", status=422) from None
-    if wish.form == TOTALS:
+    if body.form == TOTALS:
         return JSONResponse({**json.loads(made.content), "list": listed, "expires_at": expires_at}, headers=FRESH)
-    name = f"orbital-raft-{code}-with-names{ENDINGS[wish.form]}"
+    name = f"orbital-raft-{code}-with-names{ENDINGS[body.form]}"
     file = {"name": name, "content": b64encode(made.content).decode(), "notes": list(made.notes)}
     return JSONResponse(file, headers=FRESH)
 
 
 class Listing(Body):
-    """The students of the course; an empty text takes the list away."""
+    """A request to set the class list. Empty text removes it."""
 
     text: str
 
 
 class Identifying(Body):
-    """Who a member is on the class list; null leaves that to the name."""
+    """A request to link a member to a class list entry. With null, the member is matched by name."""
 
     entry: str | None = Field(max_length=400)
 
 
 def grades_router(context: Context, classes: Classes) -> APIRouter:
-    """The routes of the grades."""
+    """Create the routes for grades and the class list."""
     router = APIRouter(prefix="/api/classes/{identity}")
     asking = Asking(context, classes)
 
     @router.post("/grades")
     async def make(request: Request, identity: str) -> JSONResponse:
-        """Grade everybody, and answer with totals or with a file."""
-        wish = await asking.body(request, Grading, LARGEST_TABLE)
+        """Grade all students, and return the totals or a file."""
+        body = await asking.body(request, Grading, LARGEST_TABLE)
         session = asking.session(request, identity, *PRESENTING, may_be_over=True)
-        making = grades(session, context.signer, context.workers, context.library.history, wish.wanted)
-        return await answer(making, wish, session.state.code, _list_document(session), classes.expires_at(session))
+        making = grades(session, context.signer, context.workers, context.library.history, body.wanted)
+        return await answer(making, body, session.state.code, _list_document(session), classes.expires_at(session))
 
     @router.get("/retention")
     async def retention(request: Request, identity: str) -> JSONResponse:
@@ -107,22 +107,22 @@ def grades_router(context: Context, classes: Classes) -> APIRouter:
 
     @router.put("/list")
     async def keep_list(request: Request, identity: str) -> JSONResponse:
-        """Keep the class list, in place of the one before."""
-        wish = await asking.body(request, Listing, LARGEST_TABLE)
+        """Replace the class list."""
+        body = await asking.body(request, Listing, LARGEST_TABLE)
         session = asking.session(request, identity, *PRESENTING, may_be_over=True)
-        people = read_class_list(wish.text)
+        people = read_class_list(body.text)
         async with session.lock:
             await session.log.write("listed", people=[asdict(person) for person in people])
         return JSONResponse(_list_document(session), headers=FRESH)
 
     @router.put("/members/{other}/entry")
     async def identify(request: Request, identity: str, other: str) -> JSONResponse:
-        """Say who a member is on the class list."""
-        wish = await asking.body(request, Identifying)
+        """Link a member to a class list entry."""
+        body = await asking.body(request, Identifying)
         session = asking.session(request, identity, *PRESENTING, may_be_over=True)
         found = member_of(session, other)
         async with session.lock:
-            await session.log.write("identified", member=found.id, entry=wish.entry)
+            await session.log.write("identified", member=found.id, entry=body.entry)
         return JSONResponse(_list_document(session), headers=FRESH)
 
     return router

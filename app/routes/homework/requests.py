@@ -1,4 +1,4 @@
-"""Requests about homework: their bodies, and who asks."""
+"""Request models and authorization for the homework API."""
 
 from __future__ import annotations
 
@@ -17,11 +17,11 @@ from app.homework.task import LATEST, Asks, Student
 from app.routes.classes.requests import Asking, Body
 from app.texts import Errors
 
-LARGEST_FILE: Final = MAX_BYTES
+MAX_FILE_BYTES: Final = MAX_BYTES
 
 
 class Changing(Body):
-    """What can be changed of homework; what is not named stays. `due` null: there is no date."""
+    """A request to change an assignment. Omitted fields are unchanged; a null `due` removes the due date."""
 
     title: str | None = Field(None, max_length=200)
     due: int | None = Field(None, ge=0, le=LATEST, description="seconds since 1970")
@@ -31,7 +31,7 @@ class Changing(Body):
 
 
 class Setting(Body):
-    """Homework to set. Without scenarios it is the whole lesson."""
+    """A request to create an assignment. Without `scenarios`, it covers the whole lesson."""
 
     title: str = Field(max_length=200)
     lesson: str = Field(max_length=200)
@@ -44,7 +44,7 @@ class Setting(Body):
 
 
 class Beginning(Body):
-    """Who somebody is; `sure` when they are not on the class list and know it."""
+    """A request to start an assignment. `sure` confirms an identity that is not on the class list."""
 
     code: str = Field(max_length=200)
     identity: str = Field(max_length=400)
@@ -52,42 +52,42 @@ class Beginning(Body):
 
 
 class Link(Body):
-    """What a personal link has behind its dot."""
+    """The token from a student's personal link."""
 
     token: str = Field(max_length=1_000)
 
 
 class Opening(Body):
-    """The scenario that a student wants to take."""
+    """A request to open one of the assignment's scenarios."""
 
     scenario: str = Field(max_length=200)
     anew: bool = False
 
 
 class File(Body):
-    """A trace, or an offline page."""
+    """An uploaded trace or offline page."""
 
     text: str
 
 
 def cookie_of(homework: str) -> str:
-    """The name of the cookie by which a student of a homework is known."""
+    """Return the name of the cookie that identifies a student of an assignment."""
     return f"orbital-homework-{homework}"
 
 
 class AskingStudents(Asking):
-    """Finds out which student asks, besides what a request wants."""
+    """Body parsing and authorization for homework requests."""
 
     def __init__(self, context: Context) -> None:
         super().__init__(context, context.classes)
         self._studies = context.studies
 
     def known(self, request: Request, study: Study) -> Student | None:
-        """The student of this browser in a homework; None if there is none."""
+        """Return the student identified by the request's cookie, or None."""
         return self._studies.student(study, token_in(request, cookie_of(study.task.id)))
 
     def student(self, request: Request, identity: str) -> tuple[Study, Student]:
-        """The homework and the student who asks. Raises RequestError for a browser that has not begun it."""
+        """Return the assignment and the requesting student. Raises RequestError if the client has not started it."""
         study = self._studies.find(identity)
         student = self.known(request, study)
         if student is None:
@@ -96,7 +96,7 @@ class AskingStudents(Asking):
         return study, student
 
     def overseen(self, request: Request, identity: str) -> Study:
-        """The homework, for those who look after it: the instructor, and who teaches the course it belongs to."""
+        """Return the assignment if the client is the instructor or a teacher of its LMS course."""
         if not self._teaches(request, identity):
             self.check_instructor(request)
         return self._studies.find(identity)
@@ -109,5 +109,5 @@ class AskingStudents(Asking):
         )
 
     def remember(self, request: Request, answer: Response, study: Study, student: Student) -> None:
-        """Let this browser be the student's."""
+        """Set the cookie that identifies the student."""
         give(request, answer, cookie_of(study.task.id), *self._studies.token(study, student))

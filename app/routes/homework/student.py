@@ -1,4 +1,4 @@
-"""What students ask of homework over HTTP."""
+"""The homework API for students."""
 
 from __future__ import annotations
 
@@ -23,14 +23,14 @@ from app.http.rate_limits import address_of
 from app.live.opening import OpenRoomRequest, open_room
 from app.live.room import Room
 from app.routes.classes.requests import FRESH, Code, Nothing
-from app.routes.homework.requests import LARGEST_FILE, AskingStudents, Beginning, File, Link, Opening, cookie_of
+from app.routes.homework.requests import MAX_FILE_BYTES, AskingStudents, Beginning, File, Link, Opening, cookie_of
 from app.texts import Errors, Legal, Parts
 from raft_core.text import TextError, text_of
 from raft_core.trace.read import TraceError, read_header, read_trace
 
 
 def beginning_router(context: Context) -> APIRouter:
-    """The routes for everybody with the link."""
+    """Create the routes that need only the homework code or a personal link."""
     router = APIRouter(prefix="/api/homework")
     asking, studies = AskingStudents(context), context.studies
 
@@ -41,7 +41,7 @@ def beginning_router(context: Context) -> APIRouter:
 
     @router.post("/look")
     async def look(request: Request) -> JSONResponse:
-        """The homework of a code, and whether this browser belongs to one of its students."""
+        """Look up an assignment by its code, and report whether the client has already started it."""
         body = await asking.body(request, Code)
         study = studies.look(body.code, address_of(request))
         student, task = asking.known(request, study), study.task
@@ -54,7 +54,7 @@ def beginning_router(context: Context) -> APIRouter:
 
     @router.post("/begin")
     async def begin(request: Request) -> JSONResponse:
-        """Say who one is, and begin."""
+        """Start the assignment under the given identity."""
         body = await asking.body(request, Beginning)
         study = studies.look(body.code, address_of(request))
         known = asking.known(request, study)
@@ -76,26 +76,26 @@ def beginning_router(context: Context) -> APIRouter:
 
 
 def taking_router(context: Context) -> APIRouter:
-    """The routes for students who have begun."""
+    """Create the routes for students who have started the assignment."""
     router = APIRouter(prefix="/api/homework/{identity}")
     asking, studies = AskingStudents(context), context.studies
 
     @router.get("")
     async def whole(request: Request, identity: str) -> JSONResponse:
-        """The homework, and how far one is."""
+        """Return the assignment and the student's progress."""
         study, student = asking.student(request, identity)
         return JSONResponse(own_document(study, student, study.catalogue), headers=FRESH)
 
     @router.get("/link")
     async def link(request: Request, identity: str) -> JSONResponse:
-        """What goes into the student's personal link."""
+        """Return the token for the student's personal link."""
         study, student = asking.student(request, identity)
         token, _ = studies.token(study, student)
         return JSONResponse({"token": token}, headers=FRESH)
 
     @router.post("/room")
     async def enter(request: Request, identity: str) -> JSONResponse:
-        """Take a scenario, or start it over."""
+        """Open the student's room for a scenario, or start the scenario over."""
         body = await asking.body(request, Opening)
         study, student = asking.student(request, identity)
         words = context.words(request)
@@ -104,15 +104,15 @@ def taking_router(context: Context) -> APIRouter:
             if not study.task.open:
                 raise RequestError("homework_closed", Errors.homework_closed(), where="homework", status=403)
             context.rooms.check_space()
-            wish = OpenRoomRequest(lesson=study.task.lesson, scenario=body.scenario)
-            return await open_room(wish, study.catalogue, context.settings, context.metrics, context.workers, words)
+            wanted = OpenRoomRequest(lesson=study.task.lesson, scenario=body.scenario)
+            return await open_room(wanted, study.catalogue, context.settings, context.metrics, context.workers, words)
 
         seat = await study.seat_of(student, body.scenario, body.anew, new_room)
         return JSONResponse({"seat": seat.model_dump()}, headers=FRESH)
 
     @router.post("/hand-in")
     async def hand_in(request: Request, identity: str) -> JSONResponse:
-        """Hand in everything that one has done so far."""
+        """Submit all of the student's work so far."""
         await asking.body(request, Nothing)
         study, student = asking.student(request, identity)
         _check_open(study)
@@ -121,8 +121,8 @@ def taking_router(context: Context) -> APIRouter:
 
     @router.post("/files")
     async def hand_in_file(request: Request, identity: str) -> JSONResponse:
-        """Hand in a recording that was made elsewhere, as a trace or as an offline page."""
-        body = await asking.body(request, File, LARGEST_FILE)
+        """Submit a trace or offline page that was recorded elsewhere."""
+        body = await asking.body(request, File, MAX_FILE_BYTES)
         study, student = asking.student(request, identity)
         _check_open(study)
         content = body.text.encode()
@@ -137,7 +137,7 @@ def taking_router(context: Context) -> APIRouter:
 
     @router.get("/traces")
     async def traces(request: Request, identity: str) -> Response:
-        """Everything that one has done so far, as signed traces to hand in elsewhere."""
+        """Download the student's work as signed traces, for submission elsewhere."""
         study, student = asking.student(request, identity)
         recordings = [(each.name, each.text) for each in await study.recordings(student)]
         headers = {"Content-Disposition": f'attachment; filename="homework-{study.task.code}.zip"', **FRESH}
@@ -145,7 +145,7 @@ def taking_router(context: Context) -> APIRouter:
 
     @router.post("/forget")
     async def forget(request: Request, identity: str) -> JSONResponse:
-        """Delete what one did, and who one is."""
+        """Delete the student's identity and work."""
         await asking.body(request, Nothing)
         study, student = asking.student(request, identity)
         await study.forget_student(student)
@@ -162,7 +162,7 @@ def _check_open(study: Study) -> None:
 
 
 def _check_trace(text: str, study: Study, student: Student, key: bytes) -> None:
-    """Raises RequestError for a file that is no recording of this homework, or one that somebody else recorded."""
+    """Raise RequestError unless the text is a trace of this assignment that no other student recorded."""
     header = read_header(text.partition("\n")[0].removeprefix("\ufeff"))
     if header is None:
         says = Errors.not_a_recording()

@@ -1,4 +1,4 @@
-"""Which language somebody gets: the one that was picked, else what the browser wishes, else English."""
+"""Language selection (the user's choice, then Accept-Language, then English) and translation."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ LANGUAGES = Languages(data_folder("templates") / "words")
         ("../../etc/passwd", None, "en"),
     ],
 )
-def test_a_language_is_chosen(picked: str | None, accepted: str | None, tag: str) -> None:
+def test_language_is_chosen_from_the_cookie_or_header(picked: str | None, accepted: str | None, tag: str) -> None:
     assert LANGUAGES.choose(picked, accepted).tag == tag
 
 
@@ -69,26 +69,26 @@ def polish(**texts: tuple[str, str]) -> Words:
     return Words("pl", "Polski", {f"stories.{name}": pair for name, pair in texts.items()}, plural)
 
 
-def test_a_text_is_said_in_another_language_with_its_parts() -> None:
+def test_nested_phrases_are_translated() -> None:
     words = polish(why=(Stories.why.english, "{reason}: {server} x."), full=(Stories.full.english, "dysk jest pełny"))
     assert words(Stories.why("S1", Stories.full())) == "dysk jest pełny: S1 x."
     assert ENGLISH(Stories.why("S1", Stories.full())) == "S1 stopped: its disk is full."
 
 
-def test_a_missing_and_an_outdated_translation_are_said_in_english() -> None:
+def test_missing_and_outdated_translations_fall_back_to_english() -> None:
     words = polish(crashed=("{server} has crashed.", "{server} x."))
     assert words(Stories.crashed("S1")) == "S1 crashed."
     assert words(Stories.full()) == "its disk is full"
 
 
-def test_a_number_takes_the_form_that_its_language_has_for_it() -> None:
+def test_plural_forms_follow_the_language() -> None:
     assert [Stories.lost("S1", count) for count in (1, 2)] == ["S1 lost 1 entry.", "S1 lost 2 entries."]
     words = polish(lost=(Stories.lost.english, "{server}: {count:wpis|wpisy|wpisów}"))
     said = [words(Stories.lost("S1", count)) for count in (1, 3, 5, 22)]
     assert said == ["S1: 1 wpis", "S1: 3 wpisy", "S1: 5 wpisów", "S1: 22 wpisy"]
 
 
-def test_a_phrase_survives_the_way_to_another_process() -> None:
+def test_phrases_can_be_pickled() -> None:
     phrase = pickle.loads(pickle.dumps(Stories.lost("S1", 2)))  # noqa: S301
     assert (phrase, phrase.key, phrase.values) == ("S1 lost 2 entries.", "stories.lost", {"server": "S1", "count": 2})
 
@@ -120,7 +120,7 @@ def test_browser_translations_are_served_without_the_server_texts(client: Browse
     assert "pages.nothing_here" not in script
 
 
-def test_a_page_says_which_language_it_is_in(client: Browser) -> None:
+def test_page_declares_its_language(client: Browser) -> None:
     page = client.get("/", headers={"accept": "text/html", "accept-language": "zh-CN"})
     assert page.headers["content-language"] == "zh-CN"
     assert page.headers["vary"] == "Accept-Language, Cookie"
@@ -132,12 +132,12 @@ def test_a_page_says_which_language_it_is_in(client: Browser) -> None:
     assert "zh-CN.js" not in english.text
 
 
-def test_an_error_is_told_in_the_language_of_who_asked(client: Browser) -> None:
+def test_error_page_is_translated(client: Browser) -> None:
     page = client.get("/nowhere", headers={"accept": "text/html", "accept-language": "zh-CN"})
     assert "/nowhere 处什么也没有。" in page.text
 
 
-def test_why_is_told_in_the_language_of_who_asks(make_settings: MakeSettings) -> None:
+def test_explanation_is_translated(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = await played(make_settings, REFUSAL, "timeout S3", "deliver S3>S1 RequestVote")
         position = find(room, happened.VoteRefused).position
@@ -151,7 +151,7 @@ def test_why_is_told_in_the_language_of_who_asks(make_settings: MakeSettings) ->
     timed(story())
 
 
-def test_a_verdict_is_told_with_its_numbers(make_settings: MakeSettings) -> None:
+def test_translated_verdict_includes_its_operands(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = await played(make_settings, REFUSAL, "timeout S3", "deliver S3>S1 RequestVote")
         position = find(room, happened.VoteRefused).position
@@ -167,7 +167,7 @@ def test_a_verdict_is_told_with_its_numbers(make_settings: MakeSettings) -> None
     timed(story())
 
 
-def test_a_refusal_is_told_in_the_language_of_who_acted(make_settings: MakeSettings) -> None:
+def test_refusal_is_translated(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = await played(make_settings, REFUSAL)
         viewer = room.enter("control", LANGUAGES.words("zh-CN"))
@@ -180,13 +180,13 @@ def test_a_refusal_is_told_in_the_language_of_who_acted(make_settings: MakeSetti
     timed(story())
 
 
-def test_an_error_of_the_interface_for_programs_keeps_its_code(client: Browser) -> None:
+def test_translated_api_error_keeps_its_code(client: Browser) -> None:
     answer = client.get("/api/rooms/nowhere/trace?key=x", headers={"accept-language": "zh-CN"})
     assert answer.json()["code"] == "unknown_room"
     assert answer.json()["says"].startswith("没有这个房间")
 
 
-def test_the_rules_are_told_in_the_language_of_who_asks(client: Browser) -> None:
+def test_rulebook_is_translated(client: Browser) -> None:
     told = {tag: client.get("/api/rules", headers={"accept-language": tag}).json() for tag in ("en", "zh-CN")}
     assert [len(box["rules"]) for box in told["en"]] == [len(box["rules"]) for box in told["zh-CN"]]
     stories = [variant["story"] for box in told["zh-CN"] for rule in box["rules"] for variant in rule["variants"]]
@@ -194,7 +194,7 @@ def test_the_rules_are_told_in_the_language_of_who_asks(client: Browser) -> None
     assert [story for story in stories if not re.search(r"[一-鿿]", story)] == []
 
 
-def test_a_viewer_gets_what_the_checkers_say_in_their_language(make_settings: MakeSettings) -> None:
+def test_viewer_receives_translations_of_checker_messages(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = await played(make_settings, REFUSAL)
         assert room.welcome("watch").phrases == {}

@@ -61,7 +61,8 @@ def test_rooms_class_and_homework_are_unchanged(expected, lessons, serve) -> Non
     table = teacher.client.get(f"{path}/gradebook?names=true").raise_for_status().content.decode("utf-8-sig")
     rows = csv.DictReader(io.StringIO(table))
     points = [[row[column] for column in ("student", "scenario", "item", "points", "worth")] for row in rows]
-    assert sorted(points) == sorted(row[:5] for row in expected["class"]["gradebook"])
+    # The first release also graded the presenter.
+    assert sorted(points) == sorted(row[:5] for row in expected["class"]["gradebook"] if row[0] != "instructor")
 
     if expected["homework"] is not None:
         totals = teacher.ask("POST", f"/api/homework/{expected['homework']['id']}/grades", {"form": "totals"})

@@ -139,7 +139,7 @@ def downloads_router(context: Context) -> APIRouter:
         room, found = _branch(context, room_id, key, branch)
         if room.processes is None:
             says = Errors.no_program_here()
-            raise RequestError("not_played", says, where="room", legal="the trace", status=409)
+            raise RequestError("not_played", says, where="room", legal=Legal.the_trace(), status=409)
         return _download(await _log_of(room, found), f"{_stem(room, found)}.jsonl", "application/x-ndjson")
 
     @router.get("/api/rooms/{room_id}/scenario")
@@ -206,7 +206,9 @@ async def _parse_body(request: Request) -> OpenRoomRequest:
             legal = Legal.most_characters(f"{found['ctx']['max_length']:,}")
             says = Errors.too_large()
             raise RequestError("too_large", says, where=where, legal=legal, status=413) from None
-        bodies = '{}, {"lesson": "..", "scenario": ".."}, {"script": ".."} or {"trace": ".."}'
+        bodies = Legal.room_bodies(
+            empty="{}", lesson='{"lesson": "..", "scenario": ".."}', script='{"script": ".."}', trace='{"trace": ".."}'
+        )
         raise RequestError("bad_body", f"{where}: {found['msg']}.", where=where, legal=bodies, status=422) from None
 
 

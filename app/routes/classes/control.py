@@ -33,7 +33,7 @@ from app.routes.classes.requests import (
     new_room,
     taken_in,
 )
-from app.texts import Errors
+from app.texts import Errors, Legal
 
 
 def class_router(context: Context, classes: Classes) -> APIRouter:
@@ -131,7 +131,7 @@ def presenting_router(context: Context, classes: Classes) -> APIRouter:
         session = asking.session(request, identity, *PRESENTING, may_be_over=True)
         rounds = session.state.rounds
         if not 0 <= number < len(rounds):
-            legal = f"0 to {len(rounds) - 1}"
+            legal = Legal.positions(len(rounds) - 1)
             raise RequestError("unknown_round", Errors.no_such_round(), legal=legal, status=404)
         lesson = await lesson_of(session, rounds[number], context.library.history)
         scenario = lesson.scenario(rounds[number].scenario or "") if lesson is not None else None

@@ -165,10 +165,14 @@ export class QuestionBox {
     const asked = [el("p", { id: "question" }, question.prompt), ...KINDS[question.kind](this.#context(question)).filter((node) => node !== null)];
     // Place the verdict next to its explanation.
     const decided = stage === "right" || stage === "wrong";
+    // A goal that is met redraws the question, which must not collapse the rule that the learner has expanded.
+    const expanded = this.node.dataset.question === question.id && this.node.querySelector("details[open]") !== null;
+    this.node.dataset.question = question.id;
     this.node.replaceChildren(
       ...(decided ? [...asked, headline] : [headline, ...asked]),
       ...(stage === "open" ? [this.#foot(question, again)] : this.#feedback(question)),
     );
+    if (expanded) this.node.querySelector("details")?.setAttribute("open", "");
     keepEquations(this.node);
     // Picking updates the selection and redraws the box, so restore focus.
     if (focused && question.picks === "servers") this.#focus("input:checked");

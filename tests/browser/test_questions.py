@@ -246,3 +246,18 @@ def test_trying_another_design_resets_the_step(page: Page, server: Server) -> No
     lab.picker.click()
     page.get_by_role("group", name="Branches").get_by_role("button", name=re.compile("^main")).click()
     expect(button(name="Done: Switch the rules off, and reconnect it")).to_be_visible()
+
+
+def test_an_expanded_rule_stays_open_when_the_goal_is_met(page: Page, kinds: Server) -> None:
+    lab = open_scenario(page, kinds, "pick-a-server")
+    lab.server("S2").click()
+    lock_in(lab)
+    expire(lab, "3")
+    for position in range(1, 5):
+        lab.expect_event(position)
+        lab.time.get_by_role("button", name="Forward one event").click()
+    decided = lab.lesson.get_by_role("group", name="What decided it")
+    decided.get_by_text("The rule behind it").click()
+    lab.play.click()
+    expect(lab.lesson.get_by_role("listitem").filter(has_text="S3 leads")).to_contain_text("Met: ")
+    expect(decided.get_by_role("listitem").last).to_be_visible()

@@ -80,10 +80,12 @@ class Recorder:
             line = action.directive
             end_us = room.branch.now_us + action.duration_us if isinstance(action, RunFor) else 0
             self._send(seat, "intervene", directive=line, branch=room.branch.id, position=None)
-            # A question interrupts the time that a line lets run.
-            while answer() and (isinstance(action, RunUntil) or end_us > room.branch.now_us):
-                rest = f"run {end_us - room.branch.now_us}us" if end_us else line
+            # A question or a broken property interrupts the time that a line lets run.
+            while (answer() and isinstance(action, RunUntil)) or end_us > room.branch.now_us:
+                before_us, rest = room.branch.now_us, f"run {end_us - room.branch.now_us}us" if end_us else line
                 self._send(seat, "intervene", directive=rest, branch=room.branch.id, position=None)
+                if room.branch.now_us == before_us and room.guide.held(room.branch) is None:
+                    break
 
     def _send(self, seat: Json, kind: str, **fields: Json) -> None:
         request = next(self._requests)

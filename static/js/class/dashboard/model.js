@@ -103,7 +103,7 @@ export function dashOf({ head, lesson, me, rows, splits, view }, line, origin) {
     reading: reading + 1,
     hands: head.hands,
     refused: head.refused ?? 0,
-    lowLimits: Object.entries(head.low_limits ?? {}).map(([name, value]) => `${name} = ${value}`),
+    lowLimits: Object.entries(head.low_limits ?? {}).map(([name, value]) => `${name} (${value})`),
     rounds: head.rounds,
   };
 }

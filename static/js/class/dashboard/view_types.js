@@ -76,7 +76,7 @@
  * @property {number} reading the number of that step, from 1
  * @property {number} hands the number of raised hands
  * @property {number} refused students who could not get a room in this scenario
- * @property {string[]} lowLimits server settings that are too low for this class, such as "max_rooms = 200"
+ * @property {string[]} lowLimits server settings that are too low for this class, such as "max_rooms (200)"
  * @property {string[]} rounds the titles of the class's scenarios, oldest first
  * @property {Student[]} [everybody] all students, if `students` is filtered
  */

@@ -24,7 +24,7 @@ COMMANDS: Final = {
     "bench-load": "measure the server with hundreds of viewers, and print a table",
     "frame-types": "generate the browser's frame types from app/wire",
     "translations": "list the sentences that a language lacks, and those whose English has changed",
-    "screenshot": "take the README's screenshot again",
+    "screenshot": "take the screenshots in the docs again",
     "lock": "write the lock files after a change of pyproject.toml",
     "upgrade": "write the lock files with the newest versions",
     "clean": "remove the environment and everything that was built or cached",
@@ -75,7 +75,7 @@ def main(arguments: list[str]) -> int:
             return translations(environment)
         case "screenshot":
             browser.need(environment)
-            return start(environment.python, "-m", "tools.screenshot")
+            return start(environment.python, "-m", "tools.screenshot", *rest)
         case "lock" | "upgrade":
             lock.write(environment, upgrade=known.command == "upgrade")
     return 0

@@ -1,92 +1,207 @@
-"""`make screenshot`: the README's screenshot of the lab, taken by a real browser at a fixed seed and position."""
+"""`make screenshot`: the screenshots in the docs, taken by a real browser from a temporary server."""
 
 from __future__ import annotations
 
-import json
-import subprocess
+import argparse
+import re
 import sys
-import tempfile
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
-from typing import Final
-from urllib.request import Request, urlopen
+from typing import Any, Final
 
-from playwright.sync_api import Page, sync_playwright
+from playwright.sync_api import Browser, Page, sync_playwright
 
+from app.bench.server import server
 from tools import browser
 from tools.environment import ROOT
 
-PICTURE: Final = ROOT / "docs" / "lab.png"
-SIZE: Final = (1440, 900)
-SCRIPT: Final = "cluster S1 S2 S3 S4 S5 seed=7 timing=classroom\n"
+FOLDER: Final = ROOT / "docs"
+TIMEOUT_MS: Final = 120_000
+ANIMATION_MS: Final = 1_500
+
+CLUSTER: Final = "cluster S1 S2 S3 S4 S5 seed=7 timing=classroom"
 # S2 leads and commits a few writes. S5 is cut off meanwhile, then rejoins and requests votes with an outdated log.
-STORY: Final = (
-    "timeout S2",
-    "run 3s",
-    "client c1 put a7 54",
-    "run 2s",
-    "client c2 put d1 63",
-    "run 2s",
-    "isolate S5",
-    "client c1 put c2 52",
-    "run 2s",
-    "timeout S5",
-    "heal",
-    "cut S4>S3",
-    "link S1-S2 latency=2400ms",
-    "link S2-S3 loss=30%",
-    "client c2 put b4 41",
-    "timeout S5",
-    "run 420ms",
-)
+LAB_SCRIPT: Final = f"""{CLUSTER}
+timeout S2
+run 3s
+client c1 put a7 54
+run 2s
+client c2 put d1 63
+run 2s
+isolate S5
+client c1 put c2 52
+run 2s
+timeout S5
+heal
+cut S4>S3
+link S1-S2 latency=2400ms
+link S2-S3 loss=30%
+client c2 put b4 41
+timeout S5
+run 420ms
+"""
+SPACE_TIME_SCRIPT: Final = f"""{CLUSTER}
+timeout S2
+run 3s
+client c1 put x 1
+run 2s
+crash S2
+timeout S4
+run 3s
+"""
+
+LESSON: Final = "the-raft-algorithm"
+SCENARIO: Final = "an-election"
+STUDENTS: Final = tuple(f"Student {letter}" for letter in "ABCDEF")
+CLASS_LIST: Final = "Name,ID\n" + "".join(f"{name},{number}\n" for number, name in enumerate(STUDENTS, 1001))
+# The options of the scenario's first question.
+RIGHT: Final = "Stand for election"
+WRONG: Final = "Ask the others"
+
+
+@dataclass(frozen=True)
+class Site:
+    """A running server, and the browser that visits it."""
+
+    browser: Browser
+    url: str
+    instructor_key: str
+
+    def new_user(self, width: int = 1280, height: int = 720) -> Page:
+        """Open a page with its own cookies."""
+        page = self.browser.new_page(
+            base_url=self.url, viewport={"width": width, "height": height}, color_scheme="light", timezone_id="UTC"
+        )
+        page.set_default_timeout(TIMEOUT_MS)
+        return page
+
+    def new_instructor(self, height: int) -> Page:
+        """Open a page that is signed in with the instructor key."""
+        page = self.new_user(height=height)
+        self.post(page, "/api/instructor", key=self.instructor_key)
+        return page
+
+    def post(self, page: Page, path: str, **body: object) -> dict[str, Any]:
+        """Send an API request with the page's cookies and return the JSON response."""
+        response = page.request.post(path, data=body, headers={"Origin": self.url}, fail_on_status_code=True)
+        return dict(response.json())
+
+    def open_lab(self, script: str) -> Page:
+        """Create a room from a script and open it."""
+        page = self.new_user(1440, 900)
+        room = self.post(page, "/api/rooms", script=script)
+        page.goto(f"/lab#room={room['room']}&key={room['control']}")
+        page.get_by_role("button", name=re.compile("^S1")).first.wait_for()
+        return page
+
+
+def lab(site: Site, path: Path) -> None:
+    """Show why a vote was refused."""
+    page = site.open_lab(LAB_SCRIPT)
+    page.keyboard.press("End")
+    page.keyboard.press("y")
+    page.get_by_role("button", name="S3 refused to vote for S5").click()
+    page.wait_for_timeout(ANIMATION_MS)
+    page.screenshot(path=path)
+
+
+def space_time(site: Site, path: Path) -> None:
+    """Show a leader's crash and the next election in the space-time view."""
+    page = site.open_lab(SPACE_TIME_SCRIPT)
+    page.keyboard.press("z")
+    page.get_by_role("slider", name="Space-time diagram").wait_for()
+    page.keyboard.press("End")
+    page.wait_for_timeout(ANIMATION_MS)
+    page.locator("#stage").screenshot(path=path)
+
+
+def dashboard(site: Site, path: Path) -> None:
+    """Show a class during a vote, with one hand raised."""
+    page = site.new_instructor(height=1040)
+    created = site.post(page, "/api/classes", title="Lecture 3", name="Instructor", lesson=LESSON, scenario=SCENARIO)
+    for name, option in zip(STUDENTS, (RIGHT, WRONG, RIGHT, None, RIGHT, WRONG), strict=True):
+        student = site.new_user()
+        site.post(student, "/api/classes/join", code=created["code"], name=name)
+        student.goto(f"/lab?class={created['class']}")
+        if option is None:
+            student.get_by_role("button", name="Raise hand").click()
+        else:
+            answer(student, option)
+    page.goto(f"/class#{created['class']}")
+    page.get_by_text("5 of 6 answered").first.wait_for()
+    page.wait_for_timeout(ANIMATION_MS)
+    page.screenshot(path=path)
+
+
+def homework(site: Site, path: Path) -> None:
+    """Show the results of homework: three students have handed in, one is at work, and two have not started."""
+    page = site.new_instructor(height=440)
+    due = (datetime.now(UTC) + timedelta(days=7)).replace(hour=18, minute=0, second=0)
+    created = site.post(
+        page,
+        "/api/homework",
+        title="Week 3",
+        lesson=LESSON,
+        scenarios=[SCENARIO],
+        due=int(due.timestamp()),
+        students=CLASS_LIST,
+    )
+    for name, option, hands_in in zip(STUDENTS, (RIGHT, WRONG, RIGHT, RIGHT), (True, True, False, True), strict=False):
+        student = site.new_user()
+        student.goto(f"/homework#{created['code']}")
+        student.get_by_role("combobox", name="Your name").select_option(name)
+        student.get_by_role("button", name="Begin").click()
+        student.get_by_role("link", name="Start: An election").click()
+        answer(student, option)
+        student.get_by_role("button", name="timer run out").click()
+        student.get_by_role("button", name=re.compile("^S4.*candidate")).wait_for()
+        if option == RIGHT and hands_in:
+            student.get_by_role("button", name="Next", exact=True).click()
+            student.get_by_role("button", name="Crash S1, S2 and S3").click()
+            student.get_by_role("radio", name="nobody leads").wait_for()
+        if hands_in:
+            student.get_by_role("button", name="Hand in", exact=True).click()
+            student.get_by_text("Your work is handed in.").first.wait_for()
+        student.close()
+    page.goto("/classroom")
+    page.get_by_role("link", name="Week 3").first.click()
+    page.get_by_text("3 handed in").wait_for()
+    page.wait_for_timeout(ANIMATION_MS)
+    page.screenshot(path=path)
+
+
+def answer(student: Page, option: str) -> None:
+    """Answer the open question."""
+    student.get_by_role("radio", name=option).check()
+    student.get_by_role("button", name="Lock in answer").click()
+
+
+SCREENSHOTS: Final[Mapping[str, Callable[[Site, Path], None]]] = {
+    "lab": lab,
+    "space-time": space_time,
+    "dashboard": dashboard,
+    "homework": homework,
+}
 
 
 def main() -> int:
-    """Take the screenshot and return the exit code."""
-    chromium = browser.find()
+    """Take the screenshots and return the exit code."""
+    parser = argparse.ArgumentParser(prog="make screenshot", description=__doc__)
+    parser.add_argument("--only", choices=SCREENSHOTS, nargs="+", default=SCREENSHOTS, help="default: all")
+    names = parser.parse_args().only
+    chromium = browser.find(windowless=True)
     if chromium is None:
-        sys.stderr.write("there is no Chromium to take the picture with\n")
+        sys.stderr.write("Chromium is not installed\n")
         return 1
-    with tempfile.TemporaryDirectory() as folder:
-        program = Path(sys.executable).with_name("orbital-raft")
-        command: list[str | Path] = [program, "serve", "--port", "0", "--no-open", "--data-dir", folder]
-        server = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True)
-        try:
-            said = server.stdout.readline() if server.stdout is not None else ""
-            take(chromium, said.split()[4].rstrip("/"))
-        finally:
-            server.terminate()
-            server.wait(timeout=10)
-    sys.stdout.write(f"{PICTURE.relative_to(ROOT)}\n")
+    with server() as running, sync_playwright() as playwright:
+        for name in names:
+            path = FOLDER / f"{name}.png"
+            with playwright.chromium.launch(executable_path=chromium, args=["--no-sandbox", "--disable-gpu"]) as opened:
+                SCREENSHOTS[name](Site(opened, running.url, running.instructor_key), path)
+            sys.stdout.write(f"{path.relative_to(ROOT)}\n")
     return 0
-
-
-def take(chromium: Path, url: str) -> None:
-    """Run the script in the lab, show why a vote was refused, and save the screenshot."""
-    body = json.dumps({"script": SCRIPT}).encode()
-    request = Request(f"{url}/api/rooms", body, {"Content-Type": "application/json", "Origin": url})
-    with urlopen(request, timeout=10) as answer:
-        room = json.load(answer)
-    with sync_playwright() as playwright:
-        running = playwright.chromium.launch(executable_path=chromium, args=["--no-sandbox", "--disable-gpu"])
-        page = running.new_page(viewport={"width": SIZE[0], "height": SIZE[1]}, color_scheme="light")
-        page.goto(f"{url}/lab#room={room['room']}&key={room['control']}")
-        page.get_by_role("button", name="Play", exact=False).first.wait_for()
-        for line in STORY:
-            say(page, line)
-        page.keyboard.press("Alt+2")
-        page.get_by_text("refused its vote to S5").last.click()
-        page.wait_for_timeout(1_500)
-        PICTURE.parent.mkdir(exist_ok=True)
-        page.screenshot(path=PICTURE)
-        running.close()
-
-
-def say(page: Page, line: str) -> None:
-    """Type one line of Raft script into the palette."""
-    page.keyboard.press("Control+k")
-    page.keyboard.type(line)
-    page.keyboard.press("Enter")
-    page.wait_for_timeout(400)
 
 
 if __name__ == "__main__":

@@ -23,7 +23,7 @@ COMMANDS: Final = {
     "bench-lab": "measure the lab in a real browser, and print a table",
     "bench-load": "measure the server with hundreds of viewers, and print a table",
     "frame-types": "generate the browser's frame types from app/wire",
-    "translations": "list the sentences that a language lacks, and those whose English has changed",
+    "translations": "update the PO catalogues, and list missing and outdated translations",
     "screenshot": "take the screenshots in the docs again",
     "lock": "write the lock files after a change of pyproject.toml",
     "upgrade": "write the lock files with the newest versions",
@@ -72,7 +72,7 @@ def main(arguments: list[str]) -> int:
         case "frame-types":
             return start(environment.python, "-m", "tools.frame_types", *rest)
         case "translations":
-            return translations(environment)
+            return start(environment.python, "-m", "tools.translations", *rest)
         case "screenshot":
             browser.need(environment)
             return start(environment.python, "-m", "tools.screenshot", *rest)
@@ -87,15 +87,6 @@ def start(program: Path, *arguments: str) -> int:
     if os.name == "posix":
         os.execv(program, command)
     return subprocess.call(command)
-
-
-def translations(environment: Environment) -> int:
-    """List the missing translations of the server, the scripts and the lessons."""
-    commands = (
-        (environment.python, "-m", "tools.translations"),
-        (executable(environment.venv, "deno"), "run", "--no-check", "-R", "tests/js/words.js"),
-    )
-    return max(subprocess.call(command) for command in commands)
 
 
 def clean() -> int:

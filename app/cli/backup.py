@@ -1,4 +1,4 @@
-"""`orbital-raft backup`: a copy of what the server keeps, made while it runs."""
+"""`orbital-raft backup`: copy the data folder while the server runs."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from app.cli.files import complain, tell
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
-    """Describe the command."""
+    """Add the `backup` subcommand to the parser."""
     parser = commands.add_parser(
         "backup",
         help="back up the server's data while it runs",
@@ -22,7 +22,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
 
 
 def execute(chosen: argparse.Namespace) -> int:
-    """Make the copy; the exit code."""
+    """Make the backup, and return the exit code."""
     from app.journal import JournalError
     from app.journal.copy import copy_folder, folder_in_use
     from app.settings import read_settings

@@ -1,4 +1,4 @@
-"""`orbital-raft restore`: a new data folder from a backup."""
+"""`orbital-raft restore`: create a data folder from a backup."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from app.cli.files import complain, tell
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
-    """Describe the command."""
+    """Add the `restore` subcommand to the parser."""
     parser = commands.add_parser(
         "restore",
         help="copy a backup into a new data folder",

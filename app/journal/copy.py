@@ -1,4 +1,4 @@
-"""Backups of a data folder: making one while the server runs, and restoring one without changing it."""
+"""Back up a data folder while the server runs, and restore a backup without modifying it."""
 
 from __future__ import annotations
 
@@ -22,12 +22,12 @@ WORKING_COPY: Final = "working-copy"
 def copy_folder(source: Path, target: Path) -> int:
     """Copy the journal and the keys into a new folder, and return the number of records.
 
-    Raises FileExistsError when the target is there, FileNotFoundError when there is nothing to be copied, OSError or
-    JournalError when it cannot be.
+    Raises FileExistsError if the target exists, FileNotFoundError if the source has no journal, and OSError or
+    JournalError if copying fails.
     """
     if not (source / FILE).is_file():
         raise FileNotFoundError(f"{source} holds no journal; name the server's folder with --data-dir")
-    # Keys sign traces and open rooms, so nobody else may read them.
+    # The keys sign traces and open rooms, so only the owner may read them.
     target.mkdir(mode=0o700, parents=True)
     note = "This is a backup of Orbital Raft. To open it, run: orbital-raft restore THIS-FOLDER NEW-FOLDER\n"
     (target / BACKUP_NOTE).write_text(note, encoding="ascii")

@@ -1,1 +1,1 @@
-"""Live rooms: one simulated cluster each, its clock, its lesson, and everybody who watches it."""
+"""Live rooms. Each room has a simulated cluster, a playback clock, viewers and an optional lesson."""

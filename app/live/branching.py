@@ -1,4 +1,4 @@
-"""The branches of a room: starting one in the past, and switching to another."""
+"""Forking a room's branches and switching between them."""
 
 from __future__ import annotations
 
@@ -12,30 +12,34 @@ from raft_core.sim.timeline import Branch
 
 
 def activate(room: Room, branch: Branch, because: str | None = None) -> None:
-    """Make a branch the active one and say so. The writer's lock is held."""
+    """Make a branch active and notify the viewers. The caller must hold the write lock."""
     room.log.mark(room.branch)
     room.log.note(BRANCH_SELECTED, branch=branch.id)
     _activate(room, branch, because)
 
 
 def fork(room: Room, branch: Branch, position: int, says: Text | None = Parts.forked) -> Branch:
-    """Start a branch in the past, make it the active one, and say so. The writer's lock is held."""
+    """Fork a branch at a position, activate the fork and notify the viewers. The caller must hold the write lock."""
     limit = room.settings.max_branches
     if len(room.broadcast.streams) >= limit:
         raise RequestError("branches_limit", Errors.branches_limit(limit), legal=Legal.most_branches(limit))
     room.log.mark(room.branch)
-    twig = room.session.fork(branch, position)
-    room.log.note(FORKED, branch=branch.id, position=position, id=twig.id)
-    room.broadcast.open(twig)
+    new_branch = room.session.fork(branch, position)
+    room.log.note(FORKED, branch=branch.id, position=position, id=new_branch.id)
+    room.broadcast.open(new_branch)
     if room.guide is not None:
-        room.guide.fork(twig)
-    because = room.words(says(name=twig.name, seconds=f"{twig.now_us / 1_000_000:.1f}")) if says is not None else None
-    _activate(room, twig, because)
-    return twig
+        room.guide.fork(new_branch)
+    because = (
+        room.words(says(name=new_branch.name, seconds=f"{new_branch.now_us / 1_000_000:.1f}"))
+        if says is not None
+        else None
+    )
+    _activate(room, new_branch, because)
+    return new_branch
 
 
 def tell_branches(room: Room, because: str | None = None) -> None:
-    """Tell everybody which branches there are."""
+    """Send the list of branches to all viewers."""
     frame = Branches(branches=room.broadcast.branches(), branch=room.branch.id, because=because)
     room.stir()
     room.tell(frame, "branches")

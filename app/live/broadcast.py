@@ -1,4 +1,4 @@
-"""Everything of a room that goes to browsers: a stream for each branch, keyframes, and notices."""
+"""The data that a room sends to all its viewers: one stream per branch, keyframes and notices."""
 
 from __future__ import annotations
 
@@ -22,14 +22,14 @@ from raft_core.trace.document import state_document
 KEPT_KEYFRAMES: Final = 8
 
 STANDING: Final = "standing"
-"""The kind of notice that says whether anybody can act."""
+"""The kind of notice that reports whether the room is read-only."""
 BRANCHES: Final = "branches"
-"""The kind of notice that goes ahead of steps: they may be those of a new branch."""
+"""The kind of notice that lists the branches. It is sent before steps, which may belong to a new branch."""
 
 
 @dataclass(slots=True, frozen=True)
 class Notice:
-    """Something told to everybody apart from the steps; the versions of a room's notices only grow."""
+    """An encoded frame for all viewers that contains no steps. Version numbers increase within a room."""
 
     version: int
     text: str
@@ -37,7 +37,10 @@ class Notice:
 
 
 class Broadcast:
-    """What viewers watch. Streams and notices only grow in number, so a viewer is no more than a place in them."""
+    """The frames shared by all viewers of a room.
+
+    Streams are append-only and notices are versioned, so each viewer needs only a cursor and no queue.
+    """
 
     def __init__(self, session: Session) -> None:
         self._session = session
@@ -48,7 +51,7 @@ class Broadcast:
         self.version = 0
 
     def __getstate__(self) -> tuple[object, ...]:
-        """What a saved broadcast consists of: the streams, and what the lesson told. The rest is of its moment."""
+        """Pickle the streams and the notices meant for new viewers. Other notices are transient."""
         told = {kind: notice for kind, notice in self.notices.items() if notice.for_newcomers and kind != STANDING}
         return self._session, self.streams, self.active, told, self.version
 
@@ -57,12 +60,12 @@ class Broadcast:
         self._keyframes = OrderedDict()
 
     def open(self, branch: Branch) -> Stream:
-        """Begin the stream of a branch that is new."""
+        """Create the stream for a new branch."""
         stream = self.streams[branch.id] = Stream(self._session, branch)
         return stream
 
     def stream(self, identity: str) -> Stream:
-        """The stream of a branch. Raises RequestError for one that does not exist."""
+        """Return the stream of a branch. Raises RequestError if the branch does not exist."""
         found = self.streams.get(identity)
         if found is None:
             says = Errors.no_such_branch(repr(identity))
@@ -70,18 +73,18 @@ class Broadcast:
         return found
 
     def lineage(self, stream: Stream) -> list[Stream]:
-        """The streams that make up a branch's history, from the beginning on."""
+        """Return the streams of a branch and its ancestors, starting with the root."""
         streams = [stream]
         while (parent := streams[0].branch.parent) is not None:
             streams.insert(0, self.streams[parent.id])
         return streams
 
     def add(self, step: Step) -> None:
-        """Take in the newest step of the active branch."""
+        """Append a step to the active branch's stream."""
         self.active.add(step)
 
     def keyframe(self, branch: Branch, position: int) -> str:
-        """The full state at a position, encoded once as long as it is asked for again and again."""
+        """Return the full state at a position as an encoded frame. Recent results are cached."""
         known = self._keyframes.get((branch.id, position))
         if known is not None:
             self._keyframes.move_to_end((branch.id, position))
@@ -104,7 +107,7 @@ class Broadcast:
         return text
 
     def branches(self) -> list[BranchDocument]:
-        """All branches, as browsers get them."""
+        """Return all branches in their wire format."""
         return [
             BranchDocument(
                 id=branch.id,
@@ -118,15 +121,19 @@ class Broadcast:
         ]
 
     def post(self, frame: ServerFrame, kind: str, *, for_newcomers: bool = False) -> None:
-        """Put a notice up; it replaces the one of the same kind. Viewers get those that they have not seen.
+        """Publish a notice, replacing the previous one of the same kind.
 
-        Viewers who join later learn most of it from the welcome. Notices that it does not cover are `for_newcomers`.
+        Set `for_newcomers` if the welcome frame lacks this information, so that viewers who join later receive the
+        notice too.
         """
         self.version += 1
         self.notices[kind] = Notice(self.version, frame.encode(), for_newcomers)
 
     def news(self, since: int, of: str | None = None) -> Notice | None:
-        """The oldest notice after a version, of one kind or of all others but the branches."""
+        """Return the oldest notice newer than version `since`.
+
+        If `of` is given, consider only that kind. Otherwise consider every kind except `BRANCHES`.
+        """
         if self.version <= since:
             return None
         if of is not None:

@@ -1,12 +1,12 @@
-"""A checkpoint: a room as it stood once, so that it can be opened without taking every step again.
+"""Checkpoints: pickled rooms that load without replaying every step.
 
-It holds the newest world of each branch and few of the earlier ones. All that lies between follows from them, and is
-computed when somebody looks at it. The journal stays the truth: a checkpoint counts only for the program that wrote it,
-the same lesson, and notes that begin with those that it contains.
+A checkpoint contains the latest world of each branch and a few earlier ones. The worlds in between are recomputed on
+demand. The journal remains the source of truth: a checkpoint is used only if the code and the lesson are unchanged, and
+the journal still starts with the notes that the checkpoint covers.
 
-It is written with pickle, because it consists of some hundred thousand small objects that refer to each other, and
-nothing else reads these in a fraction of a second. A pickle can name any function of Python. So the file is signed with
-the server's key, and what is read can name nothing but the classes of a room.
+A room consists of several hundred thousand small linked objects, and only pickle loads those in a fraction of a second.
+Because a pickle can call any Python function, the file is signed with the server's key, and the unpickler accepts only
+the classes that a room is made of.
 """
 
 from __future__ import annotations
@@ -34,45 +34,45 @@ from raft_core import ENGINE_VERSION
 from raft_core.sim import world
 
 CODE: Final = ("raft_core", "app.lessons", "app.live", "app.wire")
-"""The packages whose objects a checkpoint holds. With any change in them, it is worth nothing."""
+"""The packages whose objects a checkpoint contains. Any change to their source invalidates all checkpoints."""
 FUNCTIONS: Final = {("functools", "partial"), ("collections", "deque"), ("raft_core.edition", "rules_of")}
-PACKING: Final = 1
+COMPRESSION_LEVEL: Final = 1
 
 
 def written(room: Room, place: Place) -> bytes:
-    """A room as it stands after the notes up to a place. Callers hold its write lock."""
-    stamp = {"code": code_digest(), "lesson": _lesson_digest(room), "place": place, "steps": room.steps_taken}
-    picture = BytesIO()
-    _Writer(picture).dump((room.session, room.broadcast, room.guide))
-    return json.dumps(stamp).encode() + b"\n" + picture.getvalue()
+    """Serialize a room whose log has reached `place`. The caller must hold the write lock."""
+    header = {"code": code_digest(), "lesson": _lesson_digest(room), "place": place, "steps": room.steps_taken}
+    pickled = BytesIO()
+    _Writer(pickled).dump((room.session, room.broadcast, room.guide))
+    return json.dumps(header).encode() + b"\n" + pickled.getvalue()
 
 
 def packed(content: bytes) -> bytes:
-    """A checkpoint as it is kept. This may happen in another thread."""
-    stamp, _, picture = content.partition(b"\n")
-    return stamp + b"\n" + compress(picture, PACKING)
+    """Compress a serialized checkpoint for storage. This is safe to call from another thread."""
+    header, _, pickled = content.partition(b"\n")
+    return header + b"\n" + compress(pickled, COMPRESSION_LEVEL)
 
 
 def opened(room: Room, content: bytes, notes: Sequence[Note]) -> Sequence[Note] | None:
-    """Bring a new room to where a checkpoint was taken. Returns the notes after it, or None if it does not fit."""
-    stamp, _, picture = content.partition(b"\n")
-    known = json.loads(stamp)
+    """Load a checkpoint into a new room. Return the notes left to replay, or None if the checkpoint is stale."""
+    header, _, pickled = content.partition(b"\n")
+    known = json.loads(header)
     if known["code"] != code_digest() or known["lesson"] != _lesson_digest(room):
         return None
     after = Place(*known["place"]).after(notes)
     if after is None:
         return None
-    session, broadcast, guide = _Reader(decompress(picture), room).load()
+    session, broadcast, guide = _Reader(decompress(pickled), room).load()
     room.session, room.broadcast, room.guide = session, broadcast, guide
     room.steps_taken = room.saved_steps = known["steps"]
     for branch in session.timeline.branches.values():
         for finding in session.checks(branch).findings:
             room.expect_violation(finding.property)
-    return list(dropwhile(lambda note: _is_behind(note, room), after))
+    return list(dropwhile(lambda note: _is_covered(note, room), after))
 
 
-def _is_behind(note: Note, room: Room) -> bool:
-    """Whether a note only says that time ran to where the checkpoint is, or less far."""
+def _is_covered(note: Note, room: Room) -> bool:
+    """Return whether a note only records progress that the checkpoint already includes."""
     if note.kind != REACHED:
         return False
     branch, edge = room.broadcast.stream(note.data["branch"]).branch, note.edge
@@ -81,8 +81,8 @@ def _is_behind(note: Note, room: Room) -> bool:
 
 @lru_cache(maxsize=1)
 def code_digest() -> str:
-    """What the program consists of that writes and reads checkpoints."""
-    # Compiled objects are saved in another form.
+    """Return a hash of the engine version and of the source of the pickled classes."""
+    # Objects of the compiled build are pickled differently.
     digest = hashlib.sha256(f"{ENGINE_VERSION} {Path(world.__file__).suffix}".encode())
     top = {"raft_core": Path(raft_core.__path__[0]), "app": Path(app.__path__[0])}
     for package in CODE:
@@ -93,13 +93,13 @@ def code_digest() -> str:
 
 
 def _lesson_digest(room: Room) -> str:
-    """The lesson of a room as it is today, in the language of the room."""
+    """Return a hash of the room's language and lesson scenario."""
     lesson = repr(room.guide.scenario) if room.guide is not None else ""
     return hashlib.sha256(f"{room.words.tag}\n{lesson}".encode()).hexdigest()
 
 
 def part_of_room(kind: str, name: str) -> object:
-    """Stands in a checkpoint for what the room has anyway: its language, and the parts of its lesson."""
+    """Mark a reference to the room's language or to a part of its lesson. `_Reader` resolves it on load."""
     raise pickle.UnpicklingError(f"{kind} {name} belongs to a room")
 
 
@@ -108,7 +108,7 @@ def _by_name(kind: str) -> Callable[[Any], tuple[Callable[..., object], tuple[st
 
 
 class _Writer(pickle.Pickler):
-    """Names the parts of a lesson in place of saving them."""
+    """A pickler that stores the language and the parts of the lesson by name instead of by value."""
 
     def __init__(self, file: BytesIO) -> None:
         super().__init__(file, pickle.HIGHEST_PROTOCOL)
@@ -123,14 +123,14 @@ class _Writer(pickle.Pickler):
 
 
 class _Reader(pickle.Unpickler):
-    """Knows the classes of a room and nothing else."""
+    """An unpickler that accepts only the classes that a room is made of."""
 
-    def __init__(self, picture: bytes, room: Room) -> None:
-        super().__init__(BytesIO(picture))
+    def __init__(self, pickled: bytes, room: Room) -> None:
+        super().__init__(BytesIO(pickled))
         self._room = room
 
-    def find_class(self, module: str, name: str) -> Any:  # noqa: ANN401 - as in the class above
-        """What a checkpoint may name. Raises UnpicklingError for anything else."""
+    def find_class(self, module: str, name: str) -> Any:  # noqa: ANN401 - matches the base class
+        """Return an allowed class or function. Raises UnpicklingError for any other name."""
         if (module, name) == (__name__, part_of_room.__name__):
             return self._part
         is_ours = any(module == package or module.startswith(f"{package}.") for package in CODE)

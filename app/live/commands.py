@@ -1,4 +1,4 @@
-"""What each frame of a browser does to the room."""
+"""Handlers for the frames that a browser sends to a room."""
 
 from __future__ import annotations
 
@@ -45,13 +45,13 @@ from raft_core.sim.timeline import Branch
 
 LOOK_AHEAD_US: Final = 600_000_000
 LOOK_AHEAD_STEPS: Final = 2_000
-"""`next_interesting` gives up after ten simulated minutes, or so many steps."""
+"""The limits of `next_interesting`: ten simulated minutes or this many steps."""
 WATCHERS_MAY: Final = (Seek, Resume, Explain)
 Asking: TypeAlias = Intervene | Act | StepOn | NextInteresting | Fork | Seek | Explain | Answer | FindBreak
 
 
 async def handle_frame(room: Room, viewer: Viewer, frame: AnyBrowserFrame) -> ServerFrame | str | None:
-    """Do what a frame asks. Returns the answer for this viewer; raises RequestError for what cannot be done."""
+    """Handle a frame and return the reply for its sender, if any. Raises RequestError if the request fails."""
     if room.host is not None:
         taken = room.host.handle_frame(room, viewer, frame)
         if taken is not None:
@@ -81,7 +81,7 @@ async def handle_frame(room: Room, viewer: Viewer, frame: AnyBrowserFrame) -> Se
 
 
 async def _answer_to(room: Room, viewer: Viewer, frame: Asking) -> ServerFrame | str:
-    """The answers to frames that wait for one."""
+    """Dispatch a frame that expects a reply."""
     match frame:
         case Intervene():
             return await intervene(room, viewer, frame)
@@ -104,14 +104,14 @@ async def _answer_to(room: Room, viewer: Viewer, frame: Asking) -> ServerFrame |
 
 
 def play(room: Room, frame: Play) -> None:
-    """Let time run, unless something holds it."""
+    """Start playback. Raises RequestError if a question is open or the step limit is reached."""
     room.check_steps()
     check_question(room)
     room.clock.play(frame.speed)
 
 
 async def intervene(room: Room, viewer: Viewer, frame: Intervene) -> ServerFrame:
-    """Carry out one line of Raft script, on a new branch when it acts in the past."""
+    """Run one line of Raft script. If its position is in the past, fork a new branch first."""
     if not viewer.rate.take():
         limit = room.settings.max_rate
         raise RequestError("rate_limit", Errors.too_fast(), legal=Legal.interventions_per_second(limit))
@@ -142,16 +142,16 @@ async def intervene(room: Room, viewer: Viewer, frame: Intervene) -> ServerFrame
 
 
 async def act(room: Room, viewer: Viewer, frame: Act) -> ServerFrame:
-    """Do what the text of the lesson says: line by line, up to one that is refused; then time may run.
+    """Run a lesson action line by line, then start playback if the action asks for it.
 
-    It skips what the learner has already done by hand.
+    Stops at the first refused line. Lines that the learner has already carried out manually are skipped.
     """
     wanted = act_of(frame.text)
     branch, position = room.broadcast.stream(frame.branch).branch, frame.position
     check_position(branch, position or 0)
     ran, room.clock.speed = room.clock.playing, frame.speed
     if ran:
-        # all lines of an action belong to one instant
+        # All lines of an action must run at the same simulated time.
         room.clock.pause()
     for line in wanted.lines:
         try:
@@ -178,7 +178,7 @@ async def act(room: Room, viewer: Viewer, frame: Act) -> ServerFrame:
 
 
 async def step_on(room: Room, request: int, count: int) -> ServerFrame:
-    """Take so many steps at the edge."""
+    """Pause playback and advance the active branch by `count` steps."""
     check_question(room)
     room.clock.pause()
     async with room.writing():
@@ -187,7 +187,7 @@ async def step_on(room: Room, request: int, count: int) -> ServerFrame:
 
 
 async def next_interesting(room: Room, request: int) -> ServerFrame:
-    """Step on until something interesting happened, or as far as one looks ahead."""
+    """Advance to the next interesting step, or until the look-ahead limit is reached."""
     check_question(room)
     room.clock.pause()
     async with room.writing():
@@ -202,7 +202,7 @@ async def _look_ahead(room: Room) -> None:
 
 
 async def select_branch(room: Room, frame: SelectBranch) -> None:
-    """Make another branch the active one."""
+    """Switch the active branch."""
     branch = room.broadcast.stream(frame.branch).branch
     async with room.writing():
         if branch is not room.branch:
@@ -210,17 +210,16 @@ async def select_branch(room: Room, frame: SelectBranch) -> None:
 
 
 async def fork(room: Room, frame: Fork) -> ServerFrame:
-    """Start an empty branch."""
+    """Fork a new branch at the requested position."""
     room.clock.pause()
     async with room.writing():
         branch = room.broadcast.stream(frame.branch).branch
         check_position(branch, frame.position)
-        twig = branching.fork(room, branch, frame.position)
-        return Accepted(request=frame.request, branch=twig.id, position=twig.last_position)
+        new_branch = branching.fork(room, branch, frame.position)
+        return Accepted(request=frame.request, branch=new_branch.id, position=new_branch.last_position)
 
 
 async def rename_branch(room: Room, frame: RenameBranch) -> None:
-    """Rename a branch."""
     name = " ".join(frame.name.split())
     if not name or not name.isprintable():
         raise RequestError("bad_name", Errors.branch_needs_name(), where="name", legal=Legal.branch_name())
@@ -231,7 +230,10 @@ async def rename_branch(room: Room, frame: RenameBranch) -> None:
 
 
 async def answer(room: Room, frame: Answer) -> ServerFrame:
-    """Take the answer to the open question; or another design, on a branch that leaves where it was asked."""
+    """Submit the answer to a question.
+
+    Answering a design question again forks a new branch at the position where it was asked.
+    """
     guide = room.guide
     if guide is None:
         raise RequestError("no_question", Errors.no_questions_here(), where="question")
@@ -240,7 +242,7 @@ async def answer(room: Room, frame: Answer) -> ServerFrame:
         held = guide.held(room.branch)
         if at is not None and at < room.branch.last_position and (held is None or held.id != frame.question):
             room.check_steps()
-            # another design begins where it was asked, and waits there as the first one did
+            # The new branch starts paused at the question, like the original one.
             room.clock.hold()
             branching.fork(room, room.branch, at)
         guide.check_answer(room.branch, frame.question, frame.choice)
@@ -251,7 +253,7 @@ async def answer(room: Room, frame: Answer) -> ServerFrame:
 
 
 def find_break(room: Room, frame: FindBreak) -> ServerFrame:
-    """Begin to look for a schedule in which a changed rule does harm."""
+    """Start searching for a schedule in which a rule variant violates a property."""
     if room.search is not None and room.search.runs:
         says = Errors.searching_already()
         raise RequestError("searching", says, where=room.search.variant, legal=Legal.cancel_search())
@@ -260,20 +262,20 @@ def find_break(room: Room, frame: FindBreak) -> ServerFrame:
 
 
 def cancel_search(room: Room) -> None:
-    """Stop the search."""
+    """Cancel the counterexample search, if there is one."""
     if room.search is not None:
         room.search.cancel()
 
 
 def seek(room: Room, frame: Seek) -> str:
-    """The full state at a position."""
+    """Return the keyframe for the requested position."""
     branch = room.broadcast.stream(frame.branch).branch
     check_position(branch, frame.position)
     return room.broadcast.keyframe(branch, frame.position)
 
 
 def resume(room: Room, viewer: Viewer, frame: Resume) -> None:
-    """Send what came after a position."""
+    """Move the viewer's cursor so that it receives the steps after the requested position."""
     stream = room.broadcast.stream(frame.branch)
     check_position(stream.branch, frame.position)
     viewer.cursor.resume(stream, frame.position)
@@ -281,14 +283,14 @@ def resume(room: Room, viewer: Viewer, frame: Resume) -> None:
 
 
 def explain_step(room: Room, viewer: Viewer, frame: Explain) -> ServerFrame:
-    """Why a step went as it did, in the viewer's language."""
+    """Explain a step in the viewer's language."""
     branch = room.broadcast.stream(frame.branch).branch
     check_position(branch, frame.position)
     return explain(room.session, branch, frame.position, frame.server, frame.request, viewer.words)
 
 
 def check_position(branch: Branch, position: int) -> None:
-    """Raises RequestError for a position that the branch has not reached."""
+    """Raise RequestError if the branch has not reached the position."""
     if position > branch.last_position:
         says = Errors.position_not_reached(branch=branch.id, position=position)
         raise RequestError("unknown_position", says, where="position", legal=Legal.positions(branch.last_position))
@@ -305,7 +307,10 @@ def _parse(line: str) -> Action:
 
 
 def _refusal(room: Room, branch: Branch, position: int, action: Action) -> Refusal | None:
-    """Why an action is impossible there. Interventions have their own reasons; other actions work only at the edge."""
+    """Return the reason why an action cannot run at a position, or None if it can.
+
+    Interventions check their own preconditions. Other actions run only at the end of a branch.
+    """
     if isinstance(action, Intervention):
         return action.refusal(room.session.timeline.world(branch, position))
     if position < branch.last_position:

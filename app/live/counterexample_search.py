@@ -1,4 +1,4 @@
-"""Find a break: with a rule changed, schedules are run in other processes until one ends badly in a room's cluster."""
+"""The "Find a break" search, which runs schedules in worker processes until a rule variant violates a property."""
 
 from __future__ import annotations
 
@@ -23,12 +23,12 @@ from raft_core.variant import find
 
 SCHEDULES: Final = 20_000
 SECONDS: Final = 90.0
-TELL_EVERY_S: Final = 0.25
-LONGEST_NAME: Final = 60
+PROGRESS_INTERVAL_S: Final = 0.25
+MAX_NAME_LENGTH: Final = 60
 
 
 def plan_for(room: Room, name: str, seed: int) -> Plan:
-    """What is searched. Raises RequestError for what no search will find in this room's cluster."""
+    """Return the search plan for a variant. Raises RequestError if the search cannot succeed in this room."""
     if room.processes is not None:
         says = Errors.program_has_its_rules()
         raise RequestError("played", says, where="variant", legal=Legal.test_command())
@@ -48,14 +48,14 @@ def plan_for(room: Room, name: str, seed: int) -> Plan:
 
 
 def search_some(plan: Plan, first: int, count: int) -> tuple[int, list[Found]]:
-    """Run some schedules in a row, and make small what broke. It ends with the first that a reader can follow.
+    """Run consecutive schedules and minimize the failing ones, stopping at the first short counterexample.
 
-    Returns the number of the next schedule as well.
+    Returns the number of the next schedule and the counterexamples found.
     """
     found: list[Found] = []
     for number in range(first, first + count):
         for _, outcome in run_batch(plan, number, 1).broken:
-            # What the variant is known for makes the better story; but whatever breaks is broken.
+            # Prefer the violation that the variant is meant to teach, but accept any other.
             known = [finding for finding in outcome.findings if finding.property in plan.wanted]
             found.append(show(plan, number, outcome, known[0] if known else outcome.findings[0]))
             if found[-1].interventions <= SHORT:
@@ -64,7 +64,7 @@ def search_some(plan: Plan, first: int, count: int) -> tuple[int, list[Found]]:
 
 
 class CounterexampleSearch:
-    """One search of one room, from the wish to the branch that shows what was found."""
+    """A background search in one room. The best counterexample is replayed on a new branch."""
 
     def __init__(self, room: Room, plan: Plan) -> None:
         self.plan = plan
@@ -73,7 +73,7 @@ class CounterexampleSearch:
         self._schedules = 0
         self._best: Found | None = None
         self._began = monotonic()
-        self._told = 0.0
+        self._reported_at = 0.0
         self._task = asyncio.create_task(self._run())
 
     @property
@@ -87,22 +87,22 @@ class CounterexampleSearch:
 
     async def _run(self) -> None:
         try:
-            self._tell("running")
+            self._report("running")
             await self._search()
             if self._best is None:
-                self._tell("not_found")
+                self._report("not_found")
             else:
                 await self._room.guard(self._open)
         except asyncio.CancelledError:
             if not self._room.is_over:
-                self._tell("cancelled")
+                self._report("cancelled")
             raise
         except (BrokenExecutor, RequestError) as error:
             says = error.says if isinstance(error, RequestError) else Errors.search_stopped()
-            self._tell("failed", says)
+            self._report("failed", says)
 
     async def _search(self) -> None:
-        """Batches in order of their seeds, so that what is found does not depend on the machine."""
+        """Run batches in seed order, so that the result does not depend on the machine."""
         workers = self._room.workers
         starts = iter(range(0, SCHEDULES, BATCH))
         pending: deque[asyncio.Future[tuple[int, list[Found]]]] = deque()
@@ -116,8 +116,8 @@ class CounterexampleSearch:
                 for found in shown:
                     if self._best is None or found.interventions < self._best.interventions:
                         self._best = found
-                if monotonic() - self._told > TELL_EVERY_S:
-                    self._tell("running")
+                if monotonic() - self._reported_at > PROGRESS_INTERVAL_S:
+                    self._report("running")
         finally:
             for future in pending:
                 future.cancel()
@@ -129,25 +129,27 @@ class CounterexampleSearch:
         return best is not None and (best.interventions <= SHORT or self._schedules > 2 * best.first + FURTHER)
 
     async def _open(self) -> None:
-        """Play what was found on a branch from the very beginning, and leave it there to be watched."""
+        """Replay the best counterexample on a new branch that starts at position 0."""
         room, found = self._room, self._best
         if found is None:
             return
         script = parse(found.script, "found")
         room.clock.hold()
         async with room.writing():
-            twig = fork(room, room.session.main, 0, says=None)
-            twig.name = find(self.variant).title[:LONGEST_NAME]
-            room.log.note(NAMED, branch=twig.id, name=twig.name)
-            # The search already says what it found, so no alarm before the run is played.
+            new_branch = fork(room, room.session.main, 0, says=None)
+            new_branch.name = find(self.variant).title[:MAX_NAME_LENGTH]
+            room.log.note(NAMED, branch=new_branch.id, name=new_branch.name)
+            # The search reports this violation itself, so it must not interrupt the replay.
             room.expect_violation(found.property)
             for action in script.doings:
-                await run_directive(room, twig, action)
+                await run_directive(room, new_branch, action)
             tell_branches(room)
-        self._tell("found", found.finding.says, twig.id, found)
+        self._report("found", found.finding.says, new_branch.id, found)
 
-    def _tell(self, state: str, says: str | None = None, branch: str | None = None, found: Found | None = None) -> None:
-        self._told = monotonic()
+    def _report(
+        self, state: str, says: str | None = None, branch: str | None = None, found: Found | None = None
+    ) -> None:
+        self._reported_at = monotonic()
         frame = Search.model_validate(
             {
                 "state": state,

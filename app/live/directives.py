@@ -1,4 +1,4 @@
-"""Carrying out what a line of script says, at the edge of a room's active branch."""
+"""Execution of script directives at the end of a room's active branch."""
 
 from __future__ import annotations
 
@@ -22,7 +22,10 @@ WHO: Final = "learner"
 
 
 async def run_directive(room: Room, branch: Branch, action: Action) -> None:
-    """Do one thing at the edge of the active branch. The writer's lock is held; what is refused changes nothing."""
+    """Run one directive on the active branch. The caller must hold the write lock.
+
+    A refused directive changes nothing.
+    """
     session = room.session
     match action:
         case Intervention():
@@ -31,7 +34,7 @@ async def run_directive(room: Room, branch: Branch, action: Action) -> None:
             if isinstance(done, Step):
                 room.take(done)
             if room.clock.playing:
-                # The step follows from the durable note, and the clock notes its digest within a second.
+                # The durable note determines this step, and the clock logs its digest within a second.
                 room.log.needs_no_mark(branch)
         case Settle(count=count):
             await room.log.act(branch, DID, directive=action.directive, who=WHO)
@@ -77,13 +80,13 @@ async def count_steps(room: Room, count: int) -> None:
 
 
 def check_due(room: Room) -> None:
-    """Raises RequestError when nothing will ever happen by itself."""
+    """Raise RequestError if no step is scheduled."""
     if room.next_due_us() is None:
         raise RequestError("nothing_due", Errors.nothing_due(), legal=Legal.an_intervention())
 
 
 def sentence(says: str, words: Words = ENGLISH) -> str:
-    """A clause of the engine as a sentence."""
+    """Translate a message from the engine, capitalize it and add a full stop."""
     told = words(says)
     told = told[:1].upper() + told[1:]
     return told if told.endswith(".") else words(Parts.sentence(told))

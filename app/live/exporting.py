@@ -1,4 +1,4 @@
-"""A branch of a room in the forms of other tools, made in another process: a long run takes a second."""
+"""Export of a branch to the formats of other tools. It runs in a worker process, as a long run takes a second."""
 
 from __future__ import annotations
 
@@ -11,12 +11,12 @@ from raft_core.export.tla import configuration_text
 from raft_core.trace.read import read_trace
 
 MODULE: Final = "Session"
-"""A TLA+ module is called as its file is, and TLC wants a configuration beside it: both come in an archive."""
+"""The name of the TLA+ module. TLC needs a file of that name and a configuration, so the export is a ZIP archive."""
 ARCHIVED: Final = "tla"
 
 
 def exported(text: str, form: str) -> bytes:
-    """The file of a form, from a trace as it is written. Raises KeyError for a form that there is not."""
+    """Convert the text of a trace to an export format. Raises KeyError for an unknown format."""
     made = converted(read_trace(text), form, MODULE)
     if form != ARCHIVED:
         return made.encode()
@@ -28,7 +28,7 @@ def exported(text: str, form: str) -> bytes:
 
 
 def kind_of(form: str) -> tuple[str, str]:
-    """The ending of its file and its media type."""
+    """Return the file extension and the media type of an export format."""
     if form == ARCHIVED:
         return ".tla.zip", "application/zip"
     return FORMS[form].ending, FORMS[form].media_type

@@ -1,4 +1,4 @@
-"""The first notes of a room that is saved: how it was opened, and what was done in it until then."""
+"""The initial notes of a saved room: its setup, and the actions taken before saving began."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from raft_core.sim.timeline import Branch
 
 
 def first_notes(room: Room, created: int) -> list[Note]:
-    """How a room was opened, at a time in seconds since 1970, and what was done in it since."""
+    """Return the `OPENED` note followed by the room's history. `created` is a Unix timestamp."""
     opened = {
         "engine": ENGINE_VERSION,
         "edition": room.edition,
@@ -26,17 +26,17 @@ def first_notes(room: Room, created: int) -> list[Note]:
 
 
 def history_of(room: Room) -> list[Note]:
-    """What was done in a room that was not kept so far: branch by branch, with the answers of its lesson."""
+    """Return notes that reproduce an unsaved room's actions and answers, branch by branch."""
     notes: list[Note] = []
     for branch in room.session.timeline.branches.values():
         if branch.parent is not None:
             notes.append(Note(FORKED, {"branch": branch.parent.id, "position": branch.fork_position, "id": branch.id}))
         if branch.name != branch.id:
             notes.append(Note(NAMED, {"branch": branch.id, "name": branch.name}))
-        doings = sorted([*_answers(room, branch), *_acts(branch)], key=lambda note: note.edge.position)
-        notes += doings
+        actions = sorted([*_answers(room, branch), *_acts(branch)], key=lambda note: note.edge.position)
+        notes += actions
         notes.append(Note(REACHED, {"branch": branch.id, "at": [branch.last_position, branch.now_us]}))
-        if any(note.kind == ANSWERED for note in doings):
+        if any(note.kind == ANSWERED for note in actions):
             notes.append(Note(DESIGNS, {"branch": branch.id}))
     if room.branch is not branch:
         notes.append(Note(BRANCH_SELECTED, {"branch": room.branch.id}))
@@ -59,7 +59,7 @@ def _acts(branch: Branch) -> list[Note]:
 
 
 def _answers(room: Room, branch: Branch) -> list[Note]:
-    """The answers. They belong to the learner, not to a branch, so the first branch lists them."""
+    """Return notes for the answers. All branches share them, so only the root branch lists them."""
     if room.guide is None or branch.parent is not None:
         return []
     notes = []

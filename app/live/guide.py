@@ -1,4 +1,4 @@
-"""A lesson as it is taken in a room: goals, questions, answers, followed on every branch."""
+"""Tracking of a lesson's goals, questions and answers on every branch of a room."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from raft_core.trace.record import Answered, Declined, Extras
 
 
 class Guide:
-    """The learner's progress, one for each branch; the answers belong to the learner and are the same on all."""
+    """The learner's progress through a lesson. Progress is tracked per branch, but all branches share the answers."""
 
     def __init__(self, lesson: Lesson, scenario: Scenario, session: Session, words: Words = ENGLISH) -> None:
         self.lesson: Final = lesson
@@ -33,28 +33,31 @@ class Guide:
         self._session = session
         self._words = words
         self._progress = {session.main.id: Progress(scenario, Answers())}
-        # The Why of the step that decided each question; of a design on each branch.
+        # The explanation of the step that decided each question. Designs have one per branch.
         self._decided: dict[tuple[str, str], Decided] = {}
         # The branch whose run decided each question.
         self._decided_on: dict[tuple[str, str], str] = {}
-        # What was refused on each branch and mattered to the lesson.
+        # The refused directives on each branch that affected the lesson.
         self._declined: dict[str, tuple[Declined, ...]] = {session.main.id: ()}
-        # From which position on each branch knows each answer: it may have been given on another one.
+        # Per branch, the position at which each answer became known. It may have been given on another branch.
         self._answered_at: dict[str, dict[str, int]] = {session.main.id: {}}
-        # The real time of each answer that a person gave.
+        # The Unix timestamp of each answer.
         self._answered_s: dict[str, int] = {}
 
     @property
     def id(self) -> str:
-        """Lesson and scenario, as a trace names them."""
+        """The identifier `lesson/scenario`, as used in traces."""
         return f"{self.lesson.id}/{self.scenario.id}"
 
     def document(self) -> dict[str, Any]:
-        """The lesson for the welcome frame."""
+        """Return the lesson in the format of the welcome frame."""
         return lesson_document(self.lesson, self.scenario)
 
     def observe(self, branch: Branch, refused_by: str = "", refused: str = "") -> Changes:
-        """Take note of the moment at the edge of a branch, at which a directive may have been refused by a rule."""
+        """Update the progress from the latest state of a branch, and return the changes.
+
+        If a directive was just refused, `refused` is that directive and `refused_by` is the rule.
+        """
         session = self._session
         world, progress = session.world(branch), self._progress[branch.id]
         view = View(world, session.checks(branch), refused_by)
@@ -73,11 +76,11 @@ class Guide:
         return changes
 
     def remembered(self, branch: Branch) -> Mapping[str, str]:
-        """What the actions in the text may speak of, besides what they find at their moment."""
+        """Return the values that the lesson has recorded for the placeholders in its actions."""
         return self._progress[branch.id].remembered
 
     def fork(self, branch: Branch) -> None:
-        """A branch that has just left its parent has come as far as the parent had there."""
+        """Initialize a new branch with its parent's progress at the fork position."""
         if branch.parent is not None:
             self._progress[branch.id] = self._progress[branch.parent.id].fork(branch.fork_position)
             known = self._declined[branch.parent.id]
@@ -88,15 +91,15 @@ class Guide:
             }
 
     def progress(self, branch: Branch) -> Progress:
-        """Return how far the learner is on a branch."""
+        """Return the learner's progress on a branch."""
         return self._progress[branch.id]
 
     def held(self, branch: Branch) -> Question | None:
-        """The question that holds playback."""
+        """Return the open question that blocks playback, if any."""
         return self._progress[branch.id].held
 
     def answer(self, branch: Branch, question: str, choice: str | None, answered_s: int | None = None) -> Question:
-        """Take an answer, given at a time in seconds since 1970. Raises RequestError for one that cannot be taken."""
+        """Record an answer given at the Unix time `answered_s`. Raises RequestError if the answer is invalid."""
         try:
             answered = self._progress[branch.id].answer(question, choice).question
         except AnswerRefused as error:
@@ -107,24 +110,24 @@ class Guide:
         return answered
 
     def _note_answer(self, question: Question) -> None:
-        """Note where every branch stands when a question is answered."""
+        """Record the position of every branch at the time a question is answered."""
         for identity, branch in self._session.timeline.branches.items():
             self._answered_at[identity].setdefault(question.id, branch.last_position)
 
     def check_answer(self, branch: Branch, question: str, choice: str | None) -> None:
-        """Raises RequestError for an answer that `answer` would not take."""
+        """Raise RequestError if `answer` would reject this choice."""
         try:
             self._progress[branch.id].check(question, choice)
         except AnswerRefused as error:
             raise _not_taken(error) from None
 
     def asked_at(self, branch: Branch, question: str) -> int | None:
-        """Where a design was asked of this branch, which may be chosen again there; None for any other question."""
+        """Return the position at which a design question was asked on this branch, or None for other questions."""
         asked = self._progress[branch.id].asked(question)
         return asked.position if asked is not None and isinstance(self.scenario.question(question), Design) else None
 
     def put_into_force(self, branch: Branch, question: Question) -> Iterator[Step]:
-        """Continue the run under the chosen design. The steps are what the design changes at once."""
+        """Apply the chosen design, and yield the steps that it causes immediately."""
         progress = self._progress[branch.id]
         asked, answer = progress.asked(question.id), progress.answer_to(question.id)
         if isinstance(question, Design) and asked is not None and answer is not None:
@@ -132,7 +135,7 @@ class Guide:
             yield from put_into_force(self._session, branch, question, asked.values, answer.choice)
 
     def go_on_with_designs(self, branch: Branch) -> None:
-        """After a replay, schedule what is left of the newest design's plan."""
+        """Schedule the remaining actions of the latest design after a replay."""
         progress, session = self._progress[branch.id], self._session
         for question in reversed(self.scenario.questions):
             asked, answer = progress.asked(question.id), progress.answer_to(question.id)
@@ -145,7 +148,7 @@ class Guide:
                 return
 
     def goals(self, branch: Branch) -> Goals:
-        """How all goals stand on a branch."""
+        """Return a frame with the status of all goals on a branch."""
         progress = self._progress[branch.id]
         goals = [Goal.model_validate(goal) for goal in goals_document(progress)]
         return Goals(
@@ -158,7 +161,7 @@ class Guide:
         )
 
     def question(self, branch: Branch, question: Question) -> QuestionFrame:
-        """A question that was asked, and what became of it."""
+        """Return a frame with a question, its answer and its outcome."""
         document = question_document(question, self._progress[branch.id])
         known = self._decided.get(_key(question, branch)) if document["position"] is not None else None
         own = branch.id if isinstance(question, Design) else self._waits_on(question, branch)
@@ -166,33 +169,36 @@ class Guide:
         return QuestionFrame.model_validate({**document, "branch": own, "decided": known, "decided_on": on})
 
     def _waits_on(self, question: Question, branch: Branch) -> str | None:
-        """The branch on which a question is still open, while the run goes on without it on another one."""
+        """Return the ID of the branch where a question is open, if it is unanswered and does not block this branch."""
         progress = self._progress[branch.id]
         if progress.answer_to(question.id) is not None or progress.held is question:
             return None
         return next((identity for identity, each in self._progress.items() if each.asked(question.id)), None)
 
     def asked(self, branch: Branch) -> list[Question]:
-        """Every question that was asked so far."""
+        """Return the questions asked so far."""
         return asked_questions(self._progress[branch.id])
 
     def waiting(self, branch: Branch) -> list[Question]:
-        """The questions that were asked and have no answer: open here, or on another branch."""
+        """Return the unanswered questions that are open on this branch or another."""
         return [question for question in self.asked(branch) if self._progress[branch.id].answer_to(question.id) is None]
 
     def as_if(self, branch: Branch, question: str, choice: str | None) -> tuple[bool | None, str | None]:
-        """Whether a choice would have been right, and what would have been said of it; None while nobody can know."""
+        """Return whether a choice would have been correct, and its feedback.
+
+        Both are None until the outcome is known.
+        """
         answer = self._progress[branch.id].as_if(question, choice)
         return (answer.correct, feedback(answer)) if answer is not None else (None, None)
 
     def answers(self, branch: Branch) -> dict[str, tuple[str | None, bool | None]]:
-        """What was answered, by question: the choice, and whether it came true."""
+        """Return each answer's choice and whether it was correct, by question ID."""
         return {answer.question.id: (answer.choice, answer.correct) for answer in self._progress[branch.id].given}
 
     def enter(self, branch: Branch) -> list[Question]:
-        """The run continues on a branch. Returns the questions that stand differently there.
+        """Switch to a branch, and return the questions whose state may differ there.
 
-        Each branch has its own designs, and a question without an answer waits where it was asked.
+        Each branch has its own designs, and an unanswered question blocks only the branch where it was asked.
         """
         progress = self._progress[branch.id]
         progress.enter()
@@ -201,7 +207,7 @@ class Guide:
         return [design for design in designs if progress.asked(design.id)] + others
 
     def extras(self, branch: Branch) -> Extras:
-        """What the lesson adds to the trace of a branch."""
+        """Return the answers, goals and refused directives to include in a branch's trace."""
         progress = self._progress[branch.id]
         answers = [
             Answered(
@@ -220,14 +226,14 @@ class Guide:
         return Extras(tuple(answers), goals, self._declined[branch.id])
 
     def _given_at(self, branch: Branch, answer: Answer) -> int | None:
-        """Return the position on this branch from which the answer is known, if that is later than it was asked."""
+        """Return the position at which an answer became known on this branch, if that is after the question."""
         is_design = isinstance(answer.question, Design)
         at = answer.given_at if is_design else self._answered_at[branch.id].get(answer.question.id)
         return at if at is not None and at > answer.position else None
 
 
 def _ran_out_of_time(answer: Answer) -> bool:
-    """Whether a design fell because time was up. What happened just then has nothing to do with it."""
+    """Return whether a design failed by timeout, in which case no particular step caused the failure."""
     return isinstance(answer.question, Design) and answer.came_true == FALLS and answer.question.falls is None
 
 

@@ -1,4 +1,4 @@
-"""Actions in the text of a lesson, done in a room: lines of script, then time up to the moment that matters."""
+"""Actions embedded in lesson text: script lines followed by playback up to a condition or a time."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ from app.texts import Errors, Legal
 from raft_core.script import View
 from raft_core.sim.timeline import Branch
 
-PATIENCE_US: Final = 20_000_000
-"""An action waits so long for what it is to show, at the pace of its step. In the course, nothing takes over 12 s."""
+CONDITION_TIMEOUT_US: Final = 20_000_000
+"""The timeout for an action's condition, scaled by the lesson step's pace. The built-in lessons need at most 12 s."""
 
 
 def act_of(text: str) -> Act:
-    """The action that a frame asks for. Raises RequestError."""
+    """Parse a lesson action. Raises RequestError if it is invalid."""
     try:
         return read_act(text)
     except ScriptError as error:
@@ -28,7 +28,10 @@ def act_of(text: str) -> Act:
 
 
 def line_now(room: Room, branch: Branch, position: int, line: str) -> str:
-    """A line or a predicate of an action, of the moment at a position. Raises RequestError when nobody is there."""
+    """Fill in the placeholders of a line or predicate from the state at a position.
+
+    Raises RequestError if a placeholder matches no server.
+    """
     known = room.guide.remembered(branch) if room.guide is not None else {}
     view = View(room.session.timeline.world(branch, position), room.session.checks(branch))
     try:
@@ -41,7 +44,7 @@ def line_now(room: Room, branch: Branch, position: int, line: str) -> str:
 
 
 def moment_of(room: Room, act: Act) -> Moment | None:
-    """Where an action lets time come to rest; None when it runs on."""
+    """Return the point at which playback stops after an action, or None if it keeps running."""
     branch = room.branch
     if act.for_us is not None:
         return Moment(time_us=branch.now_us + act.for_us)
@@ -51,11 +54,11 @@ def moment_of(room: Room, act: Act) -> Moment | None:
         until = predicate(line_now(room, branch, branch.last_position, act.until), {})
     except ScriptError as error:
         raise RequestError("bad_act", sentence(error.says), where="text", legal=error.legal) from None
-    return Moment(until.holds, branch.now_us + round(PATIENCE_US * _pace(room, branch)))
+    return Moment(until.holds, branch.now_us + round(CONDITION_TIMEOUT_US * _pace(room, branch)))
 
 
 def _pace(room: Room, branch: Branch) -> float:
-    """How fast time runs in the step that a branch is at, as the lesson wants it."""
+    """Return the pace that the lesson sets for the branch's current lesson step."""
     if room.guide is None:
         return 1
     steps = room.guide.scenario.steps

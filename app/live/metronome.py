@@ -1,4 +1,4 @@
-"""Calls the clocks of all rooms when they are due, without keeping anybody's action waiting."""
+"""A shared scheduler for the playback clocks of all rooms. It gives user actions priority over ticks."""
 
 from __future__ import annotations
 
@@ -10,25 +10,25 @@ from math import ceil
 from typing import Final
 
 BEAT_S: Final = 0.02
-"""Ticks are due on beats. A processor does many ticks in a row faster than each after a sleep of its own."""
+"""The interval to which due times are rounded up. Running ticks in batches is cheaper than waking up for each."""
 TURN_S: Final = 0.002
-"""Ticks get this much of one turn of the event loop. An action needs several turns, so they must be short."""
+"""The time budget for ticks in one event loop iteration. It is short because a user action needs several iterations."""
 
 
 @dataclass(slots=True)
 class Tick:
-    """A call that is due at a time on the event loop's clock."""
+    """A callback scheduled for a time on the event loop's clock."""
 
     due_at: float
     call: Callable[[], None] | None
 
     @property
     def left_s(self) -> float:
-        """The time until it is due."""
+        """The number of seconds until the tick is due."""
         return self.due_at - asyncio.get_running_loop().time()
 
     def cancel(self) -> None:
-        """Do not call it."""
+        """Prevent the callback from running."""
         self.call = None
 
 
@@ -41,29 +41,29 @@ class Metronome:
     """
 
     def __init__(self, on_late: Callable[[float], None] = lambda _: None) -> None:
-        """`on_late` gets the seconds that the first tick of each turn has waited."""
+        """Create the queue. `on_late` is called in each turn with the delay of its first tick, in seconds."""
         self._on_late = on_late
         self._beats: dict[int, list[Tick]] = {}
         self._due: deque[Tick] = deque()
 
     def call_later(self, wait_s: float, call: Callable[[], None]) -> Tick:
-        """Call something on the first beat after a wait, or as soon after it as there is time."""
+        """Schedule a callback for the first beat after `wait_s` seconds. It may run later under load."""
         loop = asyncio.get_running_loop()
         beat = ceil((loop.time() + wait_s) / BEAT_S)
         tick = Tick(beat * BEAT_S, call)
         if beat not in self._beats:
             self._beats[beat] = []
-            loop.call_at(tick.due_at, self._strike, beat)
+            loop.call_at(tick.due_at, self._on_beat, beat)
         self._beats[beat].append(tick)
         return tick
 
     def call_soon(self, call: Callable[[], None]) -> Tick:
-        """Call something after the ticks that are due already."""
+        """Schedule a callback to run after the ticks that are already due."""
         tick = Tick(asyncio.get_running_loop().time(), call)
         self._queue([tick])
         return tick
 
-    def _strike(self, beat: int) -> None:
+    def _on_beat(self, beat: int) -> None:
         self._queue(self._beats.pop(beat))
 
     def _queue(self, ticks: list[Tick]) -> None:
@@ -76,11 +76,11 @@ class Metronome:
         began = loop.time()
         self._on_late(max(0.0, began - due[0].due_at))
         while due:
-            # A tick stays in the queue while it runs, so that what it queues starts no second series of turns.
+            # Keep the tick in the queue while it runs, so that `_queue` does not schedule a duplicate turn.
             try:
                 if due[0].call is not None:
                     due[0].call()
-            except Exception as fault:  # noqa: BLE001 - the other rooms go on
+            except Exception as fault:  # noqa: BLE001 - one room must not stop the others
                 loop.call_exception_handler({"message": "a tick failed", "exception": fault})
             due.popleft()
             if due and loop.time() - began > TURN_S:

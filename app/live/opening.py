@@ -1,4 +1,4 @@
-"""Opening a room: from a lesson's scenario, from a script, or as a sandbox."""
+"""Creation of a room from a lesson scenario, a script or a trace, or as a sandbox."""
 
 from __future__ import annotations
 
@@ -28,12 +28,12 @@ from raft_core.sim.settings import EDITION, Scenario
 
 SANDBOX: Final = "cluster S1 S2 S3 S4 S5 timing=classroom"
 MAX_TRACE: Final = 3 * 1024 * 1024
-"""Of a trace that is opened in the lab: some 20,000 interventions."""
-LARGEST_SEED: Final = 1_000_000
+"""The maximum size of an uploaded trace, which allows about 20,000 interventions."""
+MAX_SEED: Final = 1_000_000
 
 
 class OpenRoomRequest(BaseModel):
-    """What to open; if nothing is named, the sandbox."""
+    """The body of a request to open a room. An empty body opens the sandbox."""
 
     model_config = ConfigDict(extra="forbid", strict=True)
 
@@ -47,7 +47,7 @@ class OpenRoomRequest(BaseModel):
 
 @dataclass(slots=True, frozen=True)
 class _Builder:
-    """What every room is made with."""
+    """A room factory with the dependencies that all rooms share."""
 
     catalogue: Catalogue
     settings: Settings
@@ -57,11 +57,14 @@ class _Builder:
     guest: GuestProgram | None
 
     def room(self, scenario: Scenario, title: str, lesson: tuple[Lesson, LessonScenario] | None = None) -> Room:
-        """A room of a scenario."""
+        """Create a room for a scenario."""
         return Room(scenario, self.settings, self.metrics, title, lesson, self.workers, self.words)
 
     def sandbox(self, scenario: Scenario, title: str) -> Room:
-        """A room without a lesson, in which the guest plays where there is one. Raises RequestError."""
+        """Create a room without a lesson, run by the student's program if one is configured.
+
+        Raises RequestError if the program cannot run the scenario.
+        """
         if self.guest is None:
             return self.room(scenario, title)
         if scenario.starts:
@@ -77,7 +80,7 @@ class _Builder:
 
 
 async def open_room(
-    wish: OpenRoomRequest,
+    request: OpenRoomRequest,
     catalogue: Catalogue,
     settings: Settings,
     metrics: Metrics,
@@ -86,34 +89,34 @@ async def open_room(
     guest: GuestProgram | None = None,
     history: LessonHistory | None = None,
 ) -> Room:
-    """A new room, ready to be entered, in the language of the person who opens it. Raises RequestError if that fails.
+    """Create a room in the language of the requesting user. Raises RequestError if that fails.
 
-    With a guest, that program plays the servers wherever there is neither a lesson nor a trace. A trace opens with its
-    revision of the lesson from the `history`.
+    If `guest` is given, that program runs the servers in sandbox and script rooms. A trace opens with its own revision
+    of the lesson, taken from `history`.
     """
     builder = _Builder(catalogue.spoken(words.tag), settings, metrics, workers, words, guest)
-    if wish.trace is not None:
-        if wish.lesson is not None or wish.scenario is not None or wish.script is not None:
+    if request.trace is not None:
+        if request.lesson is not None or request.scenario is not None or request.script is not None:
             raise RequestError("bad_body", Errors.trace_with_others(), where="body", legal=Legal.a_trace(), status=422)
-        room = await _from_trace(wish.trace, builder, history or LessonHistory(lambda: catalogue))
-        return _resumed(room) if wish.resume else room
-    if wish.script is not None:
-        if wish.lesson is not None or wish.scenario is not None:
+        room = await _from_trace(request.trace, builder, history or LessonHistory(lambda: catalogue))
+        return _resumed(room) if request.resume else room
+    if request.script is not None:
+        if request.lesson is not None or request.scenario is not None:
             legal = Legal.script_or_lesson()
             raise RequestError("bad_body", Errors.script_and_lesson(), where="body", legal=legal, status=422)
-        return await _from_script(wish.script, wish.edition, builder)
-    if wish.lesson is not None:
-        return _from_lesson(wish.lesson, wish.scenario, builder)
-    if wish.scenario is not None:
+        return await _from_script(request.script, request.edition, builder)
+    if request.lesson is not None:
+        return _from_lesson(request.lesson, request.scenario, builder)
+    if request.scenario is not None:
         says = Errors.scenario_without_lesson()
         raise RequestError("bad_body", says, where="body.lesson", legal=_lessons(catalogue), status=422)
     scenario = parse(SANDBOX, "sandbox").scenario
-    seeded = replace(scenario.settings, seed=1 + secrets.randbelow(LARGEST_SEED))
+    seeded = replace(scenario.settings, seed=1 + secrets.randbelow(MAX_SEED))
     return builder.sandbox(replace(scenario, settings=seeded), words(Pages.sandbox()))
 
 
 def _resumed(room: Room) -> Room:
-    """A room in which a learner resumes a lesson. It mentions the replay only if that differs."""
+    """Check that a replayed lesson can be resumed, and hide the replay report. Raises RequestError otherwise."""
     if room.guide is None or room.replay is None or not room.replay.verified:
         says = Errors.lesson_has_changed()
         raise RequestError("not_resumable", says, where="trace", legal=Legal.lesson_from_start(), status=409)
@@ -147,7 +150,7 @@ def _from_lesson(name: str, chosen: str | None, builder: _Builder) -> Room:
 
 
 async def _from_script(text: str, edition: int, builder: _Builder) -> Room:
-    """A room in which a script was carried out. As in any run, what it wants and is refused changes nothing."""
+    """Create a room and run a script in it. Refused directives have no effect."""
     try:
         script = parse(text, "script", edition)
         room = builder.sandbox(script.scenario, builder.words(Pages.script()))
@@ -163,7 +166,7 @@ async def _from_script(text: str, edition: int, builder: _Builder) -> Room:
 
 
 async def _from_trace(text: str, builder: _Builder, history: LessonHistory) -> Room:
-    """A room in which a trace was replayed."""
+    """Create a room and replay a trace in it."""
     trace = read(text)
     if trace.end["position"] > builder.settings.max_steps:
         says = Errors.trace_too_long(f"{trace.end['position']:,}")

@@ -1,4 +1,4 @@
-"""The clock of a room: simulated time runs at a multiple of real time, or stands still."""
+"""A room's playback clock, which advances simulated time at a multiple of real time."""
 
 from __future__ import annotations
 
@@ -22,33 +22,33 @@ from raft_core.sim.timeline import Branch
 
 Because = Literal["question", "violation", "limit", "in_vain"] | None
 Ending = Literal["reached", "stopped", "unfinished"]
-"""How a slice of computing ends: the time is reached, something stopped the run, or the slice is used up."""
+"""The result of a slice: the target time was reached, the run was stopped, or the slice ran out of time."""
 
 GATHER_S: Final = 0.05
-"""So long after a step is due, it is taken together with what has followed. Browsers show it later than that."""
-LONGEST_WAIT_S: Final = 0.5
-"""While nothing happens, the clock looks so often. Viewers know how long nothing will, and let time run themselves."""
-MOST_SLICES: Final = 8
-"""A tick computes for at most this many slices. A run that needs more goes slower than was asked."""
-MOST_LATE_S: Final = 0.25
-"""After the machine was busy, time continues from where it was, and does not jump."""
-ALONE_S: Final = 30.0
-"""When nobody has watched for so long, time stands still."""
+"""The delay after a step is due, so that nearby steps share a tick. Browsers display steps later than this."""
+MAX_WAIT_S: Final = 0.5
+"""The maximum time between ticks. Browsers know when the next step is due and advance their own clocks."""
+MAX_SLICES: Final = 8
+"""The maximum number of slices per tick. A run that needs more plays slower than requested."""
+MAX_LATE_S: Final = 0.25
+"""The maximum lateness that a tick makes up for, so that simulated time does not jump after a stall."""
+UNWATCHED_PAUSE_S: Final = 30.0
+"""Playback pauses after this many seconds without viewers."""
 
 
 @dataclass(slots=True, frozen=True)
 class Moment:
-    """Where time comes to rest by itself: once something holds, or at a time. With both, it is awaited until then."""
+    """A point at which playback stops: a condition, a time, or a condition with a deadline."""
 
     holds: Callable[[View], bool] | None = None
     time_us: int | None = None
 
     def has_come(self, session: Session, branch: Branch) -> bool:
-        """Whether the run is there."""
+        """Return whether the condition holds or the time is reached."""
         return self._is_late(branch) or self._holds(session, branch)
 
     def is_missed(self, session: Session, branch: Branch) -> bool:
-        """Whether something was awaited in vain."""
+        """Return whether the deadline passed without the condition being met."""
         return self.holds is not None and self._is_late(branch) and not self._holds(session, branch)
 
     def _is_late(self, branch: Branch) -> bool:
@@ -58,8 +58,8 @@ class Moment:
         return self.holds is not None and self.holds(View(session.world(branch), session.checks(branch)))
 
 
-class Played(Protocol):
-    """What the clock needs of the room whose time it lets run."""
+class ClockedRoom(Protocol):
+    """The interface that the clock requires of its room."""
 
     @property
     def is_over(self) -> bool:
@@ -71,54 +71,54 @@ class Played(Protocol):
 
     @property
     def branch(self) -> Branch:
-        """The branch on which time runs."""
+        """The active branch."""
 
     @property
     def broadcast(self) -> Broadcast:
-        """What viewers are sent."""
+        """The frames shared by all viewers."""
 
     @property
     def guide(self) -> Guide | None:
-        """The lesson, whose open question holds time."""
+        """The lesson progress. An open question blocks playback."""
 
     @property
     def viewers(self) -> Collection[object]:
-        """Everybody who watches."""
+        """The connected viewers."""
 
     @property
     def seen_at(self) -> float:
-        """When the last viewer left."""
+        """The monotonic time at which a viewer last left."""
 
     def announce(self) -> None:
-        """Wake every viewer: something is new."""
+        """Wake all viewers to send new frames."""
 
     def tell_pace(self, because: Because) -> None:
-        """Tell everybody whether time runs."""
+        """Send the playback state to all viewers."""
 
     @property
     def is_busy(self) -> bool:
-        """Whether somebody holds the writer's lock."""
+        """Whether the write lock is held."""
 
     def run_slice(self, until_us: int | None, stop: Callable[[Step], bool]) -> Ending:
         """Advance the branch for a few milliseconds at most."""
 
     def publish_time(self) -> None:
-        """Let the journal and the viewers know how far time has run."""
+        """Report the current simulated time to the journal and the viewers."""
 
     def next_due_us(self) -> int | None:
-        """When the next step is due."""
+        """Return the simulated time of the next step."""
 
     def fail(self, fault: BaseException) -> None:
         """End the room because of a bug."""
 
 
 class PlaybackClock:
-    """Whether time runs and how fast, and up to which moment; while it runs, the metronome calls `_tick`.
+    """The playback state of a room. While it plays, the metronome calls `_tick`.
 
-    A moment that was asked for stays wanted through pauses and changes of speed, until it has come.
+    A stopping point (`moment`) stays in effect across pauses and speed changes until it is reached.
     """
 
-    def __init__(self, room: Played) -> None:
+    def __init__(self, room: ClockedRoom) -> None:
         self._room = room
         self.speed = 1.0
         self.because: Because = None
@@ -127,77 +127,84 @@ class PlaybackClock:
         self.playing = False
         self.metronome = Metronome()
         self._timer: Tick | None = None
-        # When time was last brought up to date, on the monotonic clock; and how long the wait after that was to be.
-        self._looked_at = 0.0
+        # The monotonic time of the last update, and the planned wait after it.
+        self._updated_at = 0.0
         self._planned_s = 0.0
 
     def play(self, speed: float) -> None:
-        """Let time run, or run at another speed."""
+        """Start playback, or change its speed."""
         self.catch_up()
         self.speed = speed
         self.look_again()
         self.because = None
         self._interrupted = False
         if not self.playing:
-            self.playing, self._looked_at = True, monotonic()
+            self.playing, self._updated_at = True, monotonic()
             self._tick_in(GATHER_S)
         self._room.tell_pace(None)
 
     def play_until(self, speed: float, moment: Moment | None) -> None:
-        """Let time run up to a moment, which may have come already; while a question is open, after its answer."""
+        """Play until `moment`, unless it is already reached. If a question is open, start after it is answered."""
         self.speed, self.moment = speed, moment
         if self._room.guide is not None and self._room.guide.held(self._room.branch) is not None:
             self._interrupted = True
-        elif self._rests():
+        elif self._take_moment():
             self.hold()
         else:
             self.play(speed)
 
     def go_on(self) -> None:
-        """Let time run on where a question has interrupted it, unless another one is open."""
+        """Resume playback that a question interrupted, unless another question is open."""
         guide, branch = self._room.guide, self._room.branch
-        if self._interrupted and (guide is None or guide.held(branch) is None) and not self._rests():
+        if self._interrupted and (guide is None or guide.held(branch) is None) and not self._take_moment():
             self.play(self.speed)
 
     def hold_for(self, question: Question) -> None:
-        """Let time stand still while a question is open; what is asked with a step comes before its actions."""
+        """Pause for an open question.
+
+        Playback resumes after the answer, unless the question opens a lesson step and no action is waiting for its
+        stopping point.
+        """
         self.hold("question", comes_back=question.ask != START or self.moment is not None)
 
     def pause(self) -> None:
-        """Let time stand still now, because somebody wants to."""
+        """Pause playback at the user's request."""
         self.catch_up()
         self.hold()
 
     def catch_up(self) -> None:
-        """Bring time up to date, as far as that takes no step. What somebody does happens now, and not a moment ago."""
+        """Advance simulated time to the present without taking a step, so that user actions get the current time."""
         room = self._room
         if not self.playing or room.is_busy:
             return
-        until_us, due_us = room.branch.now_us + self._passed_us(LONGEST_WAIT_S), self._next_us()
+        until_us, due_us = room.branch.now_us + self._passed_us(MAX_WAIT_S), self._next_us()
         room.session.advance(room.branch, until_us if due_us is None else min(until_us, due_us - 1))
-        # The time after the next step is left for the next tick. Otherwise every action would slow the run down.
-        self._looked_at -= (until_us - room.branch.now_us) / self.speed / 1_000_000
+        # Carry the remaining time over to the next tick. Otherwise every action would slow the run down.
+        self._updated_at -= (until_us - room.branch.now_us) / self.speed / 1_000_000
         room.publish_time()
 
     def look_again(self) -> None:
-        """Something may be due sooner than the clock knows."""
+        """Reschedule the next tick, because a step may now be due earlier."""
         if not self.playing:
             return
         if self.moment is not None:
-            # An action may have brought the moment about.
+            # An action may have satisfied the stop condition.
             self._set_timer(self.metronome.call_soon(self._tick))
         else:
             self._planned_s = self._wait_s()
-            wait_s = self._planned_s - (monotonic() - self._looked_at)
+            wait_s = self._planned_s - (monotonic() - self._updated_at)
             if self._timer is None or wait_s < self._timer.left_s:
                 self._set_timer(self.metronome.call_later(max(wait_s, 0), self._tick))
 
     def hold(self, because: Because = None, *, comes_back: bool = False) -> None:
-        """Let time stand still; what is being computed stops at its next step. `go_on` may let it run again."""
+        """Pause playback and notify the viewers. A running slice stops at its next step.
+
+        With `comes_back`, a later call of `go_on` resumes playback.
+        """
         was_playing = self.playing
         self._interrupted = comes_back and (was_playing or self._interrupted)
         self.stop()
-        # viewers stop where time stops
+        # Flush, so that viewers stop at the same simulated time as the room.
         has_news = self._room.broadcast.active.flush()
         if was_playing or because != self.because:
             self.because = because
@@ -206,21 +213,21 @@ class PlaybackClock:
             self._room.announce()
 
     def frame(self, because: Because) -> Pace:
-        """The frame that tells viewers whether time runs."""
+        """Return a frame with the playback state."""
         return Pace(playing=self.playing, speed=self.speed, because=because, rests=self.moment is not None)
 
     def _has_come(self) -> bool:
         return self.moment is not None and self.moment.has_come(self._room.session, self._room.branch)
 
-    def _rests(self) -> bool:
-        """Whether the moment that was asked for has come; it is not waited for again."""
+    def _take_moment(self) -> bool:
+        """Return whether the stopping point is reached, and clear it if so."""
         if not self._has_come():
             return False
         self.moment = None
         return True
 
     def stop(self) -> None:
-        """Let time stand still, without a word."""
+        """Stop playback without notifying the viewers."""
         self.playing = False
         self._set_timer(None)
 
@@ -234,33 +241,34 @@ class PlaybackClock:
         self._set_timer(self.metronome.call_later(wait_s, self._tick))
 
     def _passed_us(self, planned_s: float) -> int:
-        """How much simulated time has passed since this was last asked, if a wait of so long was planned."""
+        """Return the simulated time elapsed since the last call, capped at slightly more than the planned wait."""
         now = monotonic()
-        passed_s, self._looked_at = min(now - self._looked_at, planned_s + MOST_LATE_S), now
+        passed_s, self._updated_at = min(now - self._updated_at, planned_s + MAX_LATE_S), now
         return round(passed_s * self.speed * 1_000_000)
 
     def _next_us(self) -> int | None:
-        """When something happens next: a step is due, or a moment at which time comes to rest."""
+        """Return the simulated time of the next step or of the stopping point, whichever is earlier."""
         due_us, ends_us = self._room.next_due_us(), self.moment.time_us if self.moment is not None else None
         return ends_us if due_us is None else due_us if ends_us is None else min(due_us, ends_us)
 
     def _wait_s(self) -> float:
-        """How long until the next step: hundreds of rooms may play, and most have nothing to do most of the time."""
+        """Return the seconds until the next tick. Most of the hundreds of playing rooms are idle, so they sleep."""
         due_us = self._next_us()
         if due_us is None:
-            return LONGEST_WAIT_S
+            return MAX_WAIT_S
         left_s = (due_us - self._room.branch.now_us) / self.speed / 1_000_000
-        return min(max(left_s, 0) + GATHER_S, LONGEST_WAIT_S)
+        return min(max(left_s, 0) + GATHER_S, MAX_WAIT_S)
 
     def _tick(self, left_us: int | None = None, slices: int = 1) -> None:
-        """Bring time up to date, one slice at a time. A tick that takes several slices passes on how much is left.
+        """Advance simulated time by one slice.
 
-        It passes on no fixed time, because somebody may turn to another branch between two slices.
+        If more slices are needed, the next call receives the remaining duration. An absolute target time would be
+        wrong, because the active branch can change between slices.
         """
         room, self._timer = self._room, None
         if room.is_over:
             self.stop()
-        elif not room.viewers and monotonic() - room.seen_at > ALONE_S:
+        elif not room.viewers and monotonic() - room.seen_at > UNWATCHED_PAUSE_S:
             self.hold()
         elif not room.is_busy:  # Otherwise the writer calls `look_again` when it is done.
             if left_us is None:
@@ -270,7 +278,7 @@ class PlaybackClock:
             except RequestError:
                 self.stop()
                 room.publish_time()
-            except Exception as fault:  # noqa: BLE001 - whatever it is, the room's state can no longer be trusted
+            except Exception as fault:  # noqa: BLE001 - after any error, the room's state cannot be trusted
                 room.fail(fault)
 
     def _advance(self, until_us: int, slices: int) -> None:
@@ -278,10 +286,10 @@ class PlaybackClock:
         if moment is not None and moment.time_us is not None:
             until_us = min(until_us, moment.time_us)
         ending = room.run_slice(until_us, self._stops_after)
-        if ending == "unfinished" and slices < MOST_SLICES:
+        if ending == "unfinished" and slices < MAX_SLICES:
             self._set_timer(self.metronome.call_soon(partial(self._tick, until_us - room.branch.now_us, slices + 1)))
             return
-        if moment is not None and self.playing and self._rests():
+        if moment is not None and self.playing and self._take_moment():
             self.hold("in_vain" if moment.is_missed(room.session, room.branch) else None)
         room.publish_time()
         if self.playing:

@@ -1,4 +1,4 @@
-"""The questions of a room's lesson: what an answer changes, and what waits for one."""
+"""Applying answers to lesson questions, and blocking playback while a question is open."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from app.texts import Errors
 
 
 def answered(room: Room, question: Question) -> None:
-    """A question was answered. A design takes effect. The writer's lock is held."""
+    """Publish an answer, apply the chosen design if any, and resume playback. The caller must hold the write lock."""
     room.tell_question(question)
     room.stir()
     if room.guide is not None:
@@ -21,7 +21,7 @@ def answered(room: Room, question: Question) -> None:
 
 
 def check_question(room: Room) -> None:
-    """Raises RequestError while a question holds playback."""
+    """Raise RequestError if an open question blocks playback."""
     held = room.guide.held(room.branch) if room.guide is not None else None
     if held is not None:
         room.tell_pace("question")

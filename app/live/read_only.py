@@ -1,4 +1,4 @@
-"""Rooms that can only be looked at: the server cannot save, or the saved run no longer replays."""
+"""Read-only mode, used when the server cannot save or when a saved run no longer replays."""
 
 from __future__ import annotations
 
@@ -10,13 +10,13 @@ from app.live.room import Room
 from app.texts import Errors
 from app.wire.server import Standing
 
-FOR_EVER: Final = ("other_engine", "differs")
-"""Reasons that no waiting helps against."""
+PERMANENT_REASONS: Final = ("other_engine", "differs")
+"""The reasons for which a room never becomes writable again."""
 
 
 def set_read_only(room: Room, standing: Standing | None) -> None:
     """Make the room read-only, or writable again with None. All viewers see the reason."""
-    if room.standing is not None and room.standing.reason in FOR_EVER:
+    if room.standing is not None and room.standing.reason in PERMANENT_REASONS:
         return
     room.log.doubt()
     room.standing = standing
@@ -26,7 +26,7 @@ def set_read_only(room: Room, standing: Standing | None) -> None:
 
 
 def check_writable(room: Room) -> None:
-    """Raises RequestError while the room is read-only."""
+    """Raise RequestError if the room is read-only."""
     if room.standing is not None:
         says = Errors.read_only()
         raise RequestError("read_only", says, where=room.standing.reason, legal="seek, resume, explain")

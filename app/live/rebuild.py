@@ -1,4 +1,4 @@
-"""Doing again what a room's notes tell, until the room is as it was."""
+"""Replay of a room's notes to restore its state."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from app.live.branching import activate, fork
 from app.live.questions import answered
 from app.live.room import Room
 from app.monitoring.logging_json import LOGGER
-from app.persistence import notes as told
+from app.persistence import notes as kinds
 from app.persistence.digests import Digests
 from app.persistence.notes import Edge, Note
 from raft_core.script import Settle, parse_directive
@@ -24,11 +24,11 @@ from raft_core.sim.timeline import Branch
 
 SLICE_S: Final = 0.004
 DIGEST_EVERY: Final = 200
-"""A branch does not keep its steps for long."""
+"""The number of steps between digest updates. A branch discards old steps, so they must be hashed promptly."""
 
 
 class ReplayDiverged(ValueError):  # noqa: N818 - named after what happened
-    """The replay differs from what happened: where, and how."""
+    """The replay differs from the saved run at `position`."""
 
     def __init__(self, position: int, says: str) -> None:
         super().__init__(f"position {position}: {says}")
@@ -37,7 +37,7 @@ class ReplayDiverged(ValueError):  # noqa: N818 - named after what happened
 
 
 class Rebuilding:
-    """Replays notes in a new room that nobody else knows of yet."""
+    """A replay of notes in a new room that is not yet registered."""
 
     def __init__(self, room: Room, notes: Sequence[Note]) -> None:
         self._room = room
@@ -48,49 +48,49 @@ class Rebuilding:
         self._slice_began = monotonic()
 
     async def run(self) -> ReplayDiverged | None:
-        """Do everything; None when it all came out as it was, else where it did not. What comes after that is left."""
+        """Replay all notes. Stop at the first divergence and return it, or return None if there is none."""
         async with self._room.writing():
             for index, note in enumerate(self._notes):
                 try:
                     await self._redo(note, index)
-                except ReplayDiverged as parted:
-                    return parted
+                except ReplayDiverged as diverged:
+                    return diverged
                 except Exception as fault:
-                    # Another engine may fail anywhere, and the room should still be shown.
+                    # A different engine version may fail anywhere, and the room should still open.
                     log = logging.getLogger(f"{LOGGER}.keeping")
                     log.warning("cannot be replayed", extra={"room": self._room.id, "note": note}, exc_info=fault)
                     return ReplayDiverged(self._room.branch.last_position, f"{note.kind} cannot be replayed: {fault}")
         return None
 
     async def _redo(self, note: Note, index: int) -> None:
-        if note.kind == told.RESTORED:
+        if note.kind == kinds.RESTORED:
             return
         room, data = self._room, note.data
         branch = room.broadcast.stream(data["branch"]).branch
         if "at" in data:
             await self._reach(branch, note.edge)
         match note.kind:
-            case told.DID:
+            case kinds.DID:
                 await self._do(branch, note, index)
-            case told.REFUSED:
+            case kinds.REFUSED:
                 room.observe(data["rule"], data["directive"])
-            case told.ANSWERED:
+            case kinds.ANSWERED:
                 self._answer(branch, note)
-            case told.FORKED:
-                twig = fork(room, branch, data["position"], says=None)
-                if twig.id != data["id"]:
-                    raise ReplayDiverged(branch.last_position, f"branch {data['id']} is now {twig.id}")
-            case told.BRANCH_SELECTED:
+            case kinds.FORKED:
+                new_branch = fork(room, branch, data["position"], says=None)
+                if new_branch.id != data["id"]:
+                    raise ReplayDiverged(branch.last_position, f"branch {data['id']} is now {new_branch.id}")
+            case kinds.BRANCH_SELECTED:
                 activate(room, branch)
-            case told.NAMED:
+            case kinds.NAMED:
                 branch.name = data["name"]
-            case told.DESIGNS if room.guide is not None:
+            case kinds.DESIGNS if room.guide is not None:
                 room.guide.go_on_with_designs(branch)
             case _:
                 pass
 
     async def _reach(self, branch: Branch, edge: Edge) -> None:
-        """Let time pass up to a moment, and compare."""
+        """Advance a branch to a recorded position and time. Raises ReplayDiverged if the steps differ."""
         room, session = self._room, self._room.session
         while branch.last_position < edge.position:
             step = session.advance(branch, edge.time_us)
@@ -100,7 +100,7 @@ class Rebuilding:
         if branch.last_position > edge.position:
             raise ReplayDiverged(edge.position + 1, "something more happens where nothing did")
         if edge.time_us > branch.now_us:
-            # What was planned for this time and refused is refused again.
+            # Scheduled actions that were refused in the original run are refused again here.
             if session.advance(branch, edge.time_us - 1) is not None:
                 raise ReplayDiverged(edge.position + 1, "something more happens where nothing did")
             branch.now_us = edge.time_us
@@ -116,7 +116,7 @@ class Rebuilding:
             if isinstance(done, Step):
                 await self._take(branch, done)
         elif isinstance(action, Settle):
-            # It may have been broken off; then the next note says where.
+            # The directive may have been interrupted. The next note gives the position at which it stopped.
             until = next((later.edge.position for later in self._following(branch, index)), None)
             if until == branch.last_position:
                 return

@@ -1,4 +1,4 @@
-"""What a room hands out: a branch as a Raft script, and as a signed trace."""
+"""Export of a branch as a Raft script or a signed trace."""
 
 from __future__ import annotations
 
@@ -13,20 +13,20 @@ from raft_core.trace.record import Extras, Header, write_trace
 
 
 def script_of(session: Session, branch: Branch) -> str:
-    """A script that does what was done on a branch, and ends where it is now."""
+    """Return a script that reproduces a branch up to its current time."""
     timeline = session.timeline
     return script_text(timeline.scenario, Lineage(timeline, branch), timeline.recorded(branch), branch.now_us)
 
 
 def signed_trace(session: Session, branch: Branch, signer: Signer, header: Header, extras: Extras) -> str:
-    """The trace of a branch, with the server's signature of everything before as its last line."""
+    """Return a branch's trace, followed by a line with the server's signature."""
     text = write_trace(session, branch, header, extras)
     signature = {"type": "signature", "value": signer.sign(text.encode())}
     return text + json.dumps(signature, sort_keys=True, separators=(",", ":")) + "\n"
 
 
 def is_signed(text: str, signer: Signer) -> bool:
-    """Whether a trace ends with this server's signature of exactly what stands before it."""
+    """Return whether the last line of a trace is this server's valid signature of the preceding text."""
     body, newline, last = text.rstrip("\n").rpartition("\n")
     try:
         line = json.loads(last)
@@ -40,5 +40,5 @@ def is_signed(text: str, signer: Signer) -> bool:
 def header_of(
     room: str, lesson: str, participant: str = "", given_until: int | None = None, revision: str = ""
 ) -> Header:
-    """Return the header of a trace that is written now."""
+    """Return a trace header with the current time."""
     return Header(lesson, participant, room, int(time()), given_until, revision)

@@ -1,4 +1,4 @@
-"""A room from a trace: it replays the actions step by step, with the answers."""
+"""Replay of a trace's actions and answers in a new room."""
 
 from __future__ import annotations
 
@@ -21,11 +21,11 @@ from raft_core.trace.replay import ReplayError
 from raft_core.trace.replay import replay as do_again
 from raft_core.trace.verify import Verification, verify
 
-BREATHE_EVERY: Final = 64
+YIELD_EVERY: Final = 64
 
 
 def read(text: str) -> Trace:
-    """The trace. Raises RequestError that says in which line it is none."""
+    """Parse a trace. Raises RequestError with the line number if it is invalid."""
     try:
         return read_trace(text)
     except TraceError as error:
@@ -36,7 +36,7 @@ def read(text: str) -> Trace:
 
 
 def verified(text: str) -> Verification:
-    """How its replay compares. For a worker: it takes as long as the run did."""
+    """Verify a trace by replaying it. Call this in a worker process, because it repeats the whole run."""
     return verify(read_trace(text))
 
 
@@ -46,14 +46,14 @@ def best_version_of(text: str, versions: Sequence[Scenario]) -> int:
 
 
 async def replay(room: Room, trace: Trace, verification: Verification) -> None:
-    """Do everything again, up to where the trace and its replay part."""
+    """Replay a trace in a room, stopping before the first position at which verification failed."""
     end = verification.position - 1 if verification.position is not None else trace.end["position"]
     async with room.writing():
-        # The verification already says what cannot be replayed.
+        # The verification result already reports the error.
         with contextlib.suppress(ReplayError):
-            await _do_again(room, trace, end)
+            await _replay_steps(room, trace, end)
         if verification.position is not None:
-            # what was not replayed says how much later it ended
+            # The trace's end time belongs to steps that were not replayed.
             room.branch.now_us = room.session.world(room.branch).time_us
     if room.guide is not None:
         room.guide.go_on_with_designs(room.branch)
@@ -72,19 +72,19 @@ async def replay(room: Room, trace: Trace, verification: Verification) -> None:
     )
 
 
-async def _do_again(room: Room, trace: Trace, end: int) -> None:
-    """Interventions and answers at their positions, and the steps between and after."""
+async def _replay_steps(room: Room, trace: Trace, end: int) -> None:
+    """Replay the steps up to `end`, applying interventions and answers at their recorded positions."""
     answers, declined = RecordedAnswers(trace.answers), deque(trace.declined)
     _replay_lesson(room, declined, answers, 0)
     for step in do_again(room.session, room.branch, trace.records, end, trace.end["time_us"]):
         room.take(step)
         _replay_lesson(room, declined, answers, step.position)
-        if step.position % BREATHE_EVERY == 0:
+        if step.position % YIELD_EVERY == 0:
             await asyncio.sleep(0)
 
 
 def _replay_lesson(room: Room, declined: deque[Declined], answers: RecordedAnswers, position: int) -> None:
-    """Answer the open question, and show the lesson what was refused here: it may ask its next question then."""
+    """Apply the answers and refused directives recorded at a position. A refusal may trigger the next question."""
     _answer(room, answers, position)
     while declined and declined[0].position <= position:
         refused = declined.popleft()

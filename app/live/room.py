@@ -1,8 +1,8 @@
-"""A room: one session with one writer, and everybody who watches it.
+"""A room: one simulation session, its single writer and its viewers.
 
-Whatever changes the session happens under the writer's lock, in short slices, so that other rooms and all viewers are
-served in between. What changed is in the broadcast before the lock is given back. The clock alone needs no lock: it
-never waits within a slice, and takes none while somebody holds the lock.
+The session is modified under the write lock, in short slices, so that other rooms and viewers are served in between.
+Changes reach the broadcast before the lock is released. Only the clock works without the lock: it never awaits within a
+slice, and it runs no slice while the lock is held.
 """
 
 from __future__ import annotations
@@ -46,44 +46,47 @@ from raft_core.sim.timeline import Branch
 from raft_core.trace.record import Header
 
 SLICE_S: Final = 0.004
-"""How long the writer may compute before other tasks get a turn."""
+"""The time that the writer may compute before it yields to other tasks."""
 FRAME_S: Final = 0.04
-"""Frames are made at most this often: 25 a second."""
+"""The minimum interval between frames, which limits them to 25 per second."""
 KEPT_WORLDS: Final = 600
-"""Worlds that a branch keeps at most at full density. With its step, each takes some 5 KB, and a server has hundreds of
-rooms. Older ones are reached by taking up to 64 steps again."""
+"""The maximum number of consecutive worlds that a branch retains.
+
+Each takes about 5 KB with its step, and a server has hundreds of rooms. An older world is recomputed by replaying up to
+64 steps.
+"""
 
 T = TypeVar("T")
 
 
 @dataclass(slots=True, frozen=True)
 class Admitted:
-    """A member of the class, and what the room allows that member now."""
+    """A member of a class and their current role in a room."""
 
     member: str
     role: Role
 
 
 class RoomOwner(Protocol):
-    """The class or homework that a room belongs to: it decides who may enter and what they may do."""
+    """The class or homework that a room belongs to. It controls access to the room."""
 
     def admit(self, room: str, key: str) -> Admitted | None:
-        """The member to whom a key to a room belongs, and what it allows; None for an invalid key."""
+        """Return the member and role for a room key, or None if the key is invalid."""
 
     def handle_frame(self, room: Room, viewer: Viewer, frame: AnyBrowserFrame) -> Awaitable[ServerFrame] | None:
-        """What the class itself makes of a frame, such as a ballot; None leaves it to the room. Raises RequestError."""
+        """Intercept a frame such as a vote, or return None to leave it to the room. May raise RequestError."""
 
     def asked(self, room: Room, question: QuestionFrame) -> None:
-        """How a question stands in a room."""
+        """Handle a change in the state of a question."""
 
     def stir(self, room: Room) -> None:
-        """Something happened in a room that a dashboard may show."""
+        """Handle a change in the room that a dashboard may display."""
 
     def whose(self, room: str, branch: Branch) -> tuple[str, int | None]:
-        """Whose the trace of a branch is, as a pseudonym, and up to which position it is the class's."""
+        """Return the pseudonym of a branch's author, and the last position inherited from the class's run."""
 
     def keeps(self, room: Room) -> bool:
-        """Whether the room is still wanted when nobody is in it."""
+        """Return whether the room should stay open without viewers."""
 
 
 class Search(Protocol):
@@ -93,14 +96,14 @@ class Search(Protocol):
 
     @property
     def runs(self) -> bool:
-        """Whether it still runs."""
+        """Whether the search is still running."""
 
     def cancel(self) -> None:
-        """Stop it."""
+        """Stop the search."""
 
 
 class Room:
-    """One session, its branches, its pace, its viewers. `control` and `watch` are the keys to it."""
+    """A simulation session with its branches, clock and viewers. `control` and `watch` are its access keys."""
 
     def __init__(
         self,
@@ -113,7 +116,7 @@ class Room:
         words: Words = ENGLISH,
         processes: ProgramProcesses | None = None,
     ) -> None:
-        """With a company, a student's program plays the servers, and the room ends with this server."""
+        """Create a room. With `processes`, a student's program runs the servers and the room is not saved."""
         self.id = new_token()[:12]
         self.control = new_token()
         self.watch = new_token()
@@ -128,7 +131,7 @@ class Room:
         self.broadcast = Broadcast(self.session)
         self.clock = PlaybackClock(self)
         self.guide = Guide(*lesson, self.session, words) if lesson is not None else None
-        # A saved room keeps these names even if its lesson cannot be found, so that grades can say what is missing.
+        # A saved room keeps these names even if its lesson cannot be found, so that grades can report it as missing.
         self.lesson_name = self.guide.id if self.guide is not None else ""
         self.revision = lesson[0].revision.id if lesson is not None else ""
         self.workers = workers or Workers()
@@ -156,7 +159,10 @@ class Room:
         return self.broadcast.active.branch
 
     def enter(self, role: Role, words: Words = ENGLISH, life: str = "", member: str | None = None) -> Viewer:
-        """Let another viewer in, who may have been here in another life. Raises RequestError when the room is full."""
+        """Add a viewer. Raises RequestError if the room is full or has ended.
+
+        `life` is the name of the generation that a reconnecting browser last saw.
+        """
         if self.is_over:
             raise RequestError("room_over", Errors.room_over())
         if len(self.viewers) >= self.settings.max_viewers:
@@ -170,7 +176,7 @@ class Room:
         return viewer
 
     def leave(self, viewer: Viewer) -> None:
-        """A viewer is gone."""
+        """Remove a viewer."""
         if viewer in self.viewers:
             self.viewers.remove(viewer)
             self.metrics.viewers.dec()
@@ -178,7 +184,7 @@ class Room:
             self._count_viewers()
 
     def welcome(self, role: Role, words: Words = ENGLISH, life: str = "") -> Welcome:
-        """The first frame for a viewer."""
+        """Return the first frame to send to a viewer."""
         return Welcome(
             room=self.id,
             role=role,
@@ -202,19 +208,19 @@ class Room:
         )
 
     def header(self, branch: Branch) -> Header:
-        """The header of a branch's trace: of which lesson it is, whose, and from where on."""
+        """Return the header for a branch's trace."""
         participant, given_until = self.host.whose(self.id, branch) if self.host is not None else ("", None)
         return header_of(self.id, self.lesson_name, participant, given_until, self.revision)
 
     def announce(self) -> None:
-        """Wake every viewer: something is new."""
+        """Wake all viewers to send new frames."""
         for viewer in self.viewers:
             viewer.wake()
 
     def tell(self, frame: ServerFrame, kind: str, *, for_newcomers: bool = False) -> None:
-        """Send a frame to every viewer, in place of an unsent one of the same kind.
+        """Send a frame to every viewer, replacing any unsent frame of the same kind.
 
-        Viewers who join later learn most of it from the welcome. Frames that it does not cover are `for_newcomers`.
+        See `Broadcast.post` for `for_newcomers`.
         """
         self.broadcast.post(frame, kind, for_newcomers=for_newcomers)
         self.announce()
@@ -227,16 +233,16 @@ class Room:
 
     @asynccontextmanager
     async def writing(self, *, tick: bool = False) -> AsyncIterator[None]:
-        """Hold the writer's lock. Afterwards everything that happened is in the room's log and in the broadcast.
+        """Hold the write lock. On exit, commit the changes to the room's log and publish them to the viewers.
 
-        A `tick` does no more than the clock does, so it does not wait for the disk.
+        With `tick`, the block only advances time, so the exit does not wait for the disk.
         """
         self.clock.catch_up()
         async with self._lock:
             if self.is_over:
                 raise RequestError("room_over", Errors.room_over())
             try:
-                # A long tick may have left steps that are in no frame yet, and the writer may turn to another branch.
+                # Publish the steps of an unfinished tick first, because the writer may switch branches.
                 self._send_news()
                 yield
                 if tick:
@@ -250,28 +256,29 @@ class Room:
 
     @property
     def is_busy(self) -> bool:
-        """Whether somebody holds the writer's lock."""
+        """Whether the write lock is held."""
         return self._lock.locked()
 
     def rest(self) -> None:
-        """Time stands still: how far it has come is noted, unless somebody writes and does so."""
+        """Log the position at which playback stopped, unless the current writer will do so."""
         if not self._lock.locked():
             self.log.mark_soon(self.branch, at_once=True)
 
     async def guard(self, work: Callable[[], Awaitable[T]]) -> T | None:
-        """Do something with the session; a fault of the program in it ends this room, and no other."""
+        """Run `work`. An unexpected exception ends this room without affecting the others."""
         try:
             return await work()
         except RequestError:
             raise
-        except Exception as fault:  # noqa: BLE001 - whatever it is, the room's state can no longer be trusted
+        except Exception as fault:  # noqa: BLE001 - after any error, the room's state cannot be trusted
             self.fail(fault)
             return None
 
     async def run(self, until_us: int | None, stop: Callable[[Step], bool], budget_s: float | None = None) -> bool:
-        """Advance the active branch under the writer's lock, in slices; without a time, as long as anything is due.
+        """Advance the active branch in slices, until `until_us` or, if that is None, until no step is due.
 
-        Returns whether it stopped before the time was reached: `stop` said so, the room holds, or the budget is spent.
+        The caller must hold the write lock. Returns whether the run ended early because `stop` returned true, playback
+        was paused, or the budget was spent.
         """
         began = framed = monotonic()
         while (ending := self.run_slice(until_us, stop)) == "unfinished":
@@ -284,7 +291,7 @@ class Room:
         return ending == "stopped"
 
     def run_slice(self, until_us: int | None, stop: Callable[[Step], bool]) -> Ending:
-        """Advance the active branch until other tasks need a turn."""
+        """Advance the active branch for at most `SLICE_S` seconds."""
         branch, deadline = self.branch, monotonic() + SLICE_S
         while True:
             self.check_steps()
@@ -299,7 +306,7 @@ class Room:
                 return "unfinished"
 
     def publish_time(self) -> None:
-        """Let the journal and the viewers know how far time has run. If nothing happened, that can wait."""
+        """Report the current simulated time to the journal and the viewers. Reports without new steps are throttled."""
         self.log.mark_soon(self.branch, at_once=not self.clock.playing)
         self._send_news()
 
@@ -309,11 +316,11 @@ class Room:
             self.announce()
 
     def take(self, step: Step) -> bool:
-        """Take in the active branch's newest step. Whether playback has to hold here."""
+        """Process the active branch's newest step, and return whether playback must pause."""
         self.broadcast.add(step)
         self.steps_taken += 1
         self.metrics.steps.inc()
-        # where a lesson says up to which moment time runs, it runs that far
+        # A violation does not interrupt playback that has a stopping point from the lesson.
         if stops := self._breaks_something_new(step) and self.clock.moment is None:
             self.clock.hold("violation")
         return self.observe() or stops
@@ -327,11 +334,11 @@ class Room:
         return bool(fresh)
 
     def expect_violation(self, name: str) -> None:
-        """Do not stop for that property when it breaks; somebody asked for it."""
+        """Prevent playback from pausing when the named property is violated."""
         self._shown_violations.add(name)
 
     def observe(self, refused_by: str = "", refused: str = "") -> bool:
-        """Let the lesson see the edge of the active branch. Whether a question holds playback there."""
+        """Update the lesson from the active branch's latest state, and return whether a question blocks playback."""
         guide, branch = self.guide, self.branch
         if guide is None:
             return False
@@ -346,7 +353,7 @@ class Room:
         return held is not None
 
     def tell_question(self, question: Question) -> None:
-        """Tell everybody how a question stands."""
+        """Send the state of a question to all viewers and to the owner."""
         if self.guide is not None:
             frame = self.guide.question(self.branch, question)
             self.broadcast.post(frame, f"question {question.id}", for_newcomers=True)
@@ -355,40 +362,40 @@ class Room:
             self.announce()
 
     def check_steps(self) -> None:
-        """Raises RequestError when the room may take no more steps."""
+        """Pause playback and raise RequestError if the room has reached its step limit."""
         if self.steps_taken >= self.settings.max_steps:
             self.clock.hold("limit")
             says = Errors.steps_limit(f"{self.steps_taken:,}")
             raise RequestError("steps_limit", says, legal=Legal.most_steps_of_room(f"{self.settings.max_steps:,}"))
 
     def next_due_us(self) -> int | None:
-        """When the active branch's next step is due; None when nothing ever happens by itself."""
+        """Return the simulated time of the active branch's next step, or None if no step is scheduled."""
         due = self.session.next_due_us(self.branch)
         return due if due != NEVER else None
 
     def stir(self) -> None:
-        """Tell the room's owner that something happened which a dashboard may show."""
+        """Notify the room's owner of a change that a dashboard may display."""
         if self.host is not None:
             self.host.stir(self)
 
     def tell_pace(self, because: Because) -> None:
-        """Tell everybody whether time runs."""
+        """Send the playback state to all viewers."""
         self.tell(self.clock.frame(because), "pace")
 
-    # The end.
+    # Closing.
 
     def fail(self, fault: BaseException) -> None:
-        """Our mistake: everybody gets the script of what was done, and the room is over."""
+        """End the room after an internal error, and send the viewers a script that reproduces the run."""
         script = self._script_or_setup()
         self._log.error("fault", extra={"room": self.id, "script": script}, exc_info=fault)
         self.metrics.rooms_failed.inc()
-        # The room must not repeat what led to the fault when it is replayed.
+        # Stop logging, so that restoring the room does not repeat the failing action.
         self.log = NullRoomLog()
         says = Errors.room_failed()
         self.close(Error(code="fault", says=says, script=script))
 
     def disconnect_viewers(self) -> None:
-        """The server stops: stop the clock and end every connection; browsers reconnect to the next server."""
+        """Pause playback and close all connections for a shutdown. Browsers reconnect after the restart."""
         self.clock.hold()
         self.rest()
         for viewer in self.viewers:
@@ -399,8 +406,8 @@ class Room:
         if self.processes is not None:
             self.processes.rest()
 
-    def close(self, last_word: Error) -> None:
-        """End the room: every viewer gets a last frame."""
+    def close(self, final_frame: Error) -> None:
+        """End the room, and send a final frame to every viewer."""
         self.rest()
         self.is_over = True
         self.clock.stop()
@@ -408,12 +415,12 @@ class Room:
         if self.search is not None:
             self.search.cancel()
         for viewer in self.viewers:
-            viewer.reply(last_word)
+            viewer.reply(final_frame)
             viewer.end()
 
     def _script_or_setup(self) -> str:
-        """What was done, as a script; of a session that is beyond even that, how it began."""
+        """Return the active branch as a script, or only the setup if the session is too damaged for that."""
         try:
             return script_of(self.session, self.branch)
-        except Exception:  # noqa: BLE001 - the fault that ends the room is the one to report
+        except Exception:  # noqa: BLE001 - the original error is the one to report
             return self.script

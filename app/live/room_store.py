@@ -1,4 +1,4 @@
-"""The rooms that are kept, whether anybody is in them or not: opening their diaries, and doing them again."""
+"""Saving rooms to the journal and restoring them from it."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ from raft_core.script import parse
 from raft_core.sim.settings import Scenario as Setup
 
 PACK_FROM: Final = 50
-"""A room with more records than these is packed when it is replayed."""
+"""A room with more records than this is compacted when it is restored."""
 DAY_S: Final = 86_400
 
 T = TypeVar("T")
@@ -48,7 +48,7 @@ Version = tuple[Lesson, Scenario] | None
 
 @dataclass
 class RoomStore:
-    """Where rooms are kept. Their keys are not: they follow from the room's id and the server's own key."""
+    """The saved rooms. Access keys are not stored: they are derived from the room ID and the server's key."""
 
     journal: Journal
     signer: Signer
@@ -63,12 +63,12 @@ class RoomStore:
         self._log = logging.getLogger(f"{LOGGER}.keeping")
 
     def keys(self, room: str) -> tuple[str, str]:
-        """The keys of a room: to control it, and to watch it."""
+        """Return a room's control key and watch key."""
         control, watch = (self.signer.sign(f"room {room} {may}".encode())[:32] for may in ("control", "watch"))
         return control, watch
 
     def role(self, room: str, key: str) -> Role | None:
-        """What a key allows in a room that may be there or not."""
+        """Return the role that a key grants, or None for a wrong key. The room need not exist."""
         control, watch = self.keys(room)
         if same_token(key, control):
             return "control"
@@ -79,7 +79,7 @@ class RoomStore:
         return stream in self.journal.last_written(stream)
 
     def begin(self, room: Room) -> None:
-        """Save a room from now on: it gets its keys and its log, which is durable after the first commit."""
+        """Start saving a room by assigning its keys and its log. The room is durable after the log's first commit."""
         room.control, room.watch = self.keys(room.id)
         self._store_revision(room)
         log = RoomLog(self.journal, room.id)
@@ -87,7 +87,7 @@ class RoomStore:
         room.log = log
 
     async def rebuild(self, identity: str) -> Room:
-        """A saved room, replayed. Raises RequestError when not even its beginning can be read."""
+        """Restore a saved room. Raises RequestError if its setup cannot be read."""
         try:
             records = self.journal.read(stream_of(identity))
             opened, *rest = unpacked(records)
@@ -99,16 +99,16 @@ class RoomStore:
             raise RequestError("room_damaged", says, where="room", legal=Legal.another_room(), status=410) from None
         notes = [opened, *rest]
         rebuilding = await self._from_checkpoint(room, notes) if len(versions) == 1 else None
-        parted = await rebuilding.run() if rebuilding is not None else None
-        if rebuilding is None or parted is not None:
-            room, rebuilding, parted = await self._replay(identity, notes, versions)
-        room.generations = _lives(opened, rest, room)
+        diverged = await rebuilding.run() if rebuilding is not None else None
+        if rebuilding is None or diverged is not None:
+            room, rebuilding, diverged = await self._replay(identity, notes, versions)
+        room.generations = _generations(opened, rest, room)
         kept_engine = opened.data["engine"]
-        if parted is not None:
+        if diverged is not None:
             reason = "other_engine" if kept_engine != ENGINE_VERSION else "differs"
-            set_read_only(room, Standing(reason=reason, kept_engine=kept_engine, position=parted.position))
+            set_read_only(room, Standing(reason=reason, kept_engine=kept_engine, position=diverged.position))
             return room
-        # A room of an early version is matched to its revision only once.
+        # Early versions saved no revision. Record the matched one, so that the search is not repeated.
         matched = {"revision": room.revision} if room.revision and not opened.data.get("revision") else {}
         notes[0] = Note(OPENED, {**opened.data, **matched, "engine": ENGINE_VERSION})
         if len(records) > PACK_FROM or notes[0] != opened:
@@ -122,7 +122,7 @@ class RoomStore:
     async def _replay(
         self, identity: str, notes: Sequence[Note], versions: Sequence[Version]
     ) -> tuple[Room, Rebuilding, ReplayDiverged | None]:
-        """Replay a room under the first version of its scenario that asks for all saved answers, or for the most."""
+        """Replay a room with each scenario version in turn, and return the one that accepts the most saved answers."""
         opened, *rest = notes
         tried = []
         for version in versions:
@@ -139,7 +139,7 @@ class RoomStore:
             self.journal.write_soon(*records)
 
     async def save_checkpoint(self, room: Room) -> None:
-        """Save a room as it stands, so that it opens fast. Raises RequestError when the journal takes nothing."""
+        """Write a checkpoint of a room. Raises RequestError if the journal cannot be written."""
         room.saved_steps = room.steps_taken
         async with room.writing(tick=True):
             place = await room.log.checkpoint(room.branch, room.session.timeline.branches.values())
@@ -148,15 +148,15 @@ class RoomStore:
             await asyncio.to_thread(self._try, room, lambda: self._files.write(room.id, checkpoint.packed(content)))
 
     def _try(self, room: Room, work: Callable[[], T]) -> T | None:
-        """Do something with a checkpoint. Whatever goes wrong costs only time, because the journal has everything."""
+        """Run a checkpoint operation, and log any failure. The journal has all data, so a failure only costs time."""
         try:
             return work()
-        except Exception:  # noqa: BLE001 - a room must survive it
+        except Exception:  # noqa: BLE001 - a failed checkpoint must not end the room
             self._log.warning("a checkpoint failed", extra={"room": room.id}, exc_info=True)
             return None
 
     async def _from_checkpoint(self, room: Room, notes: Sequence[Note]) -> Rebuilding | None:
-        """Bring a new room to its checkpoint. Returns what is left to replay, or None if no checkpoint fits."""
+        """Load the checkpoint into a new room. Return the remaining replay, or None if there is no valid checkpoint."""
         content = self._files.read(room.id)
         if content is None:
             return None
@@ -168,13 +168,13 @@ class RoomStore:
         return rebuilding
 
     def old(self) -> list[str]:
-        """The rooms that nothing was done in for longer than rooms are kept."""
+        """Return the IDs of the rooms that have been inactive for more than `keep_days`."""
         oldest = time() - self.settings.keep_days * DAY_S
         written = self.journal.last_written(PREFIX)
         return [stream.removeprefix(PREFIX) for stream, at in written.items() if at < oldest]
 
     async def forget(self, identity: str) -> None:
-        """Let nothing be left of a room."""
+        """Delete a room's checkpoint and journal records."""
         self._files.forget(identity)
         await self.journal.forget(stream_of(identity))
 
@@ -205,8 +205,8 @@ def _setup(opened: Data) -> Setup:
     return parse(opened["script"], "kept", opened.get("edition", FIRST)).scenario
 
 
-def _lives(opened: Note, notes: Sequence[Note], room: Room) -> Generations:
-    """The lives that the notes tell of, and another one that begins now."""
+def _generations(opened: Note, notes: Sequence[Note], room: Room) -> Generations:
+    """Return the generations recorded in the notes, plus a new one that starts now."""
     earlier = [Generation(note.data["life"], note.data["began_at"]) for note in notes if note.kind == RESTORED]
     branches = room.session.timeline.branches.values()
     began_at = {branch.id: branch.last_position for branch in branches}

@@ -1,4 +1,4 @@
-"""All rooms of the server: opening, finding and closing them."""
+"""The registry of the server's rooms, which loads, finds, saves and closes them."""
 
 from __future__ import annotations
 
@@ -26,17 +26,17 @@ from app.texts import Errors, Legal
 from app.wire.server import Error, Standing
 
 SWEEP_S: Final = 60.0
-LOOK_S: Final = 0.02
+POLL_S: Final = 0.02
 SAVE_EVERY_S: Final = 5.0
 SAVED_AT_REST: Final = 1_000
 SAVED_WHILE_PLAYING: Final = 4_000
-"""A room gets another checkpoint after so many steps. To take them again, it needs less than half a second."""
-BREATHER: Final = 20
-"""After a checkpoint there is no other for this many times as long as it took."""
+"""The number of steps between checkpoints. Replaying that many takes less than half a second."""
+CHECKPOINT_BACKOFF: Final = 20
+"""The pause after a checkpoint, as a multiple of the time it took to write."""
 FIRST_VIEWER_S: Final = 60.0
-"""How long a room that was just opened or loaded expects its first viewer. Other rooms are unloaded before it."""
+"""The time that a newly loaded room waits for its first viewer. Other rooms are unloaded before it."""
 UNSAVED_IDLE_S: Final = 600.0
-"""How long a room that is not saved must be without viewers before a full server may close it, which loses its run."""
+"""The time that an unsaved room must be without viewers before a full server may close it, which loses its run."""
 ROOMS_LIMIT: Final = "rooms_limit"
 
 
@@ -53,20 +53,20 @@ class Lecture(RoomOwner):
 
 
 class Rooms:
-    """The rooms by their id."""
+    """The loaded rooms, by ID."""
 
     def __init__(self, settings: Settings, metrics: Metrics, store: RoomStore | None = None) -> None:
-        """With a store, rooms are kept there when nobody is in them, and when the server is not."""
+        """Create the registry. With a `store`, rooms survive being unloaded and server restarts."""
         self._settings = settings
         self._store = store
-        self._waking: dict[str, asyncio.Lock] = {}
+        self._load_locks: dict[str, asyncio.Lock] = {}
         self._metrics = metrics
         self._rooms: dict[str, Room] = {}
         self._loaded_at: dict[str, float] = {}
         self._metronome = Metronome(metrics.tick_lag.observe)
         self.closed = 0
         self.hosts: dict[str, RoomOwner] = {}
-        """The classes, by the ids of their rooms; a room that comes back belongs to its class again."""
+        """The owner of each room by room ID, including rooms that are not loaded."""
         self._log = logging.getLogger(f"{LOGGER}.rooms")
 
     def __len__(self) -> int:
@@ -82,15 +82,15 @@ class Rooms:
         return RequestError(ROOMS_LIMIT, Errors.rooms_limit(), legal=legal, status=503, retry_after_s=60)
 
     def add(self, room: Room) -> None:
-        """Let a new room be found. It is saved from its log's next commit on, unless a program plays in it."""
+        """Register a new room. It is saved from its log's next commit on, unless it runs a student's program."""
         if self._store is not None and room.processes is None:
             self._store.begin(room)
-        self._admit(room)
+        self._register(room)
         self._metrics.rooms_opened.inc()
         self._log.info("room opened", extra={"room": room.id, "title": room.title})
 
     async def keep(self, room: Room) -> None:
-        """Let a new room be found once it is kept. Raises RequestError when it cannot be kept now."""
+        """Register a new room and wait until it is saved. Raises RequestError if saving fails."""
         self.add(room)
         try:
             async with room.writing():
@@ -100,14 +100,14 @@ class Rooms:
             raise
 
     async def wake(self, identity: str, key: str, *, over_limit: bool = False) -> None:
-        """Load a saved room for a request with a key to it. Raises RequestError when that fails.
+        """Load a saved room if `key` grants access to it. Raises RequestError if loading fails.
 
-        With `over_limit`, the room is loaded even if the server is full, as a presenter's room always is.
+        With `over_limit`, the room is loaded even if the server is full. A presenter's room is always loaded.
         """
         store = self._store
-        if store is None or identity in self._rooms or not self._fits(store, identity, key):
+        if store is None or identity in self._rooms or not self._is_valid_key(store, identity, key):
             return
-        lock = self._waking.setdefault(identity, asyncio.Lock())
+        lock = self._load_locks.setdefault(identity, asyncio.Lock())
         try:
             async with lock:
                 if identity not in self._rooms and identity in store:
@@ -118,43 +118,43 @@ class Rooms:
                     # The room may have been unloaded a moment ago, and its last records may still be queued.
                     await store.journal.flush()
                     room = await store.rebuild(identity)
-                    self._admit(room)
+                    self._register(room)
                     spent_ms = round((monotonic() - began) * 1000)
                     steps = room.steps_taken
                     self._log.info("room woken", extra={"room": identity, "ms": spent_ms, "steps": steps})
         finally:
-            self._waking.pop(identity, None)
+            self._load_locks.pop(identity, None)
 
     def _report_refusal(self, identity: str, key: str) -> None:
         host = self.hosts.get(identity)
         if isinstance(host, Lecture) and (guest := host.admit(identity, key)) is not None:
             host.note_refusal(guest.member)
 
-    def _fits(self, store: RoomStore, identity: str, key: str) -> bool:
+    def _is_valid_key(self, store: RoomStore, identity: str, key: str) -> bool:
         host = self.hosts.get(identity)
         return store.role(identity, key) is not None or (host is not None and host.admit(identity, key) is not None)
 
     def is_awake(self, identity: str) -> bool:
-        """Whether a room is in memory, and not only kept."""
+        """Return whether a room is loaded in memory."""
         return identity in self._rooms
 
     def has(self, identity: str) -> bool:
-        """Whether a room exists, loaded or only saved."""
+        """Return whether a room exists, either in memory or in the store."""
         return identity in self._rooms or (self._store is not None and identity in self._store)
 
     async def forget(self, room: Room) -> None:
-        """End a room for good, and keep nothing of it."""
+        """Close a room and delete its saved data."""
         room.log = NullRoomLog()
         self.close(room, "forgotten", Errors.room_deleted())
         if self._store is not None:
             await self._store.forget(room.id)
 
     def listen(self) -> None:
-        """Let rooms rest while nothing can be kept. To be called in the event loop in which they live."""
+        """Make rooms read-only whenever the journal cannot be written. Call this from the rooms' event loop."""
         if self._store is not None:
             self._store.journal.on_trouble(self._on_trouble)
 
-    def _admit(self, room: Room) -> None:
+    def _register(self, room: Room) -> None:
         # Concurrent requests may all have passed `check_space` for the same free place.
         self._make_space()
         self._rooms[room.id] = room
@@ -163,7 +163,7 @@ class Rooms:
         room.clock.metronome = self._metronome
         room.host = self.hosts.get(room.id)
         if self._store is not None:
-            self._stand(room, self._store.journal.trouble)
+            self._update_read_only(room, self._store.journal.trouble)
 
     def _remove(self, room: Room) -> None:
         # A caller may hold a room that was unloaded, and has since been loaded again as another object.
@@ -173,17 +173,17 @@ class Rooms:
 
     def _on_trouble(self, trouble: JournalError | None) -> None:
         for room in self._rooms.values():
-            self._stand(room, trouble)
+            self._update_read_only(room, trouble)
 
     @staticmethod
-    def _stand(room: Room, trouble: JournalError | None) -> None:
+    def _update_read_only(room: Room, trouble: JournalError | None) -> None:
         if trouble is not None:
             set_read_only(room, Standing(reason="disk_full" if isinstance(trouble, JournalFull) else "journal"))
         elif room.standing is not None:
             set_read_only(room, None)
 
     def find(self, identity: str) -> Room:
-        """The room of that id. Raises RequestError when there is none."""
+        """Return a loaded room. Raises RequestError if there is none with that ID."""
         room = self._rooms.get(identity)
         if room is None:
             says = Errors.no_such_room()
@@ -192,7 +192,7 @@ class Rooms:
         return room
 
     def admit(self, identity: str, key: str) -> tuple[Room, Role]:
-        """A room and what a key allows in it. Raises RequestError for an unknown room or a wrong key."""
+        """Return a room and the role that a key grants. Raises RequestError for an unknown room or a wrong key."""
         room = self.find(identity)
         may_control = same_token(key, room.control)
         may_watch = same_token(key, room.watch)
@@ -205,7 +205,7 @@ class Rooms:
         raise RequestError("bad_key", Errors.wrong_room_key(), where="key", legal=Legal.own_key(), status=403)
 
     def close(self, room: Room, code: str, says: str) -> None:
-        """End a room."""
+        """Close a room and unload it."""
         self.closed += 1
         self._remove(room)
         if not room.is_over:
@@ -213,14 +213,14 @@ class Rooms:
         self._log.info("room closed", extra={"room": room.id, "code": code})
 
     async def sweep_forever(self) -> None:
-        """Once a minute, close the rooms that nobody has watched for long, and those that ended because of a fault."""
+        """Once a minute, close idle and failed rooms and delete expired ones."""
         while True:
             await asyncio.sleep(SWEEP_S)
             self.sweep()
             await self.delete_expired()
 
     async def save_forever(self) -> None:
-        """Save checkpoints of the rooms in which much has happened, so that they open fast."""
+        """Periodically write checkpoints of the rooms with many new steps."""
         while True:
             await asyncio.sleep(SAVE_EVERY_S)
             for room in list(self._rooms.values()):
@@ -228,10 +228,10 @@ class Rooms:
                 if room.steps_taken - room.saved_steps > most:
                     began = monotonic()
                     await self._save(room)
-                    await asyncio.sleep(BREATHER * (monotonic() - began))
+                    await asyncio.sleep(CHECKPOINT_BACKOFF * (monotonic() - began))
 
     async def save_all(self, longest_s: float) -> None:
-        """The server stops: save the rooms that would take longest to open, as far as there is time."""
+        """Write checkpoints at shutdown for up to `longest_s` seconds, starting with the slowest rooms to restore."""
         deadline = monotonic() + longest_s
         for room in sorted(self._rooms.values(), key=lambda room: room.saved_steps - room.steps_taken):
             if room.steps_taken - room.saved_steps <= SAVED_AT_REST or monotonic() > deadline:
@@ -239,14 +239,14 @@ class Rooms:
             await self._save(room)
 
     async def _save(self, room: Room) -> None:
-        """Save a checkpoint of a room that is kept, and that anybody can act in."""
+        """Write a checkpoint of a room if it is saved and writable."""
         if self._store is not None and room.processes is None and room.standing is None and not room.is_over:
             with contextlib.suppress(RequestError):
                 await self._store.save_checkpoint(room)
 
     async def delete_expired(self) -> None:
         """Delete the rooms that nobody has used for `keep_days`. A class or homework deletes its own rooms."""
-        # Restoring a backup starts the period again.
+        # Restoring a backup restarts the retention period.
         if self._store is None or time() < restored_at(self._settings.data_dir) + self._settings.keep_days * DAY_S:
             return
         try:
@@ -261,7 +261,7 @@ class Rooms:
             self._log.warning("cannot let go of old rooms", extra={"why": str(error)})
 
     def sweep(self) -> None:
-        """Close the rooms that nobody has watched for long, and those that ended because of a fault."""
+        """Close idle and failed rooms, and stop student programs in paused rooms without viewers."""
         longest_s = self._settings.idle_minutes * 60
         for room in list(self._rooms.values()):
             if room.is_over:
@@ -272,21 +272,21 @@ class Rooms:
                 room.dismiss()
 
     def close_all(self) -> None:
-        """The server is stopping."""
+        """Close all rooms at shutdown."""
         for room in list(self._rooms.values()):
             self.close(room, "stopping", Errors.server_stopping())
 
     async def farewell(self, longest_s: float) -> None:
-        """The server is about to stop: time stands still, everybody gets what is left to say to them and goes.
+        """Pause all rooms and disconnect their viewers before a shutdown. The rooms stay open.
 
-        It does not wait for stalled viewers. No room is over: it is the server that ends.
+        Waits up to `longest_s` seconds for pending replies to be sent, so a stalled viewer cannot block the shutdown.
         """
         for room in self._rooms.values():
             room.disconnect_viewers()
-        for _ in range(round(longest_s / LOOK_S)):
+        for _ in range(round(longest_s / POLL_S)):
             if not any(room.viewers for room in self._rooms.values()):
                 return
-            await asyncio.sleep(LOOK_S)
+            await asyncio.sleep(POLL_S)
 
     def _make_space(self) -> bool:
         """Unload rooms until another one fits, least recently watched first. Return whether it fits."""
@@ -304,7 +304,7 @@ class Rooms:
         if room.viewers or room.is_busy or (self._is_presented(room.id) and _is_kept(room)):
             return False
         if self._store is not None and room.processes is None:
-            # Closing a room writes how far its time has run.
+            # Closing a room writes its final position to the journal.
             return self._store.journal.trouble is None
         return monotonic() - room.seen_at > UNSAVED_IDLE_S and not _is_kept(room)
 

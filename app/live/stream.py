@@ -1,4 +1,4 @@
-"""One branch as it goes to browsers: frames of steps, encoded once, that only ever grow in number."""
+"""The append-only list of frames that carries a branch's steps to browsers. Viewers share the encoded frames."""
 
 from __future__ import annotations
 
@@ -20,31 +20,31 @@ from raft_core.trace.delta import DeltaWriter
 from raft_core.trace.events import step_document
 from raft_core.trace.parts import Document
 
-LARGEST_FRAME: Final = 200
-"""Steps in one frame."""
+MAX_FRAME_STEPS: Final = 200
+"""The maximum number of steps in a frame."""
 UNPACKED: Final = 64
-"""The newest frames, kept as they are; and so many older ones are packed together."""
-PACKING: Final = 1
-WRITTEN: Final = 4_000
-"""So many of the newest steps stay written, for those who join. Older frames are written again when they are wanted."""
+"""The number of recent frames kept uncompressed, and the number of older frames compressed together."""
+COMPRESSION_LEVEL: Final = 1
+CACHED_STEPS: Final = 4_000
+"""The number of recent steps whose encoded frames are cached for new viewers. Older frames are encoded on demand."""
 CLOCK_S: Final = 0.4
-"""While nothing happens, viewers get the time at most this often. They know how long nothing will happen."""
+"""The minimum interval between frames without steps. Browsers advance their own clocks in between."""
 FOREVER_US: Final = 3_600_000_000
-"""So long is nothing known to happen in a cluster in which nothing is due."""
-LARGEST_JOINED: Final = 2_000
-"""Steps in one frame that is made of several to catch up."""
+"""The idle time reported to browsers when no step is scheduled."""
+MAX_MERGED_STEPS: Final = 2_000
+"""The number of steps at which `Stream.after` stops merging frames."""
 
 
 Saved: TypeAlias = tuple[int, int, int, bytes | None, int]
-"""First and last position, the time that it tells, and its text: where it is among those that are packed together."""
+"""A pickled frame: first position, last position, simulated time, compressed batch and index in that batch."""
 
 
 class Frame:
-    """The steps `first` to `last` as JSON text, written when somebody wants to have it.
+    """The steps `first` to `last`, encoded lazily as JSON.
 
-    `reached_us` is the simulated time that it tells, and `quiet_us` when the next step was due. `made_at` is when it
-    was made on the monotonic clock. Frames that all viewers at the live edge have passed are packed together: they take
-    a tenth of the memory, and are seldom wanted.
+    `reached_us` is the simulated time that the frame reports, `quiet_us` is the time of the next scheduled step, and
+    `made_at` is the monotonic creation time. Older frames are rarely needed, so they are compressed in batches to a
+    tenth of their size.
     """
 
     __slots__ = ("_pack", "_place", "_stream", "_text", "first", "last", "made_at", "quiet_us", "reached_us")
@@ -62,7 +62,7 @@ class Frame:
 
     @property
     def text(self) -> str:
-        """The frame as it is sent."""
+        """The encoded frame."""
         if self._text is not None:
             return self._text
         if self._pack is not None:
@@ -74,25 +74,25 @@ class Frame:
 
     @staticmethod
     def pack(frames: Iterable[Frame]) -> None:
-        """Keep these small from now on, as far as they are written."""
+        """Compress the encoded frames among `frames` into one batch."""
         written = [(frame, frame._text) for frame in frames if frame._text is not None]
         if written:
-            pack = compress("\n".join([text for _, text in written]).encode(), PACKING)
+            pack = compress("\n".join([text for _, text in written]).encode(), COMPRESSION_LEVEL)
             for place, (frame, _) in enumerate(written):
                 frame._text, frame._pack, frame._place = None, pack, place
 
     def forget(self) -> None:
-        """Drop the text. It is written again when a viewer needs it."""
+        """Drop the cached text. The frame is encoded again on demand."""
         self._text = self._pack = None
 
     @property
     def saved(self) -> Saved:
-        """The frame as it is saved, once it is packed."""
+        """The frame's pickled form. It includes the text only if the frame is compressed."""
         return self.first, self.last, self.reached_us, self._pack, self._place
 
     @classmethod
     def restored(cls, saved: Saved, stream: Stream) -> Frame:
-        """A frame that was saved."""
+        """Create a frame from its pickled form."""
         first, last, reached_us, pack, place = saved
         frame = cls(first, last, reached_us, stream)
         frame._pack, frame._place = pack, place
@@ -100,7 +100,7 @@ class Frame:
 
 
 class Stream:
-    """The frames of one branch, after its fork. Each viewer keeps an index into `frames`."""
+    """The frames of one branch, starting at its fork. Each viewer keeps an index into `frames`."""
 
     def __init__(self, session: Session, branch: Branch) -> None:
         self.branch = branch
@@ -112,19 +112,19 @@ class Stream:
         self._verdicts = [(branch.last_position, session.checks(branch).linearizable)]
         self._clock: tuple[int, str] = (-1, "")
         self._quiet_us: int | None = None
-        self._told_at = 0.0
-        # How many of the frames are packed, and how many of those are forgotten; and what was unpacked last.
+        self._flushed_at = 0.0
+        # The numbers of leading frames that are compressed and that have lost their text.
         self._packed = self._forgotten = 0
         self._unpacked: tuple[bytes, list[str]] = (b"", [])
 
     def __getstate__(self) -> tuple[object, ...]:
-        """What a saved stream consists of: the frames for those who join, and all older steps in large ones."""
-        recent = self.index_after(self.last_position - WRITTEN)
+        """Pickle the recent frames with their text, and merge older ones into large frames without text."""
+        recent = self.index_after(self.last_position - CACHED_STEPS)
         Frame.pack(self.frames[self._packed :])
         self._packed = len(self.frames)
         frames: list[Saved] = []
         for frame in self.frames[:recent]:
-            if frames and frame.last - frames[-1][0] < LARGEST_FRAME:
+            if frames and frame.last - frames[-1][0] < MAX_FRAME_STEPS:
                 frames[-1] = (frames[-1][0], frame.last, frame.reached_us, None, 0)
             else:
                 frames.append((frame.first, frame.last, frame.reached_us, None, 0))
@@ -140,27 +140,27 @@ class Stream:
 
     @property
     def last_position(self) -> int:
-        """The position up to which frames were made."""
+        """The last position that is covered by a frame."""
         return self.frames[-1].last if self.frames else self.branch.fork_position
 
     def add(self, step: Step) -> None:
-        """Take in the branch's newest step; `flush` makes the frame."""
+        """Queue the branch's newest step for the next `flush`."""
         verdict = self._session.checks(self.branch).linearizable
         if verdict != self._verdicts[-1][1]:
             self._verdicts.append((step.position, verdict))
         self._pending.append(step.position)
-        if len(self._pending) >= LARGEST_FRAME:
+        if len(self._pending) >= MAX_FRAME_STEPS:
             self.flush()
 
     def has_news(self) -> bool:
-        """Whether viewers should get a frame: something happened, or enough time has passed."""
-        return bool(self._pending) or monotonic() - self._told_at >= CLOCK_S
+        """Return whether there are queued steps or a time update is due."""
+        return bool(self._pending) or monotonic() - self._flushed_at >= CLOCK_S
 
     def flush(self) -> bool:
-        """Make a frame of what was taken in, and let the time reached be known. Whether there is anything new."""
+        """Turn the queued steps into a frame and update the simulated time. Return whether anything changed."""
         reached_us, self.reached_us = self.reached_us, self.branch.now_us
         pending, self._pending = self._pending, []
-        self._told_at = monotonic()
+        self._flushed_at = monotonic()
         due_us = self._session.next_due_us(self.branch)
         self._quiet_us = due_us if due_us != NEVER else self.reached_us + FOREVER_US
         if pending:
@@ -170,49 +170,52 @@ class Stream:
         return bool(pending) or reached_us != self.reached_us
 
     def linearizable(self, position: int) -> str:
-        """What the clients' history was judged to be at a position of this stream."""
+        """Return the linearizability verdict at a position."""
         return self._verdicts[max(0, bisect_right(self._verdicts, position, key=itemgetter(0)) - 1)][1]
 
     def clock(self) -> str:
-        """A frame without steps that tells the simulated time reached; the same text for everybody."""
+        """Return a frame without steps that reports the simulated time. The text is cached for all viewers."""
         if self._clock[0] != self.reached_us:
             self._clock = (self.reached_us, self._encode([], self.reached_us, self._quiet_us))
         return self._clock[1]
 
     def index_after(self, position: int) -> int:
-        """The index of the first frame that holds anything after a position."""
+        """Return the index of the first frame that contains a step after `position`."""
         return bisect_right(self.frames, position, key=attrgetter("last"))
 
     def after(self, position: int) -> tuple[str, int]:
-        """One frame with the steps after a position, at most LARGEST_JOINED of them; and the last position in it."""
+        """Merge the steps after `position` into one frame, up to about `MAX_MERGED_STEPS` of them.
+
+        Returns the encoded frame and its last position.
+        """
         steps: list[Document] = []
         for frame in self.frames[self.index_after(position) :]:
             steps += [step for step in orjson.loads(frame.text)["steps"] if step["position"] > position]
-            if len(steps) >= LARGEST_JOINED:
+            if len(steps) >= MAX_MERGED_STEPS:
                 break
         last = steps[-1]["position"] if steps else position
         is_complete = last >= self.last_position
         return self._encode(steps, self.reached_us if is_complete else steps[-1]["time_us"]), last
 
     def unpacked(self, pack: bytes) -> list[str]:
-        """The texts of frames that were packed together. Who joins reads one after the other."""
+        """Decompress a batch of frames. The last batch is cached, because new viewers read frames in order."""
         if self._unpacked[0] is not pack:
             self._unpacked = pack, decompress(pack).decode().split("\n")
         return self._unpacked[1]
 
     def is_packed(self, frame: Frame) -> bool:
-        """Whether a frame is among those that are kept small."""
+        """Return whether a frame is old enough to be stored compressed."""
         return self._packed > 0 and frame.last <= self.frames[self._packed - 1].last
 
     def _pack(self) -> None:
         Frame.pack(self.frames[self._packed : self._packed + UNPACKED])
         self._packed += UNPACKED
-        while self._forgotten < self._packed and self.frames[self._forgotten].last < self.last_position - WRITTEN:
+        while self._forgotten < self._packed and self.frames[self._forgotten].last < self.last_position - CACHED_STEPS:
             self.frames[self._forgotten].forget()
             self._forgotten += 1
 
     def write(self, frame: Frame) -> str:
-        """The text of a frame. While time runs, the writer knows the world before it. Otherwise it computes that."""
+        """Encode a frame. The delta writer is reused if it is at the preceding world, as during playback."""
         session, branch = self._session, self.branch
         worlds, taken = session.timeline.stretch(branch, frame.first - 1, frame.last)
         if self._writer.world is not worlds[0]:

@@ -1,4 +1,4 @@
-"""One connection that watches a room. It sends what is new at its own pace, and does not delay the others."""
+"""A connection to a room. Each viewer sends frames at its own pace, so a slow one does not delay the others."""
 
 from __future__ import annotations
 
@@ -20,15 +20,15 @@ Role = Literal["control", "watch"]
 
 BURST_SECONDS: Final = 2
 MAX_REPLIES: Final = 64
-BREATHE_EVERY: Final = 16
+YIELD_EVERY: Final = 16
 
 
-class Stalled(Exception):  # noqa: N818 - it is the viewer that stalled; nothing of ours went wrong
-    """A viewer took nothing for too long."""
+class Stalled(Exception):  # noqa: N818 - a slow client is not a server error
+    """The client did not accept a frame within the timeout."""
 
 
 class Rate:
-    """A bucket that fills at `per_second` and holds two seconds' worth; each intervention takes one out."""
+    """A token bucket for interventions that refills at `per_second` and holds two seconds' worth."""
 
     def __init__(self, per_second: int) -> None:
         self._per_second = per_second
@@ -36,7 +36,7 @@ class Rate:
         self._at = monotonic()
 
     def take(self) -> bool:
-        """Whether there is one left."""
+        """Consume a token, and return whether one was available."""
         now = monotonic()
         full = float(self._per_second * BURST_SECONDS)
         self._left = min(full, self._left + (now - self._at) * self._per_second)
@@ -48,7 +48,7 @@ class Rate:
 
 
 class Viewer:
-    """A place in the broadcast, the answers to what this viewer asked, and the coroutine that sends both."""
+    """A client's cursor in the broadcast, its queue of replies, and the loop that sends both."""
 
     def __init__(
         self, role: Role, broadcast: Broadcast, metrics: Metrics, settings: Settings, words: Words = ENGLISH
@@ -69,11 +69,11 @@ class Viewer:
 
     @property
     def is_over(self) -> bool:
-        """Whether this viewer is to leave when everything was sent."""
+        """Whether the connection closes once the pending replies are sent."""
         return self._is_over
 
     def wake(self) -> None:
-        """Something is new."""
+        """Wake the send loop to check for new frames."""
         self._wake.set()
 
     def reply(self, frame: ServerFrame | str, *, last: bool = False) -> None:
@@ -88,18 +88,19 @@ class Viewer:
         self._wake.set()
 
     def end(self) -> None:
-        """Let `run` return when everything was sent."""
+        """Make `run` return once the pending replies are sent."""
         self._is_over = True
         self._wake.set()
 
     async def has_room(self) -> None:
-        """Wait until so few answers are unsent that another may be asked for."""
+        """Wait until the reply queue has space for another reply."""
         await self._has_room.wait()
 
     async def run(self, send: Callable[[str], Awaitable[None]], write: Write | None = None) -> None:
-        """Send until the room ends. Raises Stalled when a frame is not taken in time.
+        """Send frames until `end` is called. Raises Stalled if the client does not accept a frame in time.
 
-        `write` hands over at once what can be; to wait with a time limit costs as much as all the rest.
+        `write` is an optional non-blocking fast path that returns whether it sent the frame. It avoids setting a
+        timeout, which costs as much as the rest of a send.
         """
         sent = 0
         while True:
@@ -110,8 +111,8 @@ class Viewer:
                     await self._send(send, outgoing.text)
                 self._count(outgoing)
                 sent += 1
-                if sent % BREATHE_EVERY == 0:
-                    # A send that finds room returns at once; without a pause a long catch-up would be one long turn.
+                if sent % YIELD_EVERY == 0:
+                    # Sending does not yield while the buffer has space, so a long catch-up would block the loop.
                     await asyncio.sleep(0)
             if self._is_over:
                 return

@@ -1,1 +1,1 @@
-"""What is saved of a room while it runs, so that it outlives the server."""
+"""The storage formats and the write-ahead log of a room."""

@@ -1,4 +1,4 @@
-"""The checkpoints of rooms as files beside the journal. They are a cache: deleting them costs only time."""
+"""Checkpoint files, stored next to the journal. They are a cache and can be deleted safely."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ _ROOM: Final = re.compile(r"[A-Za-z0-9_-]+")
 
 
 class CheckpointFiles:
-    """A file for each room, signed with the server's key: nothing is read that the server has not written itself."""
+    """One checkpoint file per room. Files are signed with the server's key and verified before use."""
 
     def __init__(self, data_dir: Path, signer: Signer) -> None:
         self._folder = data_dir / FOLDER
         self._signer = signer
 
     def write(self, room: str, content: bytes) -> None:
-        """Keep a checkpoint in place of the earlier one. Raises OSError."""
+        """Replace a room's checkpoint atomically. Raises OSError."""
         self._folder.mkdir(mode=0o700, exist_ok=True)
         path = self._path(room)
         new = path.with_suffix(".new")
@@ -30,16 +30,16 @@ class CheckpointFiles:
         new.replace(path)
 
     def read(self, room: str) -> bytes | None:
-        """The checkpoint of a room; None when there is none that can be trusted."""
+        """Return a room's checkpoint, or None if it is missing or its signature is invalid."""
         try:
             signature, _, content = self._path(room).read_bytes().partition(b"\n")
         except OSError:
             return None
-        # A file that was cut off, changed, or copied from another room has no valid signature.
+        # The signature rejects files that were truncated, modified or copied from another room.
         return content if signature == self._signature(room, content) else None
 
     def forget(self, room: str) -> None:
-        """Let nothing be left of a room's checkpoint."""
+        """Delete a room's checkpoint, if it exists."""
         self._path(room).unlink(missing_ok=True)
 
     def _path(self, room: str) -> Path:

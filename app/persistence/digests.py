@@ -1,4 +1,4 @@
-"""The running digest of every branch of a room, brought up to date when it is asked for."""
+"""Running digests of the steps on each branch of a room, updated on demand."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from raft_core.trace.digest import Digest
 
 
 class Check(NamedTuple):
-    """The digest of the steps of a branch after position `since`, up to its edge."""
+    """The digest of a branch's steps after position `since`."""
 
     since: int
     digest: str
@@ -24,13 +24,16 @@ class _Running(NamedTuple):
 
 
 class Digests:
-    """A digest for each branch, from its fork on. What comes before is in the digests of its parent."""
+    """One digest per branch, starting at its fork. The parent's digest covers the earlier steps."""
 
     def __init__(self) -> None:
         self._running: dict[str, _Running] = {}
 
     def at_the_edge(self, branch: Branch, since: int | None = None) -> Check:
-        """The digest of a branch as it is now. With a position, it begins there, and goes on so afterwards."""
+        """Return the digest of a branch up to its last step.
+
+        If `since` is given, the digest starts there from now on.
+        """
         running = self._running.get(branch.id)
         if running is None or since not in (None, running.since):
             start = since if since is not None else branch.fork_position
@@ -41,13 +44,13 @@ class Digests:
         return Check(running.since, running.digest.short())
 
     def begin_at_the_edge(self, branches: Iterable[Branch]) -> None:
-        """Begin again where the branches are now. Then nobody needs the steps before it to go on."""
+        """Restart the digests at the current end of each branch, so that later checks need no earlier steps."""
         for branch in branches:
             self._running[branch.id] = _Running(branch.last_position, branch.last_position, Digest())
 
 
 def _after(branch: Branch, position: int) -> list[Step]:
-    """The steps of a branch after a position, inherited ones included."""
+    """Return a branch's steps after a position, including those inherited from its ancestors."""
     steps = branch.steps[max(0, position - branch.fork_position) :]
     until = branch.fork_position
     while position < until and branch.parent is not None:

@@ -1,7 +1,7 @@
-"""What is written down of a room: how it was opened, and everything that was done in it, in the order of its writer.
+"""Notes: the journal records of a room's setup and of every action in it, in order.
 
-A note about the edge of a branch says where that was: position, time, and the running digest of every step before it.
-Between two notes nothing happens but time, so that doing the notes again, each at its edge, makes the same room.
+A note about the end of a branch (its edge) records the position, the time and the digest of the preceding steps. Only
+simulated time passes between two notes, so replaying each note at its edge reproduces the room.
 """
 
 from __future__ import annotations
@@ -28,13 +28,13 @@ RESTORED: Final = "woken"
 PACKED: Final = "packed"
 
 AT_THE_EDGE: Final = {DID, REFUSED, ANSWERED, REACHED}
-"""Notes that say themselves how far the active branch had come."""
+"""The kinds of notes that record the active branch's position and time."""
 
 Data = dict[str, Any]
 
 
 class Edge(NamedTuple):
-    """How far a branch has come. `check` is the digest of its steps after position `since`; empty where unknown."""
+    """The end of a branch. `check` is the digest of its steps after position `since`, or empty if unknown."""
 
     position: int
     time_us: int
@@ -43,21 +43,25 @@ class Edge(NamedTuple):
 
     @property
     def data(self) -> Data:
-        """What a note says of it. An earlier version takes any digest in `at` for one from the first step on."""
+        """The edge as fields of a note.
+
+        A partial digest has its own field, because earlier versions assume that a digest in `at` starts at the first
+        step.
+        """
         if not self.since:
             return {"at": [self.position, self.time_us, self.check]}
         return {"at": [self.position, self.time_us], "since": [self.since, self.check]}
 
 
 class Note(NamedTuple):
-    """One thing that happened in a room."""
+    """A recorded event in a room."""
 
     kind: str
     data: Data
 
     @property
     def edge(self) -> Edge:
-        """How far the branch had come."""
+        """The end of the branch at the time of the note."""
         position, time_us, *check = self.data["at"]
         if "since" in self.data:
             since, digest = self.data["since"]
@@ -66,18 +70,21 @@ class Note(NamedTuple):
 
 
 class Place(NamedTuple):
-    """A place among the notes of a room: how many came before, not counting how far time ran, and the last of them."""
+    """An offset in a room's notes: the number of preceding notes and a hash of the last one.
+
+    `REACHED` notes are not counted, because compaction removes them.
+    """
 
     passed: int = 0
     last: str = ""
 
     def next(self, notes: Iterable[Note]) -> Place:
-        """The place after more notes."""
+        """Return this offset advanced past `notes`."""
         lasting = [note for note in notes if note.kind != REACHED]
         return Place(self.passed + len(lasting), _digest(lasting[-1])) if lasting else self
 
     def after(self, notes: Sequence[Note]) -> Sequence[Note] | None:
-        """The notes after this place; None when those before it are others."""
+        """Return the notes after this offset, or None if the preceding notes do not match it."""
         left = self.passed
         for number, note in enumerate(notes):
             if not left:
@@ -94,12 +101,12 @@ def _digest(note: Note) -> str:
 
 
 def stream_of(room: str) -> str:
-    """The name of a room's stream."""
+    """Return the name of a room's journal stream."""
     return f"{PREFIX}{room}"
 
 
 def unpacked(records: Sequence[Record]) -> Iterator[Note]:
-    """The notes in the records of a room."""
+    """Yield the notes in a room's journal records, expanding compacted records."""
     for record in records:
         if record.kind == PACKED:
             for kind, data in record.data["notes"]:
@@ -109,15 +116,15 @@ def unpacked(records: Sequence[Record]) -> Iterator[Note]:
 
 
 def packed(stream: str, notes: Iterable[Note]) -> list[Record]:
-    """The same room in two records: how it was opened, and the rest without what later notes say as well."""
+    """Compact notes into two records: the `OPENED` note, and all others except redundant `REACHED` notes."""
     opened, *rest = notes
     needed = [
         note
         for note, following in zip(rest, [*rest[1:], None], strict=True)
-        if note.kind != REACHED or following is None or not _says_as_much(following, note)
+        if note.kind != REACHED or following is None or not _supersedes(following, note)
     ]
     return [Record(stream, *opened), Record(stream, PACKED, {"notes": [list(note) for note in needed]})]
 
 
-def _says_as_much(following: Note, mark: Note) -> bool:
+def _supersedes(following: Note, mark: Note) -> bool:
     return following.kind in AT_THE_EDGE and following.data["branch"] == mark.data["branch"]

@@ -1,7 +1,7 @@
-"""The write-ahead log of a room: what people do is in the journal before anybody sees its effect.
+"""A room's write-ahead log. User actions are in the journal before their effects become visible.
 
-When the journal cannot save an action, the action does not happen. How far time ran by itself is noted only now and
-then, because a replay takes the same steps again.
+An action that cannot be saved is not applied. Playback progress is logged only periodically, because a replay produces
+the same steps.
 """
 
 from __future__ import annotations
@@ -29,51 +29,51 @@ from app.texts import Errors, Legal
 from raft_core.sim.timeline import Branch
 
 MARK_S: Final = 1.0
-"""While time runs, it is noted so often how far it has come."""
+"""The interval at which playback progress is logged."""
 PACK_AFTER: Final = 500
-"""So many records after the last packing, a room is packed again."""
+"""The number of new records after which a room's stream is compacted."""
 
 
 class NullRoomLog:
     """The log of a room that is not saved."""
 
-    def note(self, kind: str, **data: Any) -> None:  # noqa: ANN401 - whatever JSON can say
-        """Note something; it is durable after `commit`."""
+    def note(self, kind: str, **data: Any) -> None:  # noqa: ANN401 - any JSON value
+        """Queue a note for the next `commit`."""
 
     def mark(self, branch: Branch) -> None:
-        """Note how far a branch has come."""
+        """Queue a note with a branch's position and time."""
 
     def mark_soon(self, branch: Branch, *, at_once: bool = False) -> None:
-        """Note that without waiting for the disk, unless it was done a moment ago and need not be done `at_once`."""
+        """Log a branch's position without waiting for the disk, at most every `MARK_S` seconds unless `at_once`."""
 
     def needs_no_mark(self, branch: Branch) -> None:
-        """The notes lead to the edge of a branch as they are."""
+        """Treat a branch's current position as logged, because the existing notes imply it."""
 
     async def commit(self, branch: Branch | None = None) -> None:
-        """Be durable, with how far a branch has come. Raises RequestError when the journal takes nothing."""
+        """Write the queued notes, and the position of `branch` if given. Raises RequestError if writing fails."""
 
-    async def act(self, branch: Branch, kind: str, **data: Any) -> None:  # noqa: ANN401 - as above
-        """Write something ahead that is about to be done at the edge of a branch. Raises as `commit` does."""
+    async def act(self, branch: Branch, kind: str, **data: Any) -> None:  # noqa: ANN401 - any JSON value
+        """Commit an action before it is applied to a branch. Raises RequestError if writing fails."""
 
     def refused(self, branch: Branch, rule: str, directive: str) -> None:
-        """Note what was tried in vain: a lesson may look at it."""
+        """Queue a note for a refused directive, which a lesson may depend on."""
 
     def follow(self, branch: Branch) -> None:
-        """Look at the newest steps of a branch, which may not be kept for long."""
+        """Process a branch's newest steps before the branch discards them."""
 
     def doubt(self) -> None:
-        """What was to be written soon may not have been."""
+        """Assume that the last background write may have failed."""
 
     async def checkpoint(self, branch: Branch, branches: Iterable[Branch]) -> Place:
-        """Be durable up to here, and let what follows stand on its own. Returns the place. Raises as `commit` does."""
+        """Commit, restart the digests and return the log's offset. Raises RequestError if writing fails."""
         return Place()
 
 
 class RoomLog(NullRoomLog):
-    """The notes of one saved room. Callers must hold the room's write lock."""
+    """The log of a saved room. Callers must hold the room's write lock."""
 
     def __init__(self, journal: Journal, room: str, digests: Digests | None = None, place: Place | None = None) -> None:
-        """For a room that was saved before, with the digests of its branches and its last place in the journal."""
+        """Open a room's log. Pass `digests` and `place` to continue the log of a restored room."""
         self._journal = journal
         self._stream = stream_of(room)
         self._pending: list[Record] = []
@@ -83,19 +83,19 @@ class RoomLog(NullRoomLog):
         self._digests = digests if digests is not None else Digests()
         self._place = place if place is not None else Place()
 
-    def note(self, kind: str, **data: Any) -> None:  # noqa: ANN401 - whatever JSON can say
-        """Note something; it is durable after `commit`."""
+    def note(self, kind: str, **data: Any) -> None:  # noqa: ANN401 - any JSON value
+        """Queue a note for the next `commit`."""
         self._pending.append(Record(self._stream, kind, data))
 
     def mark(self, branch: Branch) -> None:
-        """Note how far a branch has come, unless that was the last thing that was noted."""
+        """Queue a note with a branch's position and time, unless they are already logged."""
         here = (branch.id, branch.last_position, branch.now_us)
         if here != self._marked:
             self._marked = here
             self.note(REACHED, branch=branch.id, **self._edge(branch))
 
     def mark_soon(self, branch: Branch, *, at_once: bool = False) -> None:
-        """Note that without waiting for the disk."""
+        """Log a branch's position without waiting for the disk, at most every `MARK_S` seconds unless `at_once`."""
         if self._journal.trouble is not None or not (at_once or monotonic() - self._marked_at > MARK_S):
             return
         self._marked_at = monotonic()
@@ -105,11 +105,11 @@ class RoomLog(NullRoomLog):
         self._journal.write_soon(*records)
 
     def needs_no_mark(self, branch: Branch) -> None:
-        """The notes lead to the edge of a branch as they are."""
+        """Treat a branch's current position as logged, because the existing notes imply it."""
         self._marked, self._marked_at = (branch.id, branch.last_position, branch.now_us), monotonic()
 
     async def commit(self, branch: Branch | None = None) -> None:
-        """Be durable. What the journal refuses stays noted, and goes with the next attempt."""
+        """Write the queued notes. If writing fails, keep them for the next attempt and raise RequestError."""
         if branch is not None:
             self.mark(branch)
         if not self._pending:
@@ -124,8 +124,8 @@ class RoomLog(NullRoomLog):
         if self._records > PACK_AFTER:
             await self._pack()
 
-    async def act(self, branch: Branch, kind: str, **data: Any) -> None:  # noqa: ANN401 - whatever JSON can say
-        """Write something ahead; when that fails it is not noted, because it will not be done."""
+    async def act(self, branch: Branch, kind: str, **data: Any) -> None:  # noqa: ANN401 - any JSON value
+        """Commit an action before it is applied. If writing fails, discard the note and raise RequestError."""
         act = Record(self._stream, kind, {"branch": branch.id, **self._edge(branch), **data})
         self._pending.append(act)
         try:
@@ -136,7 +136,10 @@ class RoomLog(NullRoomLog):
         self._marked = None
 
     async def _write(self, records: list[Record]) -> None:
-        """Write, and wait for the result. A cancellation takes effect only after what is durable has also been done."""
+        """Write records and wait for the result.
+
+        Cancellation is deferred, so that an action that reached the disk is also applied.
+        """
         me = asyncio.current_task()
         writing = asyncio.ensure_future(self._journal.write(*records))
         is_cancelled = False
@@ -152,30 +155,30 @@ class RoomLog(NullRoomLog):
         writing.result()
 
     def refused(self, branch: Branch, rule: str, directive: str) -> None:
-        """Note what was tried in vain."""
+        """Queue a note for a refused directive."""
         self.note(REFUSED, branch=branch.id, **self._edge(branch), rule=rule, directive=directive)
 
     def follow(self, branch: Branch) -> None:
-        """Take the newest steps into the digest."""
+        """Add a branch's newest steps to its digest."""
         self._digests.at_the_edge(branch)
 
     def doubt(self) -> None:
-        """Note again how far the branches have come."""
+        """Make the next `mark` log the position again."""
         self._marked = None
 
     async def checkpoint(self, branch: Branch, branches: Iterable[Branch]) -> Place:
-        """Be durable up to here, and let what follows stand on its own. Returns the place. Raises as `commit` does."""
+        """Commit, restart the digests and return the log's offset. Raises RequestError if writing fails."""
         await self.commit(branch)
         self._digests.begin_at_the_edge(branches)
         return self._place
 
     def _count(self, records: list[Record]) -> None:
-        """These are in the journal."""
+        """Advance the record count and the offset after a write."""
         self._records += len(records)
         self._place = self._place.next(unpacked(records))
 
     def begin(self, notes: Iterable[Note]) -> None:
-        """Note how a room was opened, and what was done in it before it was saved."""
+        """Queue the initial notes of a newly saved room."""
         self._pending += [Record(self._stream, *note) for note in notes]
 
     async def _pack(self) -> None:
@@ -184,7 +187,7 @@ class RoomLog(NullRoomLog):
             notes = unpacked(self._journal.read(self._stream))
             await self._journal.replace(self._stream, *packed(self._stream, notes))
         except JournalError:
-            return  # it is no smaller for now, and that is all
+            return  # Compaction is optional and will be retried later.
 
     def _edge(self, branch: Branch) -> Data:
         since, digest = self._digests.at_the_edge(branch)
@@ -192,7 +195,7 @@ class RoomLog(NullRoomLog):
 
 
 def read_only(error: JournalError) -> RequestError:
-    """The error for those who act while the journal cannot save."""
+    """Return the error to report for an action that the journal cannot save."""
     code = "disk_full" if isinstance(error, JournalFull) else "journal"
     says = Errors.cannot_save()
     return RequestError(code, says, legal=Legal.watch_for_now(), status=503)

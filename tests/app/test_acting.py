@@ -56,7 +56,7 @@ def test_playback_stops_at_the_requested_condition_or_time(make_settings: MakeSe
 def test_playback_gives_up_on_a_condition_that_never_holds(
     make_settings: MakeSettings, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(lesson_actions, "PATIENCE_US", 3_000_000)
+    monkeypatch.setattr(lesson_actions, "CONDITION_TIMEOUT_US", 3_000_000)
 
     async def story() -> None:
         room = await lesson_room(make_settings())

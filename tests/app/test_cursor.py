@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 import pytest
 
 from app.live.cursor import WINDOW, Cursor
-from app.live.stream import LARGEST_JOINED
+from app.live.stream import MAX_MERGED_STEPS
 from app.live.viewer import Stalled
 from tests.app.watching import ask, news, room_of, steps_of, take, timed, types
 
@@ -46,7 +46,7 @@ def test_late_viewer_gets_recent_steps_and_older_ones_on_request(make_settings: 
         cursor.resume(room.broadcast.active, 12)
         frames = news(cursor)
         assert steps_of(frames) == list(range(13, 6_001))
-        assert len(frames[0]["steps"]) <= LARGEST_JOINED + 200
+        assert len(frames[0]["steps"]) <= MAX_MERGED_STEPS + 200
 
     timed(story())
 

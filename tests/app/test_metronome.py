@@ -58,7 +58,7 @@ def test_fork_during_a_long_tick_does_not_inherit_the_old_target_time(make_setti
         await ask(room, teacher, type="intervene", request=1, directive="run 20s", branch="main", position=None)
         # Each slice takes one step, and other tasks get a turn after it.
         monkeypatch.setattr("app.live.room.SLICE_S", -1)
-        monkeypatch.setattr("app.live.playback_clock.MOST_SLICES", 1_000_000)
+        monkeypatch.setattr("app.live.playback_clock.MAX_SLICES", 1_000_000)
         monkeypatch.setattr(metronome, "TURN_S", -1)
         taken = room.steps_taken
         room.clock.play(1)

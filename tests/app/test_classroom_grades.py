@@ -10,7 +10,7 @@ from zipfile import ZipFile
 
 import pytest
 
-from tests.app.classmates import Person, act, ask_class, presenter, student, vote
+from tests.app.classmates import Person, act, ask_class, forget_room, presenter, student, vote
 
 if TYPE_CHECKING:
     from tests.app.conftest import Serve
@@ -117,3 +117,12 @@ def test_forgotten_student_is_removed_from_the_class_list(serve: Serve) -> None:
 def test_invalid_class_list_is_rejected(serve: Serve) -> None:
     owner = presenter(serve())
     assert owner.refused("PUT", f"{owner.path}/list", {"text": "1,2\n3,4\n"}) == (422, "bad_list")
+
+
+@pytest.mark.slow
+def test_grades_explain_a_lost_room(serve: Serve) -> None:
+    owner, ben, _ = a_class(serve)
+    forget_room(owner.served, ben.whole()["me"]["own"]["room"])
+    problems = {one["student"]: one["problems"] for one in grades(owner, "totals")["students"]}
+    lost = "An election: Unreadable: the server cannot open the room that it was recorded in."
+    assert problems == {"Ada Lovelace": [], "Ben Stone": [lost]}

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import csv
 from pathlib import Path
+from zipfile import ZipFile
 
 import pytest
 from playwright.sync_api import Page, expect
@@ -42,3 +43,18 @@ def test_the_dashboard_shows_and_exports_grades(
     started.value.save_as(tmp_path / "moodle.csv")
     (row,) = csv.DictReader((tmp_path / "moodle.csv").read_text(encoding="utf-8-sig").splitlines())
     assert (row["ID number"], row["The Raft algorithm"], row["Maximum grade"]) == ("S7", "1", "15")
+
+
+def test_grades_explain_a_run_that_does_not_count(page: Page, own_server: Server) -> None:
+    open_class(page, own_server)
+    api = f"{own_server.url}/api/homework"
+    homework = page.request.post(api, data={"title": "Week 3", "lesson": "the-raft-algorithm"}).json()
+    assert page.request.post(f"{api}/begin", data={"code": homework["code"], "identity": "Amara"}).ok
+    with ZipFile("tests/golden/data-736d5e8.zip") as archive:
+        of_another_server = archive.read("traces/finished/an-election.trace.jsonl").decode()
+    assert page.request.post(f"{api}/{homework['homework']}/files", data={"text": of_another_server}).ok
+
+    page.goto(f"{own_server.url}/homework/results#{homework['homework']}")
+    page.get_by_role("button", name="Grades", exact=True).click()
+    explanation = "Amara, An election: Not signed: it was recorded on another server"
+    expect(page.get_by_role("dialog", name="Grades")).to_contain_text(explanation, timeout=GRADING_MS)

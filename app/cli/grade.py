@@ -1,4 +1,4 @@
-"""`orbital-raft grade`: traces are executed again, and what a lesson asks for is scored."""
+"""`orbital-raft grade`: replays traces and scores their goals and questions."""
 
 from __future__ import annotations
 
@@ -22,15 +22,15 @@ if TYPE_CHECKING:
 
 BAD_INPUT: Final = 2
 BAR: Final = 30
-MOST_BYTES: Final = 64 * 1024 * 1024
-"""Of a roster or a gradebook."""
+MAX_BYTES: Final = 64 * 1024 * 1024
+"""The maximum size of a roster or gradebook."""
 FORMATS: Final = ("table", "json", "gradescope", "canvas-csv", "moodle-csv", "csv", "xapi", "html")
-ONE_EACH: Final = {"gradescope": ".json", "html": ".html"}
+PER_STUDENT_FORMATS: Final = {"gradescope": ".json", "html": ".html"}
 """Formats with a file for each student."""
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
-    """Describe the command."""
+    """Add the `grade` subcommand."""
     parser = commands.add_parser(
         "grade",
         help="score traces of a lesson",
@@ -63,7 +63,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
 
 
 def execute(chosen: argparse.Namespace) -> int:
-    """Grade; the exit code."""
+    """Run the command and return its exit code."""
     from app.grading.formats.canvas import GradebookError
     from app.grading.formats.exports import ExportError
     from app.grading.naming import RosterError
@@ -109,7 +109,7 @@ def _grade(chosen: argparse.Namespace) -> int:
     owned = owners_of(inventory, results, roster, gradebook)
     naming = Naming(chosen.names, {**roster, **owned.people}, key)
     book = book_of(owned.traces, assignments, owned.presented, owned.notes)
-    if chosen.form in ONE_EACH:
+    if chosen.form in PER_STUDENT_FORMATS:
         contents = {id(result): source for source, result in zip(inventory.traces, results, strict=True)}
         _write_each(chosen, book, naming, contents if chosen.replays else {})
     else:
@@ -122,7 +122,7 @@ def _grade(chosen: argparse.Namespace) -> int:
 
 
 def stages_for(chosen: argparse.Namespace) -> Mapping[str, Assignment]:
-    """The stages of `orbital-raft test` under the chosen rubric. Raises FileTrouble and RubricError."""
+    """Return the assignment for `orbital-raft test` reports. Raises FileTrouble and RubricError."""
     from app.grading.compile import rubric_in
     from app.grading.stages import LESSON, assignment_of_stages
 
@@ -133,7 +133,7 @@ def stages_for(chosen: argparse.Namespace) -> Mapping[str, Assignment]:
 
 
 def _reports(sources: Sequence[Source], assignment: Assignment) -> tuple[list[Source], list[Result]]:
-    """The results of reports, a stage each, and beside each the file that it is from."""
+    """Grade test reports, and return parallel lists of sources and results with one entry per stage."""
     from app.grading.results import Result
     from app.grading.sources import SourceError
     from app.grading.stages import grade_report
@@ -148,7 +148,7 @@ def _reports(sources: Sequence[Source], assignment: Assignment) -> tuple[list[So
 
 
 def add_lesson_options(parser: argparse.ArgumentParser) -> None:
-    """Describe the options that `assignments_for` reads."""
+    """Add the options that `assignments_for` reads."""
     parser.add_argument(
         "--lessons-dir", metavar="DIR", type=Path, help="folder of lessons; those of the program if none"
     )
@@ -163,7 +163,7 @@ def add_lesson_options(parser: argparse.ArgumentParser) -> None:
 
 
 def assignments_for(chosen: argparse.Namespace) -> Mapping[str, Assignment]:
-    """What can be graded under the chosen rubric. Raises FileTrouble and RubricError."""
+    """Return the assignments selected by the options, by lesson. Raises FileTrouble and RubricError."""
     from app.data import data_folder
     from app.grading.compile import assignment_of, assignments_of, rubric_in
     from app.journal import JournalError
@@ -211,12 +211,12 @@ def _check_options(chosen: argparse.Namespace) -> None:
         raise FileTrouble("--tests grades reports, which have no lesson and no replay")
     if chosen.replays and (chosen.form != "html" or chosen.out is None):
         raise FileTrouble("--replays go beside the pages of --format html, into the folder of --out")
-    if chosen.form not in ONE_EACH:
+    if chosen.form not in PER_STUDENT_FORMATS:
         check_writable(chosen.out)
 
 
 def _whole(chosen: argparse.Namespace, book: Book, naming: Naming) -> str:
-    """A format that is one text for all students."""
+    """Return the grades in a single-file format, and print any warnings."""
     from app.grading.formats.exports import export
 
     gradebook = _text(chosen.gradebook) if chosen.gradebook is not None else None
@@ -227,7 +227,7 @@ def _whole(chosen: argparse.Namespace, book: Book, naming: Naming) -> str:
 
 
 def _write_each(chosen: argparse.Namespace, book: Book, naming: Naming, sources: Mapping[int, Source]) -> None:
-    """A file for each student, in a folder; of a single one a file, or stdout."""
+    """Write one file per student into a folder. A single student's output can go to a file or stdout."""
     from app.grading.formats.files import files_of
 
     def replays(sheet: Sheet, name: str) -> Mapping[str, str]:
@@ -236,7 +236,11 @@ def _write_each(chosen: argparse.Namespace, book: Book, naming: Naming, sources:
     if sources:
         _make_folder(Path(chosen.out))
     files = files_of(chosen.form, book, naming, replays if sources else None)
-    if not sources and len(files) == 1 and (chosen.out is None or chosen.out.endswith(ONE_EACH[chosen.form])):
+    if (
+        not sources
+        and len(files) == 1
+        and (chosen.out is None or chosen.out.endswith(PER_STUDENT_FORMATS[chosen.form]))
+    ):
         check_writable(chosen.out)
         _write(chosen.out, next(iter(files.values())))
         return
@@ -250,7 +254,7 @@ def _write_each(chosen: argparse.Namespace, book: Book, naming: Naming, sources:
 
 
 def _write_replays(folder: Path, sheet: Sheet, name: str, sources: Mapping[int, Source]) -> Mapping[str, str]:
-    """Pages that replay what counts of a student; their names by scenario."""
+    """Write a replay page for each of a student's main traces, and return the file names by scenario."""
     from app.offline import LONGEST, page_of_trace
     from raft_core.text import text_of
     from raft_core.trace.read import read_trace
@@ -282,16 +286,16 @@ def _write(out: str | None, text: str) -> None:
 
 
 def roster_in(path: Path | None) -> Mapping[str, Person]:
-    """The roster in a file, or an empty one without a file. Raises FileTrouble and RosterError."""
+    """Read a roster, or return an empty one if `path` is None. Raises FileTrouble and RosterError."""
     from app.grading.naming import read_roster
 
     return read_roster(_text(path)) if path is not None else {}
 
 
 def _text(path: Path) -> str:
-    """The text of a table. Excel calls the encoding by another name. Raises FileTrouble."""
+    """Read a CSV file, adding Excel's name for UTF-8 to encoding errors. Raises FileTrouble."""
     try:
-        return read_text(str(path), MOST_BYTES)
+        return read_text(str(path), MAX_BYTES)
     except FileTrouble as error:
         raise FileTrouble(str(error).replace("as UTF-8", "as UTF-8 (in Excel: CSV UTF-8)")) from None
 

@@ -1,6 +1,6 @@
-"""Grading: traces are executed again, and what happens then decides which goals were met and which answers were right.
+"""Grades traces by replaying them to determine which goals were met and which answers were correct.
 
-Nothing that a trace claims is believed, and who handed it in is believed as far as the signature of the server reaches.
-Everything that judges (`assignment`, `judge`, `combine`, `sheet`, `rubric`, `signature`, `sources`) needs the standard
-library and `raft_core` alone, so that the same code grades on Gradescope.
+Results claimed in a trace are never trusted, and its author is trusted only if the server's signature is valid. The
+core modules (`assignment`, `judge`, `combine`, `sheet`, `rubric`, `signature`, `sources`) depend only on the standard
+library and `raft_core`, so the same code runs on Gradescope.
 """

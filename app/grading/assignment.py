@@ -1,6 +1,6 @@
-"""What is graded: the goals and questions of a lesson's scenarios, and the rubric. It can be written as JSON.
+"""Assignments: the goals and questions of a lesson's scenarios, plus the rubric.
 
-The JSON is what an autograder carries with it, so that it needs nothing that reads lessons.
+Autograders ship an assignment as JSON, so they do not need the lesson parser.
 """
 
 from __future__ import annotations
@@ -30,9 +30,9 @@ _PAIRS: Final = ("remember", "outcome")
 
 @dataclass(slots=True, frozen=True)
 class Assignment:
-    """A lesson as it is graded: the scenarios that count, in order, and what they are worth.
+    """The graded scenarios of a lesson, in order, and their rubric.
 
-    `others` are the other revisions of the lesson whose traces count too. The rubric applies to all of them.
+    `others` are other revisions of the lesson whose traces are accepted too. The rubric applies to all of them.
     """
 
     lesson: str
@@ -48,11 +48,11 @@ class Assignment:
         return (self, *self.others)
 
     def scenario(self, scenario: str) -> Scenario | None:
-        """The scenario with an id; None when none of that name counts."""
+        """Return the graded scenario with the given ID, or None."""
         return next((candidate for candidate in self.scenarios if candidate.id == scenario), None)
 
     def possible(self, scenario: Scenario) -> float:
-        """The points that can be had in a scenario."""
+        """Return the maximum points for a scenario, before scaling."""
         rubric = self.rubric
         goals = sum(rubric.goal_points(scenario.id, goal.id, goal.points) for goal in scenario.goals)
         answers = sum(rubric.question_points(scenario.id, asked.id, asked.points) for asked in scenario.questions)
@@ -60,18 +60,18 @@ class Assignment:
 
     @property
     def total(self) -> float:
-        """The points that can be had in all scenarios, before they are scaled."""
+        """The maximum points for all scenarios, before scaling."""
         return sum(self.possible(scenario) for scenario in self.scenarios)
 
     @property
     def scale(self) -> float:
-        """What a point of the lesson is worth under the rubric."""
+        """The factor that scales lesson points to the rubric's total."""
         total = self.rubric.total
         return total / self.total if total is not None and self.total else 1.0
 
     @property
     def possible_score(self) -> float:
-        """The points that can be had, as students see them."""
+        """The maximum score, after scaling."""
         return self.total * self.scale
 
     def with_rubric(self, rubric: Rubric) -> Assignment:
@@ -91,7 +91,7 @@ class Assignment:
 
 @lru_cache(maxsize=256)
 def setup_of(text: str) -> Setup:
-    """The cluster that a scenario begins with."""
+    """Parse a setup script into the scenario's initial cluster."""
     return parse(text, "setup.raft").scenario
 
 
@@ -99,11 +99,11 @@ def _ids(scenario: Scenario) -> tuple[str, ...]:
     return (*(goal.id for goal in scenario.goals), *(question.id for question in scenario.questions))
 
 
-# As JSON.
+# JSON serialization.
 
 
 def write_assignment(assignment: Assignment) -> dict[str, Any]:
-    """The assignment as a JSON document, with only those texts that grading shows."""
+    """Serialize an assignment, omitting the texts that grading does not display."""
     return {
         "format": FORMAT,
         "version": VERSION,
@@ -127,7 +127,7 @@ def write_assignment(assignment: Assignment) -> dict[str, Any]:
 
 
 def read_assignment(document: Mapping[str, Any]) -> Assignment:
-    """The assignment of a JSON document. Raises ValueError for another format or version."""
+    """Deserialize an assignment. Raises ValueError for an unsupported format or version."""
     found = document.get("format"), document.get("version")
     if found != (FORMAT, VERSION):
         raise ValueError(f"this is {found[0]!r} version {found[1]!r}; this program reads {FORMAT!r} version {VERSION}")
@@ -191,7 +191,7 @@ def _question(document: Mapping[str, Any]) -> Question:
 
 
 def _frozen(document: Mapping[str, Any]) -> dict[str, Any]:
-    """The fields of a document, with tuples where JSON has lists."""
+    """Return a document's fields with JSON lists converted to tuples."""
     fields = dict(document)
     for key in _LISTS:
         if key in fields:

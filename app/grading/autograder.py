@@ -1,6 +1,6 @@
-"""Grading one submission where nothing is installed: what `grade-package` puts into an archive for Gradescope.
+"""The Gradescope autograder that `grade-package` bundles. It runs without any installed packages.
 
-Whatever a student hands in, and whatever goes wrong here, a results.json is written that says it.
+It always writes a results.json, even if the submission is invalid or grading fails.
 """
 
 from __future__ import annotations
@@ -26,13 +26,12 @@ from app.grading.work import grade_one
 ASSIGNMENT: Final = "assignment.json"
 KEY: Final = "signing.key"
 ROSTER: Final = "roster.json"
-OF_NOBODY: Final = "A trace recorded outside a class does not say who made it. It counts as yours."
+ANONYMOUS_TRACE_NOTE: Final = "A trace recorded outside a class does not say who made it. It counts as yours."
 
 
 @dataclass(slots=True, frozen=True)
 class Submission:
-    """Who handed in, and when: what Gradescope tells of it. `people` are e-mail addresses and ids, `names` what they
-    are called, in lower case."""
+    """Gradescope's submission metadata. `people` has e-mail addresses and IDs; it and `names` are lowercase."""
 
     people: frozenset[str] = frozenset()
     created_s: int = 0
@@ -40,17 +39,17 @@ class Submission:
 
 
 def main(arguments: Sequence[str]) -> int:
-    """Grade: SOURCE SUBMISSION METADATA RESULTS, all paths. Returns the exit code."""
+    """Grade a submission and return the exit code. The arguments are the paths SOURCE SUBMISSION METADATA RESULTS."""
     source, submission, metadata, results = map(Path, arguments)
     write_results(results, lambda: grade(source, submission, read_submission(metadata)))
     return 0
 
 
 def write_results(results: Path, graded: Callable[[], dict[str, Any]]) -> None:
-    """Write what grading comes to, or that it failed."""
+    """Call `graded` and write its result, or an error report if it raises."""
     try:
         document = graded()
-    except Exception:  # noqa: BLE001 - the last line of defence: a student must get an answer
+    except Exception:  # noqa: BLE001 - the student must always get a result
         traceback.print_exc()
         says = "The autograder failed. This is not the student's fault. Its output has the details."
         document = {"score": 0, "output": says, "visibility": VISIBLE, "tests": []}
@@ -59,13 +58,15 @@ def write_results(results: Path, graded: Callable[[], dict[str, Any]]) -> None:
 
 
 def grade(source: Path, submission: Path, about: Submission) -> dict[str, Any]:
-    """Grade what a folder holds by the assignment in another one."""
+    """Grade the `submission` folder against the assignment in `source`."""
     assignment = read_assignment(json.loads((source / ASSIGNMENT).read_text(encoding="utf-8")))
     key = read_key(source / KEY) if (source / KEY).exists() else None
     roster = json.loads((source / ROSTER).read_text(encoding="utf-8")) if (source / ROSTER).exists() else None
     grader = Grader({assignment.lesson: assignment}, key, assignment.lesson)
     found = [grade_one(grader, each) for each in find([str(submission)])]
-    results = [_of_whom(replace(result, created=_handed_in(result, about)), about, roster) for result in found]
+    results = [
+        _check_owner(replace(result, created=_submission_time(result, about)), about, roster) for result in found
+    ]
     document = gradescope_document(sheet_of("", assignment, results))
     if not found:
         document["output"] += (
@@ -75,7 +76,7 @@ def grade(source: Path, submission: Path, about: Submission) -> dict[str, Any]:
     if names:
         document["output"] += f"\nRecorded by: {', '.join(names)}."
     if any(result.verified and not result.participant for result in results):
-        document["output"] += f"\n{OF_NOBODY}"
+        document["output"] += f"\n{ANONYMOUS_TRACE_NOTE}"
     strangers = [name for name in names if roster is not None and name not in roster]
     if strangers:
         document["output"] += f"\nNot in the roster: {', '.join(strangers)}. The points still count."
@@ -83,7 +84,7 @@ def grade(source: Path, submission: Path, about: Submission) -> dict[str, Any]:
 
 
 def read_submission(path: Path) -> Submission:
-    """What Gradescope says about a submission; empty if it says nothing."""
+    """Read Gradescope's metadata file. Return an empty Submission if it is missing or invalid."""
     try:
         document = json.loads(path.read_text(encoding="utf-8"))
         people = {str(user.get(key, "")).casefold() for user in document.get("users", []) for key in ("email", "sid")}
@@ -94,32 +95,37 @@ def read_submission(path: Path) -> Submission:
         return Submission()
 
 
-def _handed_in(result: Result, about: Submission) -> int:
-    """The later of the two: a trace may be recorded in time and handed in late, never the other way round."""
+def _submission_time(result: Result, about: Submission) -> int:
+    """Return the later of the recording and submission times, since a timely trace can be submitted late."""
     return max(result.created, about.created_s)
 
 
-def _of_whom(result: Result, about: Submission, roster: Mapping[str, Sequence[str]] | None) -> Result:
-    """A trace of another student counts nothing, if the roster knows them both.
+def _check_owner(result: Result, about: Submission, roster: Mapping[str, Sequence[str]] | None) -> Result:
+    """Reject a trace recorded by another student, if both students are on the roster.
 
-    Many traces do not say whose they are, and a roster may have other names and addresses than Gradescope. Then they
-    count: a student is not to lose points for that.
+    Many traces have no participant, and the roster may use different names and addresses than Gradescope. Those traces
+    are accepted, so that students do not lose points for a mismatch.
     """
-    if roster is None or not result.verified or result.participant not in roster or _is_of(about, result, roster):
+    if (
+        roster is None
+        or not result.verified
+        or result.participant not in roster
+        or _recorded_by_submitter(about, result, roster)
+    ):
         return result
     others = (name for name, known in roster.items() if known != roster[result.participant])
-    if not any(_is(about, name, roster[name]) for name in others):
+    if not any(_matches_submitter(about, name, roster[name]) for name in others):
         return result
     reason = f"the trace was recorded by {result.participant}, not by the student who handed it in"
     return replace(result, status="not_verified", reason=reason)
 
 
-def _is_of(about: Submission, result: Result, roster: Mapping[str, Sequence[str]]) -> bool:
-    """Whether who recorded a trace is who handed it in, by whatever the roster calls them."""
+def _recorded_by_submitter(about: Submission, result: Result, roster: Mapping[str, Sequence[str]]) -> bool:
+    """Return whether the submitter recorded the trace, under any of their names on the roster."""
     known = roster[result.participant]
-    return any(_is(about, name, known) for name, others in roster.items() if others == known)
+    return any(_matches_submitter(about, name, known) for name, others in roster.items() if others == known)
 
 
-def _is(about: Submission, name: str, known: Sequence[str]) -> bool:
+def _matches_submitter(about: Submission, name: str, known: Sequence[str]) -> bool:
     identifiers = {each.casefold() for each in known if each}
     return bool(identifiers & about.people) or plain(name) in about.names

@@ -1,7 +1,7 @@
-"""Combining the traces that one student has of one scenario, goal by goal and answer by answer.
+"""Combines a student's traces of one scenario, per goal and per answer.
 
-A goal counts where it brings the most. Of the answers to a question the first one counts, even if the student started
-the scenario over: after seeing the outcome, it is no prediction any more.
+Each goal counts from the trace in which it scores highest. For a question, the first answer counts even if the student
+restarted the scenario, because an answer given after seeing the outcome is not a prediction.
 """
 
 from __future__ import annotations
@@ -16,18 +16,18 @@ from app.lessons.model import Goal, Scenario
 from app.lessons.question import Design, Question
 
 PARTICIPATION: Final = "participation"
-"""The id of what a student gets for taking part."""
+"""The ID of the pseudo-goal that awards participation points."""
 OPEN: Final = ("not_asked", "not_answered", "skipped", "undecided")
-"""States of an answer whose outcome the student did not see, from what says least to what says most."""
+"""The states of an answer whose outcome the student did not see, from least to most informative."""
 Item = TypeVar("Item", GoalResult, AnswerResult)
 
 
 @dataclass(slots=True, frozen=True)
 class Combined:
-    """What a student has in one scenario.
+    """A student's combined result for one scenario.
 
-    `result` holds the goals and answers that count, whichever trace they are from. `main` is the trace that brings the
-    most; `used` are all traces from which something counts. `points` are what lateness leaves of it.
+    `result` has the goals and answers that count, from any trace. `main` is the highest-scoring trace, and `used` lists
+    all traces that contribute. `points` is the score after penalties.
     """
 
     result: Result
@@ -38,7 +38,7 @@ class Combined:
 
 @dataclass(slots=True, frozen=True)
 class _Found(Generic[Item]):
-    """A goal or an answer in one of the traces, and the part of its points that counts."""
+    """A goal or answer, its trace, and the fraction of its points left after penalties."""
 
     item: Item
     trace: Result
@@ -50,9 +50,9 @@ class _Found(Generic[Item]):
 
 
 def combine(scenario: Scenario, results: Sequence[Result], rubric: Rubric) -> Combined | None:
-    """Combine the verified traces of a scenario; None if there is no trace of it.
+    """Combine the verified traces of a scenario. Return None if it has no traces.
 
-    If no trace is verified, the result is the one that would have scored most. It is shown, and counts nothing.
+    If none is verified, return the one that would have scored highest, with zero points.
     """
     found = [
         result
@@ -71,11 +71,11 @@ def combine(scenario: Scenario, results: Sequence[Result], rubric: Rubric) -> Co
     verified = [result for result in found if result.verified]
     if not verified:
         return Combined(main, main, (main,), 0)
-    # The main trace comes first: among equals it is the one that counts.
+    # The main trace comes first so that it wins ties.
     traces = [main, *(result for result in verified if result is not main)]
     goals = [_best_goal(goal, traces, rubric) for goal in scenario.goals]
     if rubric.participation:
-        goals.append(_took_part(traces, rubric))
+        goals.append(_participation(traces, rubric))
     answers = [_first_answer(question, traces, rubric) for question in scenario.questions]
     counted: list[_Found[GoalResult] | _Found[AnswerResult]] = [*goals, *answers]
     result = replace(
@@ -89,7 +89,7 @@ def combine(scenario: Scenario, results: Sequence[Result], rubric: Rubric) -> Co
 
 
 def _kept(trace: Result, rubric: Rubric) -> float:
-    """The part of the points of a trace that counts, from 0 to 1."""
+    """Return the fraction of a trace's points left after the penalties for late and unsigned work."""
     return rubric.kept(trace.created) * (rubric.kept_unsigned if trace.status == "not_signed" else 1)
 
 
@@ -115,8 +115,8 @@ def _goals(goal: str, traces: Sequence[Result], rubric: Rubric) -> Iterator[_Fou
         yield from (_Found(each, trace, _kept(trace, rubric)) for each in trace.goals if each.id == goal)
 
 
-def _took_part(traces: Sequence[Result], rubric: Rubric) -> _Found[GoalResult]:
-    """The points for taking part, which are a goal like any other: met by acting or answering."""
+def _participation(traces: Sequence[Result], rubric: Rubric) -> _Found[GoalResult]:
+    """Return the participation goal, which is met by any action or answer."""
     active = [trace for trace in traces if trace.acts or any(answer.choice for answer in trace.answers)]
     trace = max(active or traces, key=lambda each: _kept(each, rubric))
     says = "Acted on the cluster or answered a question." if active else ""
@@ -128,7 +128,7 @@ def _took_part(traces: Sequence[Result], rubric: Rubric) -> _Found[GoalResult]:
 
 
 def _first_answer(question: Question, traces: Sequence[Result], rubric: Rubric) -> _Found[AnswerResult]:
-    """The answer that counts: the first one whose outcome the student saw."""
+    """Return the answer that counts: by default, the first one whose outcome the student saw."""
     found = [
         _Found(answer, trace, _kept(trace, rubric))
         for trace in traces
@@ -140,11 +140,11 @@ def _first_answer(question: Question, traces: Sequence[Result], rubric: Rubric) 
     seen = [each for each in seen if each.trace.status != "not_signed"] or seen
     if not seen:
         return max(found, key=lambda each: OPEN.index(each.item.state))
-    # A design may be tried again: what was learnt from the last one is what the next one shows.
+    # Design questions may be retried, since students are meant to learn from a failed design.
     if rubric.answers == "best" or isinstance(question, Design):
         return max(seen, key=lambda each: each.points)
     first = _first(seen)
-    # The same answer may be in several traces; then the one that was handed in first decides how late it is.
+    # If several traces have the same result, use the one with the smallest late penalty.
     best = max((each for each in seen if each.item.state == first.item.state), key=lambda each: each.points)
     answer = best if best.points > first.points else first
     changed = any(each.item.state != first.item.state for each in seen)
@@ -152,7 +152,7 @@ def _first_answer(question: Question, traces: Sequence[Result], rubric: Rubric) 
 
 
 def _first(seen: Sequence[_Found[AnswerResult]]) -> _Found[AnswerResult]:
-    """The earliest answer, or, if that is unknown, the one that is worth most."""
+    """Return the earliest answer. If the order is unknown, return the highest-scoring candidate."""
     times = [each.item.answered_s for each in seen if each.item.answered_s is not None]
     candidates = [each for each in seen if each.item.answered_s in (None, min(times, default=None))]
     return max(candidates, key=lambda each: each.points)

@@ -1,4 +1,4 @@
-"""Assignments of the lessons that are there: what grading needs of them, and the rubrics that they bring."""
+"""Builds assignments from lessons and their rubrics."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from app.lessons import Catalogue, Lesson
 from app.lessons.history import LessonHistory
 from raft_core.text import TextError, text_of
 
-MOST_BYTES = 256 * 1024
+MAX_BYTES = 256 * 1024
 
 
 def assignment_of(lesson: Lesson, rubric: Rubric | None = None, revisions: Iterable[Lesson] = ()) -> Assignment:
@@ -47,17 +47,17 @@ def assignments_of(
         revisions = history.revisions(lesson)
         if lesson in broken and only is None:
             continue
-        # `Catalogue.lesson` raises the error that explains what is wrong.
+        # `Catalogue.lesson` raises a descriptive error for an unknown or broken lesson.
         first = revisions[0] if revisions and lesson not in broken else catalogue.lesson(lesson)
         found[lesson] = assignment_of(first, rubric, revisions)
     return found
 
 
 def rubric_in(path: Path) -> Rubric:
-    """The rubric in a file of YAML or JSON. Raises OSError and RubricError."""
+    """Read a rubric from a YAML or JSON file. Raises OSError and RubricError."""
     content = path.read_bytes()
-    if len(content) > MOST_BYTES:
-        raise RubricError(f"a rubric has at most {MOST_BYTES:,} bytes")
+    if len(content) > MAX_BYTES:
+        raise RubricError(f"a rubric has at most {MAX_BYTES:,} bytes")
     try:
         text = text_of(content)
         return read_rubric(json.loads(text) if path.suffix.lower() == ".json" else yaml.safe_load(text) or {})

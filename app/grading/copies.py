@@ -1,7 +1,7 @@
-"""Evidence that a run was copied: actions at microseconds that two people cannot both hit.
+"""Detects copied runs by action times that two students are unlikely to match to the microsecond.
 
-Students who follow a lesson produce identical runs, because its buttons stop time at fixed moments. So do students who
-step from event to event, or who type `run 300ms`. Only a time that none of these explains is evidence.
+Students who follow a lesson produce identical runs, because its buttons stop the clock at fixed times. So do students
+who step from event to event or type `run 300ms`. Only times that cannot be explained this way count as evidence.
 """
 
 from __future__ import annotations
@@ -34,7 +34,7 @@ class TimedActs:
         self.count = 0
 
     def observe(self, world: World) -> None:
-        """Note the world after a step, and check the action that follows it, if there is one."""
+        """Record the state after a step, and check the timing of the next action, if any."""
         if world.position in self._acts:
             self._stops.clear()
         # Time may have stopped at any step since the last action, and then run for a whole number of milliseconds.
@@ -42,6 +42,6 @@ class TimedActs:
         time_us = self._times.get(world.position + 1)
         if time_us is None or time_us % MILLISECOND_US in self._stops:
             return
-        # The clock of a busy server waits just before the next step, and does so for every student.
+        # An overloaded server's clock stalls just before the next step, at the same time for every student.
         if time_us + 1 != world.copy().next_us():
             self.count += 1

@@ -1,6 +1,6 @@
-"""Grading one trace: it is executed again, and what happens is judged as the lab judges it (`app.lessons.progress`).
+"""Grades one trace by replaying it through the same code as the lab (`app.lessons.progress`).
 
-The goals and verdicts that the trace claims are compared with that, and never counted.
+The goals and results that the trace claims are compared with the replay, but never scored.
 """
 
 from __future__ import annotations
@@ -20,14 +20,14 @@ from raft_core.trace.read import Trace, TraceError, read_header, read_trace
 from raft_core.trace.verify import Verification
 
 MAX_POSITIONS: Final = 1_000_000
-"""Longer traces are not executed again: a room of the lab ends long before."""
+"""The maximum length of a trace to replay. Rooms have a much lower limit."""
 
 
 @dataclass(slots=True, frozen=True)
 class Grader:
-    """What traces are graded by: the assignments by their lessons, and the server's key if it is known.
+    """Grades traces against assignments, keyed by lesson. `key` is the server's signing key, if available.
 
-    With `only`, traces of other lessons are not graded. `detailed` adds what a report shows besides the score.
+    `only` restricts grading to one lesson. `detailed` also collects the data for HTML reports.
     """
 
     assignments: Mapping[str, Assignment]
@@ -36,12 +36,12 @@ class Grader:
     detailed: bool = False
 
     def grade(self, file: str, content: bytes) -> Result:
-        """Grade what a file holds. Whatever it holds, this is an answer and no exception."""
+        """Grade the contents of a file. Invalid content produces a result, not an exception."""
         try:
             text = text_of(content)
         except TextError as error:
             return Result(file, "unreadable", str(error))
-        # Editors add byte-order marks and change the ends of lines. The signature is that of the text.
+        # Editors add byte-order marks and change line endings, so verify the signature on the normalized text.
         content = text.encode()
         try:
             trace = read_trace(text)
@@ -85,7 +85,7 @@ class Grader:
         scenario = replay.progress.scenario
         revision = next(each.revision.id for each, version in found if version is scenario)
         claims = claims_of(scenario, trace, replay) if verification.identical else ()
-        reason = _why_not(verification, result.signature)
+        reason = _rejection_reason(verification, result.signature)
         status: Status = "not_verified" if reason else "verified"
         if verification.identical and reason and (kept := assignment.rubric.unsigned) is not None:
             status = "not_signed"
@@ -120,8 +120,8 @@ def _revisions_for(trace: Trace, assignment: Assignment) -> list[Assignment]:
     )
 
 
-def _why_not(verification: Verification, signature: Signature) -> str:
-    """Why a trace does not count; "" for one that does."""
+def _rejection_reason(verification: Verification, signature: Signature) -> str:
+    """Return the reason why a trace is not verified, or an empty string if it is."""
     reasons = [SAYS[signature]] if signature in ("wrong", "missing") else []
     if not verification.identical:
         reasons.append(f"the replay differs at position {verification.position}: {verification.says}")
@@ -148,7 +148,7 @@ def _header(file: str, trace: Trace, signature: Signature) -> Result:
 
 
 def _unreadable(file: str, content: bytes, reason: str) -> Result:
-    """A trace that cannot be read as a whole; whose it is, its first line may tell all the same."""
+    """Return the result for an unparsable trace, with the participant from its header if that is readable."""
     header = read_header(content.partition(b"\n")[0].decode("utf-8", "replace"))
     if header is None:
         return Result(file, "unreadable", reason)

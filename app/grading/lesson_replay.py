@@ -1,4 +1,4 @@
-"""Replaying a scenario from a trace: its goals, its questions, and the answers that were given."""
+"""Replays a trace against a scenario's goals and questions, using the recorded answers."""
 
 from __future__ import annotations
 
@@ -22,13 +22,13 @@ from raft_core.sim.world import World
 from raft_core.trace.read import Trace
 from raft_core.trace.record import Declined
 
-PATIENCE_S: Final = 120.0
-"""How long the execution of one trace may take. A trace from a room takes a fraction of a second."""
-LOOK_AT_CLOCK: Final = 1_024
+REPLAY_TIMEOUT_S: Final = 120.0
+"""The time limit for replaying one trace. A trace from a room takes a fraction of a second."""
+CLOCK_CHECK_INTERVAL: Final = 1_024
 
 
 class TooLongError(Exception):
-    """A trace whose execution was given up."""
+    """A replay exceeded its time limit."""
 
 
 @dataclass(slots=True)
@@ -39,10 +39,10 @@ class _Leading:
 
 
 class LessonReplay:
-    """Sees every step of a replay, lets the lesson see it, and answers what was answered.
+    """A replay observer that updates the lesson's progress and supplies the recorded answers.
 
-    `says` has what happened at each position at which anything changed for the lesson. `refused_answers` are those
-    that the questions do not know. `timed_acts` counts the actions that were timed by hand.
+    `says` describes each position at which the progress changed. `refused_answers` lists the errors for invalid
+    answers. `timed_acts` counts the manually timed actions.
     """
 
     def __init__(self, scenario: Scenario, trace: Trace, detailed: bool = False) -> None:
@@ -58,14 +58,14 @@ class LessonReplay:
         self._reigns: list[LeaderPeriod] = []
         self._leading: _Leading | None = None
         self._now_us = 0
-        self._deadline = monotonic() + PATIENCE_S
+        self._deadline = monotonic() + REPLAY_TIMEOUT_S
 
     def __call__(self, world: World, checks: Checks, step: Step | None) -> None:
-        """Take note of one more step, or of the beginning."""
+        """Observe the initial state or the state after a step."""
         position, time_us = world.position, world.time_us
         self._step = step
-        if position % LOOK_AT_CLOCK == 0 and monotonic() > self._deadline:
-            raise TooLongError(f"replaying it took more than {PATIENCE_S:.0f} s, so it was stopped")
+        if position % CLOCK_CHECK_INTERVAL == 0 and monotonic() > self._deadline:
+            raise TooLongError(f"replaying it took more than {REPLAY_TIMEOUT_S:.0f} s, so it was stopped")
         if not self.progress.is_over:
             self._observe(world, checks, step)
         if self._detailed and (step is None or step.interesting):
@@ -74,7 +74,7 @@ class LessonReplay:
         self._now_us = time_us
 
     def _observe(self, world: World, checks: Checks, step: Step | None) -> None:
-        """Let the lesson see a step, until nothing can change for it any more."""
+        """Update the progress and answer the open question, if any."""
         if self._view is None:
             self._view = View(world, checks)
         changes = self.progress.observe(self._view, world.position, world.time_us, step)
@@ -84,14 +84,14 @@ class LessonReplay:
             self._answer(world.position)
 
     def refuse(self, world: World, checks: Checks, declined: Declined) -> None:
-        """Let the lesson see that something was refused."""
+        """Update the progress after a rejected action."""
         view = View(world, checks, declined.rule)
         if self.progress.observe(view, world.position, world.time_us, self._step):
             self.says.setdefault(world.position, f"“{declined.directive}” was refused.")
         self._answer(world.position)
 
     def reigns(self) -> list[LeaderPeriod]:
-        """Who led, from when to when."""
+        """Return the periods during which each server was the leader."""
         last = self._leading
         if last is None:
             return self._reigns

@@ -1,7 +1,7 @@
-"""Finding the revision of a lesson that a trace was recorded with.
+"""Finds the lesson revision that a trace was recorded with.
 
-Traces of early versions name no revision. Each is replayed under the revisions that begin with its cluster, and belongs
-to the one that confirms its goals and answers.
+Traces from early versions do not name a revision. They are replayed under each revision with the same initial cluster,
+and assigned to the one that confirms their goals and answers.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ def possible_versions(trace: Trace, versions: Iterable[Scenario]) -> list[Scenar
 def best_replay(
     trace: Trace, versions: Sequence[Scenario], detailed: bool = False
 ) -> tuple[LessonReplay, Verification]:
-    """Replay a trace under the version of its scenario that fits best; among equals, under the first.
+    """Replay a trace under the best-fitting version of its scenario. The first version wins ties.
 
     Raises TooLongError.
     """

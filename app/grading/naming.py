@@ -1,4 +1,4 @@
-"""What students are called in what grading writes: by ids that say nothing, unless names are asked for."""
+"""Student names in grading output. Pseudonyms are used unless real names are requested."""
 
 from __future__ import annotations
 
@@ -16,19 +16,19 @@ from app.grading.roster import RosterError, read_roster
 __all__ = ["Naming", "Person", "RosterError", "read_roster"]
 
 PSEUDONYM: Final = re.compile(r"student-[0-9a-z]{3,16}")
-"""What a class calls its members in exports, and what is made here: it says nothing of who it is."""
+"""Matches the pseudonyms generated here and in class exports."""
 
 
 @dataclass(frozen=True)
 class Naming:
-    """What students are called in the grades. `key` makes pseudonyms that nobody can guess without it."""
+    """Maps students to their displayed names. `key` makes the pseudonyms unguessable."""
 
     with_names: bool = False
     roster: Mapping[str, Person] = field(default_factory=dict)
     key: bytes | None = None
 
     def shown(self, student: str) -> str:
-        """The name, or the pseudonym. Where two people have one name, it comes with an identifier."""
+        """Return a student's name or pseudonym. An ambiguous name is followed by an identifier."""
         if self.with_names:
             person = self.roster.get(student)
             if person is None:
@@ -51,9 +51,9 @@ class Naming:
         return people
 
     def person(self, student: str) -> Person:
-        """Everything that is known about a student, for formats that name people."""
+        """Return a student's roster entry, or a Person with only the displayed name."""
         return self.roster.get(student, Person(self.shown(student)))
 
     def file(self, file: str) -> str:
-        """The name of a file, which often is that of a student."""
+        """Return the file name if names are enabled, or else "", since it often contains the student's name."""
         return file if self.with_names else ""

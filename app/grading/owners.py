@@ -1,4 +1,4 @@
-"""Whose work each trace is: by the signed participant, by the files of a learning platform, by folder and file name."""
+"""Attributes traces to students, using the signed participant, learning platform metadata, and file paths."""
 
 from __future__ import annotations
 
@@ -17,33 +17,33 @@ from app.grading.sources import Inventory, Source, SourceError
 
 CANVAS: Final = re.compile(r"(?P<name>.+?)(_LATE)?_(?P<canvas_id>\d+)_\d+_.+", re.DOTALL)
 CANVAS_ANONYMOUS: Final = re.compile(r"(LATE_)?(?P<name>anon_[^_]+)_\d+_.+", re.DOTALL)
-"""Files in what Canvas calls *Download Submissions*."""
+"""File names in Canvas's *Download Submissions* archive."""
 MOODLE: Final = re.compile(r"(?P<name>.+?)_(?P<number>\d+)_assignsubmission_(file|onlinetext).*", re.DOTALL)
-"""Folders, or files, in what Moodle calls *Download all submissions*."""
+"""Folder or file names in Moodle's *Download all submissions* archive."""
 GRADESCOPE: Final = re.compile(r"submission_\d+")
 PRESENTED: Final = re.compile(r"class-[\w-]+\.trace\.jsonl")
 """The presenter's run in the archive of a class; see `app.classroom.archive`."""
 KnownBy = Literal["platform", "participant", "place"]
 SOURCES: Final[Sequence[KnownBy]] = ("platform", "participant", "place")
-MOST_METADATA: Final = 32 * 1024 * 1024
+MAX_METADATA_BYTES: Final = 32 * 1024 * 1024
 
 
 @dataclass(slots=True)
 class Owned:
-    """Graded traces with whose they are, and what is known of these people."""
+    """Graded traces paired with their students, and the students' details."""
 
     traces: list[tuple[str, Result]] = field(default_factory=list)
     people: dict[str, Person] = field(default_factory=dict)
     presented: list[Result] = field(default_factory=list)
     notes: list[tuple[str, str]] = field(default_factory=list)
-    """Students who handed in a run that somebody else recorded, each with that participant."""
+    """(student, participant) pairs for students who submitted a run recorded by another participant."""
 
 
 @dataclass(slots=True, frozen=True)
 class _Submitter:
-    """A student as one source knows them. `key` is the same for all files of one student.
+    """A student as identified by one source. `key` is the same for all of the student's files.
 
-    `known_by` is the source: a learning platform, the participant in a trace, or folders and files.
+    `known_by` is the source: a learning platform, the trace's participant, or the file path.
     """
 
     key: str
@@ -52,21 +52,21 @@ class _Submitter:
 
     @property
     def is_certain(self) -> bool:
-        """Whether a learning platform says who it is."""
+        """Whether the identity comes from a learning platform."""
         return self.known_by == "platform"
 
 
 _Student = tuple[str, Person | None]
-"""What a student is called here, and what is known of them."""
+"""A student's key and details, if known."""
 
 
 def owners_of(
     inventory: Inventory, results: Sequence[Result], roster: Mapping[str, Person], gradebook: Sequence[Person] = ()
 ) -> Owned:
-    """Find out whose each trace is.
+    """Determine which student each trace belongs to.
 
-    A student may be known by several names: as a participant of a class, by the files of a platform, in the roster, in
-    a gradebook. They become one where an identifier, or a name that nobody else has, says that they are one.
+    A student may appear as a class participant, in a platform's file names, on the roster and in a gradebook. These
+    identities are merged when they share an identifier or a unique name.
     """
     gradescope = _gradescope(inventory.metadata)
     found: list[tuple[_Submitter, _Submitter, Result]] = []
@@ -90,9 +90,9 @@ def owners_of(
 
 
 def _is_own(submitter: _Submitter, students: Mapping[str, _Student], owner: str, participant: str) -> bool:
-    """Whether a run may well be that of the student who handed it in.
+    """Return whether the submitter plausibly recorded the run.
 
-    People shorten their names, and a pseudonym that no roster knows says nothing.
+    The check is lenient, because students shorten their names and an unlisted pseudonym proves nothing.
     """
     student, person = students[submitter.key]
     if not participant or (student == owner and PSEUDONYM.fullmatch(participant)):
@@ -103,7 +103,7 @@ def _is_own(submitter: _Submitter, students: Mapping[str, _Student], owner: str,
 
 
 def _owner(submitter: _Submitter, result: Result, roster: Mapping[str, Person]) -> _Submitter:
-    """The signed participant, if that says who it is; else who handed it in."""
+    """Return the signed participant if it identifies a student, or else the submitter."""
     participant = result.participant
     if participant in roster:
         return _Submitter(participant, roster[participant], "participant")
@@ -113,13 +113,13 @@ def _owner(submitter: _Submitter, result: Result, roster: Mapping[str, Person]) 
     return _Submitter(participant, person, "participant")
 
 
-# By the place of a file.
+# Identifying submitters by file path.
 
 
 def _submitters(
     source: Source, result: Result, gradescope: Mapping[tuple[str, str], Sequence[Person]]
 ) -> list[_Submitter]:
-    """Who handed a file in; several people if they did it as a group."""
+    """Return the students who submitted a file. A group submission has several."""
     name, folders = source.file_name, source.folders
     submission = next((folder for folder in folders if GRADESCOPE.fullmatch(folder)), None)
     if submission is not None:
@@ -140,9 +140,9 @@ def _submitters(
 
 
 def _name_in(source: Source, scenario: str) -> str:
-    """The name in that of a file: Ada of Ada.an-election.
+    """Extract the student's name from a file name, such as `Ada` from `Ada.an-election`.
 
-    A file that is called by its scenario alone says no name; then everything that came with it is from one student.
+    If the file is named after its scenario only, use the name of the folder or archive that was passed in.
     """
     if not scenario or scenario not in source.stem:
         return source.stem
@@ -151,11 +151,11 @@ def _name_in(source: Source, scenario: str) -> str:
 
 
 def _gradescope(metadata: Sequence[Source]) -> dict[tuple[str, str], list[Person]]:
-    """Who handed in each submission, by what was given and the folder of the submission."""
+    """Return the submitters of each Gradescope submission, keyed by input path and submission folder."""
     found: dict[tuple[str, str], list[Person]] = {}
     for source in metadata:
         try:
-            document = yaml.safe_load(source.read(MOST_METADATA))
+            document = yaml.safe_load(source.read(MAX_METADATA_BYTES))
         except (SourceError, yaml.YAMLError):
             continue
         for submission, about in document.items() if isinstance(document, dict) else ():
@@ -172,22 +172,22 @@ def _text(about: Mapping[object, object], key: str) -> str:
     return str(about.get(key) or "").strip()
 
 
-# As one student.
+# Merging identities.
 
 
 def _students(
     owners: Sequence[_Submitter], roster: Mapping[str, Person], gradebook: Sequence[Person]
 ) -> dict[str, _Student]:
-    """The student that each owner is, by the owner's key, with what is known of the student."""
+    """Map each owner's key to the merged student."""
     keys, listed = list(roster), _with_canvas_ids(list(roster.values()), gradebook)
     known = [*listed, *gradebook]
     names = [*keys, *(f"{person.name} {person.canvas_id or person.id}" for person in gradebook)]
-    # An entry of the roster comes first; the same person in the gradebook, or further down in the roster, is that one.
+    # The first roster entry takes precedence over later entries and gradebook rows for the same person.
     first = _first_entries(known)
     positions = sorted(set(first))
     distinct = [known[at] for at in positions]
     students: dict[str, _Student] = {}
-    # Two folders with one name are two students. A folder and a participant with one name may be the same.
+    # Two folders with the same name are different students, but a folder and a participant may be the same one.
     for source in SOURCES:
         people = {each.key: each.person for each in owners if each.known_by == source and each.key not in roster}
         found = match(list(people.values()), distinct)
@@ -205,7 +205,7 @@ def _students(
 
 
 def _with_canvas_ids(people: Sequence[Person], gradebook: Sequence[Person]) -> list[Person]:
-    """The people of a roster, with the numbers that the gradebook has for them."""
+    """Return the roster entries with their Canvas IDs filled in from the gradebook."""
     found = match(people, gradebook)
     return [
         replace(person, canvas_id=person.canvas_id or gradebook[found[at]].canvas_id) if at in found else person
@@ -214,7 +214,7 @@ def _with_canvas_ids(people: Sequence[Person], gradebook: Sequence[Person]) -> l
 
 
 def _first_entries(known: Sequence[Person]) -> list[int]:
-    """For each entry the first one that has an identifier in common with it: the same person."""
+    """Return, for each entry, the index of the first entry that shares an identifier with it."""
     seen: dict[tuple[int, str], int] = {}
     first = []
     for at, person in enumerate(known):

@@ -1,4 +1,4 @@
-"""The traces that an offline page holds: a page of the lab that was saved is handed in like any trace."""
+"""Extracts traces from offline pages, so that students can submit a saved page instead of a trace."""
 
 from __future__ import annotations
 
@@ -12,24 +12,24 @@ from typing import Final
 
 BEGIN: Final = b"<!doctype html"
 RECORDING: Final = re.compile(rb'<script type="text/plain" id="recording">([A-Za-z0-9+/=\s]+)</script>')
-MOST_UNPACKED: Final = 512 * 1024 * 1024
+MAX_UNPACKED_BYTES: Final = 512 * 1024 * 1024
 GZIP: Final = 31
-"""What zlib calls the format of gzip."""
+"""The zlib `wbits` value that selects the gzip format."""
 
 
 def is_page(begin: bytes) -> bool:
-    """Whether a file that begins so is a page, which may have a recording in it."""
+    """Return whether a file's first bytes are those of an HTML page."""
     return begin.removeprefix(b"\xef\xbb\xbf").lstrip()[: len(BEGIN)].lower() == BEGIN
 
 
 def traces_in(page: bytes) -> dict[str, bytes]:
-    """The trace of each branch, by the branch's id; none where the page is of something else, or damaged."""
+    """Return the page's traces by branch ID, or an empty dict if it has no valid recording."""
     found = RECORDING.search(page)
     if found is None:
         return {}
     try:
         unpacker = zlib.decompressobj(GZIP)
-        recording = unpacker.decompress(b64decode(found[1]), MOST_UNPACKED)
+        recording = unpacker.decompress(b64decode(found[1]), MAX_UNPACKED_BYTES)
         return dict(_traces(recording))
     except (NotBase64, zlib.error, ValueError, KeyError, TypeError, AttributeError):
         return {}
@@ -37,7 +37,7 @@ def traces_in(page: bytes) -> dict[str, bytes]:
 
 def _traces(recording: bytes) -> Iterator[tuple[str, bytes]]:
     for line in recording.split(b"\n"):
-        # The other lines are the frames and the reasons, of which there are many.
+        # Avoid parsing the many lines of frames and explanations.
         if line.startswith(b'{"type":"file"'):
             saved = json.loads(line)
             if saved["format"] == "trace":

@@ -1,7 +1,7 @@
-"""Matching people: finding a person of one list in another, such as a roster, a gradebook or an archive of submissions.
+"""Matches students across rosters, gradebooks and submission archives.
 
-Each system has numbers of its own, so an identifier is compared only with identifiers of the same kind. A name decides
-only where nothing better is known and nobody else has it.
+Each system has its own IDs, so only identifiers of the same kind are compared. Names are a fallback, and are used only
+if they are unique.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from typing import Final
 
 @dataclass(slots=True, frozen=True)
 class Person:
-    """What is known of a student. `id` is the school's (SIS) identifier, `canvas_id` the number that Canvas gives."""
+    """A student's name and identifiers. `id` is the school's SIS ID, and `canvas_id` the Canvas user ID."""
 
     name: str
     id: str = ""
@@ -37,18 +37,18 @@ IDENTIFIERS: Final[Sequence[Identifier]] = (
     lambda person: person.login,
     lambda person: person.email,
 )
-"""In the order in which they are trusted."""
+"""The kinds of identifier, most reliable first."""
 
 
 def called(name: str) -> Person:
-    """A person of whom only one word is known: what a folder or a participant is called, which may be any of these."""
+    """Return a Person for a folder or participant name, which could be a name, ID, login or e-mail address."""
     return Person(name, name, name, name)
 
 
 def match(people: Sequence[Person], known: Sequence[Person]) -> dict[int, int]:
-    """Find people among known ones; the answer maps indices to indices.
+    """Match `people` against `known`, and return a mapping between their indices.
 
-    Nobody is matched twice. An identifier or a name that two people on the same side share does not count.
+    Each person is matched at most once. Identifiers and names that are not unique within a list are ignored.
     """
     found: dict[int, int] = {}
     for identifier in IDENTIFIERS:
@@ -87,7 +87,7 @@ def _index(keys: Keys, people: Sequence[Person]) -> dict[str, set[int]]:
 
 
 def _differ(person: Person, other: Person) -> bool:
-    """Whether these are two people: they have identifiers of one kind, and not one agrees."""
+    """Return whether two people have identifiers of the same kind, none of which match."""
     if person == called(person.name):
         return False
     pairs = [(plain(of(person)), plain(of(other))) for of in IDENTIFIERS]
@@ -96,23 +96,23 @@ def _differ(person: Person, other: Person) -> bool:
 
 
 def _names(person: Person) -> list[str]:
-    """A name as it may be written: as it is, and "Lovelace, Ada" turned round."""
+    """Return the normalized name and, for the form `Lovelace, Ada`, also `Ada Lovelace`."""
     last, comma, first = person.name.partition(",")
     turned = plain(f"{first} {last}") if comma else ""
     return list(dict.fromkeys((plain(person.name), turned)))
 
 
 def _one_word(person: Person) -> list[str]:
-    """A name without spaces, as Canvas writes it in the names of files: lovelaceada."""
+    """Return the name if it has no spaces, like `lovelaceada` in Canvas file names."""
     return [plain(person.name)] if " " not in plain(person.name) else []
 
 
 def _squeezed(person: Person) -> list[str]:
-    """The same of a whole name, whichever of its words the last name begins with."""
+    """Return each rotation of the name's words without spaces, since the last name may start at any word."""
     words = re.findall(r"\w+", plain(person.name))
     return ["".join(words[at:] + words[:at]) for at in range(len(words))] if len(words) > 1 else []
 
 
 def plain(text: str) -> str:
-    """A text without differences of case, width and spaces."""
+    """Normalize case, character width and whitespace."""
     return " ".join(unicodedata.normalize("NFKC", text).casefold().split())

@@ -1,4 +1,4 @@
-"""What grading found out about one trace."""
+"""The result of grading one trace."""
 
 from __future__ import annotations
 
@@ -8,12 +8,17 @@ from typing import Final, Literal
 from app.grading.signature import Signature
 
 Status = Literal["verified", "not_signed", "not_verified", "unreadable", "not_graded"]
-"""`not_signed`: the replay agrees, and the rubric says what a run is worth that this server did not sign.
+"""The verification status of a trace.
 
-`not_verified`: the replay differs or the signature is wrong. `not_graded`: a true trace of something else.
+`not_signed`: the replay matches, and the rubric gives credit for runs that this server did not sign. `not_verified`:
+the replay differs or the signature is invalid. `not_graded`: the trace is not part of the assignment.
 """
 State = Literal["right", "wrong", "skipped", "undecided", "not_answered", "not_asked"]
-"""`skipped`: by the student, or by acting until the run decided. `not_answered`: the student had no hand in it."""
+"""The state of an answer.
+
+`skipped`: the student skipped the question, or kept acting until the run decided it. `not_answered`: the student
+neither answered nor skipped it.
+"""
 
 SAYS_STATUS: Final[dict[Status, str]] = {
     "verified": "verified",
@@ -26,10 +31,10 @@ SAYS_STATUS: Final[dict[Status, str]] = {
 
 @dataclass(slots=True, frozen=True)
 class GoalResult:
-    """A goal as the replay judged it. `says` is what happened at the position at which it was met, or lost.
+    """The result of a goal in a replay. `says` describes the step at which it was met or lost.
 
-    `given`: it was met before the run was the participant's own, and counts nothing. `elsewhere`: it counts from
-    another trace than the one that is shown.
+    `given` means that it was met before the student took over the run, and earns no points. `elsewhere` means that it
+    comes from a different trace than the one displayed.
     """
 
     id: str
@@ -47,21 +52,21 @@ class GoalResult:
 
     @property
     def state(self) -> str:
-        """How it stands, in a word or two."""
+        """A short label for the result."""
         return "given" if self.given else "met" if self.met else "not met"
 
     @property
     def earned(self) -> float:
-        """What it counts where the trace is verified."""
+        """The points earned, provided that the trace is verified."""
         return self.worth if self.met and not self.given else 0
 
 
 @dataclass(slots=True, frozen=True)
 class AnswerResult:
-    """A question as the replay judged it. `earned` counts where the trace is verified.
+    """The result of a question in a replay. `earned` counts only if the trace is verified.
 
-    `answered_s` is when it was answered, in seconds since 1970; None if nobody knows. `elsewhere`: it counts from
-    another trace than the one that is shown. `repeated`: it was answered again later, which does not count.
+    `answered_s` is the Unix time of the answer, if known. `elsewhere` means that it comes from a different trace than
+    the one displayed. `repeated` means that a later answer was ignored.
     """
 
     id: str
@@ -84,13 +89,13 @@ class AnswerResult:
 
     @property
     def outcome_seen(self) -> bool:
-        """Whether the student answered or skipped, and then saw what was right."""
+        """Whether the student answered or skipped the question and then saw the outcome."""
         return self.state in ("right", "wrong") or (self.state == "skipped" and self.decided_position is not None)
 
 
 @dataclass(slots=True, frozen=True)
 class ClusterAction:
-    """Something that was done to the cluster."""
+    """An intervention recorded in a trace."""
 
     position: int
     time_us: int
@@ -100,7 +105,7 @@ class ClusterAction:
 
 @dataclass(slots=True, frozen=True)
 class LeaderPeriod:
-    """A stretch of time in which one server led in one term."""
+    """A period during which one server was the leader of one term."""
 
     server: str
     term: int
@@ -110,11 +115,11 @@ class LeaderPeriod:
 
 @dataclass(slots=True, frozen=True)
 class Result:
-    """One trace, graded. `claims` says where the trace tells something else than its replay shows; `acts` counts the
-    participant's own interventions, and `timed_acts` those that were timed by hand. `revision` and `fingerprint`
-    identify the lesson and the scenario that judged it.
+    """A graded trace.
 
-    Goals and answers of a trace that is not verified are kept as what they would have been worth; they count nothing.
+    `claims` lists the claims that the replay does not confirm. `acts` counts the participant's own interventions, and
+    `timed_acts` the manually timed ones. `revision` and `fingerprint` identify the lesson and scenario used for
+    grading. An unverified trace keeps its goals and answers for display, but scores zero.
     """
 
     file: str
@@ -146,20 +151,20 @@ class Result:
 
     @property
     def verified(self) -> bool:
-        """Whether it counts. What a run that is not signed keeps of its points, the rubric says."""
+        """Whether the trace counts. The rubric sets the credit for an unsigned trace."""
         return self.status in ("verified", "not_signed")
 
     @property
     def would_score(self) -> float:
-        """What goals and answers come to, whether they count or not."""
+        """The points for all goals and answers, regardless of verification."""
         return sum(goal.earned for goal in self.goals) + sum(answer.earned for answer in self.answers)
 
     @property
     def score(self) -> float:
-        """The points: none for a trace that is not verified."""
+        """The points earned, or zero if the trace is not verified."""
         return self.would_score if self.verified else 0
 
     @property
     def possible(self) -> float:
-        """The points that can be had in its scenario."""
+        """The maximum points for the scenario."""
         return sum(goal.worth for goal in self.goals) + sum(answer.worth for answer in self.answers)

@@ -1,4 +1,4 @@
-"""Lists of students: the instructor's own rosters, and those that Canvas, Moodle, Gradescope and a class write."""
+"""Parses rosters written by instructors or exported from Canvas, Moodle, Gradescope or a class."""
 
 from __future__ import annotations
 
@@ -21,22 +21,19 @@ COLUMNS: Final[Mapping[str, Sequence[str]]] = {
     "canvas_id": ("canvas id", "canvas user id"),
     "kind": ("kind",),
 }
-"""What rosters call their columns, the most telling names first."""
-OF_CANVAS: Final = ("sis user id", "sis login id")
-"""Beside one of these, `ID` is the number that Canvas gives."""
+"""The accepted header names for each column, in order of preference."""
+CANVAS_COLUMNS: Final = ("sis user id", "sis login id")
+"""If one of these columns is present, the `ID` column is the Canvas user ID."""
 FORMULA: Final = ("=", "+", "-", "@")
 NO_STUDENT: Final = "Points Possible"
 
 
 class RosterError(ValueError):
-    """A list of students that cannot be used, with a sentence."""
+    """A roster is unreadable or lacks the required columns."""
 
 
 def read_roster(text: str) -> dict[str, Person]:
-    """Read a roster: people by what traces call them, or by name where the roster does not say that.
-
-    Raises RosterError.
-    """
+    """Parse a roster into people keyed by participant, or by name if none is given. Raises RosterError."""
     try:
         rows = read_table(text.removeprefix("\ufeff")).rows
     except TableError as error:
@@ -55,25 +52,25 @@ def read_roster(text: str) -> dict[str, Person]:
 
 
 def _columns(header: Sequence[str]) -> dict[str, int]:
-    """Where each column is that a roster may have."""
+    """Return the index of each recognized column."""
     titles = [plain(title) for title in header]
     columns: dict[str, int] = {}
     for wanted, names in COLUMNS.items():
         at = next((titles.index(name) for name in names if name in titles), None)
         if at is not None:
             columns[wanted] = at
-    if any(name in titles for name in OF_CANVAS) and "id" in titles:
+    if any(name in titles for name in CANVAS_COLUMNS) and "id" in titles:
         columns["canvas_id"] = titles.index("id")
         if columns["id"] == columns["canvas_id"]:
             del columns["id"]
-    # A column `student` beside one of names says what traces call a student.
+    # If there is a separate name column, `student` is the participant name used in traces.
     if "participant" not in columns and "student" in titles and columns["name"] != titles.index("student"):
         columns["participant"] = titles.index("student")
     return columns
 
 
 def _cells(rows: Sequence[Sequence[str]], columns: Mapping[str, int]) -> list[dict[str, str]]:
-    """The cells of each student, by column."""
+    """Return each student's row as a mapping from column to value."""
     found = []
     for row in rows:
         cells = {name: _cell(row[at]) if at < len(row) else "" for name, at in columns.items()}
@@ -85,7 +82,7 @@ def _cells(rows: Sequence[Sequence[str]], columns: Mapping[str, int]) -> list[di
 
 
 def _cell(text: str) -> str:
-    """The text of a cell. Our own tables write an apostrophe before what a spreadsheet would compute."""
+    """Strip a cell, and remove the apostrophe that our CSV exports add to escape formulas."""
     text = text.strip()
     return text[1:] if text[:1] == "'" and text[1:2] in FORMULA else text
 

@@ -1,4 +1,4 @@
-"""What one student handed in for one lesson, and what it comes to."""
+"""Grade sheets, one per student and lesson, and the book that collects them."""
 
 from __future__ import annotations
 
@@ -23,73 +23,73 @@ class Sheet:
 
     @cached_property
     def combined(self) -> Mapping[str, Combined]:
-        """What the student has in each scenario, by its id; scenarios without a trace are missing."""
+        """The combined results by scenario ID. Scenarios without a trace are omitted."""
         rubric = self.assignment.rubric
         found = {scenario.id: combine(scenario, self.results, rubric) for scenario in self.assignment.scenarios}
         return {scenario: combined for scenario, combined in found.items() if combined is not None}
 
     def counted(self, scenario: Scenario) -> Result | None:
-        """What counts in a scenario, from all its traces together; None when there is none."""
+        """Return the combined result for a scenario, or None if it has no trace."""
         combined = self.combined.get(scenario.id)
         return combined.result if combined is not None else None
 
     def main_trace(self, scenario: Scenario) -> Result | None:
-        """The trace of a scenario that brings the most; None when there is none."""
+        """Return the highest-scoring trace of a scenario, or None if it has no trace."""
         combined = self.combined.get(scenario.id)
         return combined.main if combined is not None else None
 
     @property
     def scenarios(self) -> list[tuple[Scenario, Result | None]]:
-        """Every scenario that counts, and what counts for it."""
+        """Each graded scenario with its combined result."""
         return [(scenario, self.counted(scenario)) for scenario in self.assignment.scenarios]
 
     @property
     def used(self) -> list[Result]:
-        """The traces from which anything counts."""
+        """The traces that contribute to the score."""
         return [trace for combined in self.combined.values() for trace in combined.used]
 
     @property
     def uncounted(self) -> list[Result]:
-        """Everything else that was handed in."""
+        """The submitted traces that do not contribute to the score."""
         used = {id(trace) for trace in self.used}
         return [result for result in self.results if id(result) not in used]
 
     @property
     def scale(self) -> float:
-        """What a point of the lesson is worth under the rubric."""
+        """The factor that scales lesson points to the rubric's total."""
         return self.assignment.scale
 
     @property
     def score(self) -> float:
-        """The points, after what lateness takes away."""
+        """The scaled score, after penalties."""
         return sum(combined.points for combined in self.combined.values()) * self.scale
 
     @property
     def possible(self) -> float:
-        """The points that can be had."""
+        """The maximum score."""
         return self.assignment.possible_score
 
     @property
     def days_late(self) -> int:
-        """How late the latest trace is that counts."""
+        """The number of days by which the latest contributing trace is late."""
         return max((self.assignment.rubric.days_late(trace.created) for trace in self.used), default=0)
 
     @property
     def created(self) -> int:
-        """When the last trace that counts was handed out, in seconds since 1970; 0 when nobody says."""
+        """The Unix time at which the latest contributing trace was created, or 0 if unknown."""
         return max((trace.created for trace in self.used), default=0)
 
     @property
     def unverified(self) -> list[Result]:
-        """What does not count because its replay or its signature does not agree, or because it cannot be read."""
+        """The traces that are unreadable or failed verification."""
         return [result for result in self.results if result.status in ("not_verified", "unreadable")]
 
 
 @dataclass(slots=True, frozen=True)
 class Book:
-    """Everything that was graded. `loose` are files of which nobody knows to which lesson they belong.
+    """All grade sheets. `loose` has the files that belong to no sheet, such as those of an unknown lesson.
 
-    `notes` are students who handed in a run that somebody else recorded, each with that participant.
+    `notes` has (student, participant) pairs for students who submitted a run recorded by another participant.
     """
 
     sheets: tuple[Sheet, ...]
@@ -98,7 +98,7 @@ class Book:
 
     @property
     def results(self) -> list[Result]:
-        """Every trace."""
+        """The results of all traces."""
         return [*(result for sheet in self.sheets for result in sheet.results), *(result for _, result in self.loose)]
 
     @property
@@ -108,13 +108,13 @@ class Book:
 
     @property
     def twins(self) -> list[tuple[str, ...]]:
-        """Students with the same run, including actions that were timed by hand: one of them has copied it."""
+        """Groups of students with identical runs, including manually timed actions, which indicates copying."""
         found: dict[tuple[str, str], dict[str, Result]] = {}
         for sheet in self.sheets:
             for result in sheet.results:
                 if result.verified and result.timed_acts >= MIN_TIMED_ACTS:
                     found.setdefault((result.digest, result.scenario), {})[sheet.student] = result
-        # A group that hands in one file together has copied nothing.
+        # A single file submitted by a group is not a copy.
         return sorted({tuple(runs) for runs in found.values() if len({id(run) for run in runs.values()}) > 1})
 
 
@@ -150,9 +150,9 @@ def book_of(
     presented: Iterable[Result] = (),
     notes: Iterable[tuple[str, str]] = (),
 ) -> Book:
-    """Sort graded traces, each with whose it is, into sheets by student and lesson.
+    """Group (student, result) pairs into sheets by student and lesson.
 
-    What was `presented` to a class is nobody's work, and is listed beside them.
+    The runs `presented` to a class belong to no student and are listed separately.
     """
     traces = list(found)
     lessons = sorted({result.lesson for _, result in traces if result.lesson in assignments})

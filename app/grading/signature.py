@@ -1,4 +1,4 @@
-"""The server's signature of a trace (HMAC-SHA256), checked where its key is at hand."""
+"""Verifies the server's HMAC-SHA256 signature on a trace."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ SAYS: Final[dict[Signature, str]] = {
 
 
 def read_key(path: Path) -> bytes:
-    """The key in a file, or in a data folder. Raises OSError, or ValueError for what is no key."""
+    """Read the signing key from a file or data folder. Raises OSError, or ValueError for an invalid key."""
     file = path / KEY_FILE if path.is_dir() else path
     with file.open("rb") as opened:
         key = opened.read(KEY_BYTES + 1)
@@ -32,8 +32,8 @@ def read_key(path: Path) -> bytes:
 
 
 def check_signature(content: bytes, key: bytes | None) -> Signature:
-    """Whether a trace ends with the signature of exactly what stands before it."""
-    # A mail program or an archive may have changed the ends of lines; a trace holds no \r by itself.
+    """Check the signature on a trace's last line against the preceding content."""
+    # Mail clients and archivers may convert line endings. A trace never contains a carriage return itself.
     body, newline, last = content.replace(b"\r\n", b"\n").rstrip(b"\n").rpartition(b"\n")
     try:
         line = json.loads(last)

@@ -1,7 +1,7 @@
-"""Where traces come from: files, folders, archives. Whatever is in them, reading it takes bounded memory.
+"""Finds traces in files, folders and archives, using bounded memory.
 
-A trace is known by its content as well as by its ending, since people rename files. An offline page holds the trace of
-each of its branches. Whatever is passed over is named.
+Traces are recognized by content as well as by extension, since students rename files. An offline page contains one
+trace per branch. Skipped files are reported.
 """
 
 from __future__ import annotations
@@ -17,39 +17,39 @@ from typing import IO, Final
 from app.grading.pages import is_page, traces_in
 
 MAX_BYTES: Final = 32 * 1024 * 1024
-"""Of one trace. A session of 500 interventions takes 60 KB."""
+"""The maximum size of a trace. A session with 500 interventions takes 60 KB."""
 MAX_TOTAL: Final = 2 * 1024 * 1024 * 1024
-"""Of all that one archive unpacks to."""
+"""The maximum uncompressed size of an archive."""
 MAX_FILES: Final = 20_000
 MAX_DEPTH: Final = 2
-"""Archives in archives: those of the students in that of the course."""
+"""The maximum archive nesting: students' archives inside the course's archive."""
 SUFFIXES: Final = (".jsonl", ".json")
 TRACE: Final = b'"orbital-raft-trace"'
-"""Stands in the first line of every trace."""
+"""A marker in the first line of every trace."""
 FIRST_BYTES: Final = 1_024
-OF_SYSTEMS: Final = ("thumbs.db", "desktop.ini", "__macosx")
-"""What Windows and macOS leave in folders and archives; so do they names that begin with a dot."""
+SYSTEM_FILES: Final = ("thumbs.db", "desktop.ini", "__macosx")
+"""Metadata that Windows and macOS add to folders and archives. It is ignored, as are dotfiles."""
 METADATA: Final = "submission_metadata.yml"
-"""Where an archive of Gradescope says who handed in what."""
+"""The file in a Gradescope export that lists the submitters."""
 COMPANIONS: Final = (METADATA, "members.csv")
-"""Files that belong to an archive of submissions, or of a class."""
-UNOPENED: Final = (zipfile.BadZipFile, NotImplementedError, zlib.error, RuntimeError, EOFError, KeyError)
-"""What `zipfile` says of an archive that is broken, locked, or packed in a way that it does not know."""
+"""Non-trace files that are expected in an archive of submissions or of a class."""
+ZIP_ERRORS: Final = (zipfile.BadZipFile, NotImplementedError, zlib.error, RuntimeError, EOFError, KeyError)
+"""The exceptions that `zipfile` raises for a corrupt, encrypted or unsupported archive."""
 ZIP: Final = b"PK\x03\x04"
 EMPTY_ZIP: Final = b"PK\x05\x06"
 
 
 class SourceError(ValueError):
-    """Something that was given to be graded and cannot be opened, with a sentence."""
+    """An input file cannot be opened or read."""
 
 
 @dataclass(slots=True, frozen=True)
 class Source:
-    """One file that may be a trace. `path` and what leads to it inside of archives, in `inside`, find it again.
+    """A file that may be a trace, located by `path` and the nested archive entries in `inside`.
 
-    `folder` is the name of the folder that it lies in, below what was given: many courses have one for each student.
-    `problem` says why there is nothing to be read, where that is known. `folders` are all that lead to it, with the
-    archives among them; `given` is what it was found in.
+    `given` is the input path under which it was found, and `folders` lists the folders and archives in between.
+    `folder` is the one most likely to be named after the student. `problem` is set if the file is known to be
+    unreadable.
     """
 
     path: Path
@@ -61,21 +61,21 @@ class Source:
 
     @property
     def name(self) -> str:
-        """The name to speak of it by."""
+        """The display name, including any enclosing archives."""
         return " > ".join([self.path.name, *self.inside])
 
     @property
     def file_name(self) -> str:
-        """Its name without folders."""
+        """The base name of the file."""
         return _parts(self.inside[-1])[-1] if self.inside else self.path.name
 
     @property
     def stem(self) -> str:
-        """Its name without folders and endings."""
+        """The base name without extensions."""
         return self.file_name.removesuffix(".txt").removesuffix(".jsonl").removesuffix(".json").removesuffix(".trace")
 
     def read(self, most: int = MAX_BYTES) -> bytes:
-        """Its content, of so many bytes at most. Raises SourceError."""
+        """Return the file's contents. Raises SourceError if it is unreadable or larger than `most` bytes."""
         if self.problem:
             raise SourceError(self.problem)
         try:
@@ -87,14 +87,14 @@ class Source:
 
 @dataclass(slots=True)
 class Inventory:
-    """What was found: traces, the names of files that are none, and what archives of submissions say of their files."""
+    """The traces, skipped files and submission metadata found in the input."""
 
     traces: list[Source] = field(default_factory=list)
     passed_over: list[str] = field(default_factory=list)
     metadata: list[Source] = field(default_factory=list)
 
     def add(self, source: Source, begin: bytes) -> None:
-        """Sort in a file by its name and by how it begins."""
+        """Classify a file by its name and first bytes."""
         name = source.file_name
         if name == METADATA:
             self.metadata.append(source)
@@ -105,15 +105,15 @@ class Inventory:
 
 
 def find(given: Sequence[str]) -> Iterator[Source]:
-    """Every trace in what was given; see `take_inventory`."""
+    """Yield every trace under the given paths. See `take_inventory`."""
     yield from take_inventory(given).traces
 
 
 def take_inventory(given: Sequence[str]) -> Inventory:
-    """Every file of what was given: itself, what a folder holds, what an archive holds.
+    """Scan the given files, folders and archives. Raises SourceError if a path does not exist.
 
-    Raises SourceError for what is not there. An archive that cannot be opened is one source with a problem: a student
-    who hands in nonsense does not stop the others from being graded.
+    An unreadable archive becomes a single source with a `problem`, so one bad submission does not prevent grading the
+    others.
     """
     inventory = Inventory()
     for name in given:
@@ -121,10 +121,10 @@ def take_inventory(given: Sequence[str]) -> Inventory:
         if path.is_dir():
             for file in sorted(path.rglob("*")):
                 folders = file.relative_to(path).parts[:-1]
-                if file.is_file() and not any(_is_of_a_system(part) for part in (*folders, file.name)):
-                    _look_into(file, folders, inventory)
+                if file.is_file() and not any(_is_system_file(part) for part in (*folders, file.name)):
+                    _scan_file(file, folders, inventory)
         elif path.exists():
-            _look_into(path, (), inventory, is_given=True)
+            _scan_file(path, (), inventory, is_given=True)
         else:
             raise SourceError(f"there is no file {name}")
         inventory.traces[known:] = _in_folders(name, inventory.traces[known:])
@@ -133,9 +133,9 @@ def take_inventory(given: Sequence[str]) -> Inventory:
 
 
 def _in_folders(given: str, sources: Sequence[Source]) -> Iterator[Source]:
-    """The sources with the folder of each: the first that not all of them have in common.
+    """Set each source's `folder` to the first path component that is not common to all sources.
 
-    Who packs a folder of students gets an archive in which everything lies in that one folder.
+    Zipping a folder of submissions puts everything under one top-level folder, which must be skipped.
     """
     ways = [source.folders for source in sources]
     if ways and all(way[:1] == (Path(given).stem,) for way in ways):
@@ -147,21 +147,21 @@ def _in_folders(given: str, sources: Sequence[Source]) -> Iterator[Source]:
         yield replace(source, folder=next(iter(way[common:] or way[-1:]), ""), given=given)
 
 
-def _look_into(path: Path, folders: tuple[str, ...], inventory: Inventory, *, is_given: bool = False) -> None:
+def _scan_file(path: Path, folders: tuple[str, ...], inventory: Inventory, *, is_given: bool = False) -> None:
     source = Source(path, folders=folders)
     try:
         with path.open("rb") as file:
-            # Documents of offices are archives too, by their content.
+            # Office documents are zip files too, so check the extension as well.
             if not _is_zip(file) or not (is_given or path.suffix.lower() == ".zip"):
                 begin = file.read(FIRST_BYTES)
                 if is_page(begin) and (pages := _in_page(source, path.stem, begin + file.read(MAX_BYTES))):
                     inventory.traces += pages
                     return
-                # What was named itself is meant to be a trace, whatever it is called.
+                # A file passed explicitly is treated as a trace, regardless of its name.
                 inventory.add(source, TRACE if is_given else begin)
                 return
             total, count = 0, 0
-            # An archive in a folder of others is that of a student.
+            # An archive inside a folder is assumed to be one student's submission.
             folders = folders if is_given else (*folders, path.stem)
             for found, begin, size in _listed(file, source, folders):
                 total, count = total + size, count + 1
@@ -175,12 +175,12 @@ def _look_into(path: Path, folders: tuple[str, ...], inventory: Inventory, *, is
 
 
 def _listed(file: IO[bytes], above: Source, folders: tuple[str, ...]) -> Iterator[tuple[Source, bytes, int]]:
-    """What an archive holds: each file with its first bytes and the size that it claims."""
+    """Yield each file in an archive with its first bytes and declared size."""
     try:
         with zipfile.ZipFile(file) as archive:
             for entry in archive.infolist():
                 parts = _parts(entry.filename)
-                if entry.is_dir() or any(_is_of_a_system(part) for part in parts):
+                if entry.is_dir() or any(_is_system_file(part) for part in parts):
                     continue
                 source = Source(above.path, (*above.inside, entry.filename), folders=(*folders, *parts[:-1]))
                 if parts[-1].lower().endswith(".zip") and len(source.inside) < MAX_DEPTH:
@@ -197,18 +197,18 @@ def _listed(file: IO[bytes], above: Source, folders: tuple[str, ...]) -> Iterato
                 yield from ((page, TRACE, entry.file_size) for page in found)
                 if not found:
                     yield source, begin, entry.file_size
-    except UNOPENED as error:
+    except ZIP_ERRORS as error:
         raise SourceError(f"cannot be opened as an archive: {error}") from None
 
 
 def _in_page(page: Source, stem: str, content: bytes) -> list[Source]:
-    """The traces in an offline page. Each is called like the page, which often has the name of a student."""
+    """Return the traces in an offline page, named after the page, which often has the student's name."""
     inside = (f"{branch}/{stem}.trace.jsonl" for branch in traces_in(content))
     return [replace(page, inside=(*page.inside, name)) for name in inside]
 
 
 def _parts(name: str) -> tuple[str, ...]:
-    """The folders and the file of an entry; some programs for Windows write backslashes."""
+    """Split an archive entry's path into components. Some Windows programs use backslashes."""
     return PurePosixPath(name.replace("\\", "/")).parts or (name,)
 
 
@@ -216,7 +216,7 @@ def _first_bytes(archive: zipfile.ZipFile, entry: zipfile.ZipInfo) -> bytes:
     try:
         with archive.open(entry) as opened:
             return opened.read(FIRST_BYTES)
-    except UNOPENED:
+    except ZIP_ERRORS:
         return b""
 
 
@@ -231,13 +231,13 @@ def _unpacked(file: IO[bytes], inside: tuple[str, ...], most: int) -> bytes:
     try:
         with zipfile.ZipFile(file) as archive:
             content = _entry(archive, inside[0], most)
-    except UNOPENED as error:
+    except ZIP_ERRORS as error:
         raise SourceError(f"cannot be unpacked: {error}") from None
     return _unpacked(io.BytesIO(content), inside[1:], most)
 
 
 def _entry(archive: zipfile.ZipFile, name: str, most: int = MAX_BYTES) -> bytes:
-    """What an entry unpacks to, whatever size its archive claims for it. Raises SourceError."""
+    """Read an archive entry with a size limit, ignoring its declared size. Raises SourceError."""
     with archive.open(name) as opened:
         return _bounded(opened, most)
 
@@ -250,12 +250,12 @@ def _bounded(file: IO[bytes], most: int) -> bytes:
 
 
 def _begins_a_trace(begin: bytes) -> bool:
-    # A text that was saved as UTF-16 has a zero byte beside each letter.
+    # In UTF-16, each ASCII character is paired with a zero byte.
     return TRACE in begin.replace(b"\0", b"")
 
 
-def _is_of_a_system(name: str) -> bool:
-    return name.startswith(".") or name.lower() in OF_SYSTEMS
+def _is_system_file(name: str) -> bool:
+    return name.startswith(".") or name.lower() in SYSTEM_FILES
 
 
 def _is_zip(file: IO[bytes]) -> bool:

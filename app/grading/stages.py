@@ -1,4 +1,4 @@
-"""The stages of `orbital-raft test` as an assignment: each check is a goal, and a report is graded like a trace."""
+"""Grades `orbital-raft test` reports like traces: each stage is a scenario, and each check is a goal."""
 
 from __future__ import annotations
 
@@ -18,24 +18,24 @@ from app.own_raft.talk import CHECKS
 LESSON: Final = "your-own-raft"
 TITLE: Final = "Your own Raft"
 SCHEDULES: Final = "schedules of faults"
-"""How the name of that check ends; before it stands how many there were."""
+"""The suffix of the fault schedule check's name, which starts with the number of schedules."""
 STATES: Final = ("passed", "failed")
 
 
 def assignment_of_stages(rubric: Rubric | None = None) -> Assignment:
-    """All stages, with a point for each check unless the rubric says otherwise. Raises RubricError."""
+    """Return an assignment with all stages, worth one point per check by default. Raises RubricError."""
     scenarios = tuple(_scenario(number, stage) for number, stage in enumerate(STAGES, 1))
     return Assignment(LESSON, TITLE, scenarios).with_rubric(rubric if rubric is not None else Rubric())
 
 
 def checks_of(stage: Stage) -> list[str]:
-    """The names of all checks of a stage, in order."""
+    """Return the names of a stage's checks, in order."""
     names = [scene.name for scene in scenes(stage.name)]
     return [*names, *(CHECKS if stage.name == "talk" else ()), *([SCHEDULES] if stage.faults else [])]
 
 
 def grade_report(assignment: Assignment, file: str, content: bytes, created: int = 0) -> list[Result]:
-    """The results of a report, one for each stage that counts; one that says why for what is no report."""
+    """Return one result per graded stage, or a single `unreadable` result if the file is not a report."""
     try:
         report = json.loads(content)
         found = {stage["name"]: _found(stage["checks"]) for stage in report["stages"]}
@@ -58,14 +58,14 @@ def _scenario(number: int, stage: Stage) -> Scenario:
 
 
 def _found(checks: Sequence[Mapping[str, Any]]) -> dict[str, Mapping[str, Any]]:
-    """The checks of a stage by their names, without how many schedules there were."""
+    """Index a stage's checks by name, dropping the number of schedules from the name."""
     return {SCHEDULES if check["name"].endswith(SCHEDULES) else check["name"]: check for check in checks}
 
 
 def _result(
     assignment: Assignment, scenario: Scenario, found: Mapping[str, Mapping[str, Any]], file: str, created: int
 ) -> Result:
-    """A program that does nothing breaks no rule, so later checks count only if the first one passed."""
+    """Grade one stage. Later checks count only if the first passed, since an idle program violates no rule."""
     passed = {goal.title: found.get(goal.title, {}).get("state") == "passed" for goal in scenario.goals}
     first = scenario.goals[0].title
     others = all(held for name, held in passed.items() if name != SCHEDULES)

@@ -1,4 +1,4 @@
-"""What a replay makes of goals and questions, and where a trace claims something else."""
+"""Derives goal and answer results from a replay, and finds claims in a trace that the replay contradicts."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ _PLACEHOLDER: Final = re.compile(r"\{[^{}]*\}")
 def goals_of(
     assignment: Assignment, scenario: Scenario, replay: LessonReplay, given_until: int | None
 ) -> tuple[GoalResult, ...]:
-    """How every goal stands at the end. What was met up to the position `given_until` was met by somebody else."""
+    """Return the final result of each goal. Goals met up to position `given_until` earn no points."""
     last_given = -1 if given_until is None else given_until
     return tuple(_goal(assignment, scenario, goal, replay, last_given) for goal in scenario.goals)
 
@@ -50,7 +50,7 @@ def _goal(assignment: Assignment, scenario: Scenario, goal: Goal, replay: Lesson
 def answers_of(
     assignment: Assignment, scenario: Scenario, replay: LessonReplay, header: Header
 ) -> tuple[AnswerResult, ...]:
-    """How every question was answered, and what came true."""
+    """Return the answer and outcome of each question."""
     return tuple(_answer(assignment, scenario, question, replay, header) for question in scenario.questions)
 
 
@@ -84,15 +84,15 @@ def _answer(
 
 
 def readable(text: str, values: Mapping[str, str]) -> str:
-    """A text with its values. A run that never asked a question has none, and a reader wants no {placeholder}."""
+    """Fill in a text's placeholders, using an ellipsis for those without a value, as in an unasked question."""
     return _PLACEHOLDER.sub("…", filled(text, values))
 
 
 def _answer_in(replay: LessonReplay, question: str) -> Answer | None:
-    """The answer to a question.
+    """Return the answer to a question.
 
-    Traces of earlier versions tell only where it was given on another branch. If this run decided the question before
-    it came that far, the replay did not know the answer yet.
+    Traces from earlier versions record only the position at which it was given, possibly on another branch. If this run
+    decided the question before that position, the replay missed the answer, so it is applied here.
     """
     answer, given = replay.progress.answer_to(question), replay.given.get(question)
     is_later = given is not None and given.given_at is not None and given.given_at > (_decided_at(answer) or 0)
@@ -106,9 +106,10 @@ def _decided_at(answer: Answer | None) -> int | None:
 
 
 def _answered_s(given: Answered | None, header: Header) -> int | None:
-    """When a question was answered, in seconds since 1970.
+    """Return the Unix time at which a question was answered, if known.
 
-    Traces of earlier versions do not say. Those of homework were written soon after; those of a class all at once.
+    Traces from earlier versions do not record it. Homework traces were written soon after the answer, so their creation
+    time is used. Class traces were all written at once, so their time is unknown.
     """
     if given is not None and given.answered_s is not None:
         return given.answered_s
@@ -116,15 +117,15 @@ def _answered_s(given: Answered | None, header: Header) -> int | None:
 
 
 def _state(question: Question, answer: Answer | None, replay: LessonReplay, header: Header) -> State:
-    """Right only if it is right in this run, and was not already wrong where it was given.
+    """Return an answer's state. It is `right` only if correct in this run and not wrong where it was given.
 
-    An answer stands on every branch: who saw it fail on one may not make it come true on the next.
+    Answers apply to all branches, so a student could otherwise make a failed prediction come true on a new branch.
     """
     given = replay.given.get(question.id)
     if answer is None:
         return "not_answered"
     if answer.choice is None:
-        # A class continues without those who do not answer, so they did not skip the question.
+        # A class moves on without waiting for every student, so a missing answer there is not a skip.
         is_own = header.given_until is None or answer.decided_at is None or answer.decided_at > header.given_until
         is_explicit = given is not None and given.answered_s is not None
         return "skipped" if is_own or is_explicit else "not_answered"
@@ -135,7 +136,7 @@ def _state(question: Question, answer: Answer | None, replay: LessonReplay, head
 
 
 def _feedback(answer: Answer, state: State) -> str:
-    """What a wrong choice overlooks, and why it went as it did."""
+    """Return the explanation of the outcome, preceded by the correction for a wrong choice."""
     if answer.came_true is None:
         return ""
     question, told = answer.question, []
@@ -146,7 +147,7 @@ def _feedback(answer: Answer, state: State) -> str:
 
 
 def said(question: Question, choice: str) -> str:
-    """An answer, or what came true, in the words of the question."""
+    """Convert an answer or outcome to display text, using the question's labels."""
     match question:
         case Prediction():
             return next((option.says for option in question.options if option.id == choice), choice)
@@ -169,7 +170,7 @@ def said(question: Question, choice: str) -> str:
 
 
 def claims_of(scenario: Scenario, trace: Trace, replay: LessonReplay) -> tuple[str, ...]:
-    """Where the trace claims something that its replay does not show, as sentences."""
+    """Return a message for each claim in the trace that the replay does not confirm."""
     return (*_of_goals(scenario, trace, replay), *_of_answers(trace, replay), *_of_designs(trace, replay))
 
 
@@ -205,7 +206,7 @@ def _word(correct: bool | None) -> str:
 
 
 def _of_designs(trace: Trace, replay: LessonReplay) -> Iterator[str]:
-    """A design that was chosen must have been put into force: what the lesson did is what the choice asks for."""
+    """Yield a message for each chosen design whose interventions do not match those in the trace."""
     designs = [answer for answer in replay.progress.given if isinstance(answer.question, Design)]
     designs.sort(key=lambda answer: answer.position)
     ends = [answer.position for answer in designs[1:]] + [trace.end["position"]]
@@ -216,11 +217,11 @@ def _of_designs(trace: Trace, replay: LessonReplay) -> Iterator[str]:
         lines = [record for record in trace.records if record.who == WHO]
         done = [record.directive for record in lines if asked.position < record.position <= end]
         plan = [action.directive for _, action in plan_of(question, asked.values, answer.choice, asked.time_us)]
-        if not _is_part(done, plan):
+        if not _is_subsequence(done, plan):
             yield f"The trace claims a design for {question.id} that its run did not use."
 
 
-def _is_part(done: list[str], plan: list[str]) -> bool:
-    """Whether some directives are those of a plan, in its order; what was refused is missing among them."""
+def _is_subsequence(done: list[str], plan: list[str]) -> bool:
+    """Return whether `done` is a subsequence of `plan`. Rejected directives are missing from `done`."""
     left = iter(plan)
     return all(any(line == planned for planned in left) for line in done)

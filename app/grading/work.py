@@ -1,4 +1,4 @@
-"""Grading many traces, on as many processors as there are."""
+"""Grades many traces in parallel."""
 
 from __future__ import annotations
 
@@ -15,15 +15,15 @@ from app.grading.sources import Source, SourceError
 from app.memory import tune_garbage_collector
 
 FEW: Final = 6
-"""So few traces are graded sooner than other processes start."""
-MOST_OF_A_BATCH: Final = 16
+"""Up to this many traces are graded in-process, which is faster than starting workers."""
+MAX_BATCH_SIZE: Final = 16
 
 Report = Callable[[int, int], None]
 _graders: list[Grader] = []
 
 
 def processors() -> int:
-    """How many processes may work at a time."""
+    """Return the number of CPUs available to this process."""
     return len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
 
 
@@ -39,7 +39,7 @@ def grade_all(
             if report is not None:
                 report(len(results), len(sources))
         return results
-    size = max(1, min(MOST_OF_A_BATCH, len(sources) // (4 * workers)))
+    size = max(1, min(MAX_BATCH_SIZE, len(sources) // (4 * workers)))
     batches = [sources[at : at + size] for at in range(0, len(sources), size)]
     try:
         for batch in _in_processes(grader, batches, workers):
@@ -47,18 +47,18 @@ def grade_all(
             if report is not None:
                 report(len(results), len(sources))
     except BrokenProcessPool:
-        # One trace took its process down, most likely with all memory. The rest is graded here, one by one.
+        # A trace killed its worker, probably by exhausting memory. Grade the rest sequentially in this process.
         return results + grade_all(grader, sources[len(results) :], 1, report)
     return results
 
 
 def _in_processes(grader: Grader, batches: Sequence[Sequence[Source]], workers: int) -> Iterator[list[Result]]:
-    with ProcessPoolExecutor(workers, get_context("spawn"), _begin, (grader,)) as pool:
+    with ProcessPoolExecutor(workers, get_context("spawn"), _init_worker, (grader,)) as pool:
         yield from pool.map(_grade_batch, batches)
 
 
-def _begin(grader: Grader) -> None:
-    """A process keeps its grader, which is large beside a trace."""
+def _init_worker(grader: Grader) -> None:
+    """Initialize a worker. The grader is much larger than a trace, so it is sent only once."""
     _graders[:] = [grader]
     tune_garbage_collector()
 
@@ -68,11 +68,11 @@ def _grade_batch(sources: Sequence[Source]) -> list[Result]:
 
 
 def grade_one(grader: Grader, source: Source) -> Result:
-    """Grade one source. If one fails, the others are still graded."""
+    """Grade one source, turning any exception into a result so that the others are still graded."""
     try:
         return grader.grade(source.name, source.read())
     except SourceError as error:
         return Result(source.name, "unreadable", str(error))
-    except Exception as fault:  # noqa: BLE001 - it is told where it happened, and the other students are graded
+    except Exception as fault:  # noqa: BLE001 - reported in the result, so other students are still graded
         reason = f"Orbital Raft failed on it ({type(fault).__name__}: {fault}); please report this"
         return Result(source.name, "not_graded", reason)

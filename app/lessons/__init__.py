@@ -1,4 +1,4 @@
-"""Lessons: read from their folders, rendered, followed while they are taken, and checked."""
+"""Loading, rendering and checking lessons, and tracking a learner's progress."""
 
 from app.lessons.library import Library
 from app.lessons.load import load

@@ -1,10 +1,9 @@
-"""Actions in the text of a lesson: `[Crash the leader]{crash {leader}; play until leaders = 1}`.
+"""Actions embedded in lesson text: `[Crash the leader]{crash {leader}; play until leaders = 1}`.
 
-In the lab such an action is a button, and `lessons check` performs it as well. It consists of lines of Raft script and
-ends, if time is to run, with `play`, `play 2s` or `play until PREDICATE`. `{name}` stands for what a lesson remembers,
-or for a name of the predicates as it is at that moment: `{leader}` is the current leader. `lead S1` makes a server the
-leader, whether or not another one leads. `rewind` shows the moment at which the step began; what is done next begins a
-new branch there.
+The lab renders an action as a button, and `lessons check` runs it too. An action is a sequence of Raft script lines,
+optionally followed by `play`, `play 2s` or `play until PREDICATE`. `{name}` expands to a remembered value or to the
+current value of a predicate operand, such as `{leader}`. `lead S1` makes a server the leader, whether or not there is
+one already. `rewind` seeks to the start of the step, where the next action starts a new branch.
 """
 
 from __future__ import annotations
@@ -21,31 +20,31 @@ from raft_core.script import View, parse_directive
 from raft_core.sim.intervention import Intervention
 from raft_core.units import parse_duration
 
-STANDING: Final = {
+SERVER_STATES: Final = {
     "follower": "follower",
     "down": "server that is down",
     "deposed": "leader that was replaced",
 }
-"""Names of the first server that is in a situation, and what each stands for."""
+"""Placeholders for the first server in a given state, with their descriptions for error messages."""
 REWIND: Final = "rewind"
 LEAD: Final = "lead "
 TRY: Final = "try "
-"""Before the last line: it is meant to be refused, or may be."""
+"""Prefix that allows the last line of an action to be rejected."""
 LEGAL: Final = "Raft script such as crash {leader}, then play, play 2s or play until PREDICATE; or rewind alone"
-ALREADY_SO: Final = {
+NO_OP_RULES: Final = {
     "crash": "not_running",
     "pause": "already_paused",
     "restart": "already_up",
     "resume": "not_paused",
     "timeout": "leads",
 }
-"""The rule by which each of these is refused when the server is as it should be."""
+"""For each directive, the rule that rejects it when the server is already in the requested state."""
 _NAMES: Final = re.compile(r"\{([^{}]*)\}")
 _PLAY: Final = re.compile(r"play(?:\s+until\s+(?P<until>.+)|\s+(?P<time>\S+))?", re.DOTALL)
 
 
-class NobodyThere(ValueError):  # noqa: N818 - a refusal, told to the learner
-    """An action names a server that does not exist now, such as the leader while nobody leads."""
+class NobodyThere(ValueError):  # noqa: N818 - shown to the learner as a rejection
+    """An action refers to a server that does not currently exist, such as `{leader}` when there is no leader."""
 
     def __init__(self, name: str) -> None:
         super().__init__(f"there is no {name} now")
@@ -54,7 +53,7 @@ class NobodyThere(ValueError):  # noqa: N818 - a refusal, told to the learner
 
 @dataclass(slots=True, frozen=True)
 class Act:
-    """What one action does. `until` is a predicate, "" when time runs on; `for_us` is None unless it says how long."""
+    """A parsed action. Playback stops at the predicate `until` or after `for_us`, if either is set."""
 
     text: str
     lines: tuple[str, ...]
@@ -66,12 +65,12 @@ class Act:
 
 
 def is_so_already(line: str, rule: str) -> bool:
-    """Whether a line was refused only because a server is as the line wants it: then it can be left out."""
-    return ALREADY_SO.get(line.split(maxsplit=1)[0]) == rule
+    """Return whether a rejected line can be skipped because the server is already in the requested state."""
+    return NO_OP_RULES.get(line.split(maxsplit=1)[0]) == rule
 
 
 def read_act(text: str) -> Act:
-    """The action that a text says. Raises LessonError with the column in it."""
+    """Parse an action. Raises LessonError with the column in `text`."""
     text = " ".join(text.split())
     if text == REWIND:
         return Act(text, (), rewinds=True)
@@ -103,12 +102,12 @@ def _duration(text: str | None, place: Place) -> int | None:
 
 
 def check_act(text: str, place: Place, scope: Scope) -> Act:
-    """The action that a text says, if it could be done in a cluster. Raises ScriptError."""
+    """Parse an action and validate its directives and predicate. Raises ScriptError."""
     try:
         act = read_act(text)
         examples = {**_examples(act.text, scope), **scope.examples}
         for line in act.lines:
-            if not isinstance(parse_directive(_by_itself(filled(line, examples))), Intervention):
+            if not isinstance(parse_directive(_lead_as_timeout(filled(line, examples))), Intervention):
                 raise LessonError(Place("", 1, 1), shown(line), LEGAL)
         if act.until:
             predicate(act.until, examples)
@@ -118,10 +117,10 @@ def check_act(text: str, place: Place, scope: Scope) -> Act:
 
 
 def _examples(text: str, scope: Scope) -> dict[str, str]:
-    """A value for each name that is read when the action is done. Raises ScriptError for what is no name."""
+    """Return a sample value for each placeholder that is resolved at run time. Raises ScriptError if unknown."""
     examples = {}
     for name in _NAMES.findall(text):
-        if name in STANDING:
+        if name in SERVER_STATES:
             examples[name] = scope.members[0]
         elif name not in dict(scope.known):
             examples[name] = scope.example(operand(name).text)
@@ -129,28 +128,28 @@ def _examples(text: str, scope: Scope) -> dict[str, str]:
 
 
 def filled_now(text: str, known: Mapping[str, str], view: View) -> str:
-    """A line or predicate as it is meant at this moment, with the current values of its names. Raises NobodyThere."""
+    """Expand the placeholders in a line or predicate with their current values. Raises NobodyThere."""
     values = {name: known.get(name) or _value(name, view) for name in _NAMES.findall(text)}
     line = filled(text, values)
     if line.startswith(LEAD) and operand("leader").value(view) not in (None, line.removeprefix(LEAD)):
         return f"transfer {line.removeprefix(LEAD)}"
-    return _by_itself(line)
+    return _lead_as_timeout(line)
 
 
-def _by_itself(line: str) -> str:
-    """A line for a cluster in which nobody leads: there, a server becomes the leader when its timer runs out."""
+def _lead_as_timeout(line: str) -> str:
+    """Translate `lead` into an election timeout, for use when no other server is the leader."""
     return f"timeout {line.removeprefix(LEAD)}" if line.startswith(LEAD) else line
 
 
 def _value(name: str, view: View) -> str:
-    value = _standing(name, view) if name in STANDING else operand(name).value(view)
+    value = _first_in_state(name, view) if name in SERVER_STATES else operand(name).value(view)
     if value is None:
-        raise NobodyThere(STANDING.get(name, name))
+        raise NobodyThere(SERVER_STATES.get(name, name))
     return str(value)
 
 
-def _standing(name: str, view: View) -> str | None:
-    """The first server that is in a situation; a follower that has begun to stand is none any more."""
+def _first_in_state(name: str, view: View) -> str | None:
+    """Return the name of the first server in the state `name`. A candidate does not count as a follower."""
     leading = operand("leader").value(view)
     for at, server in enumerate(view.world.servers):
         if server is None:

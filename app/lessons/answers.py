@@ -1,8 +1,8 @@
-"""What a learner answered. It belongs to the learner, not to a branch: the first answer and its verdict stand.
+"""A learner's answers. They are shared by all branches, and only the first answer to a question counts.
 
-An open question holds the branches on which it was asked, and no other one.
+An open question pauses only the branches on which it was asked.
 
-A design is the exception: the run of a branch continues under it, so each branch has its own (see `Progress`).
+Design questions are the exception: the choice affects the run, so each branch has its own (see `Progress`).
 """
 
 from __future__ import annotations
@@ -15,17 +15,16 @@ from app.lessons.question import Design, Question
 from app.texts import Parts
 
 
-class AnswerRefused(ValueError):  # noqa: N818 - named after what happened, as the refusal of an intervention is
-    """An answer that cannot be taken, with a sentence for the person who gave it."""
+class AnswerRefused(ValueError):  # noqa: N818 - named like the exception for a rejected intervention
+    """An answer was rejected. The message is shown to the learner."""
 
 
 @dataclass(slots=True, frozen=True)
 class Answer:
-    """One answer; `choice` is None for a question that was skipped. `given_at` is where it was given, which may be
-    later than `position`, where it was asked: who is asked may act before answering.
+    """The answer to a question. `choice` is None if the question was skipped.
 
-    `came_true` is what the run made right, known from `decided_at` on; `told` are the values for the texts that are
-    told then.
+    `position` is where the question was asked. `given_at` may be later, since a learner can act before answering.
+    `came_true` is the outcome, determined at `decided_at`. `told` has the placeholder values for the feedback.
     """
 
     question: Question
@@ -39,7 +38,7 @@ class Answer:
 
     @property
     def correct(self) -> bool | None:
-        """Whether the choice came true; None as long as nobody knows, and for a skipped question."""
+        """Whether the choice was correct, or None if the question is undecided or was skipped."""
         if self.came_true is None or self.choice is None:
             return None
         return self.question.is_right(self.choice, self.came_true)
@@ -47,9 +46,9 @@ class Answer:
 
 @dataclass(slots=True)
 class Answers:
-    """All answers of one learner in one scenario, shared by every branch. `open` is the question that holds the run.
+    """One learner's answers in a scenario, shared by all branches. `open` is the question that pauses playback.
 
-    `asked` keeps each question as it was asked last: its texts speak of what was remembered then.
+    `asked` records the last time each question was asked, because its texts use the values remembered then.
     """
 
     open: Question | None = None
@@ -79,7 +78,7 @@ class Answers:
         check_choice(question, choice, asked.candidates)
 
     def not_open(self, question: str) -> AnswerRefused:
-        """What to say to an answer when another question is open, or none."""
+        """Return the error for an answer to a question that is not open."""
         if self.open is None:
             return AnswerRefused(Parts.no_question_open(question))
         return AnswerRefused(Parts.other_question_open(question=question, open=self.open.id))
@@ -98,7 +97,7 @@ class Answers:
 
 
 def check_choice(question: Question, choice: str | None, candidates: Sequence[str]) -> None:
-    """Raise AnswerRefused for a choice that the question does not know."""
+    """Raise AnswerRefused if the choice is not valid for the question."""
     if choice is not None and not question.accepts(choice, candidates):
         legal = question.legal(candidates)
         raise AnswerRefused(Parts.not_an_answer(choice=repr(choice), question=question.id, answers=legal))

@@ -1,12 +1,12 @@
-"""The outline of a lesson file: containers, their fields, and the Markdown between them.
+"""Parser for the outline of a lesson file: containers, their fields, and the Markdown between them.
 
-    ::: step votes          opens a container: its kind, and the name it is known by
-    title: Three of five    fields come right below, one a line; an indented line continues
+    ::: step votes          opens a container, with its kind and name
+    title: Three of five    fields follow directly, one per line; an indented line continues the field
       and more
-                            an empty line, then Markdown, and containers inside the container
-    :::                     closes the innermost one
+                            after a blank line: Markdown and nested containers
+    :::                     closes the innermost container
 
-Nothing here knows which containers there are; `read` does.
+This module accepts any kind of container; `app.lessons.parse` validates them.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ A_NAME: Final = "a name of lower-case letters and digits, parts joined by -"
 
 @dataclass(slots=True, frozen=True)
 class Field:
-    """The value of one field, and where it begins."""
+    """A field's value and its position in the file."""
 
     value: str
     place: Place
@@ -34,7 +34,7 @@ class Field:
 
 @dataclass(slots=True, frozen=True)
 class Prose:
-    """Markdown, and where it begins."""
+    """A block of Markdown and its position in the file."""
 
     text: str
     place: Place
@@ -42,7 +42,7 @@ class Prose:
 
 @dataclass(slots=True)
 class Block:
-    """One container, or the whole file: then it has no kind. `name` is "" when none was given."""
+    """A container, or the whole file if `kind` is empty. `name` is empty for an unnamed container."""
 
     kind: str
     name: str
@@ -52,12 +52,12 @@ class Block:
 
     @property
     def blocks(self) -> list[Block]:
-        """The containers inside."""
+        """The nested containers."""
         return [part for part in self.parts if isinstance(part, Block)]
 
     @property
     def prose(self) -> str:
-        """The Markdown inside, without that of inner containers."""
+        """The container's own Markdown, excluding nested containers."""
         return "\n\n".join(part.text for part in self.parts if isinstance(part, Prose))
 
 
@@ -70,12 +70,12 @@ class _Reader:
         self.lines: list[str] = []
         self.from_line = 1
         self.fence = ""
-        # The field that an indented line continues; None after the fields.
+        # The field that an indented line would continue, if any.
         self.last: str | None = None
         self.fields_may_follow = False
 
     def line(self, number: int, text: str) -> None:
-        """Take one line."""
+        """Consume one line."""
         fence = _FENCE.match(text)
         if self.fence:
             self._markdown(number, text)
@@ -98,7 +98,7 @@ class _Reader:
             self._markdown(number, text)
 
     def finish(self) -> Block:
-        """The whole file."""
+        """Return the root block. Raises LessonError if a container is still open."""
         if len(self.open) > 1:
             block = self.open[-1]
             raise LessonError(block.place, f"a {block.kind} that never ends", "::: on a line of its own closes it")
@@ -139,7 +139,7 @@ class _Reader:
         self.fields_may_follow = False
 
     def _is_field(self, number: int, text: str) -> bool:
-        """Take a field, or a line that continues one."""
+        """Consume the line if it starts or continues a field, and return whether it did."""
         fields = self.open[-1].fields
         if self.last is not None and text[:1] in (" ", "\t") and text.strip():
             old = fields[self.last]
@@ -157,7 +157,7 @@ class _Reader:
 
 
 def outline(text: str, file: str, first_line: int = 1) -> Block:
-    """The containers of a text whose first line is line `first_line` of a file. Raises LessonError."""
+    """Parse text that starts at `first_line` of a file into a tree of containers. Raises LessonError."""
     reader = _Reader(file)
     for number, line in enumerate(text.split("\n"), first_line):
         reader.line(number, line.removesuffix("\r"))

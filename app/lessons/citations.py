@@ -1,7 +1,7 @@
-"""The sources that lessons cite: the Raft paper, the dissertation, and works that a lesson names itself.
+"""Citations of the Raft paper, the dissertation, and a lesson's own sources.
 
-Written §5.4.1 and Figure 2 for the extended paper, dissertation §3.4 and dissertation Figure 4.2 for the dissertation,
-[FLP] for a work of the lesson's front matter (`sources: {FLP: "Fischer, Lynch, Paterson ..."}`).
+"§5.4.1" and "Figure 2" refer to the extended paper, "dissertation §3.4" and "dissertation Figure 4.2" to the
+dissertation, and "[FLP]" to an entry in the front matter (`sources: {FLP: "Fischer, Lynch, Paterson ..."}`).
 """
 
 from __future__ import annotations
@@ -20,9 +20,9 @@ DISSERTATION: Final = (
 
 
 class Contents:
-    """The numbers of all sections and figures of a work.
+    """The section and figure numbers of a publication.
 
-    They follow from how many parts each section is divided into, and how many figures each chapter has; "" is the work.
+    They are derived from the number of subsections per section and of figures per chapter. The key "" is the top level.
     """
 
     def __init__(self, sections: Mapping[str, int], figures: Mapping[str, int], appendices: str = "") -> None:
@@ -84,7 +84,7 @@ LEGAL: Final = "§5.2, Figure 2, dissertation §3.4, dissertation Figure 4.2, or
 
 
 def is_known(citation: str, works: Mapping[str, str]) -> bool:
-    """Whether a citation leads to something that exists."""
+    """Return whether a citation refers to an existing section, figure or source."""
     found = CITATION.fullmatch(citation)
     if found is None:
         return False
@@ -95,6 +95,6 @@ def is_known(citation: str, works: Mapping[str, str]) -> bool:
 
 
 def citations_in(text: str) -> Iterator[str]:
-    """Every citation that a text makes."""
+    """Yield the citations in a text."""
     for found in CITATION.finditer(text):
         yield found[0]

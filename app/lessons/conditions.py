@@ -1,4 +1,4 @@
-"""Predicates as lessons write them: those of the script language, with `{name}` for a remembered value."""
+"""Lesson predicates: script predicates with `{name}` placeholders for remembered values."""
 
 from __future__ import annotations
 
@@ -21,21 +21,21 @@ _REMEMBER: Final = re.compile(r"\s*([a-z]+)\s*=\s*(.+?)\s*")
 
 
 def filled(text: str, values: Mapping[str, str]) -> str:
-    """A text with its placeholders replaced; one that has no value stays as it is."""
+    """Substitute values for the placeholders in a text. Unknown placeholders are left unchanged."""
     return _PLACEHOLDER.sub(lambda found: values.get(found[1], found[0]), text)
 
 
 def predicate(text: str, values: Mapping[str, str]) -> Predicate:
-    """A predicate with its placeholders replaced. Raises ScriptError when that makes no sense."""
+    """Substitute the placeholders and parse the predicate. Raises ScriptError if it is invalid."""
     return _parsed(filled(text, values))
 
 
 _parsed: Final = lru_cache(maxsize=1_000)(parse_predicate)
-"""Every session of a lesson asks for the same."""
+"""Cached because all sessions of a lesson parse the same predicates."""
 
 
 def recall(remember: Remembered, view: View) -> dict[str, str] | None:
-    """The values to remember of this moment; None while one of them is none."""
+    """Evaluate the operands in `remember`. Return None if any of them has no value yet."""
     values: dict[str, str] = {}
     for name, of in remember:
         value = operand(of).value(view)
@@ -46,13 +46,13 @@ def recall(remember: Remembered, view: View) -> dict[str, str] | None:
 
 
 def outcome(wanted: Remembered, view: View) -> dict[str, str]:
-    """The values of the moment at which a question is decided, for its texts; what has none is none."""
+    """Evaluate the operands that a question's feedback uses. Missing values become "none"."""
     values = {name: operand(of).value(view) for name, of in wanted}
     return {name: "none" if value is None else str(value) for name, value in values.items()}
 
 
 def value_of(text: str, view: View) -> int | None:
-    """The number that a text stands for: digits, or a name that has a number; None for anything else."""
+    """Evaluate an integer literal or a numeric operand. Return None for anything else."""
     if _DIGITS.fullmatch(text):
         return int(text)
     try:
@@ -63,7 +63,7 @@ def value_of(text: str, view: View) -> int | None:
 
 
 def remembered(field: Field | None) -> Remembered:
-    """What a `remember` field asks for: `term = max_term, old = leader`. Raises LessonError."""
+    """Parse a `remember` field such as `term = max_term, old = leader`. Raises LessonError."""
     if field is None:
         return ()
     pairs: list[tuple[str, str]] = []
@@ -81,17 +81,17 @@ def remembered(field: Field | None) -> Remembered:
 
 @dataclass(slots=True, frozen=True)
 class Scope:
-    """What a predicate or a text may speak of: the servers of the cluster, and what is remembered by then."""
+    """The servers and remembered names that a predicate or text may refer to."""
 
     members: tuple[str, ...]
     known: Remembered = ()
 
     def inside(self, remember: Remembered) -> Scope:
-        """The scope in which more is remembered; a name given again takes the later meaning."""
+        """Return a nested scope with additional names, which shadow the outer ones."""
         return Scope(self.members, tuple({**dict(self.known), **dict(remember)}.items()))
 
     def predicate(self, field: Field) -> str:
-        """The text of a predicate, if it is one. Raises ScriptError with its place in the lesson."""
+        """Validate a predicate and return its text. Raises ScriptError with the position in the lesson."""
         self.text(field.value, field.place)
         try:
             found = predicate(field.value, self.examples)
@@ -101,7 +101,7 @@ class Scope:
         return field.value
 
     def reading(self, text: str, place: Place) -> str:
-        """The text of a number that can be read of a run, if it is one. Raises ScriptError."""
+        """Validate an integer literal or operand and return its text. Raises ScriptError."""
         self.text(text, place)
         value = filled(text, self.examples)
         if not _DIGITS.fullmatch(value):
@@ -112,7 +112,7 @@ class Scope:
         return text
 
     def directives(self, field: Field) -> tuple[str, ...]:
-        """Lines of the script, divided by ;, that can come by themselves: interventions, and `run` with a time."""
+        """Validate and return semicolon-separated directives. Only interventions and timed `run` are allowed."""
         self.text(field.value, field.place)
         lines = []
         column = field.place.column
@@ -129,7 +129,7 @@ class Scope:
         return tuple(lines)
 
     def event(self, field: Field) -> str:
-        """The text of an event, if it is one. Raises ScriptError with its place in the lesson."""
+        """Validate an event pattern and return its text. Raises ScriptError with the position in the lesson."""
         self.text(field.value, field.place)
         try:
             event_pattern(filled(field.value, self.examples))
@@ -139,7 +139,7 @@ class Scope:
 
     @property
     def examples(self) -> dict[str, str]:
-        """A value for each name in braces, to try texts with."""
+        """A sample value for each placeholder, used for validation."""
         return {name: self.example(of) for name, of in self.known}
 
     def _servers(self, names: Iterable[Name], place: Place) -> None:
@@ -149,7 +149,7 @@ class Scope:
                     raise unknown_word(place, server, self.members, "server of this cluster")
 
     def text(self, text: str, place: Place) -> None:
-        """Raise LessonError for a placeholder that nobody remembers."""
+        """Raise LessonError if the text has a placeholder that is not in scope."""
         known = [name for name, _ in self.known]
         for name in _PLACEHOLDER.findall(text):
             if name not in known:
@@ -157,13 +157,13 @@ class Scope:
                 raise LessonError(place, shown(f"{{{name}}}"), legal)
 
     def example(self, of: str) -> str:
-        """A value such as a remembered name may have, to try a predicate with."""
+        """Return a sample value of the right type for an operand."""
         is_server = of == "leader" or of.endswith((".voted_for", ".leader_id"))
         return self.members[0] if is_server else "1"
 
 
 def operand(text: str) -> Name:
-    """The name of the script language that a text is. Raises ScriptError."""
+    """Parse a single predicate operand, such as `S1.term`. Raises ScriptError."""
     legal = "one name with a value, such as leader, max_term or S1.term"
     try:
         compared = parse_predicate(f"{text} != none")

@@ -1,4 +1,4 @@
-"""What the containers of a lesson have in common: names, fields, texts, and what is said where one is wrong."""
+"""Helpers that read and validate the names, fields and text of lesson containers."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def text_of(block: Block) -> str:
 
 
 def check_texts(block: Block) -> None:
-    """What consists of text alone has some, and nothing else."""
+    """Check that each text-only container has text, and no fields or nested containers."""
     for inner in block.blocks:
         if inner.kind in TEXTS:
             allow_fields(inner, ())
@@ -50,7 +50,7 @@ def html_of_all(block: Block, kind: str) -> str:
 
 
 def sources_of(block: Block) -> tuple[str, ...]:
-    """What a container cites; whether it exists is for `lessons check`."""
+    """Return a container's citations. `lessons check` verifies that they exist."""
     return tuple(source.strip() for source in required(block, "source").value.split(",") if source.strip())
 
 
@@ -85,13 +85,13 @@ def allow_blocks(block: Block, legal: tuple[str, ...], where: str) -> None:
             raise unknown_word(inner.place, inner.kind, legal or ("text",), f"part of {where}")
 
 
-def refuse_prose(block: Block, legal: str) -> None:
+def reject_prose(block: Block, legal: str) -> None:
     for part in block.parts:
         if isinstance(part, Prose):
             raise LessonError(part.place, shown(part.text.splitlines()[0]), legal, "text outside of a step")
 
 
-def refuse_twins(blocks: Iterable[Block]) -> None:
+def reject_duplicate_names(blocks: Iterable[Block]) -> None:
     seen: dict[str, Block] = {}
     for block in blocks:
         if block.name and block.name in seen:

@@ -1,4 +1,4 @@
-"""A design that was chosen is put into force: what it changes at once, and what it will have to stand."""
+"""Applies the answer to a design question: the chosen changes, then the fault that tests them."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch
 
 WHO: Final = "lesson"
-"""Who does what a design and its fault ask for, as the trace names it."""
+"""The actor that the trace records for a design's interventions."""
 
 Plan = list[tuple[int, Intervention]]
 
@@ -22,19 +22,19 @@ Plan = list[tuple[int, Intervention]]
 def put_into_force(
     session: Session, branch: Branch, design: Design, values: Mapping[str, str], choice: str | None
 ) -> Iterator[Step]:
-    """Plan a design and its fault from now on; the steps are what is changed at once. Skipped, only the fault comes."""
+    """Schedule a design and its fault, and yield the immediate steps. A skipped design schedules only the fault."""
     session.plan(branch, plan_of(design, values, choice, branch.now_us), WHO)
     yield from session.catch_up(branch)
 
 
 def plan_of(design: Design, values: Mapping[str, str], choice: str | None, now_us: int) -> Plan:
-    """What a design does at once, and then its fault in its time."""
+    """Return the timed interventions of the chosen design, followed by those of the fault."""
     do = design.option(choice).do if choice is not None else ()
     return list(_timed([*do, *design.then], values, now_us))
 
 
 def rest_of(plan: Plan, done: Sequence[str]) -> Plan:
-    """What is left of a plan after these lines of it were carried out; one that is missing was refused."""
+    """Return the rest of a plan after the directives in `done`. Directives missing in between were rejected."""
     left = plan
     for line in done:
         at = next((place for place, (_, action) in enumerate(left) if action.directive == line), None)

@@ -1,4 +1,4 @@
-"""Lessons as JSON documents: for the catalogue page, for the lesson panel, and for the frames of a room."""
+"""JSON serialization of lessons for the catalogue page, the lesson panel and room frames."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ _REASONS_SHOWN: Final = 10
 
 
 def catalogue_document(catalogue: Catalogue) -> list[dict[str, Any]]:
-    """The catalogue: every lesson by number; `broken` is null, or says what is wrong."""
+    """Serialize the lessons in order. `broken` is null or a list of errors."""
     return [_entry(lesson) for lesson in catalogue.lessons]
 
 
@@ -56,7 +56,7 @@ def _entry(lesson: Lesson | BrokenLesson) -> dict[str, Any]:
 
 
 def lesson_document(lesson: Lesson, scenario: Scenario) -> dict[str, Any]:
-    """What the lesson panel shows of one scenario: `lesson` of the welcome frame."""
+    """Serialize a scenario for the lesson panel, as the `lesson` field of the welcome frame."""
     return {
         "id": lesson.id,
         "title": lesson.title,
@@ -73,7 +73,7 @@ def lesson_document(lesson: Lesson, scenario: Scenario) -> dict[str, Any]:
 
 
 def _next(lesson: Lesson, scenario: Scenario) -> dict[str, str] | None:
-    """The scenario that comes after one: in its lesson, else the first of the next."""
+    """Return the next scenario in this lesson, or else the first one of the next lesson."""
     after = lesson.scenarios[scenario.number :]
     if after:
         return {"id": after[0].id, "title": after[0].title}
@@ -82,7 +82,7 @@ def _next(lesson: Lesson, scenario: Scenario) -> dict[str, str] | None:
 
 
 def _steps(steps: Sequence[Step]) -> list[dict[str, Any]]:
-    """The steps, in which words are explained where somebody who reads on meets them first."""
+    """Serialize the steps, annotating each glossary term at its first occurrence."""
     texts = list(explained(text for step in steps for text in (step.html, step.reveal)))
     told = zip(steps, texts[::2], texts[1::2], strict=True)
     return [{**_step(step), "html": html, "reveal": reveal} for step, html, reveal in told]
@@ -105,7 +105,7 @@ def _step(step: Step) -> dict[str, Any]:
 
 
 def goals_document(progress: Progress) -> list[dict[str, Any]]:
-    """The goals of all steps: `goals` of the goals frame."""
+    """Serialize the goals of all steps, as the `goals` field of the goals frame."""
     return [_goal(goal, progress) for goal in progress.scenario.goals]
 
 
@@ -128,10 +128,10 @@ def _goal(goal: Goal, progress: Progress) -> dict[str, Any]:
 
 
 def question_document(question: Question, progress: Progress) -> dict[str, Any]:
-    """A question that was asked: the question frame without its type.
+    """Serialize an asked question as a question frame, without the `type` field.
 
-    A skipped question that the run has decided is `wrong` with no choice: it is shown like any other, but marks nothing
-    as wrong.
+    A skipped question becomes `wrong` with no choice once it is decided. It is displayed like any other, but no option
+    is marked as wrong.
     """
     asked = progress.asked(question.id) or progress.answers.asked.get(question.id)
     values = asked.values if asked is not None else {}
@@ -156,7 +156,7 @@ def question_document(question: Question, progress: Progress) -> dict[str, Any]:
 
 
 def question_options(question: Question) -> list[tuple[str, str]]:
-    """The options with their texts. Those to put in order come in a mixed order."""
+    """Return the options as (ID, text) pairs. The items of an ordering question are shuffled."""
     if isinstance(question, Prediction | Design):
         return [(option.id, option.says) for option in question.options]
     if not isinstance(question, Order):
@@ -168,7 +168,7 @@ def question_options(question: Question) -> list[tuple[str, str]]:
 
 
 def _candidates(question: Question, asked: Asked | None) -> list[str]:
-    """What may be picked."""
+    """Return the candidates of a pick question, or an empty list for other kinds."""
     return list(asked.candidates) if isinstance(question, Pick) and asked is not None else []
 
 
@@ -177,7 +177,7 @@ def _tolerance(question: Number) -> str:
 
 
 def asked_questions(progress: Progress) -> list[Question]:
-    """Every question that was asked so far, in order, for a viewer who joins."""
+    """Return the questions asked so far, in order, to send to a newly connected viewer."""
     known = progress.answers.asked
     return [question for question in progress.scenario.questions if question.id in known]
 
@@ -191,7 +191,10 @@ def _state(answer: Answer | None) -> str:
 
 
 def feedback(answer: Answer) -> str | None:
-    """Why it went as it did, after what a wrong choice overlooked; None while nobody knows, or nobody has words."""
+    """Return the explanation of the outcome, preceded by the correction for a wrong choice.
+
+    Returns None if the question is undecided or the lesson has no text for this case.
+    """
     if answer.came_true is None:
         return None
     question, told = answer.question, []

@@ -1,4 +1,4 @@
-"""What is wrong with a lesson: file, line, column, what was found, and what would be legal there."""
+"""Lesson errors, with the file, line, column, and the found and expected input."""
 
 from __future__ import annotations
 
@@ -8,11 +8,11 @@ __all__ = ["LessonError", "Place", "ScriptError", "shown", "unknown_word", "with
 
 
 class LessonError(ScriptError):
-    """Bad input in a lesson's own text; what is wrong in its scripts and predicates is a ScriptError like any other."""
+    """An error in a lesson's own syntax. Errors in its scripts and predicates are plain ScriptErrors."""
 
 
 def within(error: ScriptError, place: Place) -> ScriptError:
-    """An error in a piece of text that begins at `place`, told as one of the file that the piece stands in."""
+    """Convert an error's position in a fragment that starts at `place` to its position in the file."""
     first_line = error.line == 1
     column = place.column + error.column - 1 if first_line else error.column
     there = Place(place.file, place.line + error.line - 1, column)

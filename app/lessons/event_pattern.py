@@ -1,4 +1,4 @@
-"""Events as lessons name them: `CommitAdvanced server=S1`, a kind and as many of its fields as matter."""
+"""Event patterns such as `CommitAdvanced server=S1`: an event type and any number of field values."""
 
 from __future__ import annotations
 
@@ -18,13 +18,13 @@ _LEGAL: Final = "the kind of an event and its fields, such as CommitAdvanced ser
 
 @dataclass(slots=True, frozen=True)
 class EventPattern:
-    """What an event has to be: its kind, and the fields that are given."""
+    """An event type and the field values that a matching event must have."""
 
     kind: str
     fields: tuple[tuple[str, str], ...]
 
     def matches(self, step: Step) -> bool:
-        """Whether such an event happened in a step."""
+        """Return whether the step contains a matching event."""
         return any(type(event).__name__ == self.kind and self._agrees(event) for event in step.events)
 
     def _agrees(self, event: Event) -> bool:
@@ -35,7 +35,7 @@ class EventPattern:
 
 @lru_cache(maxsize=1_000)
 def event_pattern(text: str) -> EventPattern:
-    """The pattern that a text says. Raises LessonError with the column in it."""
+    """Parse an event pattern. Raises LessonError with the column in `text`."""
     words = text.split()
     if not words:
         raise LessonError(Place("", 1, 1), shown(text), _LEGAL)
@@ -56,7 +56,7 @@ def event_pattern(text: str) -> EventPattern:
 
 
 def _fields_of(kind: str) -> tuple[str, ...]:
-    """The fields of a kind of event, under the names that its document has."""
+    """Return the field names of an event type, as they appear in its JSON form."""
     (found,) = [candidate for candidate in get_args(Event) if candidate.__name__ == kind]
     names = [field.name for field in fields(found)]
     if "message" in names:

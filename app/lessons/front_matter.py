@@ -1,4 +1,4 @@
-"""The YAML between two lines of --- that a lesson file begins with."""
+"""The YAML front matter at the top of a lesson file, between two `---` lines."""
 
 from __future__ import annotations
 
@@ -13,14 +13,14 @@ from app.lessons.error import LessonError, Place, shown, unknown_word
 from raft_core.ids import SIMULATED
 
 OUTCOMES: Final = range(1, 7)
-"""The six things that a student can do after the course."""
+"""The numbers of the course's six learning outcomes."""
 
 _RULE: Final = "---"
 
 
 @dataclass(slots=True, frozen=True)
 class FrontMatter:
-    """Its values with their places, and what follows it: the text, from `first_line` of the file on."""
+    """Parsed front matter with the position of each value. `rest` is the body, which starts at `first_line`."""
 
     file: str
     values: Mapping[str, Any]
@@ -29,48 +29,48 @@ class FrontMatter:
     first_line: int
 
     def allow(self, *keys: str) -> None:
-        """Raise LessonError for a key that is none of these."""
+        """Raise LessonError if there is a key other than `keys`."""
         for key, place in self.places.items():
             if key not in keys:
                 raise unknown_word(place, key, keys, "key of the front matter")
 
     def text(self, key: str) -> str:
-        """A sentence or a few words; obligatory."""
+        """Return a required, non-empty string."""
         value = self._get(key)
         if not isinstance(value, str) or not value.strip():
             raise self._wrong(key, "a line of text")
         return value.strip()
 
     def name(self, key: str) -> str:
-        """A name for addresses; required."""
+        """Return a required slug for use in URLs."""
         value = self._get(key)
         if not isinstance(value, str) or not NAME.fullmatch(value):
             raise self._wrong(key, A_NAME)
         return value
 
     def minutes(self, key: str) -> int:
-        """A length of time; obligatory."""
+        """Return a required duration in minutes."""
         value = self._get(key)
         if not isinstance(value, int) or isinstance(value, bool) or not 1 <= value <= 120:
             raise self._wrong(key, "a whole number from 1 to 120")
         return value
 
     def outcomes(self, key: str) -> tuple[int, ...]:
-        """Numbers of outcomes; obligatory."""
+        """Return a required list of learning outcome numbers."""
         value = self._get(key)
         if not isinstance(value, list) or not value or any(type(n) is not int or n not in OUTCOMES for n in value):
             raise self._wrong(key, f"a list of numbers from {OUTCOMES[0]} to {OUTCOMES[-1]}, such as [1, 6]")
         return tuple(value)
 
     def texts(self, key: str) -> tuple[str, ...]:
-        """A list of sentences; none when the key is missing."""
+        """Return an optional list of strings."""
         value = self.values.get(key, [])
         if not isinstance(value, list) or any(not isinstance(line, str) for line in value):
             raise self._wrong(key, "a list of lines of text")
         return tuple(value)
 
     def stations(self, key: str) -> dict[str, str]:
-        """Names for servers; none when the key is missing."""
+        """Return an optional mapping from server IDs to display names."""
         value = self.pairs(key)
         for server in value:
             if server not in SIMULATED:
@@ -78,7 +78,7 @@ class FrontMatter:
         return value
 
     def pairs(self, key: str) -> dict[str, str]:
-        """Texts by name; none when the key is missing."""
+        """Return an optional mapping from strings to strings."""
         value = self.values.get(key, {})
         if not isinstance(value, dict) or any(
             not isinstance(name, str) or not isinstance(text, str) for name, text in value.items()
@@ -87,7 +87,7 @@ class FrontMatter:
         return value
 
     def mapping(self, key: str) -> dict[str, Any]:
-        """Keys and values of any kind; none when the key is missing."""
+        """Return an optional mapping from strings to arbitrary values."""
         value = self.values.get(key, {})
         if not isinstance(value, dict) or any(not isinstance(name, str) for name in value):
             raise self._wrong(key, "lines of the form key: value")
@@ -103,7 +103,7 @@ class FrontMatter:
 
 
 def split(text: str, file: str) -> FrontMatter:
-    """Take the front matter off a file's text. Raises LessonError."""
+    """Split a file into its front matter and body. Raises LessonError."""
     lines = text.removeprefix("\ufeff").split("\n")
     if lines[0].rstrip() != _RULE:
         legal = "--- on the first line, then keys and values, then --- again"
@@ -117,7 +117,7 @@ def split(text: str, file: str) -> FrontMatter:
 
 
 class _Loader(yaml.SafeLoader):
-    """YAML without aliases: a few lines of them can stand for more text than there is room for."""
+    """A YAML loader that rejects aliases, since a few lines of them can expand enough to exhaust memory."""
 
     def compose_node(self, parent: yaml.Node | None, index: int) -> yaml.Node | None:
         if self.check_event(yaml.AliasEvent):
@@ -138,7 +138,7 @@ def _mapping(text: str, file: str) -> tuple[dict[str, Any], dict[str, Place]]:
         place = _place(file, mark) if mark is not None else Place(file, 1, 1)
         raise LessonError(place, "no YAML", legal, str(error.problem or error.context)) from None
     except (yaml.YAMLError, ValueError, RecursionError) as error:
-        # Control characters, impossible dates, brackets without end.
+        # Control characters, invalid dates or excessive nesting.
         problem = (str(error) or type(error).__name__).partition("\n")[0]
         raise LessonError(Place(file, 2, 1), "no YAML", legal, problem) from None
 
@@ -160,5 +160,5 @@ def _values(loader: _Loader, node: yaml.Node | None, file: str) -> tuple[dict[st
 
 
 def _place(file: str, mark: yaml.Mark) -> Place:
-    """Where a mark of YAML is in the file: its first line is the file's second."""
+    """Convert a YAML mark to a file position. The YAML starts on the file's second line."""
     return Place(file, mark.line + 2, mark.column + 1)

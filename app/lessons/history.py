@@ -42,7 +42,7 @@ class RevisionJournal(Protocol):
 
 
 class LessonHistory:
-    """Finds a lesson as it was when some work was done."""
+    """Looks up the revision of a lesson that saved work was created with."""
 
     def __init__(self, catalogue: Callable[[], Catalogue], journal: RevisionJournal | None = None) -> None:
         self._catalogue = catalogue
@@ -50,7 +50,7 @@ class LessonHistory:
         self._stored: dict[str, Lesson | None] = {}
 
     def current(self, lesson: str) -> Lesson | None:
-        """Return the lesson that is on offer, or None if it was removed or has errors."""
+        """Return the current revision of a lesson, or None if it was removed or has errors."""
         return next((each for each in self._catalogue().working if each.id == lesson), None)
 
     def find(self, lesson: str, revision: str) -> Lesson | None:
@@ -71,13 +71,13 @@ class LessonHistory:
         return [replace(each, revision=self._dated(each)) for each in found if each is not None]
 
     def lesson_ids(self) -> list[str]:
-        """Return the IDs of the lessons on offer, followed by those that only the journal still has."""
+        """Return the IDs of the current lessons, followed by those that exist only in the journal."""
         streams = self._journal.streams(PREFIX) if self._journal is not None else []
         ids = [*(lesson.id for lesson in self._catalogue().working), *(stream.split(":")[1] for stream in streams)]
         return list(dict.fromkeys(ids))
 
     def candidates(self, lesson: str, revision: str, created_s: int, edition: int) -> list[Lesson]:
-        """Return the revisions that some work may belong to: the one it names, or else all, the most likely first."""
+        """Return the named revision if it is known, or else all revisions, the most likely first."""
         named = self.find(lesson, revision) if revision else None
         if named is not None:
             return [named]
@@ -88,7 +88,7 @@ class LessonHistory:
     ) -> list[tuple[Lesson, Scenario]]:
         """Return the versions of LESSON/SCENARIO that a run may belong to, the most likely first.
 
-        Only versions that begin with the run's cluster are returned, and only one of those that judge alike.
+        Only versions that begin with the run's cluster are returned, and only one of those with identical rules.
         """
         lesson_id, _, scenario_id = name.partition("/")
         found: dict[str, tuple[Lesson, Scenario]] = {}

@@ -1,4 +1,4 @@
-"""The simulator as judge: what the run makes of each kind of question, moment after moment."""
+"""Determines the outcome of each kind of question by observing the simulation."""
 
 from __future__ import annotations
 
@@ -27,8 +27,8 @@ from raft_core.ids import SERVER_NAMES
 from raft_core.script import Predicate, View, parse_directive
 from raft_core.sim.step import Step
 
-MOST_ENTRIES: Final = 200
-"""So many entries can be picked from, the newest ones."""
+MAX_ENTRIES: Final = 200
+"""The maximum number of log entries offered in a pick question. The newest are kept."""
 _DECIMALS: Final = {"ms": 3, "s": 6}
 _MICROSECONDS: Final = {"ms": 1_000, "s": 1_000_000}
 
@@ -37,7 +37,7 @@ Values = Mapping[str, str]
 
 @dataclass(slots=True)
 class Moment:
-    """A moment of a run: after a step, or the beginning, or one more refusal at the same position."""
+    """A point in a run: the start, the state after a step, or a rejected action at the same position."""
 
     view: View
     position: int
@@ -47,7 +47,7 @@ class Moment:
 
 @dataclass(slots=True, frozen=True)
 class Asked:
-    """A question as a branch asked it: when, what was remembered, what there was to pick from, what came so far."""
+    """The state of an asked question on one branch. `seen` lists the ordering items observed so far."""
 
     values: Values
     position: int
@@ -57,34 +57,34 @@ class Asked:
 
 
 class Judge:
-    """Holds predicates ready, by their text and what fills it: the same few are asked at every step."""
+    """Evaluates questions against a run. Caches parsed predicates, since the same few are checked at every step."""
 
     def __init__(self) -> None:
         self._predicates: dict[tuple[object, ...], Predicate | None] = {}
 
     def __reduce__(self) -> tuple[type[Judge], tuple[()]]:
-        """A saved judge is a new one: predicates are code."""
+        """Pickle without the cache, because parsed predicates contain functions."""
         return Judge, ()
 
     def holds(self, text: str, values: Values, view: View) -> bool:
-        """Whether a predicate with its placeholders filled holds."""
+        """Evaluate a predicate after substituting its placeholders."""
         key = (text, *values.items())
         found = self._predicates.get(key)
         if found is None and key not in self._predicates:
             try:
                 found = self._predicates[key] = predicate(text, values)
             except ScriptError:
-                # The remembered value makes no sense there: then it does not hold. `lessons check` finds such texts.
+                # Treat a predicate that is invalid with these values as false. `lessons check` reports these.
                 self._predicates[key] = None
         return found is not None and found.holds(view)
 
     def ask(self, question: Question, values: Values, moment: Moment) -> Asked:
-        """The question as it is asked at a moment."""
+        """Return the initial state of a question asked at `moment`."""
         candidates = _candidates(question, moment.view) if isinstance(question, Pick) else ()
         return Asked(values, moment.position, moment.time_us, candidates)
 
     def watch(self, question: Question, asked: Asked, moment: Moment) -> Asked:
-        """Take note of what came true of the items to be ordered."""
+        """Record which items of an ordering question have just occurred."""
         if not isinstance(question, Order) or moment.position <= asked.position:
             return asked
         known = {item for item, _ in asked.seen}
@@ -92,15 +92,15 @@ class Judge:
         return replace(asked, seen=(*asked.seen, *((item, moment.position) for item in fresh))) if fresh else asked
 
     def showing(self, question: Question, asked: Asked, moment: Moment) -> list[str]:
-        """The answers that can be seen to be right now, whether or not that decides."""
+        """Return the answers whose conditions currently hold, even if they do not decide the question yet."""
         return _SHOWING[type(question)](self, question, asked, moment)
 
     def came_true(self, question: Question, asked: Asked, moment: Moment) -> str | None:
-        """What the run made right; None as long as it has not."""
+        """Return the question's outcome, or None if it is still undecided."""
         return _DECIDING[type(question)](self, question, asked, moment)
 
     def value(self, reading: Reading, asked: Asked, moment: Moment) -> str | None:
-        """A number of the run as text; None when it has none."""
+        """Return the current value of a reading as text, or None if it has no value."""
         if reading.elapsed is not None:
             passed = (moment.time_us - asked.time_us) / _MICROSECONDS[reading.elapsed]
             return f"{passed:.{_DECIMALS[reading.elapsed]}f}".rstrip("0").rstrip(".")
@@ -115,12 +115,12 @@ class Judge:
 
 
 def members(view: View) -> list[str]:
-    """The servers there are, by name."""
+    """Return the names of the cluster's servers."""
     return [SERVER_NAMES[server.id] for server in view.world.members()]
 
 
 def picked(candidate: str) -> dict[str, str]:
-    """What the braces of a pick stand for: {pick} is the server or the index, {server} the server that has it."""
+    """Return the placeholder values for a candidate: `{pick}` is the server or log index, `{server}` the server."""
     server, colon, index = candidate.partition(":")
     return {"pick": index, "server": server} if colon else {"pick": server, "server": server}
 
@@ -135,10 +135,10 @@ def _candidates(question: Pick, view: View) -> tuple[str, ...]:
         if name in among:
             node = server.node
             entries += [f"{name}:{index}" for index in range(node.snapshot.index + 1, node.log.last_index + 1)]
-    return tuple(sorted(entries, key=lambda entry: int(entry.partition(":")[2]))[-MOST_ENTRIES:])
+    return tuple(sorted(entries, key=lambda entry: int(entry.partition(":")[2]))[-MAX_ENTRIES:])
 
 
-# What shows.
+# Answers whose conditions currently hold.
 
 
 def _options_showing(judge: Judge, question: Prediction, asked: Asked, moment: Moment) -> list[str]:
@@ -180,7 +180,7 @@ def _fall_showing(judge: Judge, question: Design, asked: Asked, moment: Moment) 
     return [FALLS] if falls else []
 
 
-# What decides.
+# Final outcomes.
 
 
 def _option(judge: Judge, question: Prediction, asked: Asked, moment: Moment) -> str | None:

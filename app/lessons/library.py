@@ -1,4 +1,4 @@
-"""The lessons that a server offers: read when it starts, and, while an author works on them, after every change."""
+"""The lessons that a server offers, loaded at startup and reloaded on change in authoring mode."""
 
 from __future__ import annotations
 
@@ -11,16 +11,14 @@ from app.lessons.load import gathered, load_lesson
 from app.lessons.model import BrokenLesson, Catalogue, Lesson
 
 Stamp = tuple[tuple[str, int, int], ...]
-"""Names, times and sizes of the files of a lesson: it is read again when one of them is another."""
+"""The name, modification time and size of each file in a lesson, used to detect changes."""
 
 
 class Library:
-    """Folders of lessons, `more` behind the first. With `authoring`, a lesson whose files changed is read again by the
-    next who asks.
+    """The lessons in `folder`, followed by those in `more`. With `authoring`, changed lessons reload on access.
 
-    `history` also has their earlier revisions, including those stored in the journal.
-
-    Raises FileNotFoundError when there is no such folder.
+    `history` provides earlier revisions, including those stored in the journal. Raises FileNotFoundError if a folder
+    does not exist.
     """
 
     def __init__(
@@ -36,14 +34,14 @@ class Library:
 
     @property
     def catalogue(self) -> Catalogue:
-        """The lessons as they are now."""
+        """The current lessons."""
         if self.authoring:
             self._read()
         return self._catalogue
 
     def revision(self, lesson: str) -> str:
-        """What changes whenever a file of a lesson does; "" for a lesson that is not there."""
-        # Of two with one id, the later one is on offer.
+        """Return a hash that changes whenever one of the lesson's files does, or "" for an unknown lesson."""
+        # A later lesson overrides an earlier one with the same ID.
         for stamp, known in reversed(self._known.values()):
             if known.id == lesson:
                 return f"{hash(stamp) & 0xFFFFFFFF:08x}"
@@ -74,7 +72,7 @@ def _stamp(folder: Path) -> Stamp:
         try:
             status = path.stat()
         except OSError:
-            # It went away while we looked: then it is not there.
+            # The file was deleted during the scan.
             continue
         found.append((path.relative_to(folder).as_posix(), status.st_mtime_ns, status.st_size))
     return tuple(found)

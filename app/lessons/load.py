@@ -1,7 +1,7 @@
-"""Lessons from their folders: `<nn-slug>/lesson.md`, and for each scenario `<nn-slug>/<nn-slug>/scenario.md` with
-`setup.raft` and `solution.raft` beside it.
+"""Loads lessons from disk.
 
-A lesson in which anything is wrong is listed as broken, with every reason found. It does not affect the others.
+A lesson is `<nn-slug>/lesson.md` plus one `<nn-slug>` subfolder per scenario, containing `scenario.md`, `setup.raft`
+and `solution.raft`. A lesson with errors is listed as broken, with all errors found, and does not affect the others.
 """
 
 from __future__ import annotations
@@ -44,11 +44,11 @@ LESSON_KEYS: Final = (
 )
 
 TRANSLATION: Final = re.compile(r"(lesson|scenario)\.([a-z]{2,3}(?:-[A-Za-z0-9]{2,8})*)\.md")
-"""A file that has the texts of another one in a language: scenario.zh-CN.md."""
+"""Matches the file name of a translation, such as `scenario.zh-CN.md`."""
 
 
 def load(folder: Path, *more: Path) -> Catalogue:
-    """Every lesson of a folder, and of more of them. Raises FileNotFoundError when there is no such folder."""
+    """Load all lessons from one or more folders. Raises FileNotFoundError if a folder does not exist."""
     for each in (folder, *more):
         if not each.is_dir():
             raise FileNotFoundError(f"there is no folder {each}")
@@ -56,9 +56,9 @@ def load(folder: Path, *more: Path) -> Catalogue:
 
 
 def gathered(folders: Sequence[Sequence[Lesson | BrokenLesson]]) -> Catalogue:
-    """The catalogue of several folders, one behind the other, and counted on.
+    """Merge the lessons of several folders into one catalogue, continuing the numbering.
 
-    A lesson takes the place of one with the same id in a folder before.
+    A lesson replaces one with the same ID from an earlier folder.
     """
     first, *others = folders
     found = list(first)
@@ -80,7 +80,7 @@ def _numbered(lesson: Lesson | BrokenLesson, number: int) -> Lesson | BrokenLess
 
 
 def catalogue_of(found: Sequence[Lesson | BrokenLesson]) -> Catalogue:
-    """The catalogue of some lessons; of two with the same id the second is broken."""
+    """Build a catalogue. A lesson that repeats an earlier ID is marked as broken."""
     lessons: list[Lesson | BrokenLesson] = []
     taken: dict[str, str] = {}
     for lesson in found:
@@ -91,11 +91,11 @@ def catalogue_of(found: Sequence[Lesson | BrokenLesson]) -> Catalogue:
             continue
         taken[lesson.id] = name
         lessons.append(lesson)
-    return Catalogue(tuple(map(_going_on, lessons, [*lessons[1:], None])))
+    return Catalogue(tuple(map(_link_to_next, lessons, [*lessons[1:], None])))
 
 
-def _going_on(lesson: Lesson | BrokenLesson, after: Lesson | BrokenLesson | None) -> Lesson | BrokenLesson:
-    """A lesson that knows which one comes next, in each language."""
+def _link_to_next(lesson: Lesson | BrokenLesson, after: Lesson | BrokenLesson | None) -> Lesson | BrokenLesson:
+    """Link a lesson and its translations to the next lesson."""
     if not isinstance(lesson, Lesson) or not isinstance(after, Lesson):
         return lesson
 
@@ -129,7 +129,7 @@ def read_lesson(files: LessonFiles) -> Lesson | BrokenLesson:
         document = _document(folder / LESSON_FILE, files)
         title = document.front.text("title")
         document.front.allow(*LESSON_KEYS)
-        _same_id(document.front, slug)
+        _check_id(document.front, slug)
     except ScriptError as error:
         reasons.append(str(error))
     scenarios: list[Scenario] = []
@@ -176,7 +176,7 @@ def _lesson(document: Document, number: int, slug: str, scenarios: tuple[Scenari
 def _scenario(
     folder: Path, files: LessonFiles, lesson: Document | None, number: int, document: Document | None = None
 ) -> Scenario:
-    """A scenario from its folder; its text may be given, in another language."""
+    """Load a scenario from its folder. Pass `document` to use translated text."""
     _, slug = _number_and_slug(folder.name)
     document = document if document is not None else _document(folder / SCENARIO_FILE, files)
     setup, solution = (files.read(folder / name) for name in (SETUP_FILE, SOLUTION_FILE))
@@ -197,30 +197,30 @@ def _scenario(
 
 
 def _members(setup: Script, whole: str) -> tuple[str, ...]:
-    """The servers that a scenario may speak of: those it begins with, and those that its solution adds."""
+    """Return the servers that a scenario may refer to: the initial ones and those that its solution adds."""
     servers = {*setup.scenario.servers, *setup.scenario.learners}
     try:
         directives = parse(whole, SOLUTION_FILE).directives
     except ScriptError:
-        directives = ()  # what is wrong with a solution is for `lessons check` to say
+        directives = ()  # `lessons check` reports errors in the solution.
     for directive in directives:
         if isinstance(directive.action, ChangeMembership):
             servers.update(directive.action.change.servers)
     return tuple(server_name(server) for server in sorted(servers))
 
 
-# Other languages.
+# Translations.
 
 
 def _translated(lesson: Lesson, document: Document, files: LessonFiles) -> Lesson:
-    """A lesson with its translations. A file with an error is left out, and reported."""
+    """Attach a lesson's translations. Files with errors are skipped and reported."""
     folders = [lesson.folder, *(scenario.folder for scenario in lesson.scenarios)]
     names = [name for folder in folders for name in files.names_in(folder)]
     tags = sorted({found[2] for found in map(TRANSLATION.fullmatch, names) if found is not None})
     reports: list[TranslationReport] = []
     translations: dict[str, Lesson] = {}
     for tag in tags:
-        texts = _other(lesson.folder / LESSON_FILE, files, tag, reports) or document
+        texts = _load_translation(lesson.folder / LESSON_FILE, files, tag, reports) or document
         scenarios = [_scenario_in(scenario, files, document, tag, reports) for scenario in lesson.scenarios]
         try:
             translations[tag] = _lesson(texts, lesson.number, lesson.id, tuple(scenarios), lesson.folder)
@@ -234,7 +234,7 @@ def _translated(lesson: Lesson, document: Document, files: LessonFiles) -> Lesso
 def _scenario_in(
     scenario: Scenario, files: LessonFiles, lesson: Document, tag: str, reports: list[TranslationReport]
 ) -> Scenario:
-    other = _other(scenario.folder / SCENARIO_FILE, files, tag, reports)
+    other = _load_translation(scenario.folder / SCENARIO_FILE, files, tag, reports)
     if other is None:
         return scenario
     try:
@@ -245,8 +245,8 @@ def _scenario_in(
         return scenario
 
 
-def _other(path: Path, files: LessonFiles, tag: str, reports: list[TranslationReport]) -> Document | None:
-    """A file with the texts of its translation; None when there is none, or none that can be used."""
+def _load_translation(path: Path, files: LessonFiles, tag: str, reports: list[TranslationReport]) -> Document | None:
+    """Return a document merged with its translation, or None if the translation is missing or invalid."""
     there = translation_of(path, tag)
     if not files.exists(there):
         return None
@@ -265,12 +265,12 @@ def _other(path: Path, files: LessonFiles, tag: str, reports: list[TranslationRe
 
 
 def translation_of(path: Path, tag: str) -> Path:
-    """The file that has the texts of another one in a language: scenario.zh-CN.md."""
+    """Return the path of a file's translation, such as `scenario.zh-CN.md`."""
     return path.with_name(f"{path.stem}.{tag}{path.suffix}")
 
 
 def note_translation(path: Path) -> list[str]:
-    """Note that a translation agrees with its original as it is now; the texts it lacks. Raises ScriptError."""
+    """Mark a translation as up to date and return the paths of its missing texts. Raises ScriptError."""
     found = TRANSLATION.fullmatch(path.name)
     if found is None:
         raise LessonError(
@@ -291,16 +291,16 @@ def _document(path: Path, files: LessonFiles) -> Document:
     return Document(front, outline(front.rest, name, front.first_line))
 
 
-def _same_id(front: FrontMatter, slug: str) -> None:
+def _check_id(front: FrontMatter, slug: str) -> None:
     if front.name("id") != slug:
         place = front.places["id"]
         raise LessonError(place, shown(front.name("id")), f"{slug}, as the folder says")
 
 
 def misnamed(folder: Path) -> list[str]:
-    """The folders that hold a lesson or a scenario, and are passed over because of their names."""
+    """Return the lesson and scenario folders that are ignored because their names are invalid."""
     places = {path.parent for name in (LESSON_FILE, SCENARIO_FILE) for path in folder.glob(f"**/{name}")}
-    # New lessons are made from the template, which is none itself.
+    # The template for new lessons is not itself a lesson.
     return sorted(
         place.relative_to(folder).as_posix()
         for place in places

@@ -1,4 +1,4 @@
-"""What is noted of a branch while a scenario is taken on it."""
+"""The per-branch state of a scenario's steps, goals and questions."""
 
 from __future__ import annotations
 
@@ -14,9 +14,10 @@ Values = Mapping[str, str]
 
 @dataclass(slots=True, frozen=True)
 class GoalMark:
-    """How a goal stands. `values` is what it remembers, None until it is watched; `holding` counts parts that hold.
+    """The state of a goal.
 
-    `missed_since` is when it got out of reach, (position, time), while it still waits for the goal before it.
+    `values` has its remembered values, or is None until the goal is active. `holding` counts the parts that are true.
+    `missed_since` is the (position, time) at which it became unreachable while waiting for the preceding goal.
     """
 
     values: Values | None = None
@@ -30,21 +31,21 @@ class GoalMark:
 
     @property
     def met(self) -> bool:
-        """Whether it is reached."""
+        """Whether the goal has been met."""
         return self.met_at is not None
 
     @property
     def is_settled(self) -> bool:
-        """Whether nothing can change any more on this branch."""
+        """Whether the result is final on this branch."""
         return self.met_at is not None or self.lost_at is not None
 
 
 @dataclass(slots=True)
 class Changes:
-    """What an observation brought. `questions` are those that opened or were judged, in that order of happening.
+    """The changes caused by one observation. `questions` lists those that were opened or decided, in order.
 
-    `asked_again` are those that wait for their verdict, and were answered on another branch: here, their texts may
-    speak of other servers.
+    `asked_again` lists undecided questions that were answered on another branch. Their texts may name different servers
+    on this one.
     """
 
     goals: bool = False
@@ -58,7 +59,7 @@ class Changes:
 
 @dataclass(slots=True)
 class Marks:
-    """What a branch knows: the step it is at, what each step remembers, goals, questions asked, designs."""
+    """The state of a branch: its current step, remembered values, goals, asked questions and chosen designs."""
 
     step: int
     values: list[Values | None]

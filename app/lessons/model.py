@@ -1,7 +1,7 @@
-"""Lessons as the application sees them: read, checked for form, rendered.
+"""The data model of parsed, validated and rendered lessons.
 
-A lesson has scenarios, a scenario has steps, a step has goals and at most one question. Every condition is a predicate
-of the script language, kept as text; `{name}` in it stands for a value that was remembered earlier in the run.
+A lesson has scenarios, a scenario has steps, and a step has goals and at most one question. Conditions are script
+predicates stored as text, in which `{name}` refers to a value remembered earlier in the run.
 """
 
 from __future__ import annotations
@@ -21,12 +21,12 @@ MODES: Final[tuple[Mode, ...]] = ("eventually", "always", "never")
 
 @dataclass(slots=True, frozen=True)
 class Goal:
-    """Something that the cluster is to do, or is not to do, while the learner is at a step.
+    """A condition that the cluster must reach, maintain or avoid during a step.
 
-    `eventually`: met at the first moment at which all of `parts` hold. `always` and `never`: met when every required
-    `eventually` goal of the step is, unless it was broken by then. It is watched from the start of its step, or from
-    the moment at which the goal `after` was met; what it remembers, it remembers then. Once `missed` holds it cannot be
-    met on this branch any more, and `late` says why.
+    An `eventually` goal is met as soon as all of `parts` hold. An `always` or `never` goal is met together with the
+    step's last required `eventually` goal, unless it was violated earlier. A goal becomes active, and captures its
+    `remember` values, when its step starts or when the goal `after` is met. Once `missed` holds, the goal is
+    unreachable on this branch, and `late` explains why.
     """
 
     id: str
@@ -44,12 +44,12 @@ class Goal:
 
 @dataclass(slots=True, frozen=True)
 class Step:
-    """What a learner reads, predicts and does before Next.
+    """One page of a scenario, with its text, goals and question.
 
-    `text` is the narrative and the task without markup. `notes` are for the presenter, `reveal` is for after the goals.
-    `acts` are the actions in the narrative and the task, in order; time runs at `pace` in them. `shows` are the parts
-    of the lab that appear with the step, where a scenario begins with few. The first action is done by itself after
-    `begins_us`, unless somebody does it before.
+    `text` is the narrative and task as plain text. `notes` are for the presenter, and `reveal` is shown after the goals
+    are met. `acts` are the actions in the narrative and task, which play at speed `pace`. `shows` lists the parts of
+    the lab that this step makes visible. The first action starts automatically after `begins_us`, unless the learner
+    starts it earlier.
     """
 
     id: str
@@ -71,10 +71,10 @@ class Step:
 
 @dataclass(slots=True, frozen=True)
 class Scenario:
-    """One run of a cluster with its steps. `number` counts within the lesson from 1; `notes` are for the presenter.
+    """A cluster setup and its steps. `number` is 1-based within the lesson; `notes` are for the presenter.
 
-    `program` is the name of the program that played the servers in its recordings. Scenarios with the same
-    `fingerprint` judge every run in the same way.
+    `program` names the implementation that produced the recordings. Scenarios with the same `fingerprint` grade every
+    run identically.
     """
 
     id: str
@@ -95,7 +95,7 @@ class Scenario:
 
     @property
     def recordings(self) -> Mapping[str, Path]:
-        """The logs that learners can watch, by name."""
+        """The paths of the recorded logs that learners can watch, by name."""
         return {path.stem: path for path in sorted(self.folder.glob("*.jsonl"))}
 
     @property
@@ -109,7 +109,7 @@ class Scenario:
         return tuple(step.question for step in self.steps if step.question is not None)
 
     def question(self, question: str) -> Question:
-        """The question with an id. Raises KeyError when there is none."""
+        """Return the question with the given ID. Raises KeyError if there is none."""
         for candidate in self.questions:
             if candidate.id == question:
                 return candidate
@@ -118,7 +118,7 @@ class Scenario:
 
 @dataclass(slots=True, frozen=True)
 class TranslationReport:
-    """How one file of a translation is: what it lacks, what has changed since, or why it cannot be used at all."""
+    """The status of a translated file: its missing and stale texts, or the error that makes it unusable."""
 
     language: str
     file: str
@@ -129,7 +129,7 @@ class TranslationReport:
 
 @dataclass(slots=True, frozen=True)
 class Onward:
-    """The first scenario of the lesson that comes next."""
+    """The first scenario of the next lesson."""
 
     lesson: str
     scenario: str
@@ -138,11 +138,11 @@ class Onward:
 
 @dataclass(slots=True, frozen=True)
 class Lesson:
-    """Scenarios that belong together. `number` is the one its folder begins with.
+    """A sequence of related scenarios. `number` is the prefix of its folder name.
 
-    `rubric` is what it says about its grading (see `app.grading.rubric`). `languages` are those it can be taken in;
-    `translations` has it in others than English, by tag, and `reports` says what is wrong with those. `onward` is where
-    its learners continue afterwards. `files` are the sources that it was parsed from.
+    `rubric` has the grading settings (see `app.grading.rubric`). `languages` lists the available languages,
+    `translations` maps each tag other than English to the translated lesson, and `reports` lists their problems.
+    `onward` links to the next lesson. `files` are the sources that the lesson was parsed from.
     """
 
     id: str
@@ -168,11 +168,11 @@ class Lesson:
 
     @property
     def minutes(self) -> int:
-        """How long it takes."""
+        """The estimated duration of all scenarios."""
         return sum(scenario.minutes for scenario in self.scenarios)
 
     def scenario(self, scenario: str) -> Scenario:
-        """The scenario with an id. Raises KeyError with the ids there are."""
+        """Return the scenario with the given ID. Raises KeyError, listing the valid IDs."""
         for candidate in self.scenarios:
             if candidate.id == scenario:
                 return candidate
@@ -182,7 +182,7 @@ class Lesson:
 
 @dataclass(slots=True, frozen=True)
 class BrokenLesson:
-    """A lesson that cannot be taken, and why not: sentences with file, line and column."""
+    """A lesson that failed to load. `reasons` are error messages with file, line and column."""
 
     id: str
     number: int
@@ -199,20 +199,20 @@ class Catalogue:
 
     @property
     def working(self) -> tuple[Lesson, ...]:
-        """The lessons that can be taken."""
+        """The lessons that loaded successfully."""
         return tuple(lesson for lesson in self.lessons if isinstance(lesson, Lesson))
 
     @property
     def broken(self) -> tuple[BrokenLesson, ...]:
-        """The lessons that cannot."""
+        """The lessons that failed to load."""
         return tuple(lesson for lesson in self.lessons if isinstance(lesson, BrokenLesson))
 
     def spoken(self, language: str) -> Catalogue:
-        """The catalogue in a language; what is not translated is in English."""
-        return Catalogue(tuple(_spoken(lesson, language) for lesson in self.lessons))
+        """Return the catalogue in the given language, falling back to English."""
+        return Catalogue(tuple(_in_language(lesson, language) for lesson in self.lessons))
 
     def lesson(self, lesson: str) -> Lesson:
-        """The lesson with an id. Raises KeyError that says which there are, or what is wrong with a broken one."""
+        """Return the lesson with the given ID. Raises KeyError if it is unknown or broken."""
         for candidate in self.lessons:
             if candidate.id == lesson:
                 if isinstance(candidate, BrokenLesson):
@@ -222,5 +222,5 @@ class Catalogue:
         raise KeyError(f"there is no lesson {lesson!r}; lessons are {legal}")
 
 
-def _spoken(lesson: Lesson | BrokenLesson, language: str) -> Lesson | BrokenLesson:
+def _in_language(lesson: Lesson | BrokenLesson, language: str) -> Lesson | BrokenLesson:
     return lesson.translations.get(language, lesson) if isinstance(lesson, Lesson) else lesson

@@ -1,4 +1,4 @@
-"""One scenario from its text: which container may stand where, and with which fields, is said here."""
+"""Scenario parser. Defines which containers and fields are allowed where."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ from app.lessons.containers import (
     html_of_all,
     is_yes,
     points_of,
-    refuse_prose,
-    refuse_twins,
+    reject_duplicate_names,
+    reject_prose,
     require_name,
     required,
     sources_of,
@@ -47,7 +47,7 @@ GOAL_FIELDS: Final = (*MODES, "after", "remember", "points", "optional", "missed
 
 @dataclass(slots=True, frozen=True)
 class Source:
-    """What a scenario is read from: its text, its scripts, and the servers of its cluster."""
+    """The input for parsing a scenario: its document, scripts and server names."""
 
     folder: Path
     number: int
@@ -58,16 +58,16 @@ class Source:
 
 
 def parse_scenario(source: Source) -> Scenario:
-    """A scenario. Raises ScriptError, of which LessonError is one, with the place in the file."""
+    """Parse a scenario. Raises ScriptError or its subclass LessonError, with the position in the file."""
     front, whole = source.document.front, source.document.whole
     front.allow(*SCENARIO_KEYS)
-    refuse_prose(whole, "a step; an introduction belongs into lesson.md")
+    reject_prose(whole, "a step; an introduction belongs into lesson.md")
     allow_blocks(whole, IN_SCENARIO, "the scenario")
     steps = [block for block in whole.blocks if block.kind == "step"]
     if not steps:
         raise LessonError(Place(front.file, front.first_line, 1), "no step", "::: step and its name")
-    refuse_twins(steps)
-    refuse_twins(inner for step in steps for inner in step.blocks if inner.kind in ("goal", *KINDS))
+    reject_duplicate_names(steps)
+    reject_duplicate_names(inner for step in steps for inner in step.blocks if inner.kind in ("goal", *KINDS))
     check_texts(whole)
     scope = Scope(source.members)
     return Scenario(
@@ -105,8 +105,8 @@ def _step(block: Block, at: int, outer: Scope) -> Step:
     return Step(
         block.name,
         required(block, "title").value,
-        "\n".join(filter(None, map(_reading, block.parts))),
-        "\n".join(filter(None, map(_words, block.parts))),
+        "\n".join(filter(None, map(_narrative_html, block.parts))),
+        "\n".join(filter(None, map(_narrative_text, block.parts))),
         sources_of(block),
         tuple(goals),
         parse_question(questions[0], at, scope) if questions else None,
@@ -122,7 +122,7 @@ def _step(block: Block, at: int, outer: Scope) -> Step:
 
 
 def _acts(block: Block, scope: Scope) -> tuple[Act, ...]:
-    """The actions in what a learner reads before doing anything; those of hints are checked, too."""
+    """Return the actions in a step's narrative and task. Actions in hints are validated but not returned."""
     for inner in block.blocks:
         if inner.kind == "hint":
             list(_acts_of(inner, scope))
@@ -145,7 +145,7 @@ def _acts_of(part: Prose | Block, scope: Scope) -> Iterable[Act]:
 
 
 def _pace(block: Block) -> float:
-    """How fast time runs in a step: simulated seconds for each real one."""
+    """Return a step's playback speed, in simulated seconds per real second."""
     field = block.fields.get("pace")
     if field is None:
         return 1.0
@@ -171,14 +171,14 @@ def _begins(block: Block) -> int | None:
         raise LessonError(required(block, "begins").place, shown(required(block, "begins").value), "2s") from None
 
 
-def _reading(part: Prose | Block) -> str:
-    """The HTML of what a learner reads of a step before doing anything."""
+def _narrative_html(part: Prose | Block) -> str:
+    """Render narrative or a task as HTML. Return "" for other containers."""
     if isinstance(part, Prose):
         return html_of(part.text)
     return f'<div class="task">{html_of(part.prose)}</div>' if part.kind == "task" else ""
 
 
-def _words(part: Prose | Block) -> str:
+def _narrative_text(part: Prose | Block) -> str:
     if isinstance(part, Prose):
         return plain(part.text)
     return plain(part.prose) if part.kind == "task" else ""
@@ -209,7 +209,7 @@ def _goal(block: Block, at: int, outer: Scope) -> Goal:
 
 
 def _parts(field: Field, mode: Mode, scope: Scope) -> Iterable[str]:
-    """The predicates of a goal: several, divided by ;, where the learner is to see how many of them hold."""
+    """Yield a goal's semicolon-separated predicates. The learner sees how many of them hold."""
     texts = field.value.split(";")
     if len(texts) > 1 and mode != "eventually":
         raise LessonError(field.place, "';'", f"a single predicate: {mode} holds or it does not")
@@ -222,7 +222,7 @@ def _parts(field: Field, mode: Mode, scope: Scope) -> Iterable[str]:
 
 
 def _check_order(block: Block, goals: list[Goal]) -> None:
-    """A goal may wait for an earlier one of its step; and somebody has to do something."""
+    """Check that each `after` names an earlier goal, and that a step with goals has a required `eventually` goal."""
     earlier: list[str] = []
     for goal, inner in zip(goals, (b for b in block.blocks if b.kind == "goal"), strict=True):
         if goal.after is not None and goal.after not in earlier:

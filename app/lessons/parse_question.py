@@ -1,4 +1,4 @@
-"""Questions from their containers: which fields and containers each kind has is said here."""
+"""Question parser. Defines the fields and nested containers of each kind of question."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from app.lessons.containers import (
     allow_blocks,
     allow_fields,
     points_of,
-    refuse_twins,
+    reject_duplicate_names,
     require_name,
     required,
     sources_of,
@@ -61,7 +61,7 @@ OPTION_FIELDS: Final[Mapping[str, tuple[str, ...]]] = {
 }
 ITEM_FIELDS: Final = ("when", "event")
 KINDS: Final = tuple(FIELDS)
-FEWEST, MOST_OPTIONS, MOST_ITEMS = 2, 4, 7
+MIN_CHOICES, MAX_OPTIONS, MAX_ITEMS = 2, 4, 7
 
 PICKED: Final[Mapping[str, Remembered]] = {
     "servers": (("pick", "leader"), ("server", "leader")),
@@ -70,7 +70,7 @@ PICKED: Final[Mapping[str, Remembered]] = {
 COUNTED: Final[Remembered] = (("server", "leader"),)
 PICKED_TEXT: Final[Remembered] = (("pick", "leader"), ("server", "leader"), ("right", "leader"))
 NUMBER_TEXT: Final[Remembered] = (("given", "max_term"), ("right", "max_term"))
-"""What stands in braces beyond what is remembered, each like the name of the script language that is given here."""
+"""Extra placeholders, each paired with a predicate operand of the same type."""
 
 _ELAPSED: Final = ("ms", "s")
 _ENTRY: Final = re.compile(r"(S[1-9]):[1-9][0-9]{0,8}")
@@ -78,8 +78,8 @@ _AMONG: Final = "servers, entries, or some of them, such as S1 S2 or entries of 
 
 
 @dataclass(slots=True, frozen=True)
-class _Asking:
-    """A container while it is read: what every kind has in common, and the scopes of its predicates and its texts."""
+class _QuestionSource:
+    """A question being parsed: its common fields, the scope of its predicates, and the scope of its feedback."""
 
     block: Block
     common: Mapping[str, Any]
@@ -87,7 +87,7 @@ class _Asking:
     told: Scope
 
     def text(self, key: str, *also: tuple[str, str]) -> str:
-        """A text that is shown at the end."""
+        """Validate and return a feedback text, or "" if the field is missing."""
         field = self.block.fields.get(key)
         if field is None:
             return ""
@@ -96,17 +96,17 @@ class _Asking:
         return text
 
     def optional(self, key: str, scope: Scope | None = None) -> str | None:
-        """A predicate that may be missing."""
+        """Validate and return a predicate, or None if the field is missing."""
         field = self.block.fields.get(key)
         return (scope or self.scope).predicate(field) if field is not None else None
 
 
 def parse_question(block: Block, step: int, outer: Scope) -> Question:
-    """The question that a container is. Raises ScriptError."""
+    """Parse a question container. Raises ScriptError."""
     require_name(block)
     allow_fields(block, FIELDS[block.kind])
     allow_blocks(block, INSIDE[block.kind], f"a {block.kind}")
-    refuse_twins(block.blocks)
+    reject_duplicate_names(block.blocks)
     own, outcome = (remembered(block.fields.get(key)) for key in ("remember", "outcome"))
     scope = outer.inside(own)
     ask = required(block, "ask")
@@ -123,17 +123,17 @@ def parse_question(block: Block, step: int, outer: Scope) -> Question:
         "remember": own,
         "outcome": outcome,
     }
-    return _READERS[block.kind](_Asking(block, common, scope, scope.inside(outcome)))
+    return _READERS[block.kind](_QuestionSource(block, common, scope, scope.inside(outcome)))
 
 
-def _prediction(asking: _Asking) -> Question:
+def _prediction(asking: _QuestionSource) -> Question:
     options = _options(asking)
     answer = _one_of(required(asking.block, "answer"), [option.id for option in options], "option of this question")
-    _refuse_silence(options, [answer], required(asking.block, "answer").place)
+    _require_explanations(options, [answer], required(asking.block, "answer").place)
     return Prediction(**asking.common, answer=answer, options=options)
 
 
-def _pick(asking: _Asking) -> Question:
+def _pick(asking: _QuestionSource) -> Question:
     block = asking.block
     of, among = _among(block.fields.get("among"), asking.scope)
     answer = required(block, "answer")
@@ -160,7 +160,7 @@ def _pick(asking: _Asking) -> Question:
 
 
 def _among(field: Field | None, scope: Scope) -> tuple[Any, tuple[str, ...]]:
-    """What may be picked, and of which servers; of all when it does not say."""
+    """Parse `among` into the kind of candidate and the eligible servers. An empty tuple means all servers."""
     words = field.value.split() if field is not None else ["servers"]
     of = "entries" if words[0] == "entries" else "servers"
     rest = words[1:] if words[0] in ("servers", "entries") else words
@@ -174,9 +174,9 @@ def _among(field: Field | None, scope: Scope) -> tuple[Any, tuple[str, ...]]:
     return of, tuple(names)
 
 
-def _order(asking: _Asking) -> Question:
+def _order(asking: _QuestionSource) -> Question:
     block = asking.block
-    _count(block, "item", MOST_ITEMS)
+    _count(block, "item", MAX_ITEMS)
     items = tuple(_item(item, asking.scope) for item in block.blocks)
     answer = required(block, "answer")
     given, ids = _words(answer), [item.id for item in items]
@@ -208,7 +208,7 @@ def _item(block: Block, scope: Scope) -> Item:
     return Item(block.name, says, scope.predicate(field), None)
 
 
-def _number(asking: _Asking) -> Question:
+def _number(asking: _QuestionSource) -> Question:
     block = asking.block
     answer = required(block, "answer")
     if not NUMBER.fullmatch(answer.value):
@@ -230,7 +230,7 @@ def _number(asking: _Asking) -> Question:
 
 
 def _reading(block: Block, scope: Scope) -> Reading:
-    """What the number is of: `value: elections - {before}`, `value: elapsed ms`, or `count:` and a predicate."""
+    """Parse the quantity to measure: `value: elections - {before}`, `value: elapsed ms` or `count: PREDICATE`."""
     given = [key for key in ("value", "count") if key in block.fields]
     if len(given) != 1:
         raise LessonError(block.place, " and ".join(given) or "a number of nothing", "value: or count:")
@@ -256,7 +256,7 @@ def _tolerance(field: Field | None) -> tuple[Decimal, bool]:
     return Decimal(digits), field.value.endswith("%")
 
 
-def _design(asking: _Asking) -> Question:
+def _design(asking: _QuestionSource) -> Question:
     block = asking.block
     options = _options(asking)
     answer = required(block, "answer")
@@ -264,7 +264,7 @@ def _design(asking: _Asking) -> Question:
         _one_of(Field(word, answer.place), [o.id for o in options], "option of this question")
         for word in _words(answer)
     ]
-    _refuse_silence(options, answers, answer.place)
+    _require_explanations(options, answers, answer.place)
     falls, within = asking.optional("falls"), block.fields.get("within")
     if falls is None and within is None:
         raise LessonError(block.place, "a design that cannot fall", "falls: PREDICATE, within: TIME, or both")
@@ -286,15 +286,15 @@ def _duration(field: Field) -> int:
         raise LessonError(field.place, shown(field.value), "a time such as 500ms or 10s") from None
 
 
-# What several kinds have.
+# Helpers shared by several kinds of question.
 
 
-def _options(asking: _Asking) -> tuple[Option, ...]:
-    _count(asking.block, "option", MOST_OPTIONS)
+def _options(asking: _QuestionSource) -> tuple[Option, ...]:
+    _count(asking.block, "option", MAX_OPTIONS)
     return tuple(_option(option, asking) for option in asking.block.blocks)
 
 
-def _option(block: Block, asking: _Asking) -> Option:
+def _option(block: Block, asking: _QuestionSource) -> Option:
     kind = asking.block.kind
     require_name(block)
     allow_fields(block, OPTION_FIELDS[kind])
@@ -305,26 +305,26 @@ def _option(block: Block, asking: _Asking) -> Option:
     for text in told.values():
         asking.told.text(text, block.place)
     when = asking.scope.predicate(required(block, "when")) if kind == "predict" else ""
-    # Without `do` nothing changes: the cluster continues as it is.
+    # An option without `do` leaves the cluster unchanged.
     do = asking.scope.directives(block.fields["do"]) if "do" in block.fields else ()
     return Option(block.name, says, when, told["because"], told["instead"], do)
 
 
-def _refuse_silence(options: Sequence[Option], answers: Sequence[str], place: Place) -> None:
+def _require_explanations(options: Sequence[Option], answers: Sequence[str], place: Place) -> None:
     for option in options:
         if option.id in answers and not option.because:
             raise LessonError(place, f"the right option {option.id} without because", "because: and the reason")
 
 
-def _because(asking: _Asking, *also: tuple[str, str]) -> str:
+def _because(asking: _QuestionSource, *also: tuple[str, str]) -> str:
     required(asking.block, "because")
     return asking.text("because", *also)
 
 
 def _count(block: Block, what: str, most: int) -> None:
     count = len(block.blocks)
-    if not FEWEST <= count <= most:
-        raise LessonError(block.place, f"{count} {what}{'' if count == 1 else 's'}", f"{FEWEST} to {most}")
+    if not MIN_CHOICES <= count <= most:
+        raise LessonError(block.place, f"{count} {what}{'' if count == 1 else 's'}", f"{MIN_CHOICES} to {most}")
 
 
 def _words(field: Field) -> list[str]:
@@ -340,7 +340,7 @@ def _one_of(field: Field, legal: Sequence[str], what: str) -> str:
     return field.value
 
 
-_READERS: Final[Mapping[str, Callable[[_Asking], Question]]] = {
+_READERS: Final[Mapping[str, Callable[[_QuestionSource], Question]]] = {
     "predict": _prediction,
     "pick": _pick,
     "order": _order,

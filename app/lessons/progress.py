@@ -1,13 +1,12 @@
-"""How far a learner is in a scenario, at every position of a run.
+"""Tracks a learner's progress through a scenario at every position of a run.
 
-Room, `lessons check` and grading follow a run with the same `Progress`: `observe` is called with position 0 and then
-once for each step, in order. What it concludes depends on nothing but the run and the answers, so that a trace that is
-executed again comes to the same goals.
+Rooms, `lessons check` and grading all use `Progress`. They call `observe` for position 0 and then once per simulation
+step, in order. The result depends only on the run and the answers, so replaying a trace meets the same goals.
 
-Step after step: a step begins when every required goal of the one before is met. Its goals are watched from then on,
-its question is asked when its trigger holds, and playback stops while one is open (`held`). After the
-answer the run continues and decides what is right: the simulator is the judge (`judging`). The first answer counts, on
-every branch; but each branch has its own design, since its run continues under it, and another may be tried there.
+A lesson step begins when all required goals of the previous one are met. Its goals then become active, and its question
+is asked when the trigger holds. Playback pauses while a question is open (`held`). After the answer, the run continues
+and determines the outcome (see `judging`). The first answer counts on all branches, except for design questions: a
+design affects the run, so each branch can try a different one.
 """
 
 from __future__ import annotations
@@ -29,10 +28,10 @@ __all__ = ["Answer", "AnswerRefused", "Answers", "GoalMark", "Progress"]
 
 
 class Progress:
-    """The state of a scenario's steps, goals and questions along one branch; `fork` gives another branch its own.
+    """The state of a scenario's steps, goals and questions on one branch. Use `fork` for a new branch.
 
-    `answers` is shared by all of them. `is_over` says that no step of the run can change anything here any more, so
-    that there is nothing to observe: most learners go on trying things when the scenario is done.
+    All branches share `answers`. `is_over` is true once the run cannot change this state any more. Observation is then
+    skipped, which matters because most learners keep experimenting after they finish.
     """
 
     def __init__(self, scenario: Scenario, answers: Answers | None = None) -> None:
@@ -41,12 +40,12 @@ class Progress:
         goals = scenario.goals
         self._index: Final = {goal.id: at for at, goal in enumerate(goals)}
         self._questions: Final = {question.id: question for question in scenario.questions}
-        # By step: the goals that it needs, those that it does not, and those that only last until all others are met.
+        # Goals per step: required, optional, and `always`/`never` goals, which must hold until the others are met.
         self._required: Final = [[goal for goal in step.goals if goal.required] for step in scenario.steps]
         self._optional: Final = [[goal for goal in step.goals if not goal.required] for step in scenario.steps]
         self._kept: Final = [[goal for goal in step.goals if goal.mode != "eventually"] for step in scenario.steps]
         self._marks = Marks(0, [None] * len(scenario.steps), [GoalMark()] * len(goals), {}, {})
-        # The marks from each position on at which they changed. Most steps change nothing, so nothing is copied.
+        # A snapshot for each position at which the marks changed. Most steps change nothing and need no copy.
         self._history: list[tuple[int, Marks]] = []
         self._is_noted = True
         self._judge = Judge()
@@ -54,7 +53,7 @@ class Progress:
         self.is_over = False
 
     def fork(self, position: int) -> Progress:
-        """The progress of a new branch that leaves this one after a position."""
+        """Return the progress of a new branch that starts after `position`."""
         twin = Progress(self.scenario, self.answers)
         known = bisect_right(self._history, position, key=lambda entry: entry[0])
         twin._history = self._history[:known]
@@ -66,7 +65,7 @@ class Progress:
         return twin
 
     def enter(self) -> None:
-        """The run continues on this branch. What was asked here and is not answered is open, and nothing else."""
+        """Make this the current branch, and open its first unanswered question, if any."""
         waiting = [
             question
             for question in self.scenario.questions
@@ -77,7 +76,7 @@ class Progress:
     # Following a run.
 
     def observe(self, view: View, position: int, time_us: int, step: Step | None = None) -> Changes:
-        """Take note of the moment after a step, or of position 0, or of one more refusal at the same position."""
+        """Update the progress at position 0, after a step, or after a rejected action at the same position."""
         changes = Changes()
         self._position = position
         if self.is_over:
@@ -101,9 +100,9 @@ class Progress:
         return changes
 
     def answer(self, question: str, choice: str | None) -> Answer:
-        """Answer the open question; None skips it. Raises AnswerRefused with a sentence.
+        """Answer the open question, or skip it if `choice` is None. Raises AnswerRefused.
 
-        A design may be chosen on any branch that stands where it was asked, and chosen again.
+        A design can be chosen again on any branch that is at the position where it was asked.
         """
         self.check(question, choice)
         asked = self._marks.asked.get(question)
@@ -118,7 +117,7 @@ class Progress:
         return answer
 
     def check(self, question: str, choice: str | None) -> None:
-        """Raise AnswerRefused for what `answer` would not take; nothing is changed by it."""
+        """Raise AnswerRefused if `answer` would reject this choice, without changing any state."""
         known = self._questions.get(question)
         if known is None or (isinstance(known, Design) and self.answers.open not in (None, known)):
             raise self.answers.not_open(question)
@@ -127,16 +126,16 @@ class Progress:
         else:
             self.answers.check(known, choice)
 
-    # Looking at it.
+    # Queries.
 
     @property
     def held(self) -> Question | None:
-        """The question that holds playback: until it is answered or skipped, nothing may happen."""
+        """The open question, which pauses playback until it is answered or skipped."""
         return self.answers.open
 
     @property
     def step(self) -> int:
-        """The step that the run is at, from 0; the number of steps once all are done."""
+        """The index of the current step, or the number of steps once all are done."""
         return self._marks.step
 
     @property
@@ -146,37 +145,37 @@ class Progress:
 
     @property
     def remembered(self) -> Values:
-        """What the step that the run is at remembers, for the actions in its text."""
+        """The current step's remembered values, for use in its actions."""
         step = min(self._marks.step, len(self.scenario.steps) - 1)
         return self._marks.values[step] or {}
 
     @property
     def began(self) -> list[int]:
-        """The position at which each step began on this branch, up to the one that the run is at."""
+        """The position at which each step began on this branch, up to the current step."""
         positions: list[int] = []
         for position, marks in self._history:
             positions += [position] * (marks.step + 1 - len(positions))
         return positions[: len(self.scenario.steps)]
 
     def asked(self, question: str) -> Asked | None:
-        """A question as this branch asked it; None when it has not."""
+        """Return the state of a question on this branch, or None if it has not been asked here."""
         return self._marks.asked.get(question)
 
     def answer_to(self, question: str) -> Answer | None:
-        """What was answered: of a design, what was chosen on this branch."""
+        """Return the answer to a question, if any. For a design, return the choice made on this branch."""
         return self._marks.designs.get(question) or self.answers.given.get(question)
 
     def as_if(self, question: str, choice: str | None) -> Answer | None:
-        """The answer to a question as it would stand, had another choice been made; None while nobody can know.
+        """Return the answer that a different choice would have produced, or None if that is unknown.
 
-        What another design would have come to is never known: the run went on under the one that was chosen.
+        The result of a different design is always unknown, because the run used the chosen one.
         """
         known = self.answer_to(question)
         if known is None or known.came_true is None:
             return None
         if isinstance(known.question, Design) and known.choice != choice:
             return None
-        told = {**known.told, **_told_of(known.question, choice, known.came_true)}
+        told = {**known.told, **_feedback_values(known.question, choice, known.came_true)}
         return replace(known, choice=choice, told=told)
 
     @property
@@ -186,27 +185,27 @@ class Progress:
         return [answer for answer in answers if answer is not None]
 
     def showing(self, question: Question, moment: Moment) -> list[str]:
-        """The answers to a question of this branch that can be seen to be right at a moment."""
+        """Return the answers to an asked question whose conditions hold at `moment`."""
         return self._judge.showing(question, self._marks.asked[question.id], moment)
 
     def mark(self, goal: str) -> GoalMark:
-        """How a goal stands. Raises KeyError for an unknown one."""
+        """Return the state of a goal. Raises KeyError for an unknown ID."""
         return self._marks.goals[self._index[goal]]
 
     @property
     def points(self) -> int:
-        """The points of the goals that are met and of the right predictions."""
+        """The points earned for met goals and correct answers."""
         goals = sum(goal.points for goal in self.scenario.goals if self.mark(goal.id).met)
         return goals + sum(answer.question.points for answer in self.given if answer.correct)
 
     @property
     def possible_points(self) -> int:
-        """The points that can be had."""
+        """The maximum number of points."""
         goals = sum(goal.points for goal in self.scenario.goals)
         return goals + sum(question.points for question in self.scenario.questions)
 
     def _change(self) -> Marks:
-        """The marks, for changing; those in the history stay as they are."""
+        """Return mutable marks, copying them first if they are part of the history."""
         if self._is_noted:
             self._marks = self._marks.copy()
             self._is_noted = False
@@ -216,10 +215,10 @@ class Progress:
         self._history.append((position, self._marks))
         self._is_noted = True
 
-    # One step of the scenario.
+    # Goals.
 
     def _follow(self, moment: Moment) -> None:
-        """Watch the goals of the step that the run is at."""
+        """Update the goals of the current step."""
         step = self.scenario.steps[self._marks.step]
         if self._marks.values[self._marks.step] is None:
             known = recall(step.remember, moment.view)
@@ -236,7 +235,7 @@ class Progress:
                     self._meet(goal, moment)
 
     def _watch_earlier(self, moment: Moment) -> None:
-        """What was optional in earlier steps can still be done."""
+        """Update the optional goals of earlier steps, which can still be met."""
         for goals in self._optional[: self._marks.step]:
             for goal in goals:
                 self._watch(goal, moment)
@@ -247,7 +246,7 @@ class Progress:
         if mark.is_settled:
             return
         if goal.after is not None and not self.mark(goal.after).met:
-            self._foresee(goal, moment)
+            self._track_unreachable(goal, moment)
             return
         if mark.values is None:
             values = self._values(goal, moment)
@@ -276,8 +275,8 @@ class Progress:
             lost = replace(mark, lost_at=position, missed_at=position, missed_at_us=time_us)
             self._change().goals[at] = lost
 
-    def _foresee(self, goal: Goal, moment: Moment) -> None:
-        """Note since when a goal is out of reach whose turn has not come: that is the moment to go back to."""
+    def _track_unreachable(self, goal: Goal, moment: Moment) -> None:
+        """Record when a goal that is not yet active became unreachable, so the learner can rewind to that point."""
         if not goal.missed or goal.remember:
             return
         at, outer = self._index[goal.id], self._marks.values[goal.step]
@@ -288,7 +287,7 @@ class Progress:
         self._change().goals[at] = replace(mark, missed_since=since)
 
     def _values(self, goal: Goal, moment: Moment) -> Values | None:
-        """What a goal may speak of: what its step remembers, and what it remembers itself from now on."""
+        """Return the step's remembered values merged with the goal's own, or None if any is unavailable."""
         outer, own = self._marks.values[goal.step], recall(goal.remember, moment.view)
         return None if outer is None or own is None else {**outer, **own}
 
@@ -298,7 +297,7 @@ class Progress:
         self._change().goals[at] = met
 
     def _is_done(self, step: int) -> bool:
-        """Whether the next step may begin."""
+        """Return whether the next step may begin."""
         question = self.scenario.steps[step].question
         if self.answers.open is not None and self.answers.open is question:
             return False
@@ -312,7 +311,7 @@ class Progress:
         return True
 
     def _is_decided(self) -> bool:
-        """Whether the run has decided every question that was asked, and every goal that is optional."""
+        """Return whether all asked questions and all optional goals are decided."""
         answers = [self.answer_to(question) for question in self._marks.asked]
         return all(answer is not None and answer.came_true is not None for answer in answers) and all(
             self.mark(goal.id).is_settled for goals in self._optional for goal in goals
@@ -321,7 +320,7 @@ class Progress:
     # Questions.
 
     def _ask(self, moment: Moment, changes: Changes) -> None:
-        """Ask the question of the step, once its trigger holds and nothing else is open."""
+        """Ask the current step's question if its trigger holds and no other question is open."""
         question = self.scenario.steps[self._marks.step].question
         outer = self._marks.values[self._marks.step]
         if question is None or question.id in self._marks.asked or self.answers.open is not None or outer is None:
@@ -341,7 +340,7 @@ class Progress:
             changes.asked_again.append(question)
 
     def _decide(self, moment: Moment, changes: Changes) -> None:
-        """Let the run decide what this branch asked; who acted while a question was open has skipped it."""
+        """Decide the questions asked on this branch. One that is still open when decided counts as skipped."""
         for question_id, before in list(self._marks.asked.items()):
             answer = self.answer_to(question_id)
             if answer is not None and answer.came_true is not None:
@@ -350,7 +349,7 @@ class Progress:
             asked = self._judge.watch(question, before, moment)
             if asked is not before:
                 self._change().asked[question_id] = asked
-            # A design is in force once it is chosen, and a question that is not open here was never answered here.
+            # An unanswered question is decided only while it is open, and a design only after it is chosen.
             if answer is None and (self.answers.open is not question or isinstance(question, Design)):
                 continue
             came_true = self._judge.came_true(question, asked, moment)
@@ -365,16 +364,16 @@ class Progress:
         known[answer.question.id] = answer
 
     def _judged(self, answer: Answer, asked: Asked, came_true: str, moment: Moment) -> Answer:
-        """An answer with its verdict, and with the values of which its texts may speak."""
+        """Return the answer with its outcome and the placeholder values for its feedback."""
         question = answer.question
         told = {**asked.values, **outcome(question.outcome, moment.view)}
-        told |= _told_of(question, answer.choice, came_true)
+        told |= _feedback_values(question, answer.choice, came_true)
         position, time_us = moment.position, moment.time_us
         return replace(answer, came_true=came_true, decided_at=position, decided_us=time_us, told=told)
 
 
-def _told_of(question: Question, choice: str | None, came_true: str) -> Values:
-    """What the texts of a decided question may say of a choice and of what came true."""
+def _feedback_values(question: Question, choice: str | None, came_true: str) -> Values:
+    """Return the feedback placeholders that describe the choice and the outcome."""
     if isinstance(question, Pick):
         return {**picked(choice or came_true.split(",", maxsplit=1)[0]), "right": named(came_true)}
     if isinstance(question, Number):
@@ -383,5 +382,5 @@ def _told_of(question: Question, choice: str | None, came_true: str) -> Values:
 
 
 def named(picks: str) -> str:
-    """What was to be picked, as a text says it: S1, S2, or the indices of entries."""
+    """Format picks for display, as a list of server names or log indices."""
     return ", ".join(dict.fromkeys(pick.partition(":")[2] or pick for pick in picks.split(",")))

@@ -1,8 +1,7 @@
-"""Questions: what is asked, what may be answered, and what makes an answer right.
+"""The kinds of question, with their valid and correct answers.
 
-There is one class for each kind. All have in common that playback is held when they are asked, that the run decides
-them, and that their texts are shown then: `because` to everybody, `instead` to those who gave another answer.
-An answer, like what came true, is a line of text; which one is right is said by `is_right`.
+Every question pauses playback when it is asked and is later decided by the run. All learners then see its `because`
+text, and those who answered wrongly also see `instead`. Answers and outcomes are both strings, compared by `is_right`.
 """
 
 from __future__ import annotations
@@ -23,21 +22,21 @@ START: Final = "start"
 """The trigger of a question that is asked as soon as its step begins."""
 
 NOBODY: Final = "none"
-"""What came true of a pick when nothing did."""
+"""The outcome of a pick question when no candidate matches."""
 STANDS, FALLS = "stands", "falls"
-"""What comes true of a design."""
+"""The possible outcomes of a design question."""
 
 NUMBER: Final = re.compile(r"-?[0-9]{1,9}(?:\.[0-9]{1,6})?")
 
 Remembered = tuple[tuple[str, str], ...]
-"""What to remember: pairs of the name in braces and the name of the script language whose value it keeps."""
+"""Pairs of a placeholder name and the predicate operand whose value it captures."""
 
 
 @dataclass(slots=True, frozen=True)
 class Question(ABC):
-    """What every kind has. `answer` is what the author says comes true under the solution.
+    """Base class for questions. `answer` is the outcome that the author expects from the solution script.
 
-    `remember` keeps values of the moment at which it is asked, `outcome` of the one at which it is decided.
+    `remember` captures values when the question is asked, and `outcome` when it is decided.
     """
 
     id: str
@@ -55,35 +54,35 @@ class Question(ABC):
 
     @property
     def right_choice(self) -> str:
-        """An answer that the author holds to be right."""
+        """A correct answer according to the author."""
         return self.answer
 
     @abstractmethod
     def accepts(self, choice: str, candidates: Sequence[str]) -> bool:
-        """Whether this may be answered; `candidates` is what there was to pick from."""
+        """Return whether `choice` is a valid answer. `candidates` applies to pick questions."""
 
     @abstractmethod
     def legal(self, candidates: Sequence[str]) -> str:
-        """The possible answers, for the message about an impossible one."""
+        """Describe the valid answers, for use in an error message."""
 
     def is_right(self, choice: str, came_true: str) -> bool:
-        """Whether an answer agrees with what came true."""
+        """Return whether `choice` is correct, given the outcome."""
         return choice == came_true
 
     @abstractmethod
     def because(self, choice: str | None, came_true: str) -> str:
-        """Why it went as it did; "" when the author has not thought of that."""
+        """Return the explanation of the outcome, or "" if the author wrote none."""
 
     @abstractmethod
     def instead(self, choice: str) -> str:
-        """What a learner overlooks who gives this answer although it does not come true."""
+        """Return the feedback for a wrong choice."""
 
 
 @dataclass(slots=True, frozen=True)
 class Option:
-    """One answer of several. For a prediction, `when` makes it the right one; for a design, `do` puts it into force.
+    """A multiple-choice option. In a prediction it is correct if `when` holds; in a design, `do` applies it.
 
-    `because` is shown to everybody if this is what happened; `instead` to those who chose it if it is not.
+    `because` is shown to all learners if the option is correct, and `instead` to those who chose it wrongly.
     """
 
     id: str
@@ -101,57 +100,52 @@ class _Choosing(Question):
     options: tuple[Option, ...]
 
     def option(self, option: str) -> Option:
-        """The option with an id. Raises KeyError when there is none."""
+        """Return the option with the given ID. Raises KeyError if there is none."""
         for candidate in self.options:
             if candidate.id == option:
                 return candidate
         raise KeyError(option)
 
     def accepts(self, choice: str, candidates: Sequence[str]) -> bool:
-        """The id of an option."""
         return any(option.id == choice for option in self.options)
 
     def legal(self, candidates: Sequence[str]) -> str:
-        """The ids of the options."""
         return ", ".join(option.id for option in self.options)
 
     def instead(self, choice: str) -> str:
-        """That of the option."""
         return self.option(choice).instead
 
 
 @dataclass(slots=True, frozen=True)
 class Prediction(_Choosing):
-    """What will happen? The first option whose predicate holds is the right one."""
+    """A multiple-choice prediction. The first option whose predicate holds is correct."""
 
     kind = "predict"
 
     def because(self, choice: str | None, came_true: str) -> str:
-        """That of the option which came true."""
         return self.option(came_true).because
 
 
 @dataclass(slots=True, frozen=True)
 class _Telling(Question):
-    """A question with one text for those who are right and one for those who are not."""
+    """A question whose feedback texts do not depend on the choice or outcome."""
 
     says_because: str
     says_instead: str
 
     def because(self, choice: str | None, came_true: str) -> str:
-        """The same, whatever came true."""
         return self.says_because
 
     def instead(self, choice: str) -> str:
-        """The same, whatever was answered."""
         return self.says_instead
 
 
 @dataclass(slots=True, frozen=True)
 class Pick(_Telling):
-    """Which one? Right is each for which `when` holds: at the first moment at which it does for any, or at `until`.
+    """A question answered by picking a server (`S1`) or a log entry (`S1:4`).
 
-    A server is answered by its name, an entry as S1:4. `among` are the servers, or those whose entries may be picked.
+    Every candidate that satisfies `when` is correct. This is evaluated when `until` holds or, without `until`, as soon
+    as any candidate matches. `among` restricts the eligible servers.
     """
 
     of: Literal["servers", "entries"]
@@ -163,25 +157,22 @@ class Pick(_Telling):
 
     @property
     def right_choice(self) -> str:
-        """The first of those that come true."""
+        """The first of the correct candidates."""
         return self.answer.split(",")[0]
 
     def accepts(self, choice: str, candidates: Sequence[str]) -> bool:
-        """One of those there are."""
         return choice in candidates
 
     def legal(self, candidates: Sequence[str]) -> str:
-        """Those there are."""
         return ", ".join(candidates) or "nothing: there is nothing to pick from"
 
     def is_right(self, choice: str, came_true: str) -> bool:
-        """One of several is right."""
         return choice in came_true.split(",")
 
 
 @dataclass(slots=True, frozen=True)
 class Item:
-    """Something that happens: `when` a predicate first holds, or when an `event` does."""
+    """An item of an ordering question. It occurs when the predicate `when` first holds, or when `event` matches."""
 
     id: str
     says: str
@@ -191,22 +182,20 @@ class Item:
 
 @dataclass(slots=True, frozen=True)
 class Order(_Telling):
-    """In which order? Items are answered with commas; = joins those that came true at the same moment."""
+    """A question answered by ordering items, separated by commas. In the outcome, `=` joins simultaneous items."""
 
     items: tuple[Item, ...]
 
     kind = "order"
 
     def accepts(self, choice: str, candidates: Sequence[str]) -> bool:
-        """Every item, once."""
         return sorted(choice.split(",")) == sorted(item.id for item in self.items)
 
     def legal(self, candidates: Sequence[str]) -> str:
-        """The items in an order."""
         return f"{', '.join(item.id for item in self.items)}, each once, in an order, with commas"
 
     def is_right(self, choice: str, came_true: str) -> bool:
-        """No item stands before one that came true earlier."""
+        """Return whether the items are in chronological order. Simultaneous items may be in any order."""
         rank = {item: at for at, group in enumerate(came_true.split(",")) for item in group.split("=")}
         ranks = [rank[item] for item in choice.split(",")]
         return ranks == sorted(ranks)
@@ -214,7 +203,7 @@ class Order(_Telling):
 
 @dataclass(slots=True, frozen=True)
 class Reading:
-    """A number of the run: that of a name, less another; how many servers satisfy a predicate; or the time passed."""
+    """A quantity to measure: an operand or a difference, a count of matching servers, or the elapsed time."""
 
     of: str
     less: str | None = None
@@ -224,7 +213,7 @@ class Reading:
 
 @dataclass(slots=True, frozen=True)
 class Number(_Telling):
-    """How many, how long? The value is read at the first moment at which `when` holds."""
+    """A question answered with a number. The value is measured as soon as `when` holds."""
 
     value: Reading
     when: str
@@ -235,25 +224,23 @@ class Number(_Telling):
     kind = "number"
 
     def accepts(self, choice: str, candidates: Sequence[str]) -> bool:
-        """Digits, with a point if need be."""
         return NUMBER.fullmatch(choice) is not None
 
     def legal(self, candidates: Sequence[str]) -> str:
-        """A number."""
         return "a number such as 3 or 0.5"
 
     def is_right(self, choice: str, came_true: str) -> bool:
-        """No further off than is tolerated."""
+        """Return whether the answer is within the tolerance."""
         off, value = abs(Decimal(choice) - Decimal(came_true)), Decimal(came_true)
         return off <= (abs(value) * self.tolerance / 100 if self.is_percent else self.tolerance)
 
 
 @dataclass(slots=True, frozen=True)
 class Design(_Choosing):
-    """What would you choose, if this came next? The run continues under the design and meets the fault `then`.
+    """A question in which the learner chooses a configuration, which is then tested by the fault `then`.
 
-    The design stands when `stands` holds once the fault has come; it falls when `falls` holds before, or when it does
-    not stand `within_us` after the fault. Each branch has its own design: after going back, another can be chosen.
+    The design succeeds when `stands` holds after the fault. It fails if `falls` holds first, or if it has not succeeded
+    `within_us` after the fault. Each branch has its own design, so the learner can rewind and try another.
     """
 
     then: tuple[str, ...]
@@ -265,18 +252,17 @@ class Design(_Choosing):
 
     @property
     def right_choice(self) -> str:
-        """The first of those that stand."""
+        """The first of the designs that succeed."""
         return self.answer.split(",")[0]
 
     def is_right(self, choice: str, came_true: str) -> bool:
-        """The chosen one stood."""
         return came_true == STANDS
 
     def because(self, choice: str | None, came_true: str) -> str:
-        """That of the chosen option when it stood."""
+        """Return the chosen option's explanation if the design succeeded, or else an empty string."""
         return self.option(choice).because if choice is not None and came_true == STANDS else ""
 
 
 def time_of(actions: Sequence[Action]) -> int:
-    """How long some directives take, the `run` among them."""
+    """Return the total duration of the `run` directives, in microseconds."""
     return sum(action.duration_us for action in actions if isinstance(action, RunFor))

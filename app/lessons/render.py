@@ -1,4 +1,4 @@
-"""Lesson text as HTML: CommonMark without raw HTML, in which server names and citations can be pointed at."""
+"""Renders lesson text as CommonMark without raw HTML, marking up server names, citations and actions."""
 
 from __future__ import annotations
 
@@ -18,17 +18,17 @@ from markdown_it.token import Token
 from app.lessons.citations import CITATION
 
 ACT: Final = re.compile(r"\[(?P<says>[^\[\]]+)\]\{(?P<does>(?:[^{}]|\{[^{}]*\})+)\}")
-"""An action in a text: what the button says, and what it does (see `app.lessons.acts`)."""
+"""Matches an action: its button label and its script (see `app.lessons.acts`)."""
 _SERVER: Final = re.compile(r"\bS[1-9]\b")
 _TAG: Final = re.compile(r"<[^>]*>")
 _WORD: Final = re.compile(r"[\w`][^\s]*")
 _IDEOGRAPH: Final = re.compile(r"[\u3400-\u9fff]")
-"""Written without spaces: two of them take as long to read as a word."""
+"""Chinese is written without spaces. Two ideographs take about as long to read as one word."""
 
 
 def _markdown() -> MarkdownIt:
     markdown = MarkdownIt("commonmark", {"html": False, "typographer": False})
-    # A picture would come from somewhere else, which the pages do not allow.
+    # The pages do not allow images from other origins.
     markdown.disable("image")
     markdown.inline.ruler.before("link", "act", _act)
     markdown.add_render_rule("act_text", _act_text)
@@ -37,7 +37,7 @@ def _markdown() -> MarkdownIt:
 
 
 def _act(state: StateInline, silent: bool) -> bool:
-    """Put an action into an element of its own, which the lab makes a button of."""
+    """Wrap an action in a span, which the lab turns into a button."""
     found = ACT.match(state.src, state.pos)
     if found is None:
         return False
@@ -51,7 +51,7 @@ def _act(state: StateInline, silent: bool) -> bool:
 
 
 def _mark_everything(state: StateCore) -> None:
-    """Put server names and citations of running text into elements of their own."""
+    """Wrap the server names and citations in running text in spans."""
     for token in state.tokens:
         if token.type == "inline" and token.children:
             token.children = [piece for child in token.children for piece in _pieces(child)]
@@ -84,7 +84,7 @@ def _text(content: str) -> Token:
 
 
 def _act_text(renderer: RendererHTML, tokens: Sequence[Token], at: int, options: object, env: object) -> str:
-    """What a button says: server names in it lead nowhere else."""
+    """Render a button label as plain text, so that server names in it are not interactive."""
     return escapeHtml(tokens[at].content)
 
 
@@ -93,23 +93,23 @@ _MARKDOWN: Final = _markdown()
 
 @lru_cache(maxsize=64)
 def _tokens(markdown: str) -> Sequence[Token]:
-    """A text taken apart. A lesson asks for its HTML, its words and its actions, one right after the other."""
+    """Parse Markdown. Cached because the HTML, plain text and actions of a text are requested in succession."""
     return _MARKDOWN.parse(markdown)
 
 
 def html_of(markdown: str) -> str:
-    """A text of one paragraph or more as HTML."""
+    """Render Markdown as HTML."""
     return str(_MARKDOWN.renderer.render(_tokens(markdown), _MARKDOWN.options, {})).strip()
 
 
 def acts_in(markdown: str) -> list[str]:
-    """What the actions of a text do, in order."""
+    """Return the script of each action in a text, in order."""
     inlines = [token.children or [] for token in _tokens(markdown) if token.type == "inline"]
     return [str(child.attrs["data-do"]) for children in inlines for child in children if child.type == "act_open"]
 
 
 def plain(markdown: str) -> str:
-    """The words of a text, without its markup; paragraphs become lines."""
+    """Convert Markdown to plain text, with one line per paragraph."""
     paragraphs = [_words(token) for token in _tokens(markdown) if token.type == "inline"]
     return "\n".join(paragraph for paragraph in paragraphs if paragraph)
 
@@ -124,11 +124,11 @@ def _words(inline: Token) -> str:
 
 
 def plain_html(html: str) -> str:
-    """The words of what `html_of` made."""
+    """Convert the output of `html_of` to plain text."""
     return unescape(_TAG.sub("", html.replace("</p>", " ").replace("</li>", " "))).strip()
 
 
 def word_count(text: str) -> int:
-    """How many words there are to read."""
+    """Count the words in a text, treating two ideographs as one word."""
     ideographs = len(_IDEOGRAPH.findall(text))
     return len(_WORD.findall(_IDEOGRAPH.sub(" ", text))) + (ideographs + 1) // 2

@@ -1,8 +1,8 @@
-"""A lesson in another language: `scenario.zh-CN.md` beside `scenario.md` has its texts, under the same names.
+"""Lesson translations, such as `scenario.zh-CN.md` next to `scenario.md`.
 
-A translation has the containers of the original with their names and nothing but their texts. Which text it is a
-translation of is noted beside it, in `scenario.zh-CN.json`, as a digest for each piece of text: a piece that has none,
-or whose original has changed since, is shown in English. `lessons translated` writes the notes.
+A translation has the same containers and names as the original, but only their texts. `lessons translated` writes
+`scenario.zh-CN.json`, which stores a digest of each original text. A text whose digest is missing or outdated is shown
+in English.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from app.lessons.error import LessonError, Place, shown, unknown_word
 from app.lessons.front_matter import FrontMatter
 
 TEXT_FIELDS: Final = ("title", "because", "instead", "unit", "late")
-"""The fields of containers that are read by people; all others say what is to happen."""
+"""The container fields that hold translatable text. All other fields define behaviour."""
 FRONT_TEXTS: Final = ("title", "summary")
 FRONT_LISTS: Final = ("teaches", "leaves_out")
 DIGITS: Final = 8
@@ -29,7 +29,7 @@ Digests = Mapping[str, str]
 
 @dataclass(slots=True, frozen=True)
 class Piece:
-    """One text of a file, known by its path: `votes/title`, `votes/hint-2`, `two-of-two/no/because`."""
+    """A translatable text, identified by a path such as `votes/title`, `votes/hint-2` or `two-of-two/no/because`."""
 
     path: str
     text: str
@@ -37,7 +37,7 @@ class Piece:
 
     @property
     def digest(self) -> str:
-        """What changes whenever the text does; spaces and line breaks do not count."""
+        """A hash of the text with whitespace normalized."""
         return sha256(re.sub(r"\s+", " ", self.text).strip().encode()).hexdigest()[:DIGITS]
 
 
@@ -49,7 +49,7 @@ class Document:
     whole: Block
 
     def pieces(self) -> dict[str, Piece]:
-        """Every text in it, in order. A list of sentences is one piece."""
+        """Return all translatable texts by path, in order. A list in the front matter counts as one text."""
         found = {piece.path: piece for piece in self._of_front()}
         for piece in _of_block(self.whole, ""):
             found[piece.path] = piece
@@ -68,7 +68,7 @@ class Document:
 
 @dataclass(slots=True)
 class Findings:
-    """What is not translated, what was changed since, and what is translated of nothing: paths."""
+    """The paths of texts that are untranslated or whose original has changed."""
 
     missing: list[str] = field(default_factory=list)
     stale: list[str] = field(default_factory=list)
@@ -78,7 +78,7 @@ class Findings:
 
 
 def translated(original: Document, other: Document, digests: Digests) -> tuple[Document, Findings]:
-    """The original with every text replaced that has a translation which is not stale. Raises LessonError."""
+    """Merge the up-to-date translations into the original, and report the rest. Raises LessonError."""
     texts, originals = other.pieces(), original.pieces()
     for path, piece in texts.items():
         if path not in originals:
@@ -103,13 +103,13 @@ def translated(original: Document, other: Document, digests: Digests) -> tuple[D
 
 
 def notes_of(original: Document, other: Document) -> dict[str, str]:
-    """The digests to note for a translation that agrees with the original as it is now."""
+    """Return the current digest of each original text that has a translation."""
     texts = other.pieces()
     return {path: piece.digest for path, piece in original.pieces().items() if path in texts}
 
 
 def read_notes(text: str, file: str) -> dict[str, str]:
-    """The digests that are noted. Raises LessonError for a file that holds none."""
+    """Parse a file of digests. Raises LessonError if it is invalid."""
     try:
         found = json.loads(text)
     except ValueError as error:
@@ -120,7 +120,7 @@ def read_notes(text: str, file: str) -> dict[str, str]:
 
 
 def check_texts_only(document: Document) -> None:
-    """Raise LessonError for anything in a translation that belongs into the original."""
+    """Raise LessonError if a translation contains anything other than translatable text."""
     document.front.allow(*FRONT_TEXTS, *FRONT_LISTS)
     _check_block(document.whole)
 
@@ -134,7 +134,7 @@ def _check_block(block: Block) -> None:
         _check_block(inner)
 
 
-# Pieces have the path of their container. Those without a name are counted: hint-1, hint-2.
+# A piece's path starts with that of its container. Unnamed parts are numbered: hint, hint-2.
 
 
 def _of_block(block: Block, path: str) -> Iterator[Piece]:
@@ -149,7 +149,7 @@ def _of_block(block: Block, path: str) -> Iterator[Piece]:
 
 
 def _named(block: Block) -> Iterator[tuple[Prose | Block, str]]:
-    """The parts of a container, each with the name that it has in paths."""
+    """Yield each part of a container with its path segment."""
     counts: dict[str, int] = {}
     for part in block.parts:
         if isinstance(part, Block) and part.name:

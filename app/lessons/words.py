@@ -1,4 +1,4 @@
-"""The terms of the lessons, one line each: explained where a scenario first uses them, and on their own page."""
+"""The glossary. Terms are explained at their first use in a scenario, and on the glossary page."""
 
 from __future__ import annotations
 
@@ -13,13 +13,13 @@ from app.data import data_folder
 
 FILE: Final = "words.yaml"
 _TAG: Final = re.compile(r"(<[^>]*>)")
-_CLOSED: Final = re.compile(r"<(?:code|button|a)\b|<span class=\"(?:act|srv|cite)\"")
-"""Elements in which nothing is marked."""
+_SKIPPED: Final = re.compile(r"<(?:code|button|a)\b|<span class=\"(?:act|srv|cite)\"")
+"""Elements in which terms are not annotated."""
 
 
 @dataclass(slots=True, frozen=True)
 class Word:
-    """A word, what it means, and where the paper says so."""
+    """A glossary term with its definition and citation."""
 
     name: str
     says: str
@@ -29,8 +29,8 @@ class Word:
 
 @cache
 def words() -> tuple[Word, ...]:
-    """All of them, in the order in which a beginner meets them."""
-    # only where lessons are shown: who judges them needs nothing that is installed
+    """Return all glossary terms, in the order in which the course introduces them."""
+    # Imported lazily so that grading works without third-party packages.
     import yaml
 
     found = yaml.safe_load((data_folder("lessons") / FILE).read_text(encoding="utf-8"))
@@ -51,7 +51,7 @@ def _by_form() -> dict[str, Word]:
 
 
 def explained(texts: Iterable[str]) -> Iterator[str]:
-    """Texts as HTML, in which each word is marked with its meaning where it first appears."""
+    """Yield each HTML text with glossary terms annotated at their first occurrence across all texts."""
     told: set[str] = set()
     for text in texts:
         yield _marked(text, told)
@@ -65,7 +65,7 @@ def _marked(html: str, told: set[str]) -> str:
             if inside:
                 inside.pop()
         elif piece.startswith("<") and not piece.startswith(("<br", "<hr")):
-            inside.append(_CLOSED.match(piece) is not None)
+            inside.append(_SKIPPED.match(piece) is not None)
         elif not any(inside):
             piece = _pattern().sub(lambda found: _mark(found[0], told), piece)  # noqa: PLW2901
         pieces.append(piece)

@@ -1,4 +1,4 @@
-"""Making offline pages: of a trace, and of a room with all its branches."""
+"""Builds offline pages from a trace, or from a room with all its branches."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from raft_core.trace.read import Trace
 from raft_core.trace.record import Extras, Header
 
 LONGEST: Final = 100_000
-"""Events of one page, on all branches together."""
+"""The maximum number of events in a page, across all branches."""
 STDIN: Final = "-"
 
 
@@ -35,7 +35,7 @@ def lesson_of(trace: Trace, catalogue: Catalogue) -> tuple[Lesson, Scenario] | N
 def page_of_trace(
     trace: Trace, text: str, name: str, progress: Progress | None = None
 ) -> tuple[str, Difference | None]:
-    """The page of a trace that was read from a file, and where the trace differs from its replay."""
+    """Return the offline page for a trace file, and the difference between the trace and its replay, if any."""
     source = "" if name == STDIN else name
     stem = source.removesuffix(".jsonl").removesuffix(".trace") or "session"
     lesson = lesson_of(trace, load(data_folder("lessons"))) if trace.header.lesson else None
@@ -50,7 +50,7 @@ def page_of_trace(
 
 @renamed_parameter("tape", "recording")
 def page_of_room(recording: Recording, traces: Mapping[str, tuple[Header, Extras]], signer: Signer) -> str:
-    """The page of a room; `traces` is how the trace of each branch begins, and what its lesson adds to it."""
+    """Return the offline page for a room. `traces` has the trace header and lesson data for each branch."""
     told = tell(recording)
     header, _ = traces[MAIN]
     files: list[SavedFile] = []

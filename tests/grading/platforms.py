@@ -1,8 +1,8 @@
-"""What learning platforms make of a file of grades, by the rules of their importers.
+"""Models of the grade importers of Canvas and Moodle.
 
-Canvas (gradebook_importer.rb) finds students by ID, SIS User ID, SIS Login ID and name, and takes every column that it
-does not know for an assignment. Moodle (grade/import/csv) gives a grade without a user to the user of the line before,
-and takes nothing at all if one grade is above the maximum.
+Canvas (gradebook_importer.rb) matches students by ID, SIS User ID, SIS Login ID and name, and treats every unknown
+column as an assignment. Moodle (grade/import/csv) assigns a grade without a user to the user in the previous row, and
+rejects the whole file if one grade exceeds the maximum.
 """
 
 from __future__ import annotations
@@ -14,11 +14,11 @@ from typing import Final
 
 IDENTIFYING: Final = ("Student", "LastName", "FirstName", "ID", "SIS User ID", "SIS Login ID", "Section")
 POINTS_POSSIBLE: Final = "Points Possible"
-MOST_IN_MOODLE: Final = 100
+MOODLE_MAX_POINTS: Final = 100
 
 
 def into_canvas(text: str, exported: str) -> dict[str, dict[str, float]]:
-    """The grades that Canvas would set, by assignment and its own number of the student."""
+    """Return the grades that Canvas would import, by assignment and Canvas user ID."""
     before = {row["ID"]: row for row in _rows(exported) if row["ID"]}
     rows = [row for row in _rows(text) if POINTS_POSSIBLE not in row["Student"]]
     assert rows, "nothing to import"
@@ -37,9 +37,9 @@ def into_canvas(text: str, exported: str) -> dict[str, dict[str, float]]:
 
 
 def into_moodle(text: str, mapped: str, users: Mapping[str, Sequence[str]]) -> dict[str, float]:
-    """The grades that Moodle would set, by user, if the column `mapped` tells who it is.
+    """Return the grades that Moodle would import, by user.
 
-    `users` has what Moodle knows: the values of that column, by user.
+    `mapped` is the column that identifies users, and `users` has each user's values for it.
     """
     grades: dict[str, float] = {}
     for row in _rows(text):
@@ -47,7 +47,7 @@ def into_moodle(text: str, mapped: str, users: Mapping[str, Sequence[str]]) -> d
         assert len(found) == 1, f"no single user for {row[mapped]!r}: the import is cancelled"
         (item,) = [column for column in row if column not in KNOWN_TO_MOODLE]
         grade = float(row[item])
-        assert 0 <= grade <= MOST_IN_MOODLE, f"{grade} is too large: the import is cancelled"
+        assert 0 <= grade <= MOODLE_MAX_POINTS, f"{grade} is too large: the import is cancelled"
         grades[found[0]] = grade
     return grades
 

@@ -1,1 +1,1 @@
-"""What grades are written as: a table, JSON, and the forms that learning platforms read."""
+"""Grade output formats: tables, JSON, and import formats for learning platforms."""

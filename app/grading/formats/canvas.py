@@ -1,4 +1,4 @@
-"""Grades as Canvas reads them: a gradebook of one assignment, from nothing or filled into an exported one."""
+"""Canvas gradebook CSV for one assignment, either generated or filled into an exported gradebook."""
 
 from __future__ import annotations
 
@@ -20,22 +20,22 @@ from app.spreadsheets import Table, TableError, for_excel, read_table
 
 IDENTITY: Final = ("Student", "ID", "SIS User ID", "SIS Login ID", "Section")
 NAMES: Final = ("LastName", "FirstName")
-"""Stand in the place of `Student` where the gradebook shows first and last names apart."""
+"""The columns that replace `Student` when the gradebook splits first and last names."""
 KEPT: Final = (*IDENTITY, *NAMES, "Integration ID", "Root Account")
 POSSIBLE: Final = "Points Possible"
 _NUMBERED: Final = re.compile(r"\s*\(\d+\)\s*$")
 
 
 class GradebookError(ValueError):
-    """A gradebook that cannot be filled in, with a sentence."""
+    """A gradebook is unreadable or not in Canvas's format."""
 
 
 @dataclass(slots=True, frozen=True)
 class Filled:
-    """A gradebook with grades in it, and the students who are not in it.
+    """A filled-in gradebook, and the students who were not found in it.
 
-    `new_column` is the assignment that Canvas will create, because the gradebook has none of that name; `nearest` is
-    the one whose name is most like it.
+    If the gradebook has no matching assignment, `new_column` is the one that Canvas will create, and `nearest` is the
+    most similar existing name.
     """
 
     text: str
@@ -45,10 +45,10 @@ class Filled:
 
 
 def canvas_csv(book: Book, naming: Naming, title: str | None = None) -> str:
-    """A gradebook of one assignment.
+    """Return a gradebook CSV for one assignment.
 
-    Canvas finds students without an identifier by their names. Of several with one name it would take the first for
-    all of them, so these are left out; `nameless` lists them.
+    Canvas matches students without an identifier by name, and would assign all grades for a shared name to the first
+    match. Those students are omitted; `nameless` lists them.
     """
     name = title or (book.sheets[0].assignment.title if book.sheets else "Orbital Raft")
     possible = number(book.possible) if book.sheets else ""
@@ -62,7 +62,7 @@ def canvas_csv(book: Book, naming: Naming, title: str | None = None) -> str:
 
 
 def nameless(book: Book, naming: Naming) -> list[str]:
-    """The students whom a gradebook cannot distinguish: they have no identifier, and share their name."""
+    """Return the students who have no identifier and share their name with another student."""
     people = {sheet.student: naming.person(sheet.student) for sheet in book.sheets}
     names = Counter(plain(person.name) for person in people.values())
     return [
@@ -73,10 +73,10 @@ def nameless(book: Book, naming: Naming) -> list[str]:
 
 
 def fill_in(gradebook: str, book: Book, naming: Naming, title: str | None = None) -> Filled:
-    """An exported gradebook with the grades of one assignment, for the import. Raises GradebookError.
+    """Fill an assignment's grades into an exported gradebook. Raises GradebookError.
 
-    Besides the grades, only the columns that identify students are kept, so the import changes nothing else. Students
-    without a grade keep what the gradebook had.
+    Only the identity columns and the assignment's column are kept, so importing the file changes nothing else. Students
+    without a grade keep their existing value.
     """
     table = _read(gradebook)
     header = [cell.strip() for cell in table.rows[0]]
@@ -106,7 +106,7 @@ def fill_in(gradebook: str, book: Book, naming: Naming, title: str | None = None
 
 
 def people_in(gradebook: str) -> list[Person]:
-    """The students of an exported gradebook. Raises GradebookError."""
+    """Return the students in an exported gradebook. Raises GradebookError."""
     header, *rows = _read(gradebook).rows
     columns = [cell.strip() for cell in header]
     return [person for row in rows if (person := _person(columns, row)) is not None]
@@ -124,7 +124,7 @@ def _read(gradebook: str) -> Table:
 
 
 def _column(header: Sequence[str], name: str) -> int | None:
-    """The column of the assignment; Canvas writes its number behind its name."""
+    """Return the index of the assignment's column, ignoring the number that Canvas appends to its name."""
     wanted = plain(name)
     for at, title in enumerate(header):
         if wanted in (plain(title), plain(_NUMBERED.sub("", title))):
@@ -133,7 +133,7 @@ def _column(header: Sequence[str], name: str) -> int | None:
 
 
 def _person(header: Sequence[str], row: Sequence[str]) -> Person | None:
-    """The student of a row; None for rows about assignments."""
+    """Return the student in a row, or None for a metadata row."""
     cells = {column: cell.strip() for column, cell in zip(header, row, strict=False)}
     name = cells.get("Student") or ", ".join(cells[part] for part in NAMES if cells.get(part))
     if not name or POSSIBLE in name:

@@ -1,4 +1,4 @@
-"""Grades in the forms that a dashboard hands out: totals, files for learning platforms, reports."""
+"""Grade downloads for the dashboard: totals, learning platform files and reports."""
 
 from __future__ import annotations
 
@@ -29,9 +29,10 @@ REPORTS: Final = "reports"
 
 @dataclass(slots=True, frozen=True)
 class Wanted:
-    """The grades that a request asks for: the form, and what counts in it.
+    """The options of a grade export request.
 
-    `points` are keys of a rubric. `lesson` is needed where there are several. `gradebook` is one of Canvas.
+    `points` overrides keys of the rubric. `lesson` is required if there are several. `gradebook` is a Canvas export to
+    fill in.
     """
 
     form: str = "csv"
@@ -43,7 +44,7 @@ class Wanted:
 
 @dataclass(slots=True, frozen=True)
 class Graded:
-    """The grades in one form, and sentences about who or what is left out."""
+    """An exported grade file, with warnings about anything that was omitted."""
 
     content: bytes
     notes: tuple[str, ...] = ()
@@ -58,7 +59,7 @@ def assignment_for(
 
 
 def with_everybody(book: Book, assigned: Mapping[str, Assignment], students: Iterable[str]) -> Book:
-    """The same book, with an empty sheet for each student who handed in nothing of a lesson."""
+    """Return the book with an empty sheet added for each student and lesson without a submission."""
     known = {(sheet.student, sheet.assignment.lesson) for sheet in book.sheets}
     empty = [
         Sheet(student, assignment, ())
@@ -71,7 +72,7 @@ def with_everybody(book: Book, assigned: Mapping[str, Assignment], students: Ite
 
 
 def write(book: Book, naming: Naming, wanted: Wanted) -> Graded:
-    """The grades in the form that is wanted. Raises ExportError and GradebookError."""
+    """Export the grades in the requested format. Raises ExportError and GradebookError."""
     if wanted.form == TOTALS:
         return Graded(json.dumps(_totals(book, naming)).encode())
     if wanted.form == TOTALS_CSV:

@@ -1,4 +1,4 @@
-"""Grades as one JSON document, and as what Gradescope reads."""
+"""JSON grade output, in our own format and in Gradescope's."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ VISIBLE: Final = "visible"
 
 
 def grades_document(book: Book, naming: Naming) -> dict[str, Any]:
-    """Everything that grading found, for programs."""
+    """Return the complete grading results in machine-readable form."""
     return {
         "format": FORMAT,
         "version": VERSION,
@@ -79,7 +79,7 @@ def _result(result: Result, naming: Naming) -> dict[str, Any]:
 
 
 def gradescope_document(sheet: Sheet) -> dict[str, Any]:
-    """`results.json` of Gradescope: a test for each goal and each question."""
+    """Return Gradescope's `results.json`, with one test per goal and question."""
     tests = _rounded([test for scenario, result in sheet.scenarios for test in _tests(sheet, scenario, result)])
     return {
         "score": number(sheet.score),
@@ -128,7 +128,7 @@ def _unless(result: Result, says: str) -> str:
 
 
 def _rounded(tests: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    """The tests with points of two decimals, rounded so that they add up to what the whole is worth."""
+    """Round the tests' points to two decimals while preserving their total."""
     total, given = 0.0, 0
     for test in tests:
         total += test["max_score"]

@@ -1,4 +1,4 @@
-"""Writing grades for a learning platform, with a sentence about everybody and everything that is left out."""
+"""Exports grades in a single-file format, with warnings about anything that is omitted."""
 
 from __future__ import annotations
 
@@ -9,41 +9,47 @@ from typing import Final
 
 from app.grading.formats.canvas import canvas_csv, fill_in, nameless
 from app.grading.formats.document import grades_document
-from app.grading.formats.tables import MOST_IN_MOODLE, is_in_moodle, items_csv, moodle_csv, moodle_scale, table_text
+from app.grading.formats.tables import MOODLE_MAX_POINTS, is_in_moodle, items_csv, moodle_csv, moodle_scale, table_text
 from app.grading.formats.telling import revision_notes
 from app.grading.formats.xapi import statements
 from app.grading.naming import Naming
 from app.grading.sheet import Book
 
-OF_ONE_LESSON: Final = ("canvas-csv", "moodle-csv")
+SINGLE_LESSON_FORMATS: Final = ("canvas-csv", "moodle-csv")
 
 
 class ExportError(ValueError):
-    """Grades that cannot be written in a form, with a sentence."""
+    """The grades cannot be exported in the requested format."""
 
 
 @dataclass(slots=True, frozen=True)
 class Export:
-    """Grades in one form, and what their reader has to know."""
+    """The exported text, with warnings for the instructor."""
 
     text: str
     notes: tuple[str, ...] = ()
 
 
 def export(form: str, book: Book, naming: Naming, title: str | None = None, gradebook: str | None = None) -> Export:
-    """Write grades for all students as one text.
+    """Export the grades of all students as one text.
 
-    `title` is what the platform calls the assignment; `gradebook` is one that Canvas exported, to be filled in. Raises
-    ExportError and GradebookError.
+    `title` is the assignment's name on the platform, and `gradebook` a Canvas export to fill in. Raises ExportError and
+    GradebookError.
     """
-    if form in OF_ONE_LESSON and len({sheet.assignment.lesson for sheet in book.sheets}) > 1:
+    if form in SINGLE_LESSON_FORMATS and len({sheet.assignment.lesson for sheet in book.sheets}) > 1:
         raise ExportError(f"{form} covers one lesson; choose it with --lesson")
-    # Notes about a student need the name, even where the grades themselves have pseudonyms.
+    # Warnings use real names, even if the grades use pseudonyms.
     known = replace(naming, with_names=True)
     if gradebook is not None:
         return _filled(gradebook, book, known, title)
-    notes = _of_canvas(book, known) if form == "canvas-csv" else _of_moodle(book, known) if form == "moodle-csv" else []
-    notes += revision_notes(book) if form in OF_ONE_LESSON else []
+    notes = (
+        _canvas_notes(book, known)
+        if form == "canvas-csv"
+        else _moodle_notes(book, known)
+        if form == "moodle-csv"
+        else []
+    )
+    notes += revision_notes(book) if form in SINGLE_LESSON_FORMATS else []
     write: dict[str, Callable[[], str]] = {
         "table": lambda: table_text(book, naming),
         "json": lambda: json.dumps(grades_document(book, naming), indent=1, ensure_ascii=False) + "\n",
@@ -65,17 +71,17 @@ def _filled(gradebook: str, book: Book, naming: Naming, title: str | None) -> Ex
     return Export(filled.text, (*notes, *revision_notes(book)))
 
 
-def _of_canvas(book: Book, naming: Naming) -> list[str]:
+def _canvas_notes(book: Book, naming: Naming) -> list[str]:
     says = "shares a name with another student and has no identifier, so is left out; use a gradebook or a roster"
     return [f"{naming.shown(student)} {says}" for student in nameless(book, naming)]
 
 
-def _of_moodle(book: Book, naming: Naming) -> list[str]:
+def _moodle_notes(book: Book, naming: Naming) -> list[str]:
     unknown = [sheet.student for sheet in book.sheets if not is_in_moodle(naming.person(sheet.student))]
     if book.sheets and len(unknown) == len(book.sheets):
         raise ExportError("Moodle cannot identify any of these students; use a roster with login, id or email")
     says = "has no username, ID number or e-mail address in the roster, so is left out"
     notes = [f"{naming.shown(student)} {says}" for student in unknown]
     if moodle_scale(book) != 1:
-        notes.append(f"Moodle takes at most {MOST_IN_MOODLE} points, so grades are out of {MOST_IN_MOODLE}")
+        notes.append(f"Moodle takes at most {MOODLE_MAX_POINTS} points, so grades are out of {MOODLE_MAX_POINTS}")
     return notes

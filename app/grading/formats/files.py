@@ -1,4 +1,4 @@
-"""The formats that have a file for each student."""
+"""Output formats with one file per student."""
 
 from __future__ import annotations
 
@@ -12,23 +12,23 @@ from app.grading.naming import Naming
 from app.grading.sheet import Book, Sheet
 
 RESERVED: Final = re.compile("con|prn|aux|nul|(?:com|lpt)[0-9¹²³]", re.IGNORECASE)
-"""Names that Windows keeps for devices, whatever ending they have."""
+"""File names that Windows reserves for devices, regardless of extension."""
 ENDINGS = {"gradescope": ".json", "html": ".html"}
 
 
 Replays = Callable[[Sheet, str], Mapping[str, str]]
-"""Writes pages that replay what a student handed in, beside the file whose name is given; their names by scenario."""
+"""A callback that writes a sheet's replay pages next to the named report and returns their names by scenario."""
 
 
 def files_of(form: str, book: Book, naming: Naming, replays: Replays | None = None) -> dict[str, str]:
-    """The files by name; who handed in two lessons gets two."""
+    """Return the file contents by name, with one file per student and lesson."""
     files: dict[str, str] = {}
     for sheet in book.sheets:
         stem = _stem(naming.shown(sheet.student))
         if len({other.assignment.lesson for other in book.sheets}) > 1:
             stem = f"{stem}-{sheet.assignment.lesson}"
         name, number = f"{stem}{ENDINGS[form]}", 1
-        # Windows and macOS take names that differ only in case for one.
+        # File names are case-insensitive on Windows and macOS.
         while name.casefold() in {other.casefold() for other in files}:
             number += 1
             name = f"{stem}-{number}{ENDINGS[form]}"
@@ -45,6 +45,6 @@ def _text(form: str, sheet: Sheet, naming: Naming, replays: Mapping[str, str]) -
 
 
 def _stem(name: str) -> str:
-    """A name that is one of a file, on any system and in no other folder."""
+    """Convert a name to a portable file name without path separators."""
     stem = re.sub(r"[^\w-]+", "-", name).strip("-")[:80] or "student"
     return f"student-{stem}" if RESERVED.fullmatch(stem) else stem

@@ -1,4 +1,4 @@
-"""The report of one student: a page in one file, to be read, printed, and kept beside the traces."""
+"""A student's grade report, as a self-contained, printable HTML page."""
 
 from __future__ import annotations
 
@@ -24,16 +24,16 @@ POLICY: Final = (
     "default-src 'none'; script-src 'nonce-{nonce}'; style-src 'nonce-{nonce}'; img-src data:; base-uri 'none'"
 )
 SHEETS: Final = ("tokens", "base", "top", "pages", "report")
-DEEDS_SHOWN: Final = 12
-MOST_DEEDS: Final = 1_000
+ACTIONS_SHOWN: Final = 12
+MAX_ACTIONS: Final = 1_000
 HUES: Final = 6
 CLOSE: Final = 7.0
-"""Percent of the width that a pin takes, on a narrow screen."""
+"""The width of a pin on a narrow screen, in percent of the timeline."""
 
 
 @dataclass(slots=True, frozen=True)
 class Mark:
-    """Something on the strip over a run, so many percent from its left end."""
+    """A marker on a run's timeline. `at` and `width` are percentages of the timeline's width."""
 
     at: float
     width: float = 0
@@ -43,7 +43,7 @@ class Mark:
 
 @dataclass(slots=True, frozen=True)
 class Part:
-    """A scenario on the page. `replay` is the address of a page that replays its trace, "" where there is none."""
+    """The report section for one scenario. `replay` is the URL of its replay page, or empty."""
 
     scenario: Scenario
     result: Result
@@ -59,13 +59,13 @@ class Part:
 
     @property
     def digest(self) -> str:
-        """The digest of the run, short."""
+        """The abbreviated digest of the run."""
         digest = self.result.digest
         return f"sha256 {digest[:4]} {digest[4:8]} … {digest[-4:]}"
 
 
 def report_page(sheet: Sheet, naming: Naming, replays: Mapping[str, str] | None = None, words: Words = ENGLISH) -> str:
-    """The page. `replays` are the addresses of pages that replay its traces, by scenario."""
+    """Render a student's report. `replays` maps scenario IDs to the URLs of their replay pages."""
     static = data_folder("static")
     parts = [
         _part(sheet, scenario, result, (replays or {}).get(scenario.id, ""))
@@ -90,7 +90,7 @@ def report_page(sheet: Sheet, naming: Naming, replays: Mapping[str, str] | None 
         number=number,
         seconds=seconds,
         moment=_moment,
-        shown=DEEDS_SHOWN,
+        shown=ACTIONS_SHOWN,
     )
 
 
@@ -118,13 +118,13 @@ def _part(sheet: Sheet, scenario: Scenario, result: Result, replay: str) -> Part
         {answer.id: answer.earned * counts for answer in result.answers},
         tuple(_pins(result)),
         tuple(_bands(result)),
-        tuple(Mark(_share(action.time_us, result), label=action.directive) for action in result.actions[:MOST_DEEDS]),
-        result.actions[:MOST_DEEDS],
+        tuple(Mark(_share(action.time_us, result), label=action.directive) for action in result.actions[:MAX_ACTIONS]),
+        result.actions[:MAX_ACTIONS],
     )
 
 
 def _pins(result: Result) -> list[Mark]:
-    """The goals that were met, by their numbers; goals of one moment share a pin."""
+    """Return numbered pins for the met goals. Goals met close together share a pin."""
     pins: list[Mark] = []
     for count, goal in enumerate(result.goals, 1):
         if goal.time_us is None or goal.elsewhere:
@@ -156,6 +156,6 @@ def _share(time_us: int, result: Result) -> float:
 
 
 def _moment(created: int) -> str:
-    """A day and a time as people write them; in UTC, since nobody knows where the report is read."""
+    """Format a timestamp for display, in UTC because the reader's time zone is unknown."""
     moment = datetime.fromtimestamp(created, UTC)
     return f"{moment.day} {moment:%B %Y, %H:%M} UTC"

@@ -1,4 +1,4 @@
-"""Grades as tables: for a terminal, as CSV for any program, and as Moodle reads them."""
+"""Tabular grade output: terminal tables, generic CSV and Moodle CSV."""
 
 from __future__ import annotations
 
@@ -15,14 +15,14 @@ from app.grading.sheet import Book, Sheet
 from app.spreadsheets import for_excel
 
 FORMULA: Final = ("=", "+", "-", "@", "\t", "\r")
-"""What makes a spreadsheet compute a cell. Students choose their names."""
-MOST_IN_MOODLE: Final = 100
+"""Prefixes that make a spreadsheet evaluate a cell. They are escaped because students choose their own names."""
+MOODLE_MAX_POINTS: Final = 100
 NUMBERED: Final = ("student", "lesson", "scenario", "kind", "item", "title", "points", "worth", "state")
 COLUMNS: Final = (*NUMBERED, "position", "time", "says", "trace", "signature", "days_late")
 
 
 def table_text(book: Book, naming: Naming) -> str:
-    """A table for a terminal, and below it why something does not count."""
+    """Format the grades as a terminal table, followed by notes on work that does not count."""
     rows = [["student", "lesson", "points", "of", "scenarios", "traces", "late", ""]]
     rows += [_row(sheet, naming) for sheet in book.sheets]
     lines = _aligned(rows) if book.sheets else ["No trace was graded."]
@@ -94,7 +94,7 @@ def _aligned(rows: Sequence[Sequence[str]]) -> list[str]:
 
 
 def csv_text(rows: Iterable[Sequence[object]]) -> str:
-    """Rows as CSV, in which no cell is a formula."""
+    """Format rows as CSV, escaping cells that a spreadsheet would treat as formulas."""
     out = io.StringIO()
     csv.writer(out, lineterminator="\n").writerows([_cell(value) for value in row] for row in rows)
     return for_excel(out.getvalue())
@@ -105,7 +105,7 @@ def _cell(value: object) -> object:
 
 
 def items_csv(book: Book, naming: Naming) -> str:
-    """One line for each goal and each question of each student."""
+    """Return a CSV with one row per student and goal or question."""
     return csv_text([COLUMNS, *(row for sheet in book.sheets for row in _items(sheet, naming))])
 
 
@@ -147,10 +147,10 @@ def _items(sheet: Sheet, naming: Naming) -> Iterable[Sequence[object]]:
 
 
 def moodle_csv(book: Book, naming: Naming, title: str | None = None) -> str:
-    """One line for each student, with a grade and a feedback; Moodle asks at the import which column is which.
+    """Return a CSV with each student's grade and feedback. Columns are mapped during the Moodle import.
 
-    Moodle gives the grade of a line without username, ID number and address to the student of the line before, so
-    students without any of them are left out. Grades above 100 points make it refuse everything.
+    Students without a username, ID number or e-mail address are omitted, because Moodle would assign their grade to the
+    student in the previous row. Grades are scaled to at most 100 points, or Moodle would reject the file.
     """
     name = title or (book.sheets[0].assignment.title if book.sheets else "Orbital Raft")
     scale = moodle_scale(book)
@@ -166,13 +166,13 @@ def moodle_csv(book: Book, naming: Naming, title: str | None = None) -> str:
 
 
 def is_in_moodle(person: Person) -> bool:
-    """Whether Moodle can find a student."""
+    """Return whether the student has an identifier that Moodle can match."""
     return bool(person.login or person.id or person.email)
 
 
 def moodle_scale(book: Book) -> float:
-    """The factor that keeps all grades within Moodle's limit."""
-    return MOST_IN_MOODLE / book.possible if book.possible > MOST_IN_MOODLE else 1
+    """Return the factor that keeps all grades within Moodle's limit."""
+    return MOODLE_MAX_POINTS / book.possible if book.possible > MOODLE_MAX_POINTS else 1
 
 
 def _feedback(sheet: Sheet) -> str:

@@ -1,4 +1,4 @@
-"""Words and numbers that all forms share."""
+"""Text and number formatting shared by all output formats."""
 
 from __future__ import annotations
 
@@ -18,18 +18,18 @@ SAYS_STATE: Final = {
 
 
 def number(value: float) -> int | float:
-    """Points as they are written: whole where they are whole, else with two decimals."""
+    """Round points to two decimals, returning an int for a whole number."""
     rounded = round(value, 2)
     return int(rounded) if rounded == int(rounded) else rounded
 
 
 def seconds(time_us: int | None) -> str:
-    """A moment of the run: 37.610 s."""
+    """Format a simulation time, such as `37.610 s`."""
     return f"{time_us / 1_000_000:,.3f} s" if time_us is not None else ""
 
 
 def goal_says(goal: GoalResult) -> str:
-    """How a goal stands, as a sentence with its evidence."""
+    """Describe a goal's result and the evidence for it."""
     return f"In another run: {_goal_says(goal)}" if goal.elsewhere and goal.met else _goal_says(goal)
 
 
@@ -51,7 +51,7 @@ def _goal_says(goal: GoalResult) -> str:
 
 
 def answer_says(answer: AnswerResult) -> str:
-    """How a question was answered, as sentences."""
+    """Describe a student's answer and its outcome."""
     if answer.state == "not_asked":
         return "The run did not get as far as this question."
     told = ["In another run:"] if answer.elsewhere else []
@@ -66,7 +66,7 @@ def answer_says(answer: AnswerResult) -> str:
 
 
 def result_says(result: Result) -> str:
-    """How a trace was found."""
+    """Describe a trace's verification status."""
     if result.status == "verified":
         return (
             f"{result.reason[:1].upper()}{result.reason[1:]}."

@@ -1,4 +1,4 @@
-"""Grades as statements of the Experience API (xAPI 1.0.3), one JSON object a line."""
+"""Grades as Experience API (xAPI 1.0.3) statements, one JSON object per line."""
 
 from __future__ import annotations
 
@@ -23,11 +23,11 @@ VERBS: Final = {
 }
 TYPES: Final = "http://adlnet.gov/expapi/activities/"
 HOME: Final = "urn:orbital-raft"
-"""What activities and accounts are named under; it leads nowhere, as the program has no home on the net."""
+"""The namespace for activities and accounts. It is a URN because the application has no fixed public URL."""
 
 
 def statements(book: Book, naming: Naming) -> str:
-    """Every goal, every answer, and what each student's lesson comes to; what is not verified says nothing."""
+    """Return statements for each goal, answer and lesson score. Unverified traces are omitted."""
     lines = [line for sheet in book.sheets for line in _of_sheet(sheet, naming)]
     return "".join(json.dumps(line, sort_keys=True, ensure_ascii=False) + "\n" for line in lines)
 
@@ -65,7 +65,7 @@ def _of_trace(actor: dict[str, Any], path: str, scenario: Scenario, result: Resu
 def _statement(
     actor: dict[str, Any], verb: str, path: str, what: tuple[str, str], result: dict[str, Any], at: int
 ) -> dict[str, Any]:
-    """One statement. The same grade makes the same id, so that a record store takes it once."""
+    """Build a statement. Its ID is derived from its content, so a record store ignores duplicates."""
     name, kind = what
     body = {
         "actor": actor,
@@ -82,7 +82,7 @@ def _statement(
 
 
 def _score(score: float, possible: float) -> dict[str, Any]:
-    """A score, none where there is nothing to be won: the least and the most have to differ."""
+    """Return an xAPI score, or nothing if no points are possible, since xAPI requires `min` < `max`."""
     if not possible:
         return {}
     scaled = round(min(1.0, score / possible), 4)

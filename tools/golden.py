@@ -1,6 +1,6 @@
-"""Golden traces: runs of one edition that every later version of the engine has to replay event for event.
+"""Generates golden traces: runs of one edition that all later engine versions must replay event for event.
 
-They come from the scripts of the tests, and from schedules of the explorer, which meet most rules in odd places.
+They come from the test scripts and from explorer schedules, which exercise most rules in unusual situations.
 """
 
 from __future__ import annotations
@@ -20,18 +20,18 @@ from raft_core.trace.record import Header, write_trace
 from raft_core.trace.replay import replay
 
 SCHEDULES: Final = 150
-LONGEST: Final = 20_000
-"""Steps of a script that is taken: a long run of heartbeats proves no more than a short one."""
+MAX_STEPS: Final = 20_000
+"""Longer scripts are skipped, since a long run of heartbeats tests no more than a short one."""
 FOREVER_US: Final = 10**15
 
 
 def main(arguments: list[str]) -> int:
-    """Write the traces of today's engine into one archive."""
+    """Write the current engine's traces to a zip archive."""
     if len(arguments) != 1:
         sys.exit("usage: python -m tools.golden OUT.zip")
     with ZipFile(arguments[0], "w", ZIP_DEFLATED) as archive:
         for name, trace in chain(_of_schedules(), _of_scripts(Path("tests/scenarios"))):
-            # Without a date, so that the same traces make the same file.
+            # Omit the timestamp to keep the archive reproducible.
             archive.writestr(ZipInfo(f"{name}.trace.jsonl"), trace, ZIP_DEFLATED)
             print(name, len(trace))
     return 0
@@ -40,7 +40,7 @@ def main(arguments: list[str]) -> int:
 def _of_scripts(folder: Path) -> Iterator[tuple[str, str]]:
     for path in sorted(folder.rglob("*.raft")):
         outcome = run(parse(path.read_text(encoding="utf-8"), path.name))
-        if outcome.branch.last_position <= LONGEST:
+        if outcome.branch.last_position <= MAX_STEPS:
             yield f"scripts/{path.stem}", write_trace(outcome.session, outcome.branch, Header())
 
 

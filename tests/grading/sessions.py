@@ -1,4 +1,4 @@
-"""Recorded sessions to be graded: a scenario taken by its solution, with right answers or with others."""
+"""Helpers that record, sign and modify traces for grading tests."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ def grader(lesson: str = LESSON, key: bytes | None = KEY, **more: Any) -> Grader
 
 
 def wrong(question: Question) -> str | None:
-    """An answer that its author holds to be wrong; the right one where there is no other by name."""
+    """Return a wrong option, or the correct answer if the question lists no others."""
     legal = question.legal(()).split(", ")
     return next((choice for choice in legal if choice not in question.answer.split(",")), question.right_choice)
 
@@ -49,7 +49,7 @@ def session(
     choose: Chooser = right,
     created: int = HANDED_IN,
 ) -> str:
-    """The trace of a scenario that was taken, not signed."""
+    """Return an unsigned trace of a scenario's solution."""
     trial = solve(the_scenario(lesson, scenario), choose)
     header = Header(f"{lesson}/{scenario}", participant, "room", created)
     return write_trace(trial.session, trial.branch, header, extras_of(trial))
@@ -60,7 +60,7 @@ def the_scenario(lesson: str, scenario: str) -> Scenario:
 
 
 def signed(text: str, key: bytes = KEY) -> bytes:
-    """A trace as the server hands it out."""
+    """Append a signature line, as the server does."""
     value = hmac.new(key, text.encode(), hashlib.sha256).hexdigest()
     return (
         text + json.dumps({"type": "signature", "value": value}, sort_keys=True, separators=(",", ":")) + "\n"
@@ -68,7 +68,7 @@ def signed(text: str, key: bytes = KEY) -> bytes:
 
 
 def changed(text: str, kind: str, number: int = 0, **fields: object) -> str:
-    """A trace with other fields in the nth line of a kind."""
+    """Update fields in the nth trace line of the given type."""
     lines = text.split("\n")
     at = [place for place, line in enumerate(lines) if f'"type":"{kind}"' in line][number]
     lines[at] = encode({**json.loads(lines[at]), **fields})

@@ -1,4 +1,4 @@
-"""Several traces of one student make one grade: goals where they were met, answers where they were first given."""
+"""Tests for combining a student's traces into one grade."""
 
 from __future__ import annotations
 
@@ -38,16 +38,16 @@ def states(sheet: Sheet) -> dict[str, str]:
 
 
 def nothing(question: Question) -> None:
-    """Skips every question."""
+    """Skip every question."""
 
 
 def followed(trace: str, **more: object) -> str:
-    """The presenter's run, with what a student answered: nothing in it is the student's own work."""
+    """Mark a trace as a presenter's run, in which only the answers are the student's own."""
     return changed(trace, "header", given_until=10_000, **more)
 
 
 def answered(trace: str, time_s: int) -> str:
-    """The same trace, in which every answer says when it was given."""
+    """Set the timestamp of every answer in a trace."""
     for number in range(QUESTIONS):
         trace = changed(trace, "answer", number, answered_s=time_s)
     return trace
@@ -57,7 +57,7 @@ def without_answers(trace: str) -> str:
     return "\n".join(line for line in trace.split("\n") if '"type":"answer"' not in line)
 
 
-def test_goals_met_alone_and_answers_given_in_class_make_one_grade() -> None:
+def test_own_goals_and_class_answers_are_combined() -> None:
     alone = changed(without_answers(session(choose=nothing)), "header", given_until=0)
     in_class = followed(session())
     assert sheet_of(alone).score == GOALS
@@ -87,7 +87,7 @@ def test_a_right_answer_stays_right_when_the_scenario_is_started_over() -> None:
     assert sheet.score == sheet.possible
 
 
-def test_the_first_answer_is_the_one_that_was_given_first_and_not_the_one_that_was_saved_first() -> None:
+def test_first_answer_is_determined_by_answer_time_not_save_time() -> None:
     right_first = answered(session(created=LATER), HANDED_IN - 600)
     wrong_later = answered(session(choose=wrong), HANDED_IN - 60)
     assert sheet_of(wrong_later, right_first).score == GOALS + QUESTIONS
@@ -96,20 +96,20 @@ def test_the_first_answer_is_the_one_that_was_given_first_and_not_the_one_that_w
     assert sheet_of(right_later, wrong_first).score == GOALS
 
 
-def test_who_skips_and_sees_the_outcome_predicts_nothing_any_more() -> None:
+def test_skipped_question_cannot_be_answered_after_seeing_the_outcome() -> None:
     skipped = answered(session(choose=nothing), HANDED_IN - 600)
     assert sheet_of(skipped, answered(session(created=LATER), HANDED_IN)).score == GOALS
 
 
-def test_a_question_that_a_class_passed_over_can_still_be_answered() -> None:
-    """The student was not asked, or did not answer in time: that is no skip, and later the answer counts."""
+def test_question_missed_in_class_can_be_answered_later() -> None:
+    """Not being asked, or not answering in time, does not count as a skip."""
     absent = followed(without_answers(session()))
     assert set(states(sheet_of(absent)).values()) == {"not_answered"}
     assert sheet_of(absent, session(created=LATER)).score == GOALS + QUESTIONS
 
 
-def test_where_nobody_knows_which_answer_came_first_the_better_one_counts() -> None:
-    """The traces of a class are all written when its archive is made; those of earlier versions say no more."""
+def test_better_answer_counts_when_the_order_is_unknown() -> None:
+    """Class traces are all written when the archive is created, and earlier versions recorded no answer times."""
     mistaken = changed(session(choose=wrong), "header", given_until=0)
     assert sheet_of(mistaken, followed(session(created=LATER))).score == GOALS + QUESTIONS
     assert sheet_of(changed(session(), "header", given_until=0), followed(session(choose=wrong))).score == 15
@@ -119,7 +119,7 @@ def test_a_rubric_may_let_the_best_answer_count() -> None:
     assert sheet_of(session(choose=wrong), session(created=LATER), answers="best").score == GOALS + QUESTIONS
 
 
-def test_lateness_is_taken_off_what_is_late_and_off_nothing_else() -> None:
+def test_late_penalty_applies_only_to_late_work() -> None:
     in_time, late = without_answers(session(choose=nothing)), followed(session(created=LATER))
     sheet = sheet_of(in_time, late, due="2025-11-18T13:52:00Z", late_per_day=50)
     assert sheet.score == GOALS + QUESTIONS / 2
@@ -150,7 +150,7 @@ def test_a_trace_that_is_not_verified_adds_nothing() -> None:
         ({"participation": 1}, (16, 5), 16),
     ],
 )
-def test_a_lecture_is_graded_with_one_line(
+def test_rubric_sets_default_and_participation_points(
     rubric: dict[str, object], scores: tuple[float, float], possible: float
 ) -> None:
     own, in_class = sheet_of(session(), **rubric), sheet_of(followed(session()), **rubric)
@@ -158,12 +158,12 @@ def test_a_lecture_is_graded_with_one_line(
     assert own.possible == in_class.possible == possible
 
 
-def test_who_only_watched_did_not_take_part() -> None:
+def test_watching_alone_earns_no_participation_points() -> None:
     sheet = sheet_of(followed(without_answers(session())), participation=5, goals=0)
     assert sheet.score == 0
 
 
-def test_a_text_for_the_instructor_has_no_placeholders() -> None:
+def test_exports_contain_no_unfilled_placeholders() -> None:
     """A question that was never asked has no values for its texts."""
     trial = do_nothing(the_scenario(LESSON, FIRST))
     idle = write_trace(trial.session, trial.branch, Header(f"{LESSON}/{FIRST}", "Ada", "room", HANDED_IN))
@@ -175,7 +175,7 @@ def test_a_text_for_the_instructor_has_no_placeholders() -> None:
     assert not [test for test in told["tests"] if "{" in test["name"] + test["output"]]
 
 
-def test_a_run_that_this_server_did_not_sign_is_worth_what_the_rubric_says() -> None:
+def test_rubric_sets_the_credit_for_unsigned_runs() -> None:
     def sheet_at(unsigned: float | None, *more: bytes) -> Sheet:
         rubric = read_rubric({"scenarios": [FIRST], "unsigned": unsigned})
         judge = Grader({LESSON: assignment_of(course().lesson(LESSON), rubric)}, KEY)
@@ -188,5 +188,5 @@ def test_a_run_that_this_server_did_not_sign_is_worth_what_the_rubric_says() -> 
         ("not_signed", 0),
         ("not_signed", (GOALS + QUESTIONS) / 2),
     ]
-    # Answers whose time nobody knows do not replace wrong ones that the server saw.
+    # Answers from an unsigned run do not override wrong answers from a signed one.
     assert sheet_at(50, signed(session(choose=wrong))).score == GOALS

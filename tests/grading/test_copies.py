@@ -1,4 +1,4 @@
-"""Only evidence that honest students cannot produce is reported as copying."""
+"""Tests that copy detection does not flag honest students."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What grades are written as, read back as those would who take them."""
+"""Tests for the grade output formats."""
 
 from __future__ import annotations
 
@@ -51,13 +51,13 @@ def rows(text: str) -> list[dict[str, str]]:
     return list(csv.DictReader(io.StringIO(text.removeprefix("\ufeff"))))
 
 
-def test_a_student_is_graded_over_all_scenarios_and_gets_nothing_for_those_that_are_missing(book: Book) -> None:
+def test_missing_scenarios_score_zero(book: Book) -> None:
     ada = sheet(book, "Ada Lovelace")
     assert ada.score == sum(assignment().possible(scenario) for scenario in assignment().scenarios[:2])
     assert ada.possible == POSSIBLE
 
 
-def test_of_several_traces_of_a_scenario_the_best_counts() -> None:
+def test_best_trace_of_a_scenario_counts() -> None:
     judge = grader()
     good, bad = signed(session()), signed(session(choose=wrong))
     lie = signed(changed(session(), "end", digest="0" * 64))
@@ -67,7 +67,7 @@ def test_of_several_traces_of_a_scenario_the_best_counts() -> None:
         assert len(found.uncounted) == 2
 
 
-def test_the_table_has_a_line_for_each_student_and_says_below_why_something_does_not_count(book: Book) -> None:
+def test_table_has_a_row_per_student_followed_by_notes(book: Book) -> None:
     text = table_text(book, WITH_NAMES)
     first, ada, ben, eve, *notes = text.splitlines()
     assert first.split() == ["student", "lesson", "points", "of", "scenarios", "traces", "late"]
@@ -80,7 +80,7 @@ def test_the_table_has_a_line_for_each_student_and_says_below_why_something_does
     )
 
 
-def test_nobody_is_called_by_name_unless_names_are_asked_for(book: Book) -> None:
+def test_exports_use_pseudonyms_by_default(book: Book) -> None:
     naming = Naming(key=bytes(32))
     texts = [
         table_text(book, naming),
@@ -109,12 +109,12 @@ def test_the_json_document_has_every_goal_and_answer(book: Book) -> None:
     assert ada["scenarios"][2]["trace"] is None
 
 
-def test_students_who_both_followed_the_solution_are_not_named(book: Book) -> None:
+def test_students_who_followed_the_solution_are_not_flagged(book: Book) -> None:
     assert "the same run" not in table_text(book, WITH_NAMES)
     assert grades_document(book, Naming())["same_runs"] == []
 
 
-def test_students_who_only_followed_the_same_run_are_not() -> None:
+def test_students_who_followed_the_same_class_run_are_not_flagged() -> None:
     judge = grader()
     followed = changed(session(), "header", given_until=10_000)
     assert judge.grade("x", signed(session())).acts >= FEWEST_ACTS
@@ -131,7 +131,7 @@ def test_gradescope_gets_a_test_for_each_goal_and_question(book: Book) -> None:
     assert sum(test["max_score"] for test in document["tests"]) == POSSIBLE
 
 
-def test_gradescope_is_told_that_a_trace_is_not_verified_and_gets_a_zero(book: Book) -> None:
+def test_gradescope_scores_an_unverified_trace_zero_with_a_reason(book: Book) -> None:
     document = gradescope_document(sheet(book, "Eve"))
     assert document["score"] == 0
     assert {test["score"] for test in document["tests"]} == {0}
@@ -139,7 +139,7 @@ def test_gradescope_is_told_that_a_trace_is_not_verified_and_gets_a_zero(book: B
     assert document["tests"][0]["output"].startswith("Not verified, so this scores no points.")
 
 
-def test_canvas_gets_its_columns_and_its_row_of_possible_points(book: Book) -> None:
+def test_canvas_csv_has_identity_columns_and_possible_points(book: Book) -> None:
     lines = list(csv.reader(io.StringIO(canvas_csv(book, WITH_NAMES))))
     assert lines[0] == ["Student", "ID", "SIS User ID", "SIS Login ID", "Section", "The Raft algorithm"]
     assert lines[1] == ["    Points Possible", "", "", "", "", str(POSSIBLE)]
@@ -155,7 +155,7 @@ GRADEBOOK = """\ufeffStudent,ID,SIS User ID,SIS Login ID,Section,Quiz (77),The R
 """
 
 
-def test_an_exported_gradebook_is_filled_in_so_that_the_ids_match(book: Book) -> None:
+def test_exported_gradebook_is_filled_in_for_matching_students(book: Book) -> None:
     filled = fill_in(GRADEBOOK, book, WITH_NAMES)
     lines = list(csv.reader(io.StringIO(filled.text)))
     assert lines[0] == ["Student", "ID", "SIS User ID", "SIS Login ID", "Section", "The Raft algorithm (4711)"]
@@ -172,13 +172,13 @@ def test_a_gradebook_without_the_assignment_gets_a_column_for_it(book: Book) -> 
     assert [line[-1] for line in lines] == ["Homework 3", "", str(POSSIBLE), "34", "11", ""]
 
 
-def test_what_is_no_gradebook_is_refused(book: Book) -> None:
+def test_invalid_gradebook_is_rejected(book: Book) -> None:
     for text in ("", "a,b\n1,2\n"):
         with pytest.raises(GradebookError, match="not a Canvas gradebook"):
             fill_in(text, book, WITH_NAMES)
 
 
-def test_a_roster_says_who_the_pseudonyms_of_a_class_are() -> None:
+def test_roster_resolves_class_pseudonyms() -> None:
     roster = read_roster("Participant,Name,ID,Email\nstudent-417,Ada Lovelace,s1,ada@example.edu\n,,,\n")
     assert roster == {"student-417": Person("Ada Lovelace", "s1", "", "ada@example.edu")}
     judge = grader()
@@ -195,7 +195,7 @@ def test_a_roster_says_who_the_pseudonyms_of_a_class_are() -> None:
         read_roster("who,what\na,b\n")
 
 
-def test_moodle_gets_a_grade_and_a_feedback(book: Book) -> None:
+def test_moodle_csv_has_grades_and_feedback(book: Book) -> None:
     ada, _, eve = rows(moodle_csv(book, Naming(roster=EVERYBODY)))
     assert (ada["The Raft algorithm"], ada["Maximum grade"]) == ("24.29", "100"), "34 of 140, and Moodle takes 100"
     assert ada["Feedback comments"].startswith(
@@ -204,8 +204,8 @@ def test_moodle_gets_a_grade_and_a_feedback(book: Book) -> None:
     assert "Not verified" in eve["Feedback comments"]
 
 
-def test_moodle_is_told_of_nobody_whom_it_would_take_for_somebody_else(book: Book) -> None:
-    """A line without username, ID number and address gives its grade to the student of the line before."""
+def test_moodle_csv_omits_students_without_an_identifier(book: Book) -> None:
+    """Moodle would assign the grade of such a row to the student in the previous row."""
     known = {"Ada Lovelace": EVERYBODY["Ada Lovelace"], "Ben": Person("Ben")}
     assert [row["Full name"] for row in rows(moodle_csv(book, Naming(roster=known)))] == ["Ada Lovelace"]
 
@@ -219,11 +219,11 @@ def test_the_general_csv_has_a_line_for_each_goal_and_question(book: Book) -> No
     assert (asked["state"], asked["points"], asked["trace"]) == ("wrong", "0", "verified")
 
 
-def test_no_cell_of_a_table_is_a_formula() -> None:
+def test_csv_escapes_formulas() -> None:
     assert csv_text([["=HYPERLINK(1)", "+1", "@a", "-2", "plain", -2]]) == "'=HYPERLINK(1),'+1,'@a,'-2,plain,-2\n"
 
 
-def test_xapi_statements_are_whole_and_keep_their_ids(book: Book) -> None:
+def test_xapi_statements_are_complete_and_have_stable_ids(book: Book) -> None:
     text = statements(book, WITH_NAMES)
     lines: list[dict[str, Any]] = [json.loads(line) for line in text.splitlines()]
     assert text == statements(book, WITH_NAMES)
@@ -250,7 +250,7 @@ def folder(tmp_path: Path) -> Path:
 
 @pytest.mark.parametrize("form", ["table", "json", "canvas-csv", "csv", "xapi"])
 @pytest.mark.slow
-def test_the_command_writes_every_form_to_stdout_or_into_a_file(
+def test_command_writes_each_format_to_stdout_or_a_file(
     folder: Path, form: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert main(["grade", str(folder), "--format", form, "--names"]) == 0
@@ -262,7 +262,9 @@ def test_the_command_writes_every_form_to_stdout_or_into_a_file(
     assert out.read_text(encoding="utf-8") == said.out
 
 
-def test_the_command_lists_whom_moodle_does_not_know(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_command_warns_about_students_that_moodle_cannot_match(
+    folder: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
     roster = folder / "roster.csv"
     roster.write_text("participant;name;id\nAda;Ada Lovelace;S100\n", encoding="utf-8-sig")
     command = ["grade", str(folder), "--format", "moodle-csv", "--lesson", LESSON]
@@ -277,7 +279,7 @@ def test_the_command_lists_whom_moodle_does_not_know(folder: Path, capsys: pytes
 
 @pytest.mark.parametrize(("form", "ending"), [("gradescope", ".json"), ("html", ".html")])
 @pytest.mark.slow
-def test_a_form_for_one_student_needs_a_folder_when_there_are_two(
+def test_per_student_format_needs_a_folder_for_several_students(
     folder: Path, form: str, ending: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     one = str(folder / "Ada.trace.jsonl")
@@ -303,7 +305,7 @@ def test_a_form_for_one_student_needs_a_folder_when_there_are_two(
         (["--lessons-dir", "/nowhere"], "there is no folder"),
     ],
 )
-def test_bad_options_are_bad_input(
+def test_bad_options_exit_with_status_2(
     folder: Path, options: list[str], says: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert main(["grade", str(folder), *options]) == 2
@@ -311,9 +313,7 @@ def test_bad_options_are_bad_input(
 
 
 @pytest.mark.slow
-def test_many_traces_are_graded_by_several_processes_as_by_one(
-    folder: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_parallel_grading_matches_sequential_grading(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
     for number in range(12):
         (folder / f"{number}.jsonl").write_bytes(signed(session(participant=f"student-{number:03}")))
     assert main(["grade", str(folder), "--workers", "1", "--format", "json"]) == 0
@@ -322,19 +322,19 @@ def test_many_traces_are_graded_by_several_processes_as_by_one(
     assert capsys.readouterr().out == alone
 
 
-def test_excel_gets_a_mark_for_letters_beyond_ascii_and_other_programs_nothing_new() -> None:
+def test_csv_has_a_byte_order_mark_only_for_non_ascii_text() -> None:
     assert csv_text([["student"], ["李"]]) == "\ufeffstudent\n李\n"
     assert csv_text([["student"], ["Ben"]]) == "student\nBen\n"
 
 
-def test_files_of_students_have_names_that_every_system_takes(book: Book) -> None:
+def test_per_student_file_names_are_portable(book: Book) -> None:
     ada = sheet(book, "Ada Lovelace")
     sheets = tuple(replace(ada, student=name) for name in ("CON", "lpt1", "ben", "BEN", "李"))
     files = files_of("gradescope", replace(book, sheets=sheets), WITH_NAMES)
     assert list(files) == ["student-CON.json", "student-lpt1.json", "ben.json", "BEN-2.json", "李.json"]
 
 
-def test_xapi_has_no_score_where_there_is_nothing_to_be_won(book: Book) -> None:
+def test_xapi_omits_the_score_when_no_points_are_possible(book: Book) -> None:
     ada = sheet(book, "Ada Lovelace")
     goals = tuple(replace(goal, worth=0) for goal in ada.results[0].goals)
     answers = tuple(replace(answer, worth=0, earned=0) for answer in ada.results[0].answers)

@@ -1,4 +1,4 @@
-"""Filling in what Canvas exported: each grade in the row of the one who earned it, or in none."""
+"""Tests for reading rosters and matching grades to the rows of a Canvas gradebook."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ def grades(text: str) -> list[str]:
 TWO_OF_ONE_NAME = (["Wang, Wei", "5002", "S101", "wwang"], ["Wang, Wei", "5003", "S102", "wwang2"])
 
 
-def test_a_namesake_gets_no_grade() -> None:
+def test_student_with_the_same_name_does_not_get_the_grade() -> None:
     roster = {"Wei": Person("Wei Wang", "S101")}
     filled = fill_in(gradebook(*TWO_OF_ONE_NAME), book("Wei"), Naming(roster=roster))
     assert (grades(filled.text), filled.missing) == (["15", ""], ())
@@ -46,32 +46,32 @@ def test_a_namesake_gets_no_grade() -> None:
     assert (grades(unknown.text), unknown.missing) == (["", ""], ("Wei Wang",))
 
 
-def test_a_name_does_not_decide_against_an_identifier() -> None:
-    """Wei Wang, S101, has left the course; the one who is still there is somebody else."""
+def test_matching_name_does_not_override_a_different_id() -> None:
+    """Wei Wang (S101) has left the course, and the remaining Wei Wang is a different student."""
     roster = {"Wei": Person("Wei Wang", "S101")}
     filled = fill_in(gradebook(TWO_OF_ONE_NAME[1]), book("Wei"), Naming(with_names=True, roster=roster))
     assert (grades(filled.text), filled.missing) == ([""], ("Wei Wang",))
 
 
-def test_the_number_of_canvas_is_not_that_of_the_school() -> None:
+def test_canvas_id_is_not_matched_against_sis_id() -> None:
     students = (["Lovelace, Ada", "5001", "5002", "ada"], ["Hopper, Grace", "5002", "5009", "grace"])
     roster = {"Ada": Person("Ada Lovelace", "5002")}
     assert grades(fill_in(gradebook(*students), book("Ada"), Naming(roster=roster)).text) == ["15", ""]
 
 
 @pytest.mark.parametrize("delimiter", [",", ";", "\t"])
-def test_a_gradebook_has_the_delimiter_of_its_country(delimiter: str) -> None:
+def test_gradebook_delimiter_is_detected(delimiter: str) -> None:
     text = gradebook(["Lovelace, Ada", "5001", "S100", "ada"], delimiter=delimiter)
     assert grades(fill_in(text, book("Ada Lovelace"), Naming(with_names=True)).text) == ["15"]
 
 
-def test_a_gradebook_may_have_first_and_last_names_apart() -> None:
+def test_gradebook_may_have_separate_first_and_last_names() -> None:
     text = "LastName,FirstName,ID,SIS Login ID,Section,The Raft algorithm (222)\nLovelace,Ada,5001,ada,CS 101,\n"
     filled = fill_in(text, book("Ada Lovelace"), Naming(with_names=True))
     assert filled.text.splitlines()[1] == "Lovelace,Ada,5001,ada,CS 101,15"
 
 
-def test_an_assignment_that_the_gradebook_does_not_have_is_said_with_the_nearest(
+def test_unknown_assignment_warns_and_suggests_the_closest_name(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     trace, export = tmp_path / "ada.jsonl", tmp_path / "export.csv"
@@ -85,8 +85,8 @@ def test_an_assignment_that_the_gradebook_does_not_have_is_said_with_the_nearest
     assert "did you mean 'The Raft algorithm'?" in said.err
 
 
-def test_without_a_gradebook_students_of_one_name_are_left_out() -> None:
-    """Canvas would take the first student of that name for both of them."""
+def test_ambiguous_students_are_omitted_without_a_gradebook() -> None:
+    """Canvas would assign both grades to the first student with that name."""
     roster = {"a": Person("Wei Wang"), "b": Person("Wei Wang"), "c": Person("Wei Wang", "S103"), "d": Person("Ada")}
     text = canvas_csv(book("a", "b", "c", "d"), Naming(roster=roster))
     assert [row[:3] for row in list(csv.reader(io.StringIO(text)))[2:]] == [["Wei Wang", "", "S103"], ["Ada", "", ""]]
@@ -115,19 +115,17 @@ def test_without_a_gradebook_students_of_one_name_are_left_out() -> None:
     ],
     ids=["excel", "canvas", "moodle", "class", "gradescope"],
 )
-def test_a_roster_is_what_a_platform_exports(text: str, people: dict[str, Person]) -> None:
+def test_roster_accepts_platform_exports(text: str, people: dict[str, Person]) -> None:
     assert read_roster(text) == people
 
 
-def test_what_is_no_roster_is_refused_with_its_header() -> None:
+def test_invalid_roster_error_quotes_its_header() -> None:
     with pytest.raises(RosterError, match=r"participant,name.*the header here is who, what"):
         read_roster("who,what\na,b\n")
 
 
-def test_a_roster_in_an_old_encoding_is_refused_with_what_to_choose_in_excel(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
-    """A guess could give somebody another name, and no grade."""
+def test_non_utf8_roster_is_rejected_with_a_hint_for_excel(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    """Guessing the encoding could garble a name and leave that student without a grade."""
     trace, roster = tmp_path / "ada.jsonl", tmp_path / "roster.csv"
     trace.write_bytes(signed(session()))
     roster.write_bytes("participant;name\nzoe;Zoë\n".encode("cp1252"))

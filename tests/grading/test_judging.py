@@ -1,4 +1,4 @@
-"""A trace is graded by what its replay shows, and by nothing that it claims."""
+"""Tests that grades come from the replay and never from a trace's claims."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def test_the_solution_of_a_scenario_gets_every_required_goal_and_every_answer(le
     assert [answer.id for answer in result.answers if answer.state != "right"] == []
 
 
-def test_a_wrong_answer_gets_nothing_and_is_told_what_it_overlooks() -> None:
+def test_wrong_answer_scores_zero_and_gets_feedback() -> None:
     result = graded(signed(session(choose=wrong)))
     first = result.answers[0]
     assert (first.state, first.earned, first.worth) == ("wrong", 0, 1)
@@ -32,18 +32,18 @@ def test_a_wrong_answer_gets_nothing_and_is_told_what_it_overlooks() -> None:
     assert "It begins a new term" in first.feedback
 
 
-def test_a_question_that_was_skipped_gets_nothing() -> None:
+def test_unanswered_questions_are_marked_as_skipped() -> None:
     states = {answer.state for answer in graded(signed(session(choose=skip))).answers}
     assert states <= {"skipped", "not_asked"}
 
 
-def test_a_goal_is_met_where_the_replay_meets_it_and_says_what_happened_there() -> None:
+def test_met_goal_has_its_position_and_a_description() -> None:
     goal = graded(signed(session())).goals[0]
     assert (goal.id, goal.met, goal.position) == ("stands", True, 1)
     assert goal.says == "S4 stands for election in term 1."
 
 
-def test_goals_and_answers_that_a_trace_invents_count_nothing_and_are_told() -> None:
+def test_false_claims_are_reported_and_earn_no_points() -> None:
     honest = graded(session(choose=wrong), key=None)
     lie = changed(changed(session(choose=wrong), "answer", correct=True), "end", goals={"stands": 1, "no-such": 2})
     result = graded(lie, key=None)
@@ -52,7 +52,7 @@ def test_goals_and_answers_that_a_trace_invents_count_nothing_and_are_told() -> 
     assert any("claims that the answer to what-a-timeout-does is right" in claim for claim in result.claims)
 
 
-def test_a_trace_that_differs_gets_no_points_and_names_the_first_position_that_differs() -> None:
+def test_diverging_trace_scores_zero_and_reports_the_position() -> None:
     result = graded(changed(session(), "intervention", 2, directive="crash S5"), key=None)
     assert (result.status, result.score) == ("not_verified", 0)
     assert result.position is not None
@@ -60,7 +60,7 @@ def test_a_trace_that_differs_gets_no_points_and_names_the_first_position_that_d
     assert result.would_score > 0
 
 
-def test_what_was_met_before_the_run_was_the_participants_own_counts_nothing() -> None:
+def test_goals_met_before_the_student_took_over_earn_no_points() -> None:
     alone = graded(session(), key=None)
     last = next(goal for goal in reversed(alone.goals) if goal.met)
     until = (last.position or 0) - 1
@@ -75,7 +75,7 @@ def test_what_was_met_before_the_run_was_the_participants_own_counts_nothing() -
     assert [answer.earned for answer in result.answers] == [answer.earned for answer in alone.answers]
 
 
-def test_of_a_run_that_is_all_somebody_elses_only_the_answers_count() -> None:
+def test_only_answers_count_in_a_presenters_run() -> None:
     alone = graded(session(), key=None)
     result = graded(changed(session(), "header", given_until=alone.steps), key=None)
     assert result.score == sum(answer.earned for answer in alone.answers)
@@ -83,13 +83,13 @@ def test_of_a_run_that_is_all_somebody_elses_only_the_answers_count() -> None:
 
 
 @pytest.mark.parametrize("until", ["7", True, 1.5, [1]])
-def test_a_trace_with_no_proper_beginning_of_ones_own_is_unreadable(until: object) -> None:
+def test_invalid_given_until_makes_the_trace_unreadable(until: object) -> None:
     result = graded(changed(session(), "header", given_until=until), key=None)
     assert (result.status, result.reason) == ("unreadable", "line 1: the header line has no proper 'given_until'")
 
 
 def test_a_question_that_was_never_asked_is_shown_without_placeholders() -> None:
-    """Its values come from the run, which did not get that far."""
+    """Placeholder values come from the run, which never reached the question."""
     lesson, scenario = "why-consensus-is-hard", "the-runbook"
     idle = Session(parse(the_scenario(lesson, scenario).setup).scenario)
     answers = graded(write_trace(idle, idle.main, Header(f"{lesson}/{scenario}")), lesson=lesson, key=None).answers

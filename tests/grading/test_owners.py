@@ -1,4 +1,4 @@
-"""Whose a trace is: students as classes, folders, archives of learning platforms and rosters know them."""
+"""Tests for attributing traces to students."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def archive(path: Path, files: dict[str, bytes]) -> str:
 def students(
     given: str, roster: dict[str, Person] | None = None, gradebook: tuple[Person, ...] = ()
 ) -> dict[str, float]:
-    """The points of each student, by the name that an instructor reads."""
+    """Return each student's score by display name."""
     owned, judge = owned_by(given, roster, gradebook), grader()
     naming = Naming(with_names=True, roster={**(roster or {}), **owned.people})
     return {naming.shown(sheet.student): sheet.score for sheet in book_of(owned.traces, judge.assignments).sheets}
@@ -54,7 +54,7 @@ def test_a_zipped_folder_is_graded_as_the_folder_itself(tmp_path: Path) -> None:
     assert students(str(folder)) == students(zipped) == {"ada": 15, "ben": 19}
 
 
-def test_an_archive_for_each_student(tmp_path: Path) -> None:
+def test_archive_in_a_folder_is_one_students_submission(tmp_path: Path) -> None:
     folder = tmp_path / "handed-in"
     folder.mkdir()
     archive(folder / "ada.zip", {f"{FIRST}.trace.jsonl": RUN, "split-votes.trace.jsonl": SECOND})
@@ -70,7 +70,7 @@ CANVAS = {
 }
 
 
-def test_files_that_canvas_packed_belong_to_the_students_whose_numbers_they_have(tmp_path: Path) -> None:
+def test_canvas_files_are_attributed_by_user_id(tmp_path: Path) -> None:
     given = archive(tmp_path / "submissions.zip", CANVAS)
     assert students(given) == {"lovelaceada": 34, "wangwei (5002)": 15, "wangwei (5003)": 19}
     gradebook = (
@@ -80,7 +80,7 @@ def test_files_that_canvas_packed_belong_to_the_students_whose_numbers_they_have
     assert students(given, None, gradebook) == {"Lovelace, Ada": 34, "Wang, Wei": 19, "wangwei": 15}
 
 
-def test_folders_that_moodle_packed_have_the_names_of_students(tmp_path: Path) -> None:
+def test_moodle_folders_are_attributed_by_name(tmp_path: Path) -> None:
     files = {
         "Ada Lovelace_12345_assignsubmission_file_/an-election.trace.jsonl": RUN,
         "Ada Lovelace_12345_assignsubmission_file_/split-votes.trace.jsonl": SECOND,
@@ -93,7 +93,7 @@ def test_folders_that_moodle_packed_have_the_names_of_students(tmp_path: Path) -
     assert owned.people["Ada Lovelace"].id == "S100"
 
 
-def test_an_export_of_gradescope_says_who_handed_in_what(tmp_path: Path) -> None:
+def test_gradescope_export_is_attributed_by_its_metadata(tmp_path: Path) -> None:
     about = """\
 submission_1001:
   :submitters:
@@ -122,8 +122,8 @@ submission_1002:
     assert ("grace@example.edu", "wei@example.edu") not in twins, "a group hands in one run together"
 
 
-def test_a_roster_joins_what_a_student_did_in_class_and_at_home(tmp_path: Path) -> None:
-    """The pseudonym is known to the roster alone, and the number of Canvas to the gradebook alone."""
+def test_roster_merges_class_work_and_submitted_work(tmp_path: Path) -> None:
+    """Only the roster has the pseudonym, and only the gradebook has the Canvas ID."""
     files = {
         "lovelaceada_5001_90001_an-election.trace.jsonl": RUN,
         "student-417/own-ab12cd-main.trace.jsonl": signed(session(LESSON, "split-votes", "student-417")),
@@ -133,7 +133,7 @@ def test_a_roster_joins_what_a_student_did_in_class_and_at_home(tmp_path: Path) 
     assert students(archive(tmp_path / "both.zip", files), roster, gradebook) == {"Ada Lovelace": 34}
 
 
-def test_somebody_who_joined_twice_is_one_student_if_the_roster_says_so(tmp_path: Path) -> None:
+def test_roster_merges_two_participants_with_the_same_id(tmp_path: Path) -> None:
     files = {
         "a.jsonl": signed(session(participant="Ann Lee")),
         "b.jsonl": signed(session(LESSON, "split-votes", "Ann Lee (2)")),
@@ -146,7 +146,7 @@ def test_somebody_who_joined_twice_is_one_student_if_the_roster_says_so(tmp_path
     assert students(given, namesakes) == {"Ann Lee (S7)": 15, "Ann Lee (S8)": 19}
 
 
-def test_the_presenter_is_no_student(tmp_path: Path) -> None:
+def test_presenter_is_not_graded(tmp_path: Path) -> None:
     files = {
         "student-100/class-ab12cd-main.trace.jsonl": signed(session(participant="student-100")),
         "student-417/own-ef34gh-main.trace.jsonl": signed(session(participant="student-417")),
@@ -160,7 +160,7 @@ def test_the_presenter_is_no_student(tmp_path: Path) -> None:
     assert book.twins == []
 
 
-def test_a_run_that_somebody_else_recorded_is_named(tmp_path: Path) -> None:
+def test_run_recorded_by_another_student_is_flagged(tmp_path: Path) -> None:
     files = {
         "hoppergrace_5002_90001_a.jsonl": signed(session(participant="Ben Stone")),
         "lovelaceada_5001_90002_a.jsonl": signed(session(participant="Ada")),
@@ -170,7 +170,7 @@ def test_a_run_that_somebody_else_recorded_is_named(tmp_path: Path) -> None:
     assert owned.notes == [("hoppergrace 5002", "Ben Stone")]
 
 
-def test_every_file_that_is_no_trace_is_named_and_a_renamed_trace_is_found(tmp_path: Path) -> None:
+def test_other_files_are_reported_and_renamed_traces_are_found(tmp_path: Path) -> None:
     (tmp_path / "dora").mkdir()
     (tmp_path / "dora" / "homework.txt").write_bytes(RUN)
     (tmp_path / "dora" / "notepad.txt").write_bytes(b"\xef\xbb\xbf" + SECOND.replace(b"\n", b"\r\n"))
@@ -182,7 +182,7 @@ def test_every_file_that_is_no_trace_is_named_and_a_renamed_trace_is_found(tmp_p
     assert students(str(tmp_path)) == {"dora": 34}
 
 
-def test_a_trace_that_was_saved_as_utf_16_is_signed_as_before(tmp_path: Path) -> None:
+def test_signature_survives_conversion_to_utf_16(tmp_path: Path) -> None:
     (tmp_path / "ada.txt").write_bytes(RUN.decode().encode("utf-16"))
     inventory = take_inventory([str(tmp_path)])
     (result,) = grade_all(grader(key=KEY), inventory.traces, workers=1)

@@ -1,4 +1,4 @@
-"""The autograder for Gradescope: an archive that grades with a bare Python, and always answers."""
+"""Tests for the Gradescope autograder archive."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ FINISHED = {"an-election": 15}
 
 
 class Autograder:
-    """The archive, unpacked as Gradescope does it."""
+    """An autograder archive, unpacked in Gradescope's layout."""
 
     def __init__(self, folder: Path, content: bytes) -> None:
         self.folder = folder
@@ -53,7 +53,7 @@ class Autograder:
         (folder / "submission_metadata.json").write_text(json.dumps(METADATA), encoding="utf-8")
 
     def run(self) -> dict[str, Any]:
-        """What it writes. -S hides whatever is installed, -I the checkout."""
+        """Run the autograder and return its results. -S hides installed packages, and -I hides the checkout."""
         paths = ("source", "submission", "submission_metadata.json", "results/results.json")
         command = [sys.executable, "-I", "-S", "-B", "grade.py", *(str(self.folder / path) for path in paths)]
         said = subprocess.run(command, cwd=self.source, check=True, capture_output=True, text=True)
@@ -68,7 +68,7 @@ def autograder(tmp_path: Path) -> Autograder:
 
 
 def of_3_11(source: bytes) -> set[str]:
-    """What a module imports, when it is imported, that Python 3.10 does not have."""
+    """Return a module's top-level imports that are unavailable in Python 3.10."""
     found = set()
     for node in ast.parse(source).body:
         if isinstance(node, ast.ImportFrom):
@@ -83,14 +83,14 @@ def of_3_11(source: bytes) -> set[str]:
     [lambda: grade_package(assignment()), lambda: program_package(assignment_of_stages(), "{}", "")],
     ids=["lesson", "program"],
 )
-def test_python_3_10_is_enough(content: Callable[[], bytes]) -> None:
+def test_package_imports_nothing_newer_than_python_3_10(content: Callable[[], bytes]) -> None:
     with zipfile.ZipFile(io.BytesIO(content())) as archive:
         modules = [name for name in archive.namelist() if name.endswith(".py")]
         needed = {name for name in modules if of_3_11(archive.read(name))}
     assert needed == set()
 
 
-def test_every_lesson_survives_being_written_as_json() -> None:
+def test_every_assignment_round_trips_through_json() -> None:
     for found in assignments_of(course()).values():
         written = json.loads(json.dumps(write_assignment(found)))
         again = read_assignment(written)
@@ -99,7 +99,7 @@ def test_every_lesson_survives_being_written_as_json() -> None:
             assert (scenario.goals, scenario.questions, scenario.setup) == (other.goals, other.questions, other.setup)
 
 
-def test_a_lesson_that_was_written_as_json_grades_as_the_lesson_does() -> None:
+def test_deserialized_assignment_grades_identically() -> None:
     for lesson in course().working:
         original = assignments_of(course(), lesson.id)
         again = {lesson.id: read_assignment(json.loads(json.dumps(write_assignment(original[lesson.id]))))}
@@ -108,7 +108,7 @@ def test_a_lesson_that_was_written_as_json_grades_as_the_lesson_does() -> None:
         assert asdict(results[0]) == asdict(results[1])
 
 
-def test_another_version_of_an_assignment_is_refused() -> None:
+def test_unknown_assignment_version_is_rejected() -> None:
     with pytest.raises(ValueError, match="reads 'orbital-raft-assignment' version 1"):
         read_assignment({"format": "orbital-raft-assignment", "version": 9})
 
@@ -127,7 +127,7 @@ def test_a_submission_is_graded_with_the_standard_library_alone(autograder: Auto
     assert "Recorded by: Ada." in document["output"]
 
 
-def test_a_zip_of_several_traces_is_a_submission(autograder: Autograder) -> None:
+def test_zip_of_several_traces_is_graded(autograder: Autograder) -> None:
     with zipfile.ZipFile(autograder.submission / "mine.zip", "w") as archive:
         archive.writestr("a.trace.jsonl", signed(session()))
         archive.writestr("b.trace.jsonl", signed(session(LESSON, "split-votes")))
@@ -145,7 +145,9 @@ def test_a_zip_of_several_traces_is_a_submission(autograder: Autograder) -> None
         (signed(session("raft-in-practice", "handing-over")), "only 'the-raft-algorithm' is graded"),
     ],
 )
-def test_whatever_is_handed_in_gets_an_answer(autograder: Autograder, content: bytes | None, says: str) -> None:
+def test_invalid_submission_scores_zero_with_an_explanation(
+    autograder: Autograder, content: bytes | None, says: str
+) -> None:
     if content is not None:
         (autograder.submission / "a.jsonl").write_bytes(content)
     document = autograder.run()
@@ -153,7 +155,7 @@ def test_whatever_is_handed_in_gets_an_answer(autograder: Autograder, content: b
     assert says in document["output"]
 
 
-def test_a_mistake_of_the_autograder_is_an_answer_too(autograder: Autograder) -> None:
+def test_autograder_failure_still_writes_results(autograder: Autograder) -> None:
     (autograder.source / "assignment.json").write_text("{}", encoding="utf-8")
     document = autograder.run()
     assert (document["score"], document["tests"]) == (0, [])
@@ -163,8 +165,8 @@ def test_a_mistake_of_the_autograder_is_an_answer_too(autograder: Autograder) ->
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("recorded_by", "score"), [("Ada", 15), ("ada@example.edu", 15), ("Ben", 0), ("Cy", 15)])
-def test_with_a_roster_a_trace_counts_for_the_one_who_recorded_it(tmp_path: Path, recorded_by: str, score: int) -> None:
-    """Ada hands it in. Nobody loses points because the roster does not know who recorded it."""
+def test_roster_rejects_a_trace_recorded_by_another_student(tmp_path: Path, recorded_by: str, score: int) -> None:
+    """Ada is the submitter. A trace still counts if its participant is not on the roster."""
     ada, ben = Person("Ada", email="ada@example.edu"), Person("Ben", email="ben@example.edu")
     roster = {"Ada": ada, "ada@example.edu": ada, "Ben": ben}
     autograder = Autograder(tmp_path, grade_package(assignment(), KEY, roster))
@@ -175,7 +177,7 @@ def test_with_a_roster_a_trace_counts_for_the_one_who_recorded_it(tmp_path: Path
 
 
 @pytest.mark.slow
-def test_a_roster_with_other_addresses_than_gradescope_costs_nobody_points(tmp_path: Path) -> None:
+def test_email_mismatch_between_roster_and_gradescope_costs_no_points(tmp_path: Path) -> None:
     roster = {name: Person(name, email=f"{name}@other.example") for name in ("Ada Lovelace", "Ben")}
     autograder = Autograder(tmp_path, grade_package(assignment(), KEY, roster))
     (autograder.submission / "a.jsonl").write_bytes(signed(session(participant="Ada Lovelace")))
@@ -187,9 +189,7 @@ def test_a_roster_with_other_addresses_than_gradescope_costs_nobody_points(tmp_p
     ("participant", "says"),
     [("", "does not say who made it. It counts as yours."), ("student-185", "Not in the roster: student-185.")],
 )
-def test_a_trace_that_does_not_say_whose_it_is_counts_and_the_result_says_so(
-    tmp_path: Path, participant: str, says: str
-) -> None:
+def test_unattributed_trace_counts_with_a_note(tmp_path: Path, participant: str, says: str) -> None:
     autograder = Autograder(tmp_path, grade_package(assignment(), KEY, {"Ada": Person("Ada", email="ada@example.edu")}))
     (autograder.submission / "a.jsonl").write_bytes(signed(session(participant=participant)))
     document = autograder.run()
@@ -206,7 +206,7 @@ def test_the_points_of_all_tests_add_up_to_the_total(tmp_path: Path) -> None:
     assert all(0 <= test["score"] <= test["max_score"] for test in tests)
 
 
-def test_the_archive_has_what_gradescope_asks_for_and_is_the_same_each_time() -> None:
+def test_archive_has_the_gradescope_scripts_and_is_reproducible() -> None:
     content = grade_package(assignment())
     assert content == grade_package(assignment())
     with zipfile.ZipFile(io.BytesIO(content)) as archive:

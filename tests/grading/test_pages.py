@@ -1,4 +1,4 @@
-"""An offline page is handed in like a trace: it holds the traces of its branches, with their signatures."""
+"""Tests for grading the signed traces embedded in offline pages."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def test_a_page_is_graded_like_the_trace_in_it(tmp_path: Path) -> None:
     assert [student for student, _ in owners_of(inventory, [result], {}).traces] == ["Ada Lovelace"]
 
 
-def test_pages_in_an_archive_of_submissions_belong_to_who_handed_them_in(tmp_path: Path) -> None:
+def test_pages_in_an_archive_are_attributed_to_their_submitters(tmp_path: Path) -> None:
     with zipfile.ZipFile(tmp_path / "all.zip", "w") as archive:
         archive.writestr("lovelaceada_5001_90001_homework.html", page())
         archive.writestr("stoneben_5002_90002_homework.html", page()[:2_000])

@@ -1,4 +1,4 @@
-"""What a replay needs beside interventions: refusals that mattered to a lesson, and when an answer was given."""
+"""Tests for recording and replaying rejected actions and the positions of answers."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def end_of(text: str) -> dict[str, object]:
     return end
 
 
-def test_the_replay_meets_a_goal_that_asks_for_a_refusal(trace: str) -> None:
+def test_replay_meets_a_goal_that_requires_a_rejected_action(trace: str) -> None:
     met = {goal.id for goal in graded(trace, lesson=LESSON, key=None).goals if goal.met}
     assert "refused-early" in met
     without = graded(changed(trace, "end", refused=[]), lesson=LESSON, key=None)
@@ -51,23 +51,23 @@ def test_the_replay_meets_a_goal_that_asks_for_a_refusal(trace: str) -> None:
         {"position": 10**9, "time_us": 0, "directive": "restart S1", "rule": "already_up", "who": ""},
     ],
 )
-def test_a_refusal_that_the_replay_does_not_show_is_a_difference(trace: str, invented: dict[str, object]) -> None:
+def test_invented_refusal_fails_verification(trace: str, invented: dict[str, object]) -> None:
     found = verify(read_trace(changed(trace, "end", refused=[invented])))
     assert not found.identical
 
 
-def test_a_refusal_that_happens_again_is_none(trace: str) -> None:
+def test_reproducible_refusal_passes_verification(trace: str) -> None:
     again = {"position": 0, "time_us": 0, "directive": "restart S1", "rule": "already_up", "who": ""}
     assert verify(read_trace(changed(trace, "end", refused=[again]))).identical
 
 
 @pytest.mark.parametrize("refused", [7, [7], [{}], [{"position": True}], [{"position": 1, "time_us": 1}]])
-def test_refusals_that_are_none_make_no_trace(trace: str, refused: object) -> None:
+def test_malformed_refusals_make_the_trace_invalid(trace: str, refused: object) -> None:
     with pytest.raises(TraceError, match="no proper 'refused'"):
         read_trace(changed(trace, "end", refused=refused))
 
 
-def test_a_trace_without_refusals_says_nothing_of_them() -> None:
+def test_trace_without_refusals_omits_the_field() -> None:
     assert "refused" not in end_of(session())
 
 
@@ -78,10 +78,10 @@ def test_an_offline_page_of_the_trace_shows_the_goal_met(trace: str) -> None:
     assert goals["refused-early"]
 
 
-def test_an_answer_counts_from_where_it_was_given_though_it_was_asked_earlier(tmp_path: Path) -> None:
+def test_answer_is_replayed_at_the_position_where_it_was_given(tmp_path: Path) -> None:
     async def story() -> None:
-        settings, wish = Settings(data_dir=tmp_path, port=0), OpenRoomRequest(lesson=FIRST_LESSON)
-        room = await open_room(wish, course(), settings, Metrics(), Workers())
+        settings, request = Settings(data_dir=tmp_path, port=0), OpenRoomRequest(lesson=FIRST_LESSON)
+        room = await open_room(request, course(), settings, Metrics(), Workers())
         assert room.guide is not None
         learner = room.enter("control")
         await do(room, learner, "client c1 put x 1")
@@ -100,7 +100,7 @@ def test_an_answer_counts_from_where_it_was_given_though_it_was_asked_earlier(tm
     timed(story())
 
 
-def test_a_room_remembers_what_it_refused_where_it_mattered(tmp_path: Path) -> None:
+def test_room_records_only_refusals_that_affect_the_lesson(tmp_path: Path) -> None:
     async def story() -> None:
         room = await open_room(
             OpenRoomRequest(lesson=LESSON, scenario=SCENARIO),
@@ -120,12 +120,14 @@ def test_a_room_remembers_what_it_refused_where_it_mattered(tmp_path: Path) -> N
         assert (await do(room, learner, "promote S4"))["type"] == "refused"
         (declined,) = room.guide.extras(room.branch).declined
         assert (declined.directive, declined.position) == ("promote S4", room.branch.last_position)
-        twig = fork(room, room.branch, room.branch.last_position)
-        assert room.guide.extras(twig).declined == (declined,)
+        new_branch = fork(room, room.branch, room.branch.last_position)
+        assert room.guide.extras(new_branch).declined == (declined,)
         header = header_of(room.id, room.guide.id, "Ada")
-        result = graded(write_trace(room.session, twig, header, room.guide.extras(twig)), lesson=LESSON, key=None)
+        result = graded(
+            write_trace(room.session, new_branch, header, room.guide.extras(new_branch)), lesson=LESSON, key=None
+        )
         assert (result.status, result.claims) == ("verified", ())
         assert "refused-early" in {goal.id for goal in result.goals if goal.met}
-        assert room.guide.extras(fork(room, twig, 1)).declined == ()
+        assert room.guide.extras(fork(room, new_branch, 1)).declined == ()
 
     timed(story())

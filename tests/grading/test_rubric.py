@@ -1,4 +1,4 @@
-"""A rubric says what things are worth, what counts, and what lateness costs."""
+"""Tests for rubrics: points, graded scenarios and late penalties."""
 
 from __future__ import annotations
 
@@ -26,13 +26,13 @@ def graded(rubric: Rubric, *traces: bytes) -> Sheet:
     return sheet
 
 
-def test_points_of_goals_and_questions_outweigh_those_of_the_lesson() -> None:
+def test_rubric_points_override_lesson_points() -> None:
     rubric = read_rubric({"points": {f"{FIRST}/stands": 5, f"{FIRST}/what-a-timeout-does": 2.5}, "scenarios": [FIRST]})
     assert graded(rubric, signed(session())).score == 13 + 5 + 2.5
     assert graded(rubric, signed(session())).possible == 13 + 5 + 2.5
 
 
-def test_a_wrong_answer_may_keep_points_for_answering_before_the_event() -> None:
+def test_wrong_answer_can_earn_partial_credit() -> None:
     rubric = read_rubric({"kept_when_wrong": 0.5, "scenarios": [FIRST]})
     assert graded(rubric, signed(session(choose=wrong))).score == 11 + 4 * 0.5
 
@@ -57,7 +57,7 @@ def test_a_total_scales_everything() -> None:
         (date(2025, 11, 17), 1, 0.9),
     ],
 )
-def test_each_day_that_has_begun_takes_a_part_of_the_score_up_to_a_bound(due: str, days: int, kept: float) -> None:
+def test_late_penalty_applies_per_started_day_up_to_a_maximum(due: str, days: int, kept: float) -> None:
     rubric = read_rubric(
         {"due": due, "grace_minutes": 10, "late_per_day": 10, "late_at_most": 30, "scenarios": [FIRST]}
     )
@@ -66,14 +66,14 @@ def test_each_day_that_has_begun_takes_a_part_of_the_score_up_to_a_bound(due: st
     assert sheet.score == pytest.approx(15 * kept)
 
 
-def test_a_due_date_ends_when_the_day_ends_where_the_course_is() -> None:
-    """The trace was written on 18 November at 13:52 UTC, when it was the 19th already in Auckland."""
+def test_due_date_uses_the_rubrics_time_zone() -> None:
+    """The trace was written on 18 November at 13:52 UTC, which was already 19 November in Auckland."""
     for zone, days in (("Pacific/Auckland", 1), ("America/Los_Angeles", 0)):
         rubric = read_rubric({"due": date(2025, 11, 18), "time_zone": zone})
         assert rubric.days_late(HANDED_IN) == days, zone
 
 
-def test_a_late_trace_that_is_better_does_not_hide_one_that_came_in_time() -> None:
+def test_better_late_trace_does_not_replace_a_timely_one() -> None:
     rubric = read_rubric({"due": "2025-11-18T13:52:00Z", "late_per_day": 100, "scenarios": [FIRST]})
     in_time = signed(session(choose=wrong))
     late = signed(session(created=HANDED_IN + 60))
@@ -99,12 +99,12 @@ def test_a_late_trace_that_is_better_does_not_hide_one_that_came_in_time() -> No
         ({"answers": "last"}, "'last' is not first or best"),
     ],
 )
-def test_what_makes_no_sense_is_refused_with_what_would(document: Any, says: str) -> None:
+def test_invalid_rubric_is_rejected_with_the_expected_form(document: Any, says: str) -> None:
     with pytest.raises(RubricError, match=says):
         assignment_of(course().lesson(LESSON), read_rubric(document))
 
 
-def test_a_rubric_is_a_file_of_yaml_or_json(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_rubric_is_read_from_yaml_or_json(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     trace = tmp_path / "a.jsonl"
     trace.write_bytes(signed(session()))
     good, bad = tmp_path / "rubric.yaml", tmp_path / "rubric.json"
@@ -119,7 +119,7 @@ def test_a_rubric_is_a_file_of_yaml_or_json(tmp_path: Path, capsys: pytest.Captu
     assert "a rubric is for one lesson" in capsys.readouterr().err
 
 
-def test_a_lesson_brings_its_rubric_in_its_front_matter(tmp_path: Path) -> None:
+def test_rubric_is_read_from_the_lessons_front_matter(tmp_path: Path) -> None:
     write_lesson(tmp_path, lesson=SMALL.replace("leaves_out: [logs]", "leaves_out: [logs]\nrubric: {total: 12}"))
     (lesson,) = load(tmp_path).lessons
     assert isinstance(lesson, Lesson)
@@ -127,7 +127,7 @@ def test_a_lesson_brings_its_rubric_in_its_front_matter(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_lessons_check_finds_a_rubric_that_makes_no_sense(tmp_path: Path) -> None:
+def test_lessons_check_reports_an_invalid_rubric(tmp_path: Path) -> None:
     rubric = "leaves_out: [logs]\nrubric: {points: {first/nothing: 2}}"
     write_lesson(tmp_path, lesson=SMALL.replace("leaves_out: [logs]", rubric))
     said: list[str] = []
@@ -135,7 +135,7 @@ def test_lessons_check_finds_a_rubric_that_makes_no_sense(tmp_path: Path) -> Non
     assert any("its rubric: lesson small: points: 'first/nothing' is not a goal or question" in line for line in said)
 
 
-def test_a_rubric_is_read_however_it_was_saved(tmp_path: Path) -> None:
+def test_rubric_accepts_unicode_encodings_and_any_case(tmp_path: Path) -> None:
     file = tmp_path / "rubric.yaml"
     for encoding in ("utf-8-sig", "utf-16"):
         file.write_bytes("Total: 30\r\nANSWERS: Best\r\n".encode(encoding))

@@ -1,4 +1,4 @@
-"""Whoever changes a signed trace is found out: a thousand random changes, and not one of them is a crash."""
+"""Tests that modifications to a signed trace are detected and never crash the grader."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def trace() -> bytes:
 
 
 def spans(trace: bytes, part: str) -> list[tuple[int, int]]:
-    """Where in a trace the bytes of a part stand."""
+    """Return the byte ranges of a part of the trace."""
     found, at = [], 0
     for line in trace.splitlines(keepends=True):
         kind = json.loads(line)["type"]
@@ -39,7 +39,7 @@ def spans(trace: bytes, part: str) -> list[tuple[int, int]]:
 
 
 def mutated(trace: bytes, part: str, draw: Random) -> bytes:
-    """The trace with a byte of a part changed, put in or taken out."""
+    """Change, insert or delete a random byte in a part of the trace."""
     first, last = draw.choice(spans(trace, part))
     at = draw.randrange(first, last)
     match draw.randrange(4):
@@ -55,7 +55,7 @@ def mutated(trace: bytes, part: str, draw: Random) -> bytes:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("part", PARTS)
-def test_no_change_of_a_signed_trace_counts(trace: bytes, part: str) -> None:
+def test_modified_signed_trace_scores_zero(trace: bytes, part: str) -> None:
     draw = Random(part)  # noqa: S311 - no secret
     count = 0
     while count < MUTATIONS // len(PARTS):
@@ -65,7 +65,7 @@ def test_no_change_of_a_signed_trace_counts(trace: bytes, part: str) -> None:
         count += 1
         assert check_signature(changed, KEY) != "valid"
         if count % 5 == 0:
-            # Executing one again takes a while; what reading and executing make of it is looked at for every fifth.
+            # Replaying is slow, so only every fifth mutation is graded.
             result = graded(changed)
             assert result.status in ("not_verified", "unreadable", "not_graded"), changed
             assert result.score == 0
@@ -74,7 +74,7 @@ def test_no_change_of_a_signed_trace_counts(trace: bytes, part: str) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("part", PARTS)
-def test_without_the_key_a_change_is_an_answer_and_never_a_crash(trace: bytes, part: str) -> None:
+def test_modified_trace_does_not_crash_grading_without_a_key(trace: bytes, part: str) -> None:
     draw = Random(f"{part} without key")  # noqa: S311 - no secret
     honest = graded(trace, key=None).score
     for _ in range(40):
@@ -84,7 +84,7 @@ def test_without_the_key_a_change_is_an_answer_and_never_a_crash(trace: bytes, p
 
 
 @pytest.mark.slow
-def test_lines_that_are_moved_doubled_or_left_out_are_found(trace: bytes) -> None:
+def test_swapped_duplicated_or_removed_lines_are_detected(trace: bytes) -> None:
     lines = trace.splitlines(keepends=True)
     draw = Random(5)  # noqa: S311 - no secret
     for _ in range(60):
@@ -95,7 +95,7 @@ def test_lines_that_are_moved_doubled_or_left_out_are_found(trace: bytes) -> Non
                 assert graded(b"".join(spoilt)).status != "verified"
 
 
-def test_the_signature_of_another_trace_is_no_signature_of_this_one(trace: bytes) -> None:
+def test_signature_from_another_trace_is_rejected(trace: bytes) -> None:
     other = signed(session(participant="Eve"))
     body, signature = trace.splitlines(keepends=True)[:-1], other.splitlines(keepends=True)[-1]
     result = graded(b"".join([*body, signature]))
@@ -103,20 +103,20 @@ def test_the_signature_of_another_trace_is_no_signature_of_this_one(trace: bytes
     assert "signature" in result.reason
 
 
-def test_the_key_of_another_server_signs_nothing(trace: bytes) -> None:
+def test_signature_from_another_server_is_rejected(trace: bytes) -> None:
     assert graded(trace, key=bytes(32)).signature == "wrong"
 
 
-def test_a_trace_without_signature_is_not_verified_where_the_key_is_known() -> None:
+def test_unsigned_trace_is_not_verified_when_a_key_is_given() -> None:
     result = graded(session())
     assert (result.status, result.signature, result.score) == ("not_verified", "missing", 0)
     assert graded(session(), key=None).signature == "unchecked"
 
 
-def test_ends_of_lines_that_a_mail_program_changed_are_no_tampering(trace: bytes) -> None:
+def test_crlf_conversion_keeps_the_signature_valid(trace: bytes) -> None:
     assert graded(trace.replace(b"\n", b"\r\n")).status == "verified"
 
 
-def test_a_name_with_a_line_separator_in_it_is_read_back() -> None:
+def test_name_with_unicode_line_separators_round_trips() -> None:
     result = graded(signed(session(participant="Ada\u2028\x85Lovelace")))
     assert (result.status, result.participant) == ("verified", "Ada\u2028\x85Lovelace")

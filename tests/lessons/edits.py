@@ -1,4 +1,4 @@
-"""Copies of the course in which lessons are judged differently."""
+"""Copies of the course with modified grading rules."""
 
 import re
 import shutil
@@ -19,7 +19,7 @@ def copy_course(folder: Path) -> Path:
 
 
 def edited_course(folder: Path) -> Path:
-    """Copy the course, and change something in every scenario: its seed, its keys, or what its goals are worth."""
+    """Copy the course and change the seed, keys or goal points of every scenario."""
     copy_course(folder)
     for number, path in enumerate(sorted(folder.glob("[0-9]*/*/scenario.md"))):
         text = path.read_text(encoding="utf-8")

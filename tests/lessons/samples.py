@@ -1,4 +1,4 @@
-"""A small lesson to write into a folder, whole or with one thing wrong."""
+"""A minimal sample lesson, and helpers to write, modify and run it."""
 
 from __future__ import annotations
 
@@ -151,7 +151,7 @@ def write_lesson(
     solution: str = SOLUTION,
     name: str = "04-small",
 ) -> Path:
-    """Write a lesson of one scenario; returns the folder of all lessons."""
+    """Write a lesson with one scenario, and return the lessons folder."""
     place = folder / name / "01-first"
     place.mkdir(parents=True, exist_ok=True)
     (place.parent / "lesson.md").write_text(lesson, encoding="utf-8")
@@ -162,14 +162,14 @@ def write_lesson(
 
 
 def only_lesson(catalogue: Catalogue) -> Lesson:
-    """The one lesson of a catalogue, which works."""
+    """Return the catalogue's only lesson, which must be valid."""
     (lesson,) = catalogue.lessons
     assert isinstance(lesson, Lesson), lesson
     return lesson
 
 
 def only_reason(catalogue: Catalogue) -> str:
-    """The one reason for which the one lesson of a catalogue is broken."""
+    """Return the only error of the catalogue's only lesson."""
     (lesson,) = catalogue.lessons
     assert isinstance(lesson, BrokenLesson)
     (reason,) = lesson.reasons
@@ -177,18 +177,18 @@ def only_reason(catalogue: Catalogue) -> str:
 
 
 def scenario_of(folder: Path, scenario: str = SCENARIO, setup: str = SETUP) -> Scenario:
-    """The scenario of a lesson that is written first."""
+    """Write a lesson, load it, and return its scenario."""
     return only_lesson(load(write_lesson(folder, scenario=scenario, setup=setup))).scenarios[0]
 
 
 def replaced(text: str, old: str, new: str) -> str:
-    """A text with the one place changed where it says `old`."""
+    """Replace `old`, which must occur exactly once."""
     assert text.count(old) == 1, f"{old!r} stands {text.count(old)} times"
     return text.replace(old, new)
 
 
 class Room:
-    """As much of a room as a lesson needs: a session whose every step is observed."""
+    """A minimal stand-in for a room: a session whose steps are all passed to `Progress`."""
 
     def __init__(self, scenario: Scenario, answering: bool = True) -> None:
         self.session = Session(parse(scenario.setup).scenario)
@@ -208,7 +208,7 @@ class Room:
             self.answer(held.right_choice)
 
     def answer(self, choice: str | None, question: str = "") -> None:
-        """Answer the open question, or choose a design again; what it changes happens at once."""
+        """Answer the open question or choose a design again, and apply its immediate changes."""
         held = self.progress.held
         given = self.progress.answer(question or (held.id if held is not None else ""), choice).question
         asked = self.progress.asked(given.id)
@@ -232,16 +232,16 @@ class Room:
 
 
 KINDS: Final = Path(__file__).parent / "kinds"
-"""A lesson with one small scenario for each kind of question beside prediction."""
+"""A lesson with one small scenario for each kind of question except predictions."""
 
 
 def kind(name: str) -> Scenario:
-    """A scenario of that lesson."""
+    """Return a scenario of the `KINDS` lesson."""
     return only_lesson(load(KINDS)).scenario(name)
 
 
 def with_kind_changed(folder: Path, name: str, old: str, new: str) -> Path:
-    """A copy of that lesson with one scenario, in which one thing is different; the folder of lessons."""
+    """Copy one scenario of the `KINDS` lesson with a replacement applied, and return the lessons folder."""
     place = only_lesson(load(KINDS)).scenario(name).folder
     copy = folder / place.parent.name / place.name
     copy.mkdir(parents=True)

@@ -1,4 +1,4 @@
-"""Actions in the text of a lesson: buttons for the learner, and what `lessons check` performs."""
+"""Tests for actions embedded in lesson text."""
 
 from __future__ import annotations
 
@@ -74,18 +74,18 @@ def scenario(
     return scenario_of(folder, SCENARIO.replace("ELECTED", elected).replace("WRITTEN", written), SETUP)
 
 
-def test_an_action_is_marked_in_the_text_and_read_like_any_other_word() -> None:
+def test_action_is_marked_up_in_html_and_kept_in_plain_text() -> None:
     text = "Then [crash the leader]{crash {leader};\nplay}, and see §5.2."
     assert html_of(text).startswith('<p>Then <span class="act" data-do="crash {leader}; play">crash the leader</span>,')
     assert plain(text) == "Then crash the leader, and see §5.2."
     assert acts_in(text) == ["crash {leader}; play"]
 
 
-def test_code_and_links_are_no_actions() -> None:
+def test_code_and_links_are_not_actions() -> None:
     assert acts_in("`[a]{play}` and [a](b)") == []
 
 
-def test_nothing_in_an_action_becomes_markup() -> None:
+def test_action_label_and_script_are_html_escaped() -> None:
     assert '<script>"' not in html_of('[a <script>"]{crash "<script>"}')
 
 
@@ -98,7 +98,7 @@ def test_nothing_in_an_action_becomes_markup() -> None:
         ("play long", "found 'long'"),
     ],
 )
-def test_time_runs_last_and_rewinding_is_done_alone(text: str, says: str) -> None:
+def test_play_must_come_last_and_rewind_must_be_alone(text: str, says: str) -> None:
     with pytest.raises(ScriptError, match=says):
         read_act(text)
 
@@ -113,14 +113,12 @@ def test_time_runs_last_and_rewinding_is_done_alone(text: str, says: str) -> Non
         ("until leaders = 1", "until leaders = ", "found the end"),
     ],
 )
-def test_an_action_that_cannot_be_done_breaks_the_lesson_and_is_told_with_its_place(
-    tmp_path: Path, old: str, new: str, says: str
-) -> None:
+def test_invalid_action_is_reported_with_its_position(tmp_path: Path, old: str, new: str, says: str) -> None:
     text = SCENARIO.replace("ELECTED", "play 1s").replace("WRITTEN", "play 1s").replace(old, new)
     assert says in only_reason(load(write_lesson(tmp_path, scenario=text, setup=SETUP)))
 
 
-def test_the_leader_is_whoever_leads_now(tmp_path: Path) -> None:
+def test_placeholders_expand_to_current_values(tmp_path: Path) -> None:
     room = Room(scenario(tmp_path))
 
     def now(text: str) -> str:
@@ -134,30 +132,30 @@ def test_the_leader_is_whoever_leads_now(tmp_path: Path) -> None:
     assert now("crash {leader}; restart {old}; crash {follower}") == "crash S2; restart S3; crash S1"
 
 
-def test_a_learner_who_does_what_the_text_says_reaches_the_goals(tmp_path: Path) -> None:
+def test_rehearsal_passes_when_the_actions_meet_the_goals(tmp_path: Path) -> None:
     found = scenario(tmp_path)
     assert can_be_rehearsed(found)
     assert list(rehearse(found)) == []
 
 
-def test_a_task_for_quick_hands_is_found(tmp_path: Path) -> None:
-    """The write is on the leader's disk before anybody can have crashed the leader."""
+def test_rehearsal_reports_a_task_that_depends_on_reaction_time(tmp_path: Path) -> None:
+    """The write reaches the leader's disk before a learner could crash the leader."""
     (problem,) = rehearse(scenario(tmp_path, written="play"))
     assert "step lose: following its text does not meet lost" in problem
 
 
-def test_an_action_that_comes_too_early_is_found(tmp_path: Path) -> None:
+def test_rehearsal_reports_a_play_condition_that_never_holds(tmp_path: Path) -> None:
     (problem,) = rehearse(scenario(tmp_path, elected="play until leaders = 2"))
     assert "step elect: 'timeout S1; play until leaders = 2' plays for 120 s, but that never happens" in problem
 
 
-def test_who_rewinds_begins_the_step_again(tmp_path: Path) -> None:
+def test_rewind_restarts_the_step(tmp_path: Path) -> None:
     text = SCENARIO.replace("ELECTED", "play until S2.leader_id = S1").replace("WRITTEN", "play 9s")
     again = "2. [Go back]{rewind}\n3. [Write again]{client c1 put x 1; play until S1.last_index = 2}\n4. [Crash"
     assert list(rehearse(scenario_of(tmp_path, text.replace("2. [Crash", again), SETUP))) == []
 
 
-def test_a_step_says_how_fast_time_runs_in_it(tmp_path: Path) -> None:
+def test_step_sets_its_playback_pace(tmp_path: Path) -> None:
     scenario_of(
         tmp_path,
         SCENARIO.replace("ELECTED", "play").replace("WRITTEN", "play").replace("§5.2\n\nN", "§5.2\npace: 0.5\n\nN"),
@@ -168,7 +166,7 @@ def test_a_step_says_how_fast_time_runs_in_it(tmp_path: Path) -> None:
     assert [step["pace"] for step in steps] == [0.5, 1.0]
 
 
-def test_a_goal_that_came_too_late_says_why_and_since_when(tmp_path: Path) -> None:
+def test_missed_goal_reports_its_reason_and_position(tmp_path: Path) -> None:
     text = SCENARIO.replace("ELECTED", "play").replace("WRITTEN", "play")
     late = "not {old}.durable = 2\nmissed: {old}.durable = 2\nlate: it is on the leader's disk"
     room = Room(scenario_of(tmp_path, text.replace("not {old}.durable = 2", late), SETUP))
@@ -184,7 +182,7 @@ def test_a_goal_that_came_too_late_says_why_and_since_when(tmp_path: Path) -> No
     assert goals_document(room.progress)[1]["late"] is None
 
 
-def test_a_promise_that_was_broken_says_since_when(tmp_path: Path) -> None:
+def test_violated_never_goal_reports_its_position(tmp_path: Path) -> None:
     text = SCENARIO.replace("ELECTED", "play").replace("WRITTEN", "play")
     calm = "::: goal calm\nnever: S2.role = candidate\n\nS2 stays calm\n:::\n\n::: goal lost"
     room = Room(scenario_of(tmp_path, text.replace("::: goal lost", calm), SETUP))

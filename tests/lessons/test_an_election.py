@@ -1,4 +1,4 @@
-"""Lesson 2, "An election": what it claims happens, whoever takes it and however long they think about it."""
+"""Tests that the scenario "An election" works as described, regardless of seed and timing."""
 
 from __future__ import annotations
 
@@ -24,13 +24,13 @@ def scenario() -> Scenario:
     return course().lesson("the-raft-algorithm").scenario("an-election")
 
 
-def test_it_goes_from_a_timeout_over_votes_and_a_split_vote_to_authority(scenario: Scenario) -> None:
+def test_steps_cover_timeout_votes_split_vote_and_authority(scenario: Scenario) -> None:
     assert [step.id for step in scenario.steps] == ["timeout", "votes", "split-vote", "authority"]
     assert all(step.goals and step.question is not None and step.acts for step in scenario.steps)
     assert all(question.aim for question in scenario.questions)
 
 
-def test_the_solution_reaches_every_goal_and_the_author_predicts_all_of_it(scenario: Scenario) -> None:
+def test_solution_earns_full_points(scenario: Scenario) -> None:
     progress = solve(scenario).progress
     assert progress.is_complete
     assert progress.points == progress.possible_points
@@ -42,7 +42,7 @@ def test_doing_nothing_reaches_no_goal(scenario: Scenario) -> None:
 
 
 @pytest.mark.parametrize("number", [1, 2])
-def test_a_wrong_prediction_is_told_why_and_keeps_nobody_from_going_on(scenario: Scenario, number: int) -> None:
+def test_wrong_prediction_gets_feedback_and_does_not_block_progress(scenario: Scenario, number: int) -> None:
     def wrong(asked: object) -> str:
         question = next(question for question in scenario.questions if question is asked)
         assert isinstance(question, Prediction)
@@ -60,7 +60,7 @@ def test_a_wrong_prediction_is_told_why_and_keeps_nobody_from_going_on(scenario:
 
 
 @pytest.mark.parametrize("seed", range(12))
-def test_the_right_answers_are_right_under_other_seeds_and_at_other_times(scenario: Scenario, seed: int) -> None:
+def test_correct_answers_hold_for_other_seeds_and_timings(scenario: Scenario, seed: int) -> None:
     chance = random.Random(seed)  # noqa: S311 - this is a test
     room = Room(replace(scenario, setup=re.sub(r"seed=\d+", f"seed={seed}", scenario.setup)))
 
@@ -84,7 +84,7 @@ def test_the_right_answers_are_right_under_other_seeds_and_at_other_times(scenar
     room.do("restart S1")
     play_until_step(2)
     hesitate()
-    room.do("timeout S1", "timeout S4", "timeout S5")  # one of them leads, and refuses
+    room.do("timeout S1", "timeout S4", "timeout S5")  # The current leader rejects its timeout.
     play_until_step(3)
     hesitate()
     room.do("restart S2", "restart S3")

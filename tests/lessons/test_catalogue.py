@@ -1,4 +1,4 @@
-"""All lessons of a folder: in order, and a broken one keeps no other from working."""
+"""Tests for loading a folder of lessons."""
 
 from __future__ import annotations
 
@@ -19,11 +19,11 @@ def write_several(folder: Path) -> Path:
     return folder
 
 
-def test_lessons_are_in_the_order_of_their_numbers(tmp_path: Path) -> None:
+def test_lessons_are_sorted_by_number(tmp_path: Path) -> None:
     assert [lesson.id for lesson in load(write_several(tmp_path)).lessons] == ["broken", "zulu", "alpha"]
 
 
-def test_a_broken_lesson_is_listed_with_the_reason_and_the_others_work(tmp_path: Path) -> None:
+def test_broken_lesson_is_listed_and_does_not_affect_others(tmp_path: Path) -> None:
     catalogue = load(write_several(tmp_path))
     (broken,) = catalogue.broken
     assert [lesson.id for lesson in catalogue.working] == ["zulu", "alpha"]
@@ -33,7 +33,7 @@ def test_a_broken_lesson_is_listed_with_the_reason_and_the_others_work(tmp_path:
     assert (entry["broken"], entry["scenarios"]) == ([broken.reasons[0]], [])
 
 
-def test_every_file_that_is_broken_is_told(tmp_path: Path) -> None:
+def test_every_broken_file_is_reported(tmp_path: Path) -> None:
     write_lesson(tmp_path, "no front matter", "none here either")
     (lesson,) = load(tmp_path).lessons
     assert isinstance(lesson, BrokenLesson)
@@ -51,7 +51,7 @@ def test_a_lesson_without_a_scenario_is_broken(tmp_path: Path) -> None:
     assert "no scenario; a folder such as 01-an-election" in lesson.reasons[0]
 
 
-def test_a_lesson_cannot_take_the_name_of_another(tmp_path: Path) -> None:
+def test_duplicate_lesson_id_is_an_error(tmp_path: Path) -> None:
     write_lesson(tmp_path, name="01-small")
     write_lesson(tmp_path, name="02-small")
     catalogue = load(tmp_path)
@@ -59,14 +59,14 @@ def test_a_lesson_cannot_take_the_name_of_another(tmp_path: Path) -> None:
     assert "01-small has the id small too" in catalogue.broken[0].reasons[0]
 
 
-def test_other_files_and_folders_are_no_lessons(tmp_path: Path) -> None:
+def test_unrelated_files_and_folders_are_ignored(tmp_path: Path) -> None:
     write_lesson(tmp_path)
     (tmp_path / "drafts").mkdir()
     (tmp_path / "README.md").write_text("How to write one.", encoding="utf-8")
     assert [lesson.id for lesson in load(tmp_path).lessons] == ["small"]
 
 
-def test_a_lesson_that_is_asked_for_and_not_there_is_told_with_those_that_are(tmp_path: Path) -> None:
+def test_lookup_errors_list_the_available_ids(tmp_path: Path) -> None:
     catalogue = load(write_several(tmp_path))
     with pytest.raises(KeyError, match="there is no lesson 'gamma'; lessons are zulu, alpha"):
         catalogue.lesson("gamma")
@@ -76,12 +76,12 @@ def test_a_lesson_that_is_asked_for_and_not_there_is_told_with_those_that_are(tm
         catalogue.lesson("zulu").scenario("last")
 
 
-def test_a_folder_that_is_not_there_is_named(tmp_path: Path) -> None:
+def test_missing_folder_raises(tmp_path: Path) -> None:
     with pytest.raises(FileNotFoundError, match="there is no folder"):
         load(tmp_path / "nowhere")
 
 
-def test_every_lesson_of_the_program_can_be_taken() -> None:
+def test_all_built_in_lessons_load() -> None:
     catalogue = course()
     assert not catalogue.broken
     assert catalogue.working

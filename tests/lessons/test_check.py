@@ -1,4 +1,4 @@
-"""`orbital-raft lessons check` proves that a lesson works, or says why it does not."""
+"""Tests for `orbital-raft lessons check`."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def report(folder: Path) -> tuple[int, str]:
     return main(folder, said.append), "\n".join(said)
 
 
-# Slow enough that two minutes are few steps; with this seed nobody but S1 ever stands by itself.
+# Slow timing keeps two minutes down to few steps. With this seed, only S1 ever times out on its own.
 SLOW: Final = "cluster S1 S2 S3 seed=7 timing=classroom\n"
 GOOD: Final = replaced(
     replaced(SCENARIO, "eventually: leader = S3\n", "eventually: leader = S3; not S1.up\n"),
@@ -42,7 +42,7 @@ def write(
     return write_lesson(folder, lesson, scenario, SLOW, solution, name)
 
 
-def test_a_good_lesson_is_all_right_and_says_what_was_proved(tmp_path: Path) -> None:
+def test_valid_lesson_passes_with_a_summary(tmp_path: Path) -> None:
     code, said = report(write(tmp_path))
     assert code == 0, said
     assert "04-small: A small lesson" in said
@@ -53,7 +53,7 @@ def test_a_good_lesson_is_all_right_and_says_what_was_proved(tmp_path: Path) -> 
     assert said.endswith("1 lesson, 1 scenario, 5 goals, 1 question: all right")
 
 
-def test_a_broken_lesson_is_told_with_its_reason_and_the_others_are_checked(tmp_path: Path) -> None:
+def test_broken_lesson_is_reported_and_others_are_still_checked(tmp_path: Path) -> None:
     write(tmp_path)
     write(tmp_path, lesson="nothing", name="05-broken")
     code, said = report(tmp_path)
@@ -63,13 +63,13 @@ def test_a_broken_lesson_is_told_with_its_reason_and_the_others_are_checked(tmp_
     assert "1 problem" in said.splitlines()[-1]
 
 
-def test_a_folder_without_lessons_is_told(tmp_path: Path) -> None:
+def test_empty_or_missing_folder_is_reported(tmp_path: Path) -> None:
     assert report(tmp_path)[0] == 1
     assert "no lesson in" in report(tmp_path)[1]
     assert "there is no folder" in report(tmp_path / "nowhere")[1]
 
 
-def test_a_folder_that_is_passed_over_is_named(tmp_path: Path) -> None:
+def test_misnamed_folders_are_reported(tmp_path: Path) -> None:
     write(tmp_path)
     (tmp_path / "04-small" / "01-first").rename(tmp_path / "04-small" / "First")
     write(tmp_path, name="Five")
@@ -116,7 +116,7 @@ WRONG = [
     (EVENTUALLY_S3, "eventually: leader != none", SOLUTION, "doing nothing for 120.0 s meets candidate"),
     (EVENTUALLY_S3, "eventually: S3.up", SOLUTION, "goal candidate is met as soon as its step begins"),
     ("leader = S3; not S1.up", "leader = S3", SOLUTION, "step win completes on its own: waiting meets"),
-    # The words.
+    # Text length and feedback.
     ("Let S3 win.", "Let S3 win. " * 30, SOLUTION, "step win: its text has 90 words; use at most 45"),
     ("Look at S3.", "Look at S3. " * 30, SOLUTION, "step stand: hint 2 has 90 words"),
     ("It waits\n", "It waits " * 10 + "\n", SOLUTION, "question what: option waits has 20 words; use at most 15"),
@@ -136,7 +136,7 @@ WRONG = [
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("old", "new", "solution", "says"), WRONG)
-def test_what_is_wrong_with_a_scenario_is_found(tmp_path: Path, old: str, new: str, solution: str, says: str) -> None:
+def test_scenario_problems_are_detected(tmp_path: Path, old: str, new: str, solution: str, says: str) -> None:
     scenario = GOOD.replace(old, new, 1) if old else GOOD
     if "answer: waits" in new:
         scenario = scenario.replace("points: 2\n", "").replace("instead: It", "because: So.\ninstead: It")
@@ -154,7 +154,7 @@ def test_too_many_new_words_only_warn(tmp_path: Path) -> None:
     assert "warning: step win explains 5 words" in shown
 
 
-def test_too_many_words_at_once_only_warn(tmp_path: Path) -> None:
+def test_long_step_and_question_only_warn(tmp_path: Path) -> None:
     long = GOOD
     for text, more in (("Let S3 stand, not S1.", 30), ("It waits", 12), ("what does S3 do?", 35), ("It stands", 10)):
         long = replaced(long, f"{text}\n", f"{text}{' so' * more}\n")
@@ -194,14 +194,14 @@ def test_the_folder_of_one_lesson_or_scenario_can_be_checked(tmp_path: Path, fil
     assert said[-1] == "1 lesson, 1 scenario, 5 goals, 1 question: all right"
 
 
-def test_a_source_of_the_introduction_and_a_prerequisite_must_exist(tmp_path: Path) -> None:
+def test_unknown_source_and_prerequisite_are_reported(tmp_path: Path) -> None:
     wrong = replaced(LESSON, "See [FLP].", "See [PAXOS].").replace("teaches:", "prerequisites: [logs]\nteaches:")
     _, said = report(write(tmp_path, lesson=wrong))
     assert "lesson.md: the source '[PAXOS]' is unknown" in said
     assert "lesson.md: the prerequisite 'logs' is not a lesson; lessons are small" in said
 
 
-def test_a_refusal_on_the_way_of_the_solution_can_be_a_goal(tmp_path: Path) -> None:
+def test_rejected_action_in_the_solution_can_meet_a_goal(tmp_path: Path) -> None:
     scenario = replaced(GOOD, "eventually: leader = S3; not S1.up\n", "eventually: refused.already_up\n")
     solution = SOLUTION.replace("crash S1\n", "restart S1\n")
     assert not problems(write(tmp_path, scenario, solution))

@@ -1,4 +1,4 @@
-"""Lesson authors can cite every section and figure that the paper and the dissertation have, and no other."""
+"""Tests that exactly the existing sections and figures of the paper and dissertation can be cited."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ WORKS = {"FLP": "Fischer, Lynch, Paterson"}
         *["dissertation Figure 2.1", "dissertation Figure 4.8", "dissertation Figure 7.11", "dissertation Figure A.5"],
     ],
 )
-def test_a_source_that_exists_is_known(citation: str) -> None:
+def test_existing_source_is_accepted(citation: str) -> None:
     assert is_known(citation, WORKS)
 
 
@@ -46,16 +46,16 @@ def test_a_source_that_exists_is_known(citation: str) -> None:
         *["dissertation Figure 12.1", "dissertation Figure A.6"],
     ],
 )
-def test_a_source_that_does_not_exist_is_not(citation: str) -> None:
+def test_nonexistent_source_is_rejected(citation: str) -> None:
     assert not is_known(citation, WORKS)
 
 
-def test_the_lists_are_as_long_as_the_tables_of_contents() -> None:
+def test_section_and_figure_counts_match_the_publications() -> None:
     assert (len(PAPER_CONTENTS.sections), len(PAPER_CONTENTS.figures)) == (24, 16)
     assert (len(DISSERTATION_CONTENTS.sections), len(DISSERTATION_CONTENTS.figures)) == (127, 59)
 
 
-def test_an_appendix_is_found_in_a_text_and_a_word_is_not() -> None:
+def test_appendix_citations_match_but_ordinary_words_do_not() -> None:
     assert list(citations_in("See dissertation §A.1, dissertation Figure A.1, Figure As and §Bee.")) == [
         "dissertation §A.1",
         "dissertation Figure A.1",

@@ -1,4 +1,4 @@
-"""Every mistake in a lesson is told with its file, its line, what was found, and what would be legal."""
+"""Tests that lesson errors report the file, line, and the found and expected input."""
 
 from __future__ import annotations
 
@@ -106,7 +106,7 @@ IN_SCENARIO = [
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("old", "new", "found", "legal"), IN_SCENARIO)
-def test_a_mistake_in_a_scenario(tmp_path: Path, old: str, new: str, found: str, legal: str) -> None:
+def test_scenario_file_errors(tmp_path: Path, old: str, new: str, found: str, legal: str) -> None:
     assert old in SCENARIO
     reason = only_reason(load(write_lesson(tmp_path, scenario=SCENARIO.replace(old, new, 1))))
     assert reason.startswith("04-small/01-first/scenario.md:")
@@ -128,33 +128,33 @@ IN_LESSON = [
 
 
 @pytest.mark.parametrize(("old", "new", "found", "legal"), IN_LESSON)
-def test_a_mistake_in_the_file_of_the_lesson(tmp_path: Path, old: str, new: str, found: str, legal: str) -> None:
+def test_lesson_file_errors(tmp_path: Path, old: str, new: str, found: str, legal: str) -> None:
     reason = only_reason(load(write_lesson(tmp_path, lesson=replaced(LESSON, old, new))))
     assert reason.startswith("04-small/lesson.md:")
     assert found in reason
     assert legal in reason
 
 
-def test_a_mistake_in_the_set_up_is_one_of_the_script(tmp_path: Path) -> None:
+def test_setup_syntax_error_is_reported_in_the_script(tmp_path: Path) -> None:
     reason = only_reason(load(write_lesson(tmp_path, setup="# three\ncluster S1 S2 S3 sed=7\n")))
     assert reason.startswith("04-small/01-first/setup.raft:2:18: found 'sed='")
     assert "seed" in reason
 
 
-def test_a_set_up_does_nothing(tmp_path: Path) -> None:
+def test_setup_cannot_contain_directives(tmp_path: Path) -> None:
     reason = only_reason(load(write_lesson(tmp_path, setup=SETUP + "crash S1\n")))
     assert reason.startswith("04-small/01-first/setup.raft:2:1: found 'crash S1'")
     assert "cluster, server and client lines" in reason
 
 
 @pytest.mark.parametrize("name", ["scenario.md", "setup.raft", "solution.raft"])
-def test_a_file_that_is_missing_is_named(tmp_path: Path, name: str) -> None:
+def test_missing_file_is_reported(tmp_path: Path, name: str) -> None:
     write_lesson(tmp_path)
     (tmp_path / "04-small" / "01-first" / name).unlink()
     assert only_reason(load(tmp_path)).startswith(f"04-small/01-first/{name}:1:1: found no such file")
 
 
-def test_a_file_that_is_no_text_is_named_with_the_byte(tmp_path: Path) -> None:
+def test_invalid_utf8_is_reported_with_the_byte(tmp_path: Path) -> None:
     write_lesson(tmp_path)
     (tmp_path / "04-small" / "lesson.md").write_bytes(b"---\nid: \xff")
     assert only_reason(load(tmp_path)).startswith(
@@ -162,12 +162,12 @@ def test_a_file_that_is_no_text_is_named_with_the_byte(tmp_path: Path) -> None:
     )
 
 
-def test_a_file_that_is_too_long_is_not_read(tmp_path: Path) -> None:
+def test_oversized_file_is_rejected(tmp_path: Path) -> None:
     write_lesson(tmp_path, lesson=LESSON + "x" * 300_000)
     assert "bytes. Legal here: at most 262,144 bytes" in only_reason(load(tmp_path))
 
 
-def test_too_many_options_and_too_few_are_counted(tmp_path: Path) -> None:
+def test_too_few_options_are_rejected(tmp_path: Path) -> None:
     start, end = SCENARIO.index("::: option waits"), SCENARIO.index(":::\n\n::: goal candidate")
     few = SCENARIO[:start] + SCENARIO[end:]
     assert "found 1 option. Legal here: 2 to 4" in only_reason(load(write_lesson(tmp_path, scenario=few)))

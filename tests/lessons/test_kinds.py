@@ -1,4 +1,4 @@
-"""Each kind of question is decided by the run; the answer that agrees with it is right, whatever the author thought."""
+"""Tests that the run decides each kind of question, regardless of the author's expected answer."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ SCENARIOS = ["pick-a-server", "pick-an-entry", "order-the-steps", "a-number", "a
 
 
 def asking(name: str, *directives: str, seconds: int = 0) -> Room:
-    """A room of a scenario, taken to the moment at which its question is open."""
+    """Return a room that has run up to the scenario's open question."""
     room = Room(kind(name), answering=False)
     room.do(*directives)
     room.run(seconds * SECOND)
@@ -36,7 +36,7 @@ def test_an_example_of_each_kind_passes_the_check(name: str) -> None:
     assert check_scenario(lesson.scenario(name), lesson).problems == []
 
 
-def test_the_check_says_what_it_proved_of_each_kind() -> None:
+def test_check_reports_the_outcome_of_each_kind() -> None:
     said: list[str] = []
     assert main(KINDS, said.append) == 0
     text = "\n".join(said)
@@ -90,8 +90,8 @@ def test_a_picked_entry_is_a_server_and_an_index() -> None:
     )
 
 
-def test_several_picks_can_be_right_and_until_says_when(tmp_path: Path) -> None:
-    """Whoever is not S1 has voted for S3 once it leads."""
+def test_until_allows_several_correct_picks(tmp_path: Path) -> None:
+    """S2 and S3 have both voted for S3 by the time it becomes the leader."""
     old = "when: {pick}.term = 3 and {pick}.voted_for = none\nanswer: S1\n"
     new = "when: {pick}.voted_for = S3\nuntil: leader = S3\nanswer: S2, S3\n"
     folder = with_kind_changed(tmp_path, "pick-a-server", old, new)
@@ -107,7 +107,7 @@ def test_several_picks_can_be_right_and_until_says_when(tmp_path: Path) -> None:
 # Order.
 
 
-def test_what_is_to_be_ordered_is_shown_out_of_order() -> None:
+def test_order_items_are_shuffled() -> None:
     room = asking("order-the-steps", "timeout S1", seconds=5)
     options = [option["id"] for option in shown(room)["options"]]  # type: ignore[attr-defined]
     assert sorted(options) == ["append", "commit", "learn", "persist"]
@@ -118,7 +118,7 @@ def test_what_is_to_be_ordered_is_shown_out_of_order() -> None:
     ("order", "state"),
     [("append,persist,commit,learn", "right"), ("append,commit,persist,learn", "wrong")],
 )
-def test_the_order_in_which_things_happen_decides(order: str, state: str) -> None:
+def test_order_is_decided_by_the_sequence_of_events(order: str, state: str) -> None:
     room = asking("order-the-steps", "timeout S1", seconds=5)
     room.answer(order)
     room.do("client c1 put x 1 to=S1")
@@ -129,7 +129,7 @@ def test_the_order_in_which_things_happen_decides(order: str, state: str) -> Non
     assert (shown(room)["state"], shown(room)["came_true"]) == (state, "append,persist,commit,learn")
 
 
-def test_what_happens_at_the_same_moment_may_be_put_in_either_order() -> None:
+def test_simultaneous_items_may_be_in_either_order() -> None:
     question = kind("order-the-steps").questions[0]
     assert question.is_right("append,persist,commit,learn", "append,persist=commit,learn")
     assert question.is_right("append,commit,persist,learn", "append,persist=commit,learn")
@@ -137,7 +137,7 @@ def test_what_happens_at_the_same_moment_may_be_put_in_either_order() -> None:
 
 
 @pytest.mark.parametrize("order", ["append", "append,append,persist,commit", "append,persist,commit,learn,sleep", ""])
-def test_an_order_has_everything_once(order: str) -> None:
+def test_order_must_list_each_item_once(order: str) -> None:
     room = asking("order-the-steps", "timeout S1", seconds=5)
     with pytest.raises(AnswerRefused, match="each once, in an order"):
         room.answer(order)
@@ -156,7 +156,7 @@ def test_a_number_is_compared_with_a_value_of_the_run(given: str, state: str) ->
 
 
 @pytest.mark.parametrize("given", ["", "three", "1e3", "nan", "3,5", "٣", "9" * 40])
-def test_a_number_is_written_with_digits(given: str) -> None:
+def test_malformed_number_is_rejected(given: str) -> None:
     room = asking("a-number", "timeout S1", seconds=5)
     with pytest.raises(AnswerRefused, match="a number such as 3 or"):
         room.answer(given)
@@ -206,7 +206,7 @@ def done(room: Room) -> list[str]:
     return [record.directive for record in room.session.timeline.recorded(room.branch) if record.who == "lesson"]
 
 
-def test_a_design_is_in_force_at_once_and_its_fault_comes_by_itself() -> None:
+def test_design_applies_immediately_and_schedules_its_fault() -> None:
     room = at_the_choice()
     room.answer("pre-vote")
     assert done(room) == ["set pre_vote=on"]
@@ -220,7 +220,7 @@ def test_a_design_is_in_force_at_once_and_its_fault_comes_by_itself() -> None:
     assert room.progress.is_complete
 
 
-def test_a_design_that_falls_is_wrong_and_says_why() -> None:
+def test_failed_design_is_wrong_and_gets_feedback() -> None:
     room = at_the_choice()
     room.answer("check-quorum")
     room.run(35 * SECOND)
@@ -230,7 +230,7 @@ def test_a_design_that_falls_is_wrong_and_says_why() -> None:
     assert not room.progress.is_complete
 
 
-def test_who_skips_a_design_meets_the_fault_without_one() -> None:
+def test_skipped_design_still_schedules_the_fault() -> None:
     room = at_the_choice()
     room.answer(None)
     room.run(35 * SECOND)
@@ -238,7 +238,7 @@ def test_who_skips_a_design_meets_the_fault_without_one() -> None:
     assert (shown(room)["state"], shown(room)["chosen"]) == ("wrong", None)
 
 
-def test_another_design_is_tried_from_where_it_was_asked_and_each_branch_has_its_own() -> None:
+def test_each_branch_can_choose_its_own_design() -> None:
     room = at_the_choice()
     at = room.branch.last_position
     room.answer("nothing")
@@ -254,7 +254,7 @@ def test_another_design_is_tried_from_where_it_was_asked_and_each_branch_has_its
     assert (shown(room)["state"], room.progress.points) == ("wrong", 1)
 
 
-def test_a_branch_that_leaves_before_a_design_was_asked_is_asked_anew() -> None:
+def test_design_is_asked_again_after_forking_before_it() -> None:
     room = at_the_choice()
     at = room.branch.last_position
     room.answer("nothing")
@@ -268,7 +268,7 @@ def test_a_branch_that_leaves_before_a_design_was_asked_is_asked_anew() -> None:
     assert shown(room)["state"] == "right"
 
 
-def test_who_goes_back_before_an_open_design_has_left_it_behind() -> None:
+def test_forking_before_an_open_design_closes_it() -> None:
     room = at_the_choice()
     room.fork(0)
     assert room.progress.held is None

@@ -1,4 +1,4 @@
-"""A mistake in a question of any kind is told where it stands; one that only a run shows is found by the check."""
+"""Tests for errors in questions, found either by the parser or by `lessons check`."""
 
 from __future__ import annotations
 
@@ -69,7 +69,7 @@ WRITTEN = [
 
 
 @pytest.mark.parametrize(("name", "old", "new", "says", "legal"), WRITTEN)
-def test_a_mistake_is_told_with_its_place_and_what_is_legal(
+def test_parse_error_reports_its_position_and_the_expected_input(
     tmp_path: Path, name: str, old: str, new: str, says: str, legal: str
 ) -> None:
     reason = only_reason(load(with_kind_changed(tmp_path, name, old, new)))
@@ -137,7 +137,7 @@ PROVED = [
 
 
 @pytest.mark.parametrize(("name", "old", "new", "says"), PROVED)
-def test_the_check_finds_what_only_a_run_shows(tmp_path: Path, name: str, old: str, new: str, says: str) -> None:
+def test_check_finds_errors_that_only_appear_in_a_run(tmp_path: Path, name: str, old: str, new: str, says: str) -> None:
     catalogue = load(with_kind_changed(tmp_path, name, old, new))
     if catalogue.broken:
         assert says in only_reason(catalogue)

@@ -1,4 +1,4 @@
-"""Lessons are read when the server starts; while somebody writes at them, whenever they changed."""
+"""Tests for loading lessons at startup and reloading them in authoring mode."""
 
 from __future__ import annotations
 
@@ -16,13 +16,13 @@ def title(library: Library) -> str:
     return lesson.title
 
 
-def test_what_changes_later_is_not_seen(tmp_path: Path) -> None:
+def test_changes_are_ignored_outside_authoring_mode(tmp_path: Path) -> None:
     library = Library(write_lesson(tmp_path))
     write_lesson(tmp_path, LESSON.replace("A small lesson", "Another title"))
     assert title(library) == "A small lesson"
 
 
-def test_while_authoring_a_changed_lesson_is_read_again(tmp_path: Path) -> None:
+def test_authoring_mode_reloads_a_changed_lesson(tmp_path: Path) -> None:
     library = Library(write_lesson(tmp_path), authoring=True)
     before = library.revision("small")
     write_lesson(tmp_path, LESSON.replace("A small lesson", "Another title"))
@@ -31,7 +31,7 @@ def test_while_authoring_a_changed_lesson_is_read_again(tmp_path: Path) -> None:
     assert library.revision("large") == ""
 
 
-def test_a_mistake_is_seen_at_once_and_gone_when_it_is_mended(tmp_path: Path) -> None:
+def test_authoring_mode_shows_an_error_until_it_is_fixed(tmp_path: Path) -> None:
     library = Library(write_lesson(tmp_path), authoring=True)
     write_lesson(tmp_path, scenario=replaced(SCENARIO, "title: Win\n", ""))
     (lesson,) = library.catalogue.lessons
@@ -41,7 +41,7 @@ def test_a_mistake_is_seen_at_once_and_gone_when_it_is_mended(tmp_path: Path) ->
     assert len(library.catalogue.working) == 1
 
 
-def test_a_lesson_that_did_not_change_is_not_read_again(tmp_path: Path) -> None:
+def test_unchanged_lesson_is_not_reloaded(tmp_path: Path) -> None:
     write_lesson(tmp_path)
     library = Library(write_lesson(tmp_path, LESSON.replace("id: small", "id: other"), name="05-other"), authoring=True)
     first, second = library.catalogue.lessons
@@ -51,7 +51,7 @@ def test_a_lesson_that_did_not_change_is_not_read_again(tmp_path: Path) -> None:
     assert again is not first
 
 
-def test_lessons_come_and_go(tmp_path: Path) -> None:
+def test_added_and_removed_lessons_are_detected(tmp_path: Path) -> None:
     library = Library(write_lesson(tmp_path), authoring=True)
     write_lesson(tmp_path, LESSON.replace("id: small", "id: other"), name="05-other")
     assert [lesson.id for lesson in library.catalogue.lessons] == ["small", "other"]
@@ -59,12 +59,12 @@ def test_lessons_come_and_go(tmp_path: Path) -> None:
     assert [lesson.id for lesson in library.catalogue.lessons] == ["other"]
 
 
-def test_a_folder_that_is_not_there_is_told(tmp_path: Path) -> None:
+def test_missing_folder_raises(tmp_path: Path) -> None:
     with pytest.raises(FileNotFoundError, match="there is no folder"):
         Library(tmp_path / "nowhere")
 
 
-def test_lessons_of_ones_own_come_after_the_course_or_take_a_place_in_it(tmp_path: Path) -> None:
+def test_extra_folders_append_or_override_lessons(tmp_path: Path) -> None:
     course = write_lesson(tmp_path / "course")
     own = write_lesson(tmp_path / "own", LESSON.replace("id: small", "id: other"), name="01-other")
     again = write_lesson(tmp_path / "again", LESSON.replace("A small lesson", "A better one"))

@@ -1,4 +1,4 @@
-"""How far a learner is: goals are ticked off by the run, questions are decided by it."""
+"""Tests for tracking goals, questions and steps during a run."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from app.lessons.document import goals_document, question_document
 from tests.lessons.samples import SCENARIO, Room, replaced, scenario_of
 
 SECOND = 1_000_000
-# Nothing happens by itself, so that a test says everything that does.
+# Timers and the network are manual, so the tests control every event.
 STILL = "cluster S1 S2 S3 timers=manual network=manual fsync=0us\n"
 
 
@@ -22,7 +22,7 @@ def room(tmp_path: Path) -> Room:
 
 @pytest.fixture
 def asking(tmp_path: Path) -> Room:
-    """A room in which nobody answers by itself."""
+    """Return a room that does not answer questions automatically."""
     return Room(scenario_of(tmp_path, setup=STILL), answering=False)
 
 
@@ -41,14 +41,14 @@ def goal(room: Room, name: str) -> dict[str, object]:
 # Goals.
 
 
-def test_a_goal_is_met_at_the_first_moment_at_which_all_of_its_parts_hold(room: Room) -> None:
+def test_goal_is_met_as_soon_as_all_parts_hold(room: Room) -> None:
     assert goal(room, "candidate")["partial"] == "0 of 2"
     room.do("timeout S3")
     met = goal(room, "candidate")
     assert (met["met"], met["met_at_position"], met["met_at_us"], met["partial"]) == (True, 1, 0, None)
 
 
-def test_a_goal_says_how_many_of_its_parts_hold(tmp_path: Path) -> None:
+def test_goal_reports_how_many_parts_hold(tmp_path: Path) -> None:
     room = room_with(tmp_path, ("S3.voted_for = S3", "S3.up"))
     assert goal(room, "candidate")["partial"] == "1 of 2"
 
@@ -58,7 +58,7 @@ def test_a_goal_stays_met(room: Room) -> None:
     assert goal(room, "candidate")["met_at_position"] == 1
 
 
-def test_a_goal_of_a_later_step_is_not_watched_yet(tmp_path: Path) -> None:
+def test_goal_of_a_later_step_is_inactive(tmp_path: Path) -> None:
     room = room_with(tmp_path, ("eventually: leader = S3\n", "eventually: not S1.up\n"))
     room.do("crash S1")
     assert not goal(room, "leads")["met"]
@@ -66,7 +66,7 @@ def test_a_goal_of_a_later_step_is_not_watched_yet(tmp_path: Path) -> None:
     assert goal(room, "leads")["met_at_position"] == 2
 
 
-def test_a_goal_waits_for_the_one_it_comes_after(tmp_path: Path) -> None:
+def test_goal_with_after_waits_for_its_predecessor(tmp_path: Path) -> None:
     changes = [
         ("eventually: leader = S3\n", "eventually: not S1.up\n"),
         ("S1.leader_id = S3 and\n  S2.leader_id = S3", "not S2.up"),
@@ -78,21 +78,21 @@ def test_a_goal_waits_for_the_one_it_comes_after(tmp_path: Path) -> None:
     assert goal(room, "follows")["met_at_position"] == 3
 
 
-def test_an_optional_goal_keeps_nobody_from_the_next_step_and_can_be_met_later(room: Room) -> None:
+def test_optional_goal_does_not_block_the_step_and_can_be_met_later(room: Room) -> None:
     room.do("timeout S3")
     assert room.progress.step == 1
     room.do("crash S2")
     assert goal(room, "extra")["met_at_position"] == 2
 
 
-def test_what_must_never_be_is_met_with_the_rest_of_its_step(room: Room) -> None:
+def test_never_goal_is_met_together_with_its_step(room: Room) -> None:
     assert not goal(room, "peace")["met"]
     room.do("timeout S3")
     assert goal(room, "peace")["met_at_position"] == 1
 
 
 @pytest.mark.parametrize("rule", ["never: not S1.up", "always: S1.up"])
-def test_what_was_broken_is_lost_and_keeps_the_step_from_being_done(tmp_path: Path, rule: str) -> None:
+def test_violated_goal_is_lost_and_blocks_the_step(tmp_path: Path, rule: str) -> None:
     room = room_with(tmp_path, ("never: violated.election_safety", rule))
     room.do("crash S1", "restart S1", "timeout S3")
     lost = goal(room, "peace")
@@ -100,7 +100,7 @@ def test_what_was_broken_is_lost_and_keeps_the_step_from_being_done(tmp_path: Pa
     assert room.progress.step == 0
 
 
-def test_what_was_lost_is_there_again_in_a_branch_that_leaves_before(tmp_path: Path) -> None:
+def test_forking_before_a_violation_restores_the_goal(tmp_path: Path) -> None:
     room = room_with(tmp_path, ("never: violated.election_safety", "always: S1.up"))
     room.do("crash S1")
     room.fork(0)
@@ -109,7 +109,7 @@ def test_what_was_lost_is_there_again_in_a_branch_that_leaves_before(tmp_path: P
     assert goal(room, "peace")["met"]
 
 
-def test_what_is_remembered_is_the_value_at_the_start_of_the_step(tmp_path: Path) -> None:
+def test_remember_captures_values_at_the_start_of_the_step(tmp_path: Path) -> None:
     changes = [
         ("title: Win\n", "title: Win\nremember: first = max_term\n"),
         ("eventually: leader = S3\n", "eventually: max_term > {first}\n"),
@@ -121,7 +121,7 @@ def test_what_is_remembered_is_the_value_at_the_start_of_the_step(tmp_path: Path
     assert goal(room, "leads")["met_at_position"] == 2
 
 
-def test_what_is_none_cannot_be_remembered_and_is_waited_for(tmp_path: Path) -> None:
+def test_remember_waits_until_the_value_exists(tmp_path: Path) -> None:
     changes = [
         ("title: Win\n", "title: Win\nremember: who = S1.voted_for\n"),
         ("eventually: leader = S3\n", "eventually: {who}.role = candidate\n"),
@@ -133,7 +133,7 @@ def test_what_is_none_cannot_be_remembered_and_is_waited_for(tmp_path: Path) -> 
     assert goal(room, "leads")["met_at_position"] == 3
 
 
-def test_a_goal_may_ask_for_a_refusal(tmp_path: Path) -> None:
+def test_goal_can_require_a_rejected_action(tmp_path: Path) -> None:
     room = room_with(tmp_path, ("eventually: leader = S3\n", "eventually: refused.already_up\n"))
     room.do("timeout S3", "restart S1")
     assert goal(room, "leads")["met_at_position"] == 1
@@ -142,7 +142,7 @@ def test_a_goal_may_ask_for_a_refusal(tmp_path: Path) -> None:
 # Questions.
 
 
-def test_a_question_at_the_start_holds_the_first_moment(asking: Room) -> None:
+def test_start_question_opens_at_position_zero(asking: Room) -> None:
     held = asking.progress.held
     assert held is not None
     assert asking.changes.questions == [held]
@@ -190,14 +190,14 @@ def test_the_run_decides_which_answer_is_right(asking: Room, choice: str | None,
     assert (told["state"], told["chosen"], told["feedback"], told["position"]) == (state, choice, feedback, 1)
 
 
-def test_an_option_nobody_thought_right_is_right_when_it_comes_true(asking: Room) -> None:
+def test_unexpected_option_can_be_the_outcome(asking: Room) -> None:
     asking.progress.answer("what", "stands")
     asking.do("timeout S1")
     answer = asking.progress.answers.given["what"]
     assert (answer.came_true, answer.correct, answer.decided_at) == ("waits", False, 1)
 
 
-def test_who_acts_while_a_question_is_open_has_skipped_it(asking: Room) -> None:
+def test_open_question_is_skipped_when_an_action_decides_it(asking: Room) -> None:
     asking.do("timeout S3")
     answer = asking.progress.answers.given["what"]
     assert (answer.choice, answer.came_true, answer.correct) == (None, "stands", None)
@@ -211,14 +211,12 @@ def test_who_acts_while_a_question_is_open_has_skipped_it(asking: Room) -> None:
         ("whence", "stands", "question whence is not open; the open question is what"),
     ],
 )
-def test_an_answer_that_is_none_is_refused_with_the_legal_ones(
-    asking: Room, question: str, choice: str, says: str
-) -> None:
+def test_invalid_answer_is_rejected_with_the_valid_choices(asking: Room, question: str, choice: str, says: str) -> None:
     with pytest.raises(AnswerRefused, match=says):
         asking.progress.answer(question, choice)
 
 
-def test_the_first_answer_stands(asking: Room) -> None:
+def test_second_answer_is_rejected(asking: Room) -> None:
     asking.progress.answer("what", "waits")
     with pytest.raises(AnswerRefused, match="is already answered; the first answer counts"):
         asking.progress.answer("what", "stands")
@@ -233,7 +231,7 @@ def test_a_question_that_was_decided_is_not_asked_again_on_another_branch(asking
     assert (answer.came_true, asking.progress.held) == ("stands", None)
 
 
-def test_a_locked_answer_is_decided_by_the_branch_that_goes_on(asking: Room) -> None:
+def test_locked_answer_is_decided_on_a_new_branch(asking: Room) -> None:
     asking.do("crash S1")
     asking.progress.answer("what", "stands")
     asking.fork(0)
@@ -241,7 +239,7 @@ def test_a_locked_answer_is_decided_by_the_branch_that_goes_on(asking: Room) -> 
     assert asking.progress.answers.given["what"].correct
 
 
-def test_a_locked_answer_is_told_again_where_another_branch_asks_its_question(tmp_path: Path) -> None:
+def test_locked_question_is_reported_again_when_another_branch_asks_it(tmp_path: Path) -> None:
     room = Room(scenario_of(tmp_path, replaced(SCENARIO, "ask: start", "ask: not S1.up"), STILL), answering=False)
     room.do("crash S1")
     room.progress.answer("what", "stands")
@@ -254,13 +252,13 @@ def test_a_locked_answer_is_told_again_where_another_branch_asks_its_question(tm
 # Steps, branches, points.
 
 
-def test_a_step_begins_when_the_required_goals_of_the_one_before_are_met(room: Room) -> None:
+def test_step_begins_when_the_previous_required_goals_are_met(room: Room) -> None:
     assert room.progress.step == 0
     room.do("timeout S3")
     assert (room.progress.step, room.changes.began) == (1, [1])
 
 
-def test_all_steps_done_is_the_end(room: Room) -> None:
+def test_scenario_is_complete_after_the_last_step(room: Room) -> None:
     room.do("timeout S3", "deliver S3>S1", "deliver S1>S3", "deliver S3>S1", "deliver S3>S2")
     assert room.progress.step == 1
     room.do("deliver S3>S2", "crash S1")
@@ -276,7 +274,7 @@ def test_a_step_without_goals_is_done_when_its_question_is_decided(tmp_path: Pat
     assert room.progress.step == 1
 
 
-def test_a_fork_knows_what_its_branch_had_come_to_at_that_position(room: Room) -> None:
+def test_fork_restores_the_progress_at_its_position(room: Room) -> None:
     room.do("crash S2", "timeout S3", "crash S1")
     trunk = room.progress
     room.fork(1)
@@ -288,7 +286,7 @@ def test_a_fork_knows_what_its_branch_had_come_to_at_that_position(room: Room) -
     assert trunk.fork(2).mark("candidate").met_at == 2
 
 
-def test_what_was_missed_before_its_turn_leads_back_to_that_moment(tmp_path: Path) -> None:
+def test_goal_missed_while_inactive_reports_the_original_position(tmp_path: Path) -> None:
     goal_after = "after: candidate\neventually: not S2.up\nmissed: not S1.up\nlate: S1 is down\n"
     room = room_with(tmp_path, ("eventually: not S2.up\noptional: yes\n", goal_after))
     room.do("crash S1", "timeout S2", "timeout S3", "crash S3")
@@ -296,20 +294,20 @@ def test_what_was_missed_before_its_turn_leads_back_to_that_moment(tmp_path: Pat
     assert (late["late"], late["missed_at_position"]) == ("S1 is down", 1)
 
 
-def test_nothing_changes_without_being_told(room: Room) -> None:
+def test_changes_are_reported_only_when_the_state_changes(room: Room) -> None:
     room.do("crash S2")
     assert room.changes.goals
     room.do("restart S2")
     assert not room.changes
 
 
-def test_points_are_those_of_met_goals_and_right_predictions(room: Room) -> None:
+def test_points_sum_met_goals_and_correct_answers(room: Room) -> None:
     assert (room.progress.points, room.progress.possible_points) == (0, 3 + 1 + 1 + 1 + 1 + 2)
     room.do("timeout S3")
     assert room.progress.points == 3 + 1 + 2
 
 
-def test_the_same_run_comes_to_the_same_goals(tmp_path: Path) -> None:
+def test_identical_runs_meet_identical_goals(tmp_path: Path) -> None:
     rooms = [Room(scenario_of(tmp_path)) for _ in range(2)]
     for one in rooms:
         one.do("timeout S3")

@@ -1,4 +1,4 @@
-"""Lesson 3 and the capstone: their claims hold under other seeds as well, and wrong answers are told why."""
+"""Tests that lesson 3 and the capstone work with other seeds and give feedback on wrong answers."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ SCENARIOS: Final = (*lesson("raft-in-practice").scenarios, *lesson("capstone").s
 each_scenario = pytest.mark.parametrize("scenario", SCENARIOS, ids=[scenario.id for scenario in SCENARIOS])
 
 
-def test_it_is_about_faults_changes_logs_reads_disruption_and_the_dials() -> None:
+def test_lesson_covers_its_learning_outcomes() -> None:
     practice = lesson("raft-in-practice")
     assert practice.outcomes == (1, 2, 4, 5, 6)
     for outcome in (4, 5, 6):
@@ -31,7 +31,7 @@ def test_it_is_about_faults_changes_logs_reads_disruption_and_the_dials() -> Non
 
 
 WITHOUT_A_PAUSE: Final = frozenset({"wait", "careless"})
-"""Steps that lead on to the next in the same moment: there is nothing to reveal in between."""
+"""Steps that are followed immediately by the next one, and so have no reveal."""
 
 
 @each_scenario
@@ -44,7 +44,7 @@ def test_a_scenario_takes_five_to_twelve_minutes_and_asks_three_or_four_question
 
 
 @each_scenario
-def test_wrong_predictions_are_told_why_and_keep_nobody_from_going_on(scenario: Scenario) -> None:
+def test_wrong_predictions_get_feedback_and_do_not_block_progress(scenario: Scenario) -> None:
     def wrong(question: Question) -> str:
         assert isinstance(question, Prediction | Design)
         return next(option.id for option in reversed(question.options) if option.id != question.answer)
@@ -63,8 +63,8 @@ def test_wrong_predictions_are_told_why_and_keep_nobody_from_going_on(scenario: 
 @pytest.mark.slow
 @each_scenario
 @pytest.mark.parametrize("seed", range(1, 9))
-def test_right_answers_are_right_under_other_seeds(scenario: Scenario, seed: int) -> None:
-    """The same acts under another seed may lead elsewhere, but nowhere where a right answer is wrong."""
+def test_correct_answers_hold_for_other_seeds(scenario: Scenario, seed: int) -> None:
+    """Another seed may change the run, but must not make the author's answer wrong."""
     setup = re.sub(r"seed=\d+", f"seed={seed}", scenario.setup)
     answers = solve(replace(scenario, setup=setup)).progress.answers.given.values()
     assert [answer.question.id for answer in answers if answer.correct is False] == []

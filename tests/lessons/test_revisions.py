@@ -15,7 +15,7 @@ RELEASED = {
     "raft-in-practice": {"531311baf5c0": (1, 2)},
     "capstone": {"20130cffb126": (1,), "3d4476d0cfd1": (2,)},
 }
-"""The revisions of the releases whose saved work names none, with the editions that those releases recorded."""
+"""The revisions of the releases that stored no revision ID in saved work, with the editions that they recorded."""
 LESSON = "why-consensus-is-hard"
 GENERALS = "01-why-consensus-is-hard/03-two-generals"
 

@@ -1,4 +1,4 @@
-"""A new scenario works from the first minute; a run that was recorded becomes one."""
+"""Tests for creating scenarios with `lessons new` and `lessons record`."""
 
 from __future__ import annotations
 
@@ -67,14 +67,16 @@ def test_a_new_scenario_takes_the_next_number_of_its_lesson() -> None:
         (["good", "--lesson", "file/01-there"], "cannot write"),
     ],
 )
-def test_what_cannot_be_made_is_told(arguments: list[str], says: str, capsys: pytest.CaptureFixture[str]) -> None:
+def test_invalid_name_or_path_exits_with_status_2(
+    arguments: list[str], says: str, capsys: pytest.CaptureFixture[str]
+) -> None:
     assert main(["lessons", "new", "taken", "--lesson", "lessons/01-there"]) == 0
     Path("file").write_text("not a folder", encoding="utf-8")
     assert main(["lessons", "new", *arguments]) == 2
     assert says in capsys.readouterr().err
 
 
-def test_the_guide_shows_the_template_word_for_word() -> None:
+def test_authoring_guide_quotes_the_template_verbatim() -> None:
     folder = data_folder("lessons")
     guide = (folder / "README.md").read_text(encoding="utf-8")
     for name in ("scenario.md", "setup.raft", "solution.raft"):
@@ -91,7 +93,7 @@ def recorded(script: str = DID) -> Path:
     return trace
 
 
-def test_a_recorded_run_becomes_a_scenario_that_works() -> None:
+def test_recorded_run_becomes_a_valid_scenario() -> None:
     trace = recorded()
     assert main(["lessons", "record", str(trace), "--out", "lessons/01-mine/01-what-i-did"]) == 0
     assert problems("lessons") == []
@@ -104,7 +106,7 @@ def test_a_recorded_run_becomes_a_scenario_that_works() -> None:
     assert "crash S2" in scenario.solution
 
 
-def test_what_happens_by_waiting_is_no_goal() -> None:
+def test_events_that_need_no_action_do_not_become_goals() -> None:
     trace = recorded("cluster S1 S2 S3 seed=3 timing=classroom\nrun 20s\n")
     assert main(["lessons", "record", str(trace), "--out", "lessons/01-mine/01-nothing"]) == 0
     (scenario,) = only_lesson(load(Path("lessons"))).scenarios
@@ -112,7 +114,7 @@ def test_what_happens_by_waiting_is_no_goal() -> None:
     assert problems("lessons") == []
 
 
-def test_a_file_that_is_there_is_not_written_over(capsys: pytest.CaptureFixture[str]) -> None:
+def test_existing_file_is_not_overwritten(capsys: pytest.CaptureFixture[str]) -> None:
     trace = recorded()
     arguments = ["lessons", "record", str(trace), "--out", "lessons/01-mine/01-what-i-did"]
     assert main(arguments) == 0
@@ -127,7 +129,9 @@ def test_a_file_that_is_there_is_not_written_over(capsys: pytest.CaptureFixture[
         (('"type":"end"', '"type":"and"'), "is not a type of line"),
     ],
 )
-def test_a_trace_that_is_wrong_is_told(change: tuple[str, str], says: str, capsys: pytest.CaptureFixture[str]) -> None:
+def test_invalid_trace_exits_with_status_2(
+    change: tuple[str, str], says: str, capsys: pytest.CaptureFixture[str]
+) -> None:
     trace = recorded()
     trace.write_text(trace.read_text(encoding="utf-8").replace(*change), encoding="utf-8")
     assert main(["lessons", "record", str(trace), "--out", "lessons/01-mine/01-what-i-did"]) == 2

@@ -1,4 +1,4 @@
-"""The course as a whole: every wrong answer is told why, and every outcome is served often enough."""
+"""Course-wide tests of wrong-answer feedback and learning outcome coverage."""
 
 from __future__ import annotations
 
@@ -18,15 +18,15 @@ from tools.environment import ROOT
 
 LESSONS = course().working
 SCENARIOS = [(lesson, scenario) for lesson in LESSONS for scenario in lesson.scenarios]
-MOST_WRONG = 3
-ENOUGH = 3
+MAX_WRONG_ANSWERS = 3
+MIN_SCENARIOS = 3
 ROW = re.compile(r"^\| (\d)\. [^|]+ \| ([^|]+) \|$", re.MULTILINE)
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("number", range(MOST_WRONG))
+@pytest.mark.parametrize("number", range(MAX_WRONG_ANSWERS))
 @pytest.mark.parametrize(("lesson", "scenario"), SCENARIOS, ids=lambda value: value.id)
-def test_every_wrong_answer_is_told_why_and_keeps_nobody_from_going_on(
+def test_every_wrong_answer_gets_feedback_and_does_not_block_progress(
     lesson: Lesson, scenario: Scenario, number: int
 ) -> None:
     progress = solve(scenario, wrong(scenario, number)).progress
@@ -34,13 +34,13 @@ def test_every_wrong_answer_is_told_why_and_keeps_nobody_from_going_on(
     for question in scenario.questions:
         told, because = question_document(question, progress), question.because(None, question.answer)
         assert told["state"] == "wrong"
-        # After a design that fell, learners look for the right one themselves.
+        # A failed design does not reveal the correct one; learners must find it themselves.
         assert because or isinstance(question, Design)
         assert len(str(told["feedback"])) > len(because)
         assert "{" not in str(told["feedback"])
 
 
-def test_each_outcome_is_served_by_at_least_three_scenarios_and_the_table_says_by_which() -> None:
+def test_each_outcome_has_three_scenarios_and_matches_the_docs() -> None:
     text = (ROOT / "docs/course.md").read_text(encoding="utf-8")
     table = {int(number): named.split(", ") for number, named in ROW.findall(text)}
     served = {
@@ -50,7 +50,7 @@ def test_each_outcome_is_served_by_at_least_three_scenarios_and_the_table_says_b
         for outcome in OUTCOMES
     }
     assert table == served
-    assert all(len(scenarios) >= ENOUGH for scenarios in served.values())
+    assert all(len(scenarios) >= MIN_SCENARIOS for scenarios in served.values())
 
 
 @pytest.mark.parametrize("lesson", LESSONS, ids=lambda lesson: lesson.id)
@@ -60,6 +60,6 @@ def test_a_lesson_names_the_outcomes_of_its_scenarios(lesson: Lesson) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("lesson", "scenario"), SCENARIOS, ids=lambda value: value.id)
-def test_who_lets_time_run_first_gets_through_all_the_same(lesson: Lesson, scenario: Scenario) -> None:
+def test_scenario_can_be_completed_after_an_initial_delay(lesson: Lesson, scenario: Scenario) -> None:
     if can_be_rehearsed(scenario):
         assert list(rehearse(scenario, seeds=1, ahead_us=8_000_000)) == []

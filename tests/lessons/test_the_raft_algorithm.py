@@ -1,4 +1,4 @@
-"""Lesson 2: every scenario by its solution, with wrong predictions, and in other ways than that of the solution."""
+"""Tests for lesson 2, using each scenario's solution, wrong predictions and alternative solutions."""
 
 from __future__ import annotations
 
@@ -22,8 +22,8 @@ SCENARIOS = [scenario.id for scenario in LESSON.scenarios]
 SERVERS = ("S1", "S2", "S3", "S4", "S5")
 
 
-class Taken(Room):
-    """A scenario in somebody's hands, with any seed."""
+class SeededRoom(Room):
+    """A room for one scenario, optionally with a different seed."""
 
     def __init__(self, scenario: str, seed: int | None = None) -> None:
         chosen = LESSON.scenario(scenario)
@@ -32,11 +32,11 @@ class Taken(Room):
         super().__init__(chosen)
 
     def holds(self, text: str) -> bool:
-        """Whether a predicate holds now."""
+        """Evaluate a predicate on the current state."""
         return parse_predicate(text).holds(View(self.session.world(self.branch), self.session.checks(self.branch)))
 
     def until(self, text: str, within_s: int = 120) -> None:
-        """Let time pass, a little at a time, until a predicate holds."""
+        """Advance time in small increments until a predicate holds."""
         for _ in range(10 * within_s):
             if self.holds(text):
                 return
@@ -44,7 +44,7 @@ class Taken(Room):
         raise AssertionError(f"{text} was not reached")
 
     def until_step(self, number: int) -> None:
-        """Let time pass until so many steps are done."""
+        """Advance time until `number` steps are done."""
         for _ in range(1200):
             if self.progress.step >= number:
                 return
@@ -53,11 +53,11 @@ class Taken(Room):
         raise AssertionError(f"step {number} does not begin; {missing} are missing")
 
     def leader(self) -> str:
-        """Who leads the highest term."""
+        """Return the leader with the highest term."""
         return next(name for name in SERVERS if self.holds(f"leader = {name}"))
 
     def verdicts(self) -> list[bool | None]:
-        """Whether each prediction, made as the author would, came true."""
+        """Return whether each of the author's answers was correct."""
         return [answer.correct for answer in self.progress.answers.given.values()]
 
 
@@ -66,13 +66,13 @@ def scenario_of(name: str) -> Scenario:
 
 
 def stored_by_three(chief: str) -> str:
-    """That three of the five have what a leader has."""
+    """Return a predicate that holds when three of the five servers have the leader's last index."""
     same = [f"{name}.last_index = {chief}.last_index" for name in SERVERS]
     return f"(({') or ('.join(' and '.join(three) for three in combinations(same, 3))}))"
 
 
 @pytest.mark.parametrize("name", SCENARIOS)
-def test_a_scenario_is_short_asks_often_and_says_which_mistake_it_is_aimed_at(name: str) -> None:
+def test_scenario_is_short_and_has_enough_goals_and_questions(name: str) -> None:
     scenario = scenario_of(name)
     assert 5 <= scenario.minutes <= 12
     assert len(scenario.goals) >= 5
@@ -82,7 +82,7 @@ def test_a_scenario_is_short_asks_often_and_says_which_mistake_it_is_aimed_at(na
 
 
 @pytest.mark.parametrize("name", SCENARIOS)
-def test_the_author_predicts_everything_and_no_question_opens_before_its_step_was_read(name: str) -> None:
+def test_solution_earns_full_points_and_questions_open_after_their_step_begins(name: str) -> None:
     trial = solve(scenario_of(name))
     assert trial.progress.points == trial.progress.possible_points
     for step in range(1, len(scenario_of(name).steps)):
@@ -92,7 +92,7 @@ def test_the_author_predicts_everything_and_no_question_opens_before_its_step_wa
 
 @pytest.mark.parametrize("number", [1, 2])
 @pytest.mark.parametrize("name", SCENARIOS)
-def test_who_predicts_everything_wrong_is_told_why_and_gets_to_the_end(name: str, number: int) -> None:
+def test_wrong_predictions_get_feedback_and_do_not_block_progress(name: str, number: int) -> None:
     scenario = scenario_of(name)
 
     def wrong(asked: object) -> str:
@@ -112,8 +112,8 @@ def test_who_predicts_everything_wrong_is_told_why_and_gets_to_the_end(name: str
 
 
 @pytest.mark.parametrize("seed", range(8))
-def test_split_votes_end_by_chance_whatever_the_chance(seed: int) -> None:
-    room = Taken("split-votes", seed)
+def test_split_votes_can_be_completed_with_any_seed(seed: int) -> None:
+    room = SeededRoom("split-votes", seed)
     room.do(*[f"restart S{number}" for number in (5, 3, 1, 2, 4)])
     room.until_step(1)
     room.run(700_000)
@@ -139,8 +139,8 @@ def test_split_votes_end_by_chance_whatever_the_chance(seed: int) -> None:
     assert room.verdicts() == [True] * 5
 
 
-def test_a_write_takes_its_path_with_another_minority_down_and_disks_of_another_speed() -> None:
-    room = Taken("the-path-of-one-write", 99)
+def test_write_path_works_with_other_crashes_and_disk_speeds() -> None:
+    room = SeededRoom("the-path-of-one-write", 99)
     room.do("timeout S1")
     room.until("leader = S1")
     room.do("client c2 put y 5")
@@ -161,8 +161,8 @@ def test_a_write_takes_its_path_with_another_minority_down_and_disks_of_another_
     assert room.verdicts() == [True] * 4
 
 
-def test_logs_are_repaired_in_any_order_and_with_every_acknowledgement_delivered() -> None:
-    room = Taken("log-repair")
+def test_log_repair_works_in_a_different_follower_order() -> None:
+    room = SeededRoom("log-repair")
     room.do("timeout S1")
     for follower in ("S7", "S6", "S5", "S4", "S3", "S2"):
         room.do(f"deliver S1>{follower} RequestVote", f"deliver {follower}>S1 RequestVoteReply")
@@ -176,8 +176,8 @@ def test_logs_are_repaired_in_any_order_and_with_every_acknowledgement_delivered
     assert room.progress.is_complete
 
 
-def test_the_other_of_two_equal_stations_may_lead() -> None:
-    room = Taken("the-election-restriction", 4)
+def test_either_up_to_date_server_may_become_leader() -> None:
+    room = SeededRoom("the-election-restriction", 4)
     room.do("timeout S4")
     room.until_step(1)
     room.do("timeout S5")
@@ -197,8 +197,8 @@ def test_the_other_of_two_equal_stations_may_lead() -> None:
     assert room.verdicts() == [True] * 5
 
 
-def test_who_forgets_to_change_the_rule_sees_the_refusal_again_and_can_still_change_it() -> None:
-    room = Taken("the-election-restriction")
+def test_variant_can_still_be_set_after_a_second_failed_election() -> None:
+    room = SeededRoom("the-election-restriction")
     room.do("timeout S4")
     room.until_step(1)
     room.do("timeout S5")
@@ -221,8 +221,8 @@ def test_who_forgets_to_change_the_rule_sees_the_refusal_again_and_can_still_cha
 
 @pytest.mark.parametrize("seed", range(6))
 @pytest.mark.parametrize("cut", ["isolate {old}", "partition {old} {friend} | {rest}"])
-def test_a_leader_is_deposed_behind_its_back_in_more_than_one_way(cut: str, seed: int) -> None:
-    room = Taken("a-leader-that-does-not-know", seed)
+def test_leader_can_be_deposed_by_isolation_or_partition(cut: str, seed: int) -> None:
+    room = SeededRoom("a-leader-that-does-not-know", seed)
     room.until("leader != none")
     room.do("client c1 put x 1")
     room.until("committed.x != none")
@@ -250,8 +250,8 @@ def test_a_leader_is_deposed_behind_its_back_in_more_than_one_way(cut: str, seed
     assert room.verdicts()[:4] == [True] * 4
 
 
-def test_promises_break_with_other_rivals_and_with_more_said_by_clients() -> None:
-    room = Taken("five-properties", 11)
+def test_five_properties_works_with_other_candidates_and_extra_writes() -> None:
+    room = SeededRoom("five-properties", 11)
     room.do("set variant=votes_twice", "timeout S2", "timeout S1")
     room.until_step(1)
     room.run(3 * SECOND)
@@ -279,8 +279,8 @@ def test_promises_break_with_other_rivals_and_with_more_said_by_clients() -> Non
 
 
 @pytest.mark.parametrize("seed", range(5))
-def test_both_endings_of_figure_8_come_out_whatever_the_chance(seed: int) -> None:
-    room = Taken("only-your-own-term", seed)
+def test_both_endings_of_figure_8_occur_with_any_seed(seed: int) -> None:
+    room = SeededRoom("only-your-own-term", seed)
     room.do("timeout S1")
     room.until_step(1)
     room.do("crash S1", "restart S4", "restart S5")

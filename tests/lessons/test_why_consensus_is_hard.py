@@ -1,4 +1,4 @@
-"""Lesson 1: what its six scenarios claim happens, under other seeds and for other ways of taking them."""
+"""Tests that the scenarios of lesson 1 work with other seeds and alternative solutions."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from tests.course import course
 from tests.lessons.samples import Room
 
 SECOND = 1_000_000
-PATIENCE = 300 * SECOND
+TIMEOUT_US = 300 * SECOND
 SCENARIOS = [
     "the-runbook",
     "the-november-storm",
@@ -31,7 +31,7 @@ LESSON = course().lesson("why-consensus-is-hard")
 
 
 class Learner(Room):
-    """Somebody who takes a scenario under a seed of its own, answers as the author does, and hesitates at times."""
+    """A simulated learner who uses a different seed, gives the author's answers, and pauses at random."""
 
     def __init__(self, name: str, seed: int) -> None:
         scenario = LESSON.scenario(name)
@@ -43,8 +43,8 @@ class Learner(Room):
         return parse_predicate(predicate).holds(View(world, self.session.checks(self.branch)))
 
     def until(self, predicate: str) -> None:
-        """Play until something holds."""
-        until_us = self.branch.now_us + PATIENCE
+        """Advance until a predicate holds."""
+        until_us = self.branch.now_us + TIMEOUT_US
         while not self.holds(predicate):
             assert self.session.advance(self.branch, until_us) is not None, predicate
             self.observe()
@@ -53,13 +53,13 @@ class Learner(Room):
         self.run(self.chance.randrange(SECOND // 2, 2 * SECOND))
 
     def leader(self) -> str:
-        """Who leads the highest term, once somebody does."""
+        """Wait for a leader, and return the one with the highest term."""
         self.until("leader != none")
         members = [server.node for server in self.session.world(self.branch).members() if server.up]
         return max((node for node in members if node.role_name == "leader"), key=lambda node: node.current_term).name
 
     def write(self, client: str, command: str) -> None:
-        """Ask until it is done: a client that finds no leader is refused, and may ask again."""
+        """Send a command and retry until it succeeds. It can fail while there is no leader."""
         self.do(f"client {client} {command}")
         self.until(f"{client}.last != pending")
         while not self.holds(f"{client}.last = ok"):
@@ -67,12 +67,12 @@ class Learner(Room):
             self.do(f"client {client} {command}")
             self.until(f"{client}.last != pending")
 
-    def has_done_it(self) -> bool:
-        """Every step is done, and whatever was asked went as the author says."""
+    def has_succeeded(self) -> bool:
+        """Return whether all steps are done and all answers were correct."""
         return self.progress.is_complete and all(answer.correct for answer in self.progress.answers.given.values())
 
 
-def test_it_goes_from_what_people_do_to_what_nobody_can() -> None:
+def test_scenarios_are_in_order_and_have_enough_goals_and_questions() -> None:
     assert [scenario.id for scenario in LESSON.scenarios] == SCENARIOS
     assert all(len(scenario.goals) >= 5 and len(scenario.questions) >= 3 for scenario in LESSON.scenarios)
     assert all(5 <= scenario.minutes <= 12 for scenario in LESSON.scenarios)
@@ -80,7 +80,7 @@ def test_it_goes_from_what_people_do_to_what_nobody_can() -> None:
 
 
 @pytest.mark.parametrize("name", SCENARIOS)
-def test_the_solution_reaches_every_goal_and_the_author_predicts_all_of_it(name: str) -> None:
+def test_solution_earns_full_points(name: str) -> None:
     progress = solve(LESSON.scenario(name)).progress
     assert progress.is_complete
     assert progress.points == progress.possible_points
@@ -94,7 +94,7 @@ def test_doing_nothing_reaches_no_goal(name: str) -> None:
 
 @pytest.mark.parametrize("number", [1, 2])
 @pytest.mark.parametrize("name", SCENARIOS)
-def test_a_wrong_prediction_is_told_why_and_keeps_nobody_from_going_on(name: str, number: int) -> None:
+def test_wrong_prediction_gets_feedback_and_does_not_block_progress(name: str, number: int) -> None:
     def wrong(question: Question) -> str:
         assert isinstance(question, Prediction)
         others = [option.id for option in question.options if option.id != question.answer]
@@ -119,7 +119,7 @@ def test_the_runbook_goes_wrong_under_every_seed(name: str, seed: int) -> None:
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-def test_one_silence_has_two_outcomes_whoever_leads(seed: int) -> None:
+def test_timed_out_write_may_commit_or_be_lost_with_any_seed(seed: int) -> None:
     learner = Learner("two-generals", seed)
     while not learner.holds("leader = S1"):
         learner.do("timeout S1")
@@ -146,10 +146,10 @@ def test_one_silence_has_two_outcomes_whoever_leads(seed: int) -> None:
     learner.hesitate()
     learner.do(f"resume {old}")
     learner.until("converged and leaders = 1")
-    assert learner.has_done_it()
+    assert learner.has_succeeded()
 
 
-def test_the_network_may_hold_back_as_long_as_it_likes() -> None:
+def test_manual_network_can_delay_an_election_indefinitely() -> None:
     learner = Learner("you-are-the-network", 1)
     learner.do("timeout S1", "deliver S1>S2", "deliver S2>S1", "crash S1", "restart S1", "timeout S1")
     for _ in range(5):
@@ -163,11 +163,11 @@ def test_the_network_may_hold_back_as_long_as_it_likes() -> None:
         learner.do("timeout S1")
     learner.do("deliver S1>S2 RequestVote", "deliver S2>S1 RequestVoteReply")
     assert learner.holds("leader = S1 and violations = 0")
-    assert learner.has_done_it()
+    assert learner.has_succeeded()
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-def test_chance_and_a_bound_beat_the_adversary(seed: int) -> None:
+def test_random_timeouts_and_bounded_latency_restore_progress(seed: int) -> None:
     learner = Learner("the-adversary-loses", seed)
     learner.do("restart S1", "restart S2", "restart S3")
     learner.until("max_term > 3")
@@ -181,11 +181,11 @@ def test_chance_and_a_bound_beat_the_adversary(seed: int) -> None:
     learner.do("set latency=200ms..500ms")
     learner.run(20 * SECOND)
     learner.write("c1", "put x 3")
-    assert learner.has_done_it()
+    assert learner.has_succeeded()
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-def test_one_log_is_a_lock_a_decision_and_an_order_whoever_leads(seed: int) -> None:
+def test_one_log_three_views_can_be_completed_with_any_seed(seed: int) -> None:
     learner = Learner("one-log-three-views", seed)
     learner.leader()
     learner.write("c3", "put p1 free")
@@ -206,5 +206,5 @@ def test_one_log_is_a_lock_a_decision_and_an_order_whoever_leads(seed: int) -> N
     learner.do(f"isolate {old}", f"client c3 get p1 to={old}", "client c2 put p1 free")
     learner.until("c3.last != pending and c2.last = ok")
     learner.do(f"client c3 get p1 read=local to={old}")
-    assert learner.has_done_it()
+    assert learner.has_succeeded()
     assert learner.holds("violations = 0")

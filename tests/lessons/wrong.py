@@ -1,4 +1,4 @@
-"""Somebody who is always wrong."""
+"""A chooser that answers every question wrongly."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from app.lessons.question import Design, Prediction
 
 
 def wrong(scenario: Scenario, number: int) -> Chooser:
-    """Answers every question wrong: with the wrong answer of that number, counted round where there are fewer."""
+    """Return a chooser that picks the wrong answer at index `number`, wrapping around if there are fewer."""
     asked = solve(scenario).progress
 
     def choose(question: Question) -> str:

@@ -1,4 +1,4 @@
-"""What is handed in and is no trace to be graded: each has its answer, and nobody else's grade suffers."""
+"""Tests that invalid submissions get an explanation and do not affect other grades."""
 
 from __future__ import annotations
 
@@ -41,18 +41,18 @@ def archive(*files: tuple[str, bytes]) -> bytes:
         (signed(session())[:2_000], "line "),
     ],
 )
-def test_what_is_no_trace_is_unreadable_and_says_why(content: bytes, says: str) -> None:
+def test_invalid_file_is_unreadable_with_a_reason(content: bytes, says: str) -> None:
     result = graded(content)
     assert (result.status, result.score) == ("unreadable", 0)
     assert says in result.reason
 
 
-def test_a_trace_that_was_cut_off_is_known_by_its_first_line() -> None:
+def test_truncated_trace_is_attributed_from_its_header() -> None:
     result = graded(signed(session())[:2_000])
     assert (result.status, result.participant, result.scenario) == ("unreadable", "Ada", "an-election")
 
 
-def test_a_trace_of_an_old_engine_is_refused_with_both_versions() -> None:
+def test_unsupported_engine_version_is_rejected_with_both_versions() -> None:
     result = graded(signed(session().replace(f'"engine":"{ENGINE_VERSION}"', '"engine":"7.1.0"')))
     assert result.status == "unreadable"
     assert "7.1.0" in result.reason
@@ -67,13 +67,13 @@ def test_a_trace_of_an_old_engine_is_refused_with_both_versions() -> None:
         ("", "the trace does not belong to a lesson"),
     ],
 )
-def test_a_trace_of_a_lesson_that_is_gone_is_not_graded_and_says_which_there_are(name: str, says: str) -> None:
+def test_trace_of_an_unknown_lesson_or_scenario_is_not_graded(name: str, says: str) -> None:
     result = graded(signed(changed(session(), "header", lesson=name)))
     assert (result.status, result.score) == ("not_graded", 0)
     assert says in result.reason
 
 
-def test_a_trace_of_another_cluster_than_the_scenario_is_not_verified() -> None:
+def test_trace_with_a_different_cluster_is_not_verified() -> None:
     easier = session().replace("election_timeout=2s..6s", "election_timeout=9s..9s")
     assert easier != session()
     result = graded(signed(easier))
@@ -81,14 +81,14 @@ def test_a_trace_of_another_cluster_than_the_scenario_is_not_verified() -> None:
     assert "a different cluster" in result.reason
 
 
-def test_a_trace_that_claims_to_go_on_for_ever_is_not_executed() -> None:
+def test_overlong_trace_is_not_replayed() -> None:
     endless = changed(session(), "end", position=10**12, time_us=10**18)
     result = graded(endless, key=None)
     assert result.status == "not_verified"
     assert "1,000,000,000,000 events" in result.reason
 
 
-def test_a_file_of_a_hundred_megabytes_is_not_read_whole(tmp_path: Path) -> None:
+def test_oversized_file_is_rejected(tmp_path: Path) -> None:
     large = tmp_path / "large.trace.jsonl"
     with large.open("wb") as file:
         file.truncate(100 * 1024 * 1024)
@@ -97,7 +97,7 @@ def test_a_file_of_a_hundred_megabytes_is_not_read_whole(tmp_path: Path) -> None
         source.read()
 
 
-def test_an_archive_that_unpacks_to_gigabytes_is_not_unpacked(tmp_path: Path) -> None:
+def test_zip_bomb_is_not_unpacked(tmp_path: Path) -> None:
     bomb = tmp_path / "bomb.zip"
     bomb.write_bytes(archive(("a.jsonl", bytes(MAX_BYTES + 1)), ("good.jsonl", signed(session()))))
     assert bomb.stat().st_size < 200_000
@@ -106,7 +106,7 @@ def test_an_archive_that_unpacks_to_gigabytes_is_not_unpacked(tmp_path: Path) ->
     assert "larger than 32 MB" in results[0].reason
 
 
-def test_an_archive_in_an_archive_in_an_archive_is_not_followed(tmp_path: Path) -> None:
+def test_archive_nesting_is_limited_to_two_levels(tmp_path: Path) -> None:
     inner = archive(("a.jsonl", signed(session())))
     path = tmp_path / "deep.zip"
     path.write_bytes(archive(("ben.zip", inner), ("deep.zip", archive(("deeper.zip", inner)))))
@@ -116,14 +116,14 @@ def test_an_archive_in_an_archive_in_an_archive_is_not_followed(tmp_path: Path) 
 @pytest.mark.parametrize(
     "content", [b"PK\x03\x04 nonsense", archive(("a.jsonl", b"x"))[:-30]], ids=["nonsense", "cut off"]
 )
-def test_a_broken_archive_is_one_bad_file_among_the_others(tmp_path: Path, content: bytes) -> None:
+def test_corrupt_archive_does_not_affect_other_files(tmp_path: Path, content: bytes) -> None:
     (tmp_path / "ada.jsonl").write_bytes(signed(session()))
     (tmp_path / "broken.zip").write_bytes(content)
     results = grade_all(grader(), list(find([str(tmp_path)])), workers=1)
     assert sorted(result.status for result in results) == ["unreadable", "verified"]
 
 
-def test_a_locked_archive_says_so(tmp_path: Path) -> None:
+def test_encrypted_archive_is_reported(tmp_path: Path) -> None:
     content = bytearray(archive(("a.jsonl", signed(session()))))
     for mark, offset in ((b"PK\x03\x04", 6), (b"PK\x01\x02", 8)):
         content[content.index(mark) + offset] |= 1
@@ -134,14 +134,14 @@ def test_a_locked_archive_says_so(tmp_path: Path) -> None:
     assert "encrypted" in result.reason
 
 
-def test_a_folder_for_each_student_tells_whose_a_trace_without_a_name_is(tmp_path: Path) -> None:
+def test_source_records_the_students_folder(tmp_path: Path) -> None:
     (tmp_path / "ben").mkdir()
     (tmp_path / "ben" / "x.trace.jsonl").write_bytes(b"{}")
     (source,) = find([str(tmp_path)])
     assert (source.folder, source.stem) == ("ben", "x")
 
 
-def test_a_mistake_of_ours_with_one_trace_is_told_and_the_others_are_graded(
+def test_internal_error_is_reported_and_other_traces_are_graded(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def read(source: Source, most: int = 0) -> bytes:
@@ -168,7 +168,7 @@ def test_grade_exits_with_2_when_there_is_nothing_to_grade(tmp_path: Path, capsy
     assert "there is no file" in capsys.readouterr().err
 
 
-def test_a_key_that_is_none_is_bad_input(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_invalid_key_exits_with_status_2(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     trace = tmp_path / "a.jsonl"
     trace.write_bytes(signed(session()))
     for key in (trace, tmp_path / "none"):
@@ -177,7 +177,7 @@ def test_a_key_that_is_none_is_bad_input(tmp_path: Path, capsys: pytest.CaptureF
     assert "does not contain a signing key" in capsys.readouterr().err
 
 
-def test_signatures_that_were_checked_are_not_said_to_be_unchecked(
+def test_unreadable_file_does_not_trigger_the_unchecked_signature_warning(
     tmp_path: Path, key: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     (tmp_path / "ada.jsonl").write_bytes(signed(session()))
@@ -191,9 +191,7 @@ def test_signatures_that_were_checked_are_not_said_to_be_unchecked(
     assert "signing.key is not a trace" in said.err
 
 
-def test_verify_says_whether_the_signature_was_checked(
-    tmp_path: Path, key: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_verify_reports_the_signature_status(tmp_path: Path, key: Path, capsys: pytest.CaptureFixture[str]) -> None:
     good, bad = tmp_path / "good.jsonl", tmp_path / "bad.jsonl"
     good.write_bytes(signed(session()))
     bad.write_bytes(signed(session()).replace(b'"Ada"', b'"Eve"'))
@@ -206,14 +204,14 @@ def test_verify_says_whether_the_signature_was_checked(
     assert "WRONG" in said
 
 
-def test_verify_does_not_run_for_ever(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_verify_rejects_an_overlong_trace(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     endless = tmp_path / "endless.jsonl"
     endless.write_text(changed(session(), "end", position=10**12, time_us=10**18), encoding="utf-8")
     assert main(["verify", str(endless)]) == 2
     assert "claims 1,000,000,000,000 positions" in capsys.readouterr().err
 
 
-def test_verify_takes_folders_and_archives(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_verify_accepts_folders_and_archives(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     path = tmp_path / "class.zip"
     path.write_bytes(archive(("ada.jsonl", signed(session())), ("names.csv", b"a,b")))
     assert main(["verify", str(path)]) == 0

@@ -24,8 +24,8 @@ from app.journal.figures import commit_lag, watch
 from app.languages import Languages
 from app.lessons import Library
 from app.lessons.history import packaged_files
-from app.live.room_store import RoomStore
 from app.live.rooms import Rooms
+from app.live.saving.room_store import RoomStore
 from app.lti.course import Courses
 from app.lti.tool import Tool
 from app.monitoring.logging_json import RequestLog
@@ -63,7 +63,7 @@ def create_app(settings: Settings | None = None, guest: GuestProgram | None = No
     settings = settings if settings is not None else Settings()
     if (settings.data_dir / BACKUP_NOTE).exists():
         settings = settings.model_copy(update={"data_dir": open_backup(settings.data_dir)})
-    context = replace(furnish(settings), guest=guest)
+    context = replace(build_context(settings), guest=guest)
 
     @contextlib.asynccontextmanager
     async def lifespan(_: FastAPI) -> AsyncIterator[None]:
@@ -110,7 +110,7 @@ def store_added_lessons(library: Library, journal: Journal) -> None:
             journal.write_soon(*records)
 
 
-def furnish(settings: Settings) -> Context:
+def build_context(settings: Settings) -> Context:
     """Create the application's shared services, and restore its classes and homework."""
     metrics = Metrics()
     signer = Signer(settings.data_dir)

@@ -27,9 +27,10 @@ MOVED: Final = {
     "app/live/directives.py": "from app.execution import carry_out as run_directive",
     "app/live/room.py": "from app.room import Room",
     "app/live/room_store.py": "from app.keeping.house import House as RoomStore",
+    "app/live/saving/room_store.py": "from app.live.room_store import RoomStore",
     "app/monitoring/metrics.py": "from app.metrics import Metrics",
 }
-"""Shims for the modules that the workloads import and that the first release has under other names."""
+"""Shims for the modules that the workloads import and that earlier releases have under other names."""
 
 
 class NoRevisionError(Exception):

@@ -112,7 +112,7 @@ def reopen() -> Run:
     from app.lessons import Library
     from app.live.directives import run_directive
     from app.live.room import Room
-    from app.live.room_store import RoomStore
+    from app.live.saving.room_store import RoomStore
     from app.monitoring.metrics import Metrics
     from app.security import Signer
     from app.settings import Settings

@@ -57,7 +57,7 @@ async def explore(
         async with session.forking:
             session.check_space(member)
             room = await fork_room(source, here, position, answers, words)
-        session.take_in(room)
+        session.rooms.attach(room.id, session)
         await session.rooms.keep(room)
         start = room.branch
         await session.log.write(
@@ -69,7 +69,7 @@ async def explore(
             position=start.last_position,
             time_us=start.now_us,
         )
-    session.stir(room)
+    session.room_changed(room)
     session.subscribers.stir(member.id)
     return session.seat(member, room.id), True
 
@@ -156,7 +156,7 @@ async def remove(
 async def move(session: ClassSession, room: Room, lesson: str | None, scenario: str | None) -> None:
     """Move the class to another room of the presenter. The run that it leaves stays as it is."""
     left = session.known_room(session.state.round.room) if session.state.rounds else None
-    session.take_in(room)
+    session.rooms.attach(room.id, session)
     await session.rooms.keep(room)
     async with session.lock:
         await session.log.write(

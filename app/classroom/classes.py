@@ -143,7 +143,7 @@ class Classes:
             if state.rounds and state.presenter is not None:
                 session = self._sessions[state.id] = self._session(state)
                 for room in state.room_names:
-                    self._rooms.hosts[room] = session
+                    self._rooms.attach(room, session)
 
     async def forget(self, session: ClassSession) -> None:
         """Delete a class. Raises RequestError when that cannot be kept."""

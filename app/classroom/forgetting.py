@@ -41,4 +41,4 @@ async def _forget_rooms(session: ClassSession, names: list[str]) -> None:
         room = await session.woken(name)
         if room is not None:
             await session.rooms.forget(room)
-        session.rooms.hosts.pop(name, None)
+        session.rooms.detach(name)

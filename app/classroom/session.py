@@ -17,7 +17,7 @@ from app.classroom.state import ClassState, Member, Poll
 from app.classroom.subscribers import Subscribers
 from app.errors import RequestError
 from app.journal import Journal
-from app.live.commands import WATCHERS_MAY, answer
+from app.live.commands import WATCHER_FRAMES, answer
 from app.live.room import Admitted, Room
 from app.live.rooms import ROOMS_LIMIT, Lecture, Rooms
 from app.live.viewer import Role, Viewer
@@ -109,11 +109,6 @@ class ClassSession(LiveClass, Lecture):
         """A lock for each member, so that pressing a button twice makes one room."""
         return self._locks.setdefault(member.id, asyncio.Lock())
 
-    def take_in(self, room: Room) -> None:
-        """Make a room one of the class's."""
-        self.rooms.hosts[room.id] = self
-        room.host = self
-
     def catch_up(self) -> None:
         """Take note of what became of questions while the presenter's room did not belong to the class, or slept."""
         room = self.known_room(self.state.round.room)
@@ -141,7 +136,7 @@ class ClassSession(LiveClass, Lecture):
         if not isinstance(frame, Resume):
             member.last_act = int(self.clock())
             self.subscribers.stir(member.id)
-        if self.state.frozen and not member.presents and not isinstance(frame, WATCHERS_MAY):
+        if self.state.frozen and not member.presents and not isinstance(frame, WATCHER_FRAMES):
             raise RequestError("frozen", FROZEN, where="type", legal="seek, resume, explain")
         if isinstance(frame, Answer) and room.id == self.state.round.room and member.role == "learner":
             return self._vote(room, member, frame, role)
@@ -202,7 +197,7 @@ class ClassSession(LiveClass, Lecture):
         position = room.branch.last_position if room is not None else 0
         self.log.note("voted", member=member.id, question=poll.id, choice=choice, position=position, alone=True)
 
-    def stir(self, room: Room) -> None:
+    def room_changed(self, room: Room) -> None:
         """A dashboard may show something else now."""
         self.seen_at = self.clock()
         if self.refused and not self.is_presenting_in(room.id):

@@ -134,7 +134,7 @@ class Studies:
             if task.code:
                 study = self._studies[task.id] = self._study(task)
                 for room in task.room_names:
-                    self._rooms.hosts[room] = study
+                    self._rooms.attach(room, study)
 
     def expires_at(self, study: Study) -> int:
         """Return when the homework will be deleted, unless students work on it again."""

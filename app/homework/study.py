@@ -20,7 +20,7 @@ from app.journal import Journal
 from app.lessons import Catalogue, Lesson
 from app.lessons.history import LessonHistory
 from app.lessons.revision import LAST_UNNAMED_EDITION
-from app.live.commands import WATCHERS_MAY
+from app.live.commands import WATCHER_FRAMES
 from app.live.recording import signed_trace
 from app.live.room import Admitted, Room
 from app.live.rooms import Rooms
@@ -123,7 +123,7 @@ class Study:
                 says = Errors.scenario_started_often(MOST_ROOMS)
                 raise RequestError("rooms_limit", says, legal=Legal.last_run(), status=409)
             room = await open_room()
-            self._rooms.hosts[room.id] = room.host = self
+            self._rooms.attach(room.id, self)
             await self._rooms.keep(room)
             await self.log.write("began", member=student.id, scenario=scenario, room=room.id)
         return self.seat(student, room.id)
@@ -140,7 +140,7 @@ class Study:
     def handle_frame(self, room: Room, viewer: Viewer, frame: AnyBrowserFrame) -> Awaitable[ServerFrame] | None:
         """Note that there is something to hand in; whatever a student does is for the room."""
         student = self.task.students.get(viewer.member or "")
-        if student is None or isinstance(frame, WATCHERS_MAY):
+        if student is None or isinstance(frame, WATCHER_FRAMES):
             return None
         # Not every action needs a record: one a day, and the first after a start, keep `acted_at` accurate enough.
         if not student.is_ahead or student.acted_at < max(self._loaded_at, self._clock() - DAY_S):
@@ -150,7 +150,7 @@ class Study:
     def asked(self, room: Room, question: Question) -> None:
         """Questions are between the student and the room."""
 
-    def stir(self, room: Room) -> None:
+    def room_changed(self, room: Room) -> None:
         """Note how many goals a student has met."""
         owner = self._owner(room.id)
         if owner is None or room.guide is None:
@@ -292,7 +292,7 @@ class Study:
                 with suppress(RequestError):
                     await self._rooms.wake(name, self.seat(student, name).key, over_limit=True)
                     await self._rooms.forget(self._rooms.find(name))
-                self._rooms.hosts.pop(name, None)
+                self._rooms.detach(name)
 
     def _tell(self, student: Student) -> None:
         if self.task.place is not None:

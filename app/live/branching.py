@@ -41,7 +41,7 @@ def fork(room: Room, branch: Branch, position: int, says: Text | None = Parts.fo
 def tell_branches(room: Room, because: str | None = None) -> None:
     """Send the list of branches to all viewers."""
     frame = Branches(branches=room.broadcast.branches(), branch=room.branch.id, because=because)
-    room.stir()
+    room.notify_owner()
     room.tell(frame, "branches")
 
 

@@ -46,20 +46,20 @@ from raft_core.sim.timeline import Branch
 LOOK_AHEAD_US: Final = 600_000_000
 LOOK_AHEAD_STEPS: Final = 2_000
 """The limits of `next_interesting`: ten simulated minutes or this many steps."""
-WATCHERS_MAY: Final = (Seek, Resume, Explain)
+WATCHER_FRAMES: Final = (Seek, Resume, Explain)
 Asking: TypeAlias = Intervene | Act | StepOn | NextInteresting | Fork | Seek | Explain | Answer | FindBreak
 
 
 async def handle_frame(room: Room, viewer: Viewer, frame: AnyBrowserFrame) -> ServerFrame | str | None:
     """Handle a frame and return the reply for its sender, if any. Raises RequestError if the request fails."""
-    if room.host is not None:
-        taken = room.host.handle_frame(room, viewer, frame)
+    if room.owner is not None:
+        taken = room.owner.handle_frame(room, viewer, frame)
         if taken is not None:
             return await taken
-    if viewer.role != "control" and not isinstance(frame, WATCHERS_MAY):
-        legal = [frame_type(kind) for kind in WATCHERS_MAY]
+    if viewer.role != "control" and not isinstance(frame, WATCHER_FRAMES):
+        legal = [frame_type(kind) for kind in WATCHER_FRAMES]
         raise RequestError("watching", Errors.watching_only(), where="type", legal=legal)
-    if not isinstance(frame, WATCHERS_MAY):
+    if not isinstance(frame, WATCHER_FRAMES):
         check_writable(room)
     if isinstance(frame, Asking):
         return await _answer_to(room, viewer, frame)

@@ -11,7 +11,7 @@ from app.texts import Errors
 def answered(room: Room, question: Question) -> None:
     """Publish an answer, apply the chosen design if any, and resume playback. The caller must hold the write lock."""
     room.tell_question(question)
-    room.stir()
+    room.notify_owner()
     if room.guide is not None:
         for other in room.guide.waiting(room.branch):
             room.tell_question(other)

@@ -79,7 +79,7 @@ class RoomOwner(Protocol):
     def asked(self, room: Room, question: QuestionFrame) -> None:
         """Handle a change in the state of a question."""
 
-    def stir(self, room: Room) -> None:
+    def room_changed(self, room: Room) -> None:
         """Handle a change in the room that a dashboard may display."""
 
     def whose(self, room: str, branch: Branch) -> tuple[str, int | None]:
@@ -141,7 +141,7 @@ class Room:
         self.standing: Standing | None = None
         self.generations = Generations()
         self.viewers: set[Viewer] = set()
-        self.host: RoomOwner | None = None
+        self.owner: RoomOwner | None = None
         self.seen_at = monotonic()
         self.steps_taken = 0
         self.saved_steps = 0
@@ -209,7 +209,7 @@ class Room:
 
     def header(self, branch: Branch) -> Header:
         """Return the header for a branch's trace."""
-        participant, given_until = self.host.whose(self.id, branch) if self.host is not None else ("", None)
+        participant, given_until = self.owner.whose(self.id, branch) if self.owner is not None else ("", None)
         return header_of(self.id, self.lesson_name, participant, given_until, self.revision)
 
     def announce(self) -> None:
@@ -226,7 +226,7 @@ class Room:
         self.announce()
 
     def _count_viewers(self) -> None:
-        self.stir()
+        self.notify_owner()
         self.tell(Viewers(count=len(self.viewers)), "viewers")
 
     # Writing.
@@ -347,7 +347,7 @@ class Room:
             self.tell_question(question)
         if changes or branch.last_position == 0:
             self.broadcast.post(guide.goals(branch), "goals", for_newcomers=True)
-            self.stir()
+            self.notify_owner()
         if (held := guide.held(branch)) is not None:
             self.clock.hold_for(held)
         return held is not None
@@ -357,8 +357,8 @@ class Room:
         if self.guide is not None:
             frame = self.guide.question(self.branch, question)
             self.broadcast.post(frame, f"question {question.id}", for_newcomers=True)
-            if self.host is not None:
-                self.host.asked(self, frame)
+            if self.owner is not None:
+                self.owner.asked(self, frame)
             self.announce()
 
     def check_steps(self) -> None:
@@ -373,10 +373,10 @@ class Room:
         due = self.session.next_due_us(self.branch)
         return due if due != NEVER else None
 
-    def stir(self) -> None:
+    def notify_owner(self) -> None:
         """Notify the room's owner of a change that a dashboard may display."""
-        if self.host is not None:
-            self.host.stir(self)
+        if self.owner is not None:
+            self.owner.room_changed(self)
 
     def tell_pace(self, because: Because) -> None:
         """Send the playback state to all viewers."""

@@ -15,7 +15,7 @@ from app.journal.copy import restored_at
 from app.live.metronome import Metronome
 from app.live.read_only import set_read_only
 from app.live.room import Room, RoomOwner
-from app.live.room_store import RoomStore
+from app.live.saving.room_store import RoomStore
 from app.live.viewer import Role
 from app.monitoring.logging_json import LOGGER
 from app.monitoring.metrics import Metrics
@@ -65,12 +65,24 @@ class Rooms:
         self._loaded_at: dict[str, float] = {}
         self._metronome = Metronome(metrics.tick_lag.observe)
         self.closed = 0
-        self.hosts: dict[str, RoomOwner] = {}
+        self._owners: dict[str, RoomOwner] = {}
         """The owner of each room by room ID, including rooms that are not loaded."""
         self._log = logging.getLogger(f"{LOGGER}.rooms")
 
     def __len__(self) -> int:
         return len(self._rooms)
+
+    def attach(self, identity: str, owner: RoomOwner) -> None:
+        """Assign a room to an owner. The room need not be loaded, and keeps its owner when it is restored."""
+        self._owners[identity] = owner
+        if (room := self._rooms.get(identity)) is not None:
+            room.owner = owner
+
+    def detach(self, identity: str) -> None:
+        """Remove a room's owner, if it has one."""
+        self._owners.pop(identity, None)
+        if (room := self._rooms.get(identity)) is not None:
+            room.owner = None
 
     def check_space(self) -> None:
         """Make space for another room, unloading unwatched ones if needed. Raises RequestError if that fails."""
@@ -126,13 +138,13 @@ class Rooms:
             self._load_locks.pop(identity, None)
 
     def _report_refusal(self, identity: str, key: str) -> None:
-        host = self.hosts.get(identity)
-        if isinstance(host, Lecture) and (guest := host.admit(identity, key)) is not None:
-            host.note_refusal(guest.member)
+        owner = self._owners.get(identity)
+        if isinstance(owner, Lecture) and (guest := owner.admit(identity, key)) is not None:
+            owner.note_refusal(guest.member)
 
     def _is_valid_key(self, store: RoomStore, identity: str, key: str) -> bool:
-        host = self.hosts.get(identity)
-        return store.role(identity, key) is not None or (host is not None and host.admit(identity, key) is not None)
+        owner = self._owners.get(identity)
+        return store.role(identity, key) is not None or (owner is not None and owner.admit(identity, key) is not None)
 
     def is_awake(self, identity: str) -> bool:
         """Return whether a room is loaded in memory."""
@@ -161,7 +173,7 @@ class Rooms:
         self._loaded_at[room.id] = room.seen_at = monotonic()
         self._metrics.rooms.set(len(self._rooms))
         room.clock.metronome = self._metronome
-        room.host = self.hosts.get(room.id)
+        room.owner = self._owners.get(room.id)
         if self._store is not None:
             self._update_read_only(room, self._store.journal.trouble)
 
@@ -188,7 +200,6 @@ class Rooms:
         if room is None:
             says = Errors.no_such_room()
             raise RequestError("unknown_room", says, where="room", legal=Legal.room_of_server(), status=404)
-        room.host = self.hosts.get(identity)
         return room
 
     def admit(self, identity: str, key: str) -> tuple[Room, Role]:
@@ -200,7 +211,7 @@ class Rooms:
             return room, "control"
         if may_watch:
             return room, "watch"
-        if room.host is not None and (guest := room.host.admit(room.id, key)) is not None:
+        if room.owner is not None and (guest := room.owner.admit(room.id, key)) is not None:
             return room, guest.role
         raise RequestError("bad_key", Errors.wrong_room_key(), where="key", legal=Legal.own_key(), status=403)
 
@@ -252,7 +263,7 @@ class Rooms:
         try:
             for identity in self._store.old():
                 room = self._rooms.get(identity)
-                if identity not in self.hosts and (room is None or not room.viewers):
+                if identity not in self._owners and (room is None or not room.viewers):
                     if room is not None:
                         await self.forget(room)
                     await self._store.forget(identity)
@@ -316,9 +327,9 @@ class Rooms:
         return not room.is_over, expects_viewer or is_searching, room.seen_at
 
     def _is_presented(self, identity: str) -> bool:
-        host = self.hosts.get(identity)
-        return isinstance(host, Lecture) and host.is_presenting_in(identity)
+        owner = self._owners.get(identity)
+        return isinstance(owner, Lecture) and owner.is_presenting_in(identity)
 
 
 def _is_kept(room: Room) -> bool:
-    return room.host is not None and room.host.keeps(room)
+    return room.owner is not None and room.owner.keeps(room)

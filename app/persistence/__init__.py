@@ -1,1 +1,1 @@
-"""The storage formats and the write-ahead log of a room."""
+"""The write-ahead log of a room and the format of its notes. `app.live.saving` restores rooms from them."""

@@ -74,7 +74,7 @@ def api_router(context: Context) -> APIRouter:
         if role != "control":
             says = Errors.watching_cannot_delete()
             raise RequestError("watching", says, where="key", legal=Legal.control_key(), status=403)
-        if found.host is not None:
+        if found.owner is not None:
             says = Errors.deleted_with_class()
             raise RequestError("not_allowed", says, where="room", legal="DELETE /api/classes/ID", status=403)
         await context.rooms.forget(found)

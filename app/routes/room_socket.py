@@ -66,7 +66,7 @@ def socket_router(context: Context) -> APIRouter:
         try:
             await rooms.wake(room_id, websocket.query_params.get("key", ""))
             room, role = rooms.admit(room_id, websocket.query_params.get("key", ""))
-            guest = room.host.admit(room.id, websocket.query_params.get("key", "")) if room.host is not None else None
+            guest = room.owner.admit(room.id, websocket.query_params.get("key", "")) if room.owner is not None else None
             member = guest.member if guest is not None else None
             viewer = room.enter(role, context.words(websocket), websocket.query_params.get("life", ""), member)
         except RequestError as error:

@@ -12,8 +12,8 @@ from app.languages import Languages
 from app.lessons import Library, load
 from app.live.opening import OpenRoomRequest, open_room
 from app.live.room import Room
-from app.live.room_store import RoomStore
 from app.live.rooms import Rooms
+from app.live.saving.room_store import RoomStore
 from app.live.viewer import Viewer
 from app.monitoring.metrics import Metrics
 from app.security import Signer
@@ -25,7 +25,7 @@ from tests.app.watching import Frame, ask, encoded
 from tests.lessons.samples import KINDS
 
 
-def house_of(settings: Settings, journal: Journal | None = None) -> RoomStore:
+def store_of(settings: Settings, journal: Journal | None = None) -> RoomStore:
     """Create a room store that uses the sample lessons."""
     return RoomStore(
         journal if journal is not None else MemoryJournal(),
@@ -38,9 +38,9 @@ def house_of(settings: Settings, journal: Journal | None = None) -> RoomStore:
     )
 
 
-def rooms_of(house: RoomStore) -> Rooms:
+def rooms_of(store: RoomStore) -> Rooms:
     """Create the room registry of a freshly started server."""
-    return Rooms(house.settings, house.metrics, house)
+    return Rooms(store.settings, store.metrics, store)
 
 
 def image(room: Room) -> dict[str, Any]:
@@ -83,7 +83,7 @@ async def opened(rooms: Rooms, settings: Settings, **wish: object) -> tuple[Room
 
 async def again(room: Room, settings: Settings, journal: MemoryJournal) -> Room:
     """Restore a room from the journal, as a restarted server would."""
-    rooms = rooms_of(house_of(settings, journal))
+    rooms = rooms_of(store_of(settings, journal))
     await rooms.wake(room.id, room.control)
     return rooms.find(room.id)
 

@@ -10,15 +10,15 @@ from typing import TYPE_CHECKING
 import pytest
 
 from app.journal import MemoryJournal
-from app.live import checkpoint
 from app.live.recording import header_of, script_of
 from app.live.room import Room
-from app.live.room_store import RoomStore
-from app.persistence.checkpoint_files import FOLDER
+from app.live.saving import checkpoint
+from app.live.saving.checkpoint_files import FOLDER
+from app.live.saving.room_store import RoomStore
 from app.persistence.notes import Place
 from app.settings import Settings
 from raft_core.trace.record import write_trace
-from tests.app.persistence import again, house_of, image, opened, pause, random_action, rooms_of, tried
+from tests.app.persistence import again, image, opened, pause, random_action, rooms_of, store_of, tried
 from tests.app.watching import ask
 
 if TYPE_CHECKING:
@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 
 async def saved(room: Room, settings: Settings, journal: MemoryJournal) -> None:
     """Save a checkpoint of the room."""
-    await house_of(settings, journal).save_checkpoint(room)
+    await store_of(settings, journal).save_checkpoint(room)
 
 
 @pytest.fixture
@@ -57,7 +57,7 @@ def test_random_session_is_restored_from_a_checkpoint(
 ) -> None:
     async def story() -> None:
         dice, journal, settings = random.Random(seed), MemoryJournal(), make_settings()  # noqa: S311 - test data
-        room, viewer = await opened(rooms_of(house_of(settings, journal)), settings)
+        room, viewer = await opened(rooms_of(store_of(settings, journal)), settings)
         viewer.rate.take = lambda: True  # type: ignore[method-assign]
         for _ in range(30):
             await random_action(dice, room, viewer)
@@ -71,7 +71,7 @@ def test_random_session_is_restored_from_a_checkpoint(
         assert image(other) == image(room)
         assert other.steps_taken == room.steps_taken
         # The journal alone gives the same result.
-        house_of(settings, journal)._files.forget(room.id)
+        store_of(settings, journal)._files.forget(room.id)
         assert image(await again(other, settings, journal)) == image(room)
 
     asyncio.run(story())
@@ -84,7 +84,7 @@ def test_lesson_progress_is_restored_from_a_checkpoint(
 ) -> None:
     async def story() -> None:
         dice, journal, settings = random.Random(3), MemoryJournal(), make_settings()  # noqa: S311 - test data
-        rooms = rooms_of(house_of(settings, journal))
+        rooms = rooms_of(store_of(settings, journal))
         room, viewer = await opened(rooms, settings, lesson="every-kind", scenario=scenario)
         guide = room.guide
         assert guide is not None
@@ -108,7 +108,7 @@ def test_lesson_progress_is_restored_from_a_checkpoint(
 def test_restored_room_exports_the_same_trace_and_script(make_settings: MakeSettings) -> None:
     async def story() -> None:
         journal, settings = MemoryJournal(), make_settings()
-        room, viewer = await opened(rooms_of(house_of(settings, journal)), settings)
+        room, viewer = await opened(rooms_of(store_of(settings, journal)), settings)
         for line in ("run 2s", "client c1 put x 1", "settle", "crash S1", "run 1s"):
             await ask(room, viewer, type="intervene", request=1, directive=line, branch="main", position=None)
         await saved(room, settings, journal)
@@ -123,7 +123,7 @@ def test_restored_room_exports_the_same_trace_and_script(make_settings: MakeSett
 
 
 async def room_with_a_checkpoint(settings: Settings, journal: MemoryJournal) -> Room:
-    room, viewer = await opened(rooms_of(house_of(settings, journal)), settings)
+    room, viewer = await opened(rooms_of(store_of(settings, journal)), settings)
     await ask(room, viewer, type="intervene", request=1, directive="run 2s", branch="main", position=None)
     await saved(room, settings, journal)
     return room
@@ -131,7 +131,7 @@ async def room_with_a_checkpoint(settings: Settings, journal: MemoryJournal) -> 
 
 def foreign(room: Room) -> bytes:
     """Return a checkpoint that does not match the room's journal."""
-    return checkpoint.packed(checkpoint.written(room, Place(1, "x")))
+    return checkpoint.pack(checkpoint.serialize(room, Place(1, "x")))
 
 
 @pytest.mark.parametrize("damage", ["cut off", "changed", "of another room", "of another program", "of other notes"])
@@ -153,8 +153,8 @@ def test_invalid_checkpoint_is_ignored(
         elif damage == "of another program":
             monkeypatch.setattr(checkpoint, "code_digest", lambda: "another")
         else:
-            house_of(settings, journal)._files.write(
-                room.id, checkpoint.packed(checkpoint.written(room, Place(1, "x")))
+            store_of(settings, journal)._files.write(
+                room.id, checkpoint.pack(checkpoint.serialize(room, Place(1, "x")))
             )
         again_ = await again(room, settings, journal)
         assert replayed[-1] == room.steps_taken
@@ -179,7 +179,7 @@ def test_checkpoint_is_deleted_with_its_room(make_settings: MakeSettings) -> Non
         journal, settings = MemoryJournal(), make_settings()
         room = await room_with_a_checkpoint(settings, journal)
         assert [file.name for file in (settings.data_dir / FOLDER).iterdir()] == [room.id]
-        await house_of(settings, journal).forget(room.id)
+        await store_of(settings, journal).forget(room.id)
         assert not list((settings.data_dir / FOLDER).iterdir())
 
     asyncio.run(story())

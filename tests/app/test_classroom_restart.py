@@ -59,7 +59,7 @@ def test_class_is_restored_from_its_records(make_settings: MakeSettings) -> None
         assert found is not None
         assert found.name == "Ben"
         assert second.classes.look(session.state.code, "192.0.2.1") is again
-        assert (await again.room()).host is again
+        assert (await again.room()).owner is again
 
     asyncio.run(goes_on())
 
@@ -238,7 +238,7 @@ def test_expired_class_is_deleted_once_it_has_no_connections(make_settings: Make
         assert server.classes.sessions == []
         assert journal.streams("class:") == []
         assert not server.rooms.has(room)
-        assert server.rooms.hosts == {}
+        assert server.rooms._owners == {}
 
     asyncio.run(is_deleted())
 

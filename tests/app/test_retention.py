@@ -11,7 +11,7 @@ import pytest
 
 from app.cli import main
 from app.journal.copy import BACKUP_NOTE, WORKING_COPY
-from app.live import room_store
+from app.live.saving import room_store
 from app.settings import DAY_S, read_settings
 from tests.app.classmates import LESSON, SCENARIO, instructor, person
 from tests.app.homework import begin, enter, hand_in, scores, set_homework, work

@@ -20,7 +20,7 @@ from app.monitoring.metrics import Metrics
 from app.settings import Settings
 from tests.app.class_server import ClassServer
 from tests.app.classmates import LESSON, of, presenter, row_of, student
-from tests.app.persistence import house_of, opened, rooms_of
+from tests.app.persistence import opened, rooms_of, store_of
 from tests.app.watching import ask
 
 if TYPE_CHECKING:
@@ -42,7 +42,7 @@ async def explore(session, member):
 
 def lecture_server(settings):
     journal = MemoryJournal()
-    return ClassServer(settings, journal, rooms_of(house_of(settings, journal)))
+    return ClassServer(settings, journal, rooms_of(store_of(settings, journal)))
 
 
 def test_250_students_explore_three_times_with_default_settings(make_settings: MakeSettings) -> None:
@@ -176,7 +176,7 @@ def test_room_that_expects_its_first_viewer_is_unloaded_last(make_settings: Make
 
 def test_room_reloaded_at_once_keeps_all_its_steps(make_settings: MakeSettings) -> None:
     async def check() -> None:
-        rooms = rooms_of(house_of(settings, journal))
+        rooms = rooms_of(store_of(settings, journal))
         room = await unwatched(rooms, settings)
         await room.run(60_000_000, lambda _: False)
         rooms.check_space()
@@ -198,7 +198,7 @@ def test_room_reloaded_at_once_keeps_all_its_steps(make_settings: MakeSettings) 
 def test_room_stays_loaded_while_it_is_written_or_cannot_be_saved(make_settings: MakeSettings) -> None:
     async def check() -> None:
         settings, journal = make_settings(max_rooms=1), MemoryJournal()
-        rooms = rooms_of(house_of(settings, journal))
+        rooms = rooms_of(store_of(settings, journal))
         room = await unwatched(rooms, settings)
         async with room.writing():
             with pytest.raises(RequestError, match="room limit"):

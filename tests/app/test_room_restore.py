@@ -16,12 +16,12 @@ from tests.app.lesson_rooms import choose, room_at_the_choice
 from tests.app.persistence import (
     SCRIPT,
     again,
-    house_of,
     image,
     opened,
     pause,
     random_action,
     rooms_of,
+    store_of,
     tried,
 )
 from tests.app.watching import do, encoded, timed
@@ -35,7 +35,7 @@ if TYPE_CHECKING:
 def test_random_session_is_restored(make_settings: MakeSettings, seed: int) -> None:
     async def story() -> None:
         dice, journal, settings = random.Random(seed), MemoryJournal(), make_settings()  # noqa: S311 - test data
-        room, viewer = await opened(rooms_of(house_of(settings, journal)), settings)
+        room, viewer = await opened(rooms_of(store_of(settings, journal)), settings)
         viewer.rate.take = lambda: True  # type: ignore[method-assign]
         told = [await random_action(dice, room, viewer) for _ in range(40)]
         assert sum(frame.get("type") == "accepted" for frame in told) > 8
@@ -60,7 +60,7 @@ def test_lesson_answers_and_goals_are_restored(make_settings: MakeSettings, scen
     async def story() -> None:
         dice, journal, settings = random.Random(seed), MemoryJournal(), make_settings()  # noqa: S311 - test data
         room, viewer = await opened(
-            rooms_of(house_of(settings, journal)), settings, lesson="every-kind", scenario=scenario
+            rooms_of(store_of(settings, journal)), settings, lesson="every-kind", scenario=scenario
         )
         guide = room.guide
         assert guide is not None
@@ -83,7 +83,7 @@ def test_designs_on_different_branches_are_restored(make_settings: MakeSettings)
     async def story() -> None:
         journal, settings = MemoryJournal(), make_settings()
         room, learner = await room_at_the_choice(settings)
-        await rooms_of(house_of(settings, journal)).keep(room)
+        await rooms_of(store_of(settings, journal)).keep(room)
         await choose(room, learner, "pre-vote")
         await do(room, learner, "run 10s")
         await choose(room, learner, None)
@@ -103,7 +103,7 @@ def test_designs_on_different_branches_are_restored(make_settings: MakeSettings)
 def test_room_created_from_a_script_or_trace_is_restored(make_settings: MakeSettings, how: str) -> None:
     async def story() -> None:
         journal, settings = MemoryJournal(), make_settings()
-        rooms = rooms_of(house_of(settings, journal))
+        rooms = rooms_of(store_of(settings, journal))
         room, _ = await opened(rooms, settings, script=SCRIPT)
         if how == "trace":
             trace = write_trace(room.session, room.branch, header_of(room.id, ""))
@@ -122,7 +122,7 @@ def test_resumed_lesson_is_restored(make_settings: MakeSettings) -> None:
         assert before.guide is not None
         extras = before.guide.extras(before.branch)
         trace = write_trace(before.session, before.branch, header_of("", before.guide.id), extras)
-        room, learner = await opened(rooms_of(house_of(settings, journal)), settings, trace=trace, resume=True)
+        room, learner = await opened(rooms_of(store_of(settings, journal)), settings, trace=trace, resume=True)
         other = await again(room, settings, journal)
         for each in (room, other):
             await do(each, each.enter("control"), "run 40s")
@@ -135,7 +135,7 @@ def test_resumed_lesson_is_restored(make_settings: MakeSettings) -> None:
 def test_long_journal_is_compacted_and_restored(make_settings: MakeSettings) -> None:
     async def story() -> None:
         journal, settings = MemoryJournal(), make_settings()
-        room, viewer = await opened(rooms_of(house_of(settings, journal)), settings)
+        room, viewer = await opened(rooms_of(store_of(settings, journal)), settings)
         viewer.rate.take = lambda: True  # type: ignore[method-assign]
         for number in range(1_200):
             await do(room, viewer, f"client c1 put x {number}" if number % 2 else "run 20ms")

@@ -13,7 +13,7 @@ from app.live.recording import script_of
 from app.live.room import Room
 from app.persistence.notes import DID, OPENED, stream_of
 from app.settings import Settings
-from tests.app.persistence import again, house_of, image, opened, rooms_of, tried
+from tests.app.persistence import again, image, opened, rooms_of, store_of, tried
 from tests.app.watching import ask, do, news, timed
 
 if TYPE_CHECKING:
@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 def test_room_is_read_only_while_the_disk_is_full(make_settings: MakeSettings) -> None:
     async def story() -> None:
         journal, settings = MemoryJournal(), make_settings()
-        rooms = rooms_of(house_of(settings, journal))
+        rooms = rooms_of(store_of(settings, journal))
         room, viewer = await opened(rooms, settings)
         await do(room, viewer, "run 1s")
         before = image(room)
@@ -53,7 +53,7 @@ def test_failed_writes_are_retried_when_the_disk_has_space(make_settings: MakeSe
 
     async def story() -> None:
         journal, settings = MemoryJournal(), make_settings()
-        room, viewer = await opened(rooms_of(house_of(settings, journal)), settings)
+        room, viewer = await opened(rooms_of(store_of(settings, journal)), settings)
         await do(room, viewer, "run 3s")
         journal.trouble = JournalFull("The disk is full.")
         await tried(room, viewer, type="intervene", request=1, branch="main", position=3, directive="crash S1")
@@ -82,7 +82,7 @@ class CancellingJournal(MemoryJournal):
 def test_cancelling_an_action_during_its_write_leaves_the_room_consistent(make_settings: MakeSettings) -> None:
     async def story() -> None:
         journal, settings = CancellingJournal(), make_settings()
-        room, viewer = await opened(rooms_of(house_of(settings, journal)), settings)
+        room, viewer = await opened(rooms_of(store_of(settings, journal)), settings)
         for number, line in enumerate(["crash S1", "run 2s", "settle", "crash S2", "run until leader within 3s"] * 4):
             doing = asyncio.create_task(do(room, viewer, line.replace("crash", "restart") if number > 4 else line))
             if number % 2:
@@ -112,7 +112,7 @@ def changed(journal: MemoryJournal, room: Room, kind: str, **data: object) -> No
 
 
 async def a_room_with_a_past(settings: Settings, journal: MemoryJournal) -> Room:
-    room, viewer = await opened(rooms_of(house_of(settings, journal)), settings)
+    room, viewer = await opened(rooms_of(store_of(settings, journal)), settings)
     for line in ("run 2s", "crash S1", "run 2s", "client c1 put x 1", "run 1s"):
         await do(room, viewer, line)
     return room
@@ -190,7 +190,7 @@ def test_room_becomes_a_sandbox_if_its_lesson_is_gone(make_settings: MakeSetting
     async def story() -> None:
         journal, settings = MemoryJournal(), make_settings()
         room, viewer = await opened(
-            rooms_of(house_of(settings, journal)), settings, lesson="every-kind", scenario="a-number"
+            rooms_of(store_of(settings, journal)), settings, lesson="every-kind", scenario="a-number"
         )
         await do(room, viewer, "crash S1")
         changed(journal, room, OPENED, lesson="every-kind/gone")
@@ -210,7 +210,7 @@ def test_keys_open_a_restored_room_without_being_stored(make_settings: MakeSetti
         journal, settings = MemoryJournal(), make_settings()
         room = await a_room_with_a_past(settings, journal)
         assert not [record for record in journal.read(stream_of(room.id)) if room.control in repr(record)]
-        rooms = rooms_of(house_of(settings, journal))
+        rooms = rooms_of(store_of(settings, journal))
         await rooms.wake(room.id, "wrong")
         with pytest.raises(RequestError, match="no such room"):
             rooms.admit(room.id, "wrong")
@@ -225,7 +225,7 @@ def test_concurrent_requests_load_a_room_once(make_settings: MakeSettings) -> No
     async def story() -> None:
         journal, settings = MemoryJournal(), make_settings()
         room = await a_room_with_a_past(settings, journal)
-        rooms = rooms_of(house_of(settings, journal))
+        rooms = rooms_of(store_of(settings, journal))
         found = set()
 
         async def come() -> None:
@@ -241,7 +241,7 @@ def test_concurrent_requests_load_a_room_once(make_settings: MakeSettings) -> No
 def test_deleted_room_cannot_be_restored(make_settings: MakeSettings) -> None:
     async def story() -> None:
         journal, settings = MemoryJournal(), make_settings()
-        rooms = rooms_of(house_of(settings, journal))
+        rooms = rooms_of(store_of(settings, journal))
         room, _ = await opened(rooms, settings)
         await rooms.forget(room)
         await rooms.wake(room.id, room.control)
@@ -255,7 +255,7 @@ def test_deleted_room_cannot_be_restored(make_settings: MakeSettings) -> None:
 def test_room_is_deleted_after_keep_days(make_settings: MakeSettings) -> None:
     async def story() -> None:
         journal, settings = MemoryJournal(), make_settings(keep_days=2)
-        rooms = rooms_of(house_of(settings, journal))
+        rooms = rooms_of(store_of(settings, journal))
         old, _ = await opened(rooms, settings)
         young, _ = await opened(rooms, settings)
         rooms.close(old, "idle", "")

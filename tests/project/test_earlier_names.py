@@ -42,7 +42,7 @@ def session():
     return run(parse("cluster S1 S2 S3\ntimeout S1\nstep 2\n")).session
 
 
-def test_every_module_of_the_first_release_imports():
+def test_released_module_paths_still_import():
     for name in (HERE / "earlier_modules.txt").read_text(encoding="utf-8").split():
         module = import_module(name)
         # A proxy imports its target only when a name is looked up.

@@ -15,15 +15,15 @@ from app.errors import RequestError
 from app.journal import Journal, JournalError
 from app.languages import Languages
 from app.lessons import Lesson, Library, Scenario
-from app.live import checkpoint
-from app.live.first_notes import first_notes
 from app.live.read_only import set_read_only
-from app.live.rebuild import Rebuilding, ReplayDiverged
 from app.live.room import Room
+from app.live.saving import checkpoint
+from app.live.saving.checkpoint_files import CheckpointFiles
+from app.live.saving.first_notes import first_notes
+from app.live.saving.rebuild import Rebuilding, ReplayDiverged
 from app.live.viewer import Role
 from app.monitoring.logging_json import LOGGER
 from app.monitoring.metrics import Metrics
-from app.persistence.checkpoint_files import CheckpointFiles
 from app.persistence.generations import Generation, Generations
 from app.persistence.notes import OPENED, PREFIX, RESTORED, Data, Note, Place, packed, stream_of, unpacked
 from app.persistence.room_log import RoomLog
@@ -143,9 +143,9 @@ class RoomStore:
         room.saved_steps = room.steps_taken
         async with room.writing(tick=True):
             place = await room.log.checkpoint(room.branch, room.session.timeline.branches.values())
-            content = self._try(room, partial(checkpoint.written, room, place))
+            content = self._try(room, partial(checkpoint.serialize, room, place))
         if content is not None:
-            await asyncio.to_thread(self._try, room, lambda: self._files.write(room.id, checkpoint.packed(content)))
+            await asyncio.to_thread(self._try, room, lambda: self._files.write(room.id, checkpoint.pack(content)))
 
     def _try(self, room: Room, work: Callable[[], T]) -> T | None:
         """Run a checkpoint operation, and log any failure. The journal has all data, so a failure only costs time."""
@@ -160,7 +160,7 @@ class RoomStore:
         content = self._files.read(room.id)
         if content is None:
             return None
-        after = await asyncio.to_thread(self._try, room, partial(checkpoint.opened, room, content, notes))
+        after = await asyncio.to_thread(self._try, room, partial(checkpoint.load, room, content, notes))
         if after is None:
             return None
         rebuilding = Rebuilding(room, after)

@@ -39,7 +39,7 @@ FUNCTIONS: Final = {("functools", "partial"), ("collections", "deque"), ("raft_c
 COMPRESSION_LEVEL: Final = 1
 
 
-def written(room: Room, place: Place) -> bytes:
+def serialize(room: Room, place: Place) -> bytes:
     """Serialize a room whose log has reached `place`. The caller must hold the write lock."""
     header = {"code": code_digest(), "lesson": _lesson_digest(room), "place": place, "steps": room.steps_taken}
     pickled = BytesIO()
@@ -47,13 +47,13 @@ def written(room: Room, place: Place) -> bytes:
     return json.dumps(header).encode() + b"\n" + pickled.getvalue()
 
 
-def packed(content: bytes) -> bytes:
+def pack(content: bytes) -> bytes:
     """Compress a serialized checkpoint for storage. This is safe to call from another thread."""
     header, _, pickled = content.partition(b"\n")
     return header + b"\n" + compress(pickled, COMPRESSION_LEVEL)
 
 
-def opened(room: Room, content: bytes, notes: Sequence[Note]) -> Sequence[Note] | None:
+def load(room: Room, content: bytes, notes: Sequence[Note]) -> Sequence[Note] | None:
     """Load a checkpoint into a new room. Return the notes left to replay, or None if the checkpoint is stale."""
     header, _, pickled = content.partition(b"\n")
     known = json.loads(header)

@@ -6,6 +6,8 @@ from http import HTTPStatus
 from typing import Any
 
 from app.languages import Words
+from app.texts import Parts
+from raft_core.phrase import Phrase
 
 
 class RequestError(Exception):
@@ -48,3 +50,16 @@ class RequestError(Exception):
     def document(self) -> dict[str, Any]:
         """Return the error as a JSON object."""
         return {"code": self.code, "says": self.says, "where": self.where, "legal": self.legal}
+
+
+def message_of(error: Exception) -> str:
+    """Return an exception's message. Unlike `str(error)`, this keeps a phrase translatable."""
+    return error.args[0] if len(error.args) == 1 and isinstance(error.args[0], Phrase) else str(error)
+
+
+def as_sentence(says: str) -> str:
+    """Capitalize a message and end it with a full stop, keeping it translatable."""
+    if not says.endswith("."):
+        says = Parts.sentence(says)
+    capitalized = says[:1].upper() + says[1:]
+    return Phrase(capitalized, says.key, says.english, says.values) if isinstance(says, Phrase) else capitalized

@@ -4,6 +4,25 @@ import codecs
 import re
 from typing import Final
 
+from raft_core.phrase import Text, Texts
+
+
+class Decoding(Texts):
+    """Reasons why a file is not text, and how to fix it."""
+
+    found = Text("found {found}; {advice}")
+    located = Text("line {line}: {reason}")
+    zip_archive = Text("a zip archive or an Office document")
+    office_document = Text("an Office document")
+    gzip_archive = Text("a gzip archive")
+    pdf = Text("a PDF")
+    invalid_byte = Text("the byte 0x{byte}, which is not {encoding}")
+    zero_byte = Text("a zero byte")
+    save_as_text = Text("save it as plain text (a table as CSV)")
+    save_as_utf8 = Text("save the file as UTF-8")
+    mixed_encodings = Text("a part of the file may be UTF-16, as PowerShell appends it; save the file as UTF-8")
+
+
 # UTF-32 comes first, because its byte-order mark starts with that of UTF-16.
 _MARKS: Final = (
     (codecs.BOM_UTF8, "utf-8"),
@@ -13,10 +32,10 @@ _MARKS: Final = (
     (codecs.BOM_UTF16_BE, "utf-16-be"),
 )
 _NO_TEXT: Final = (
-    (b"PK\x03\x04", "a zip archive or an Office document"),
-    (b"\xd0\xcf\x11\xe0", "an Office document"),
-    (b"\x1f\x8b", "a gzip archive"),
-    (b"%PDF-", "a PDF"),
+    (b"PK\x03\x04", Decoding.zip_archive()),
+    (b"\xd0\xcf\x11\xe0", Decoding.office_document()),
+    (b"\x1f\x8b", Decoding.gzip_archive()),
+    (b"%PDF-", Decoding.pdf()),
 )
 _SAMPLE_BYTES: Final = 1024
 _UNSHOWN: Final = re.compile(r"[\x00-\x1f\x7f-\x9f\u2028\u2029\u202a-\u202e\u2066-\u2069\ud800-\udfff\ufeff]")
@@ -36,10 +55,15 @@ class TextError(ValueError):
     @property
     def says(self) -> str:
         """The message without the location."""
-        return f"found {self.found}; {self.advice}"
+        return Decoding.found(found=self.found, advice=self.advice)
+
+    @property
+    def message(self) -> str:
+        """The message with the line number. Unlike `str(error)`, it can be translated."""
+        return Decoding.located(line=self.line, reason=self.says)
 
     def __str__(self) -> str:
-        return f"line {self.line}: {self.says}"
+        return str(self.message)
 
 
 def text_of(content: bytes) -> str:
@@ -50,7 +74,7 @@ def text_of(content: bytes) -> str:
     """
     for beginning, kind in _NO_TEXT:
         if content.startswith(beginning):
-            raise TextError(1, 1, kind, "save it as plain text (a table as CSV)")
+            raise TextError(1, 1, kind, Decoding.save_as_text())
     encoding, start = _encoding(content)
     try:
         text = _plain_lines(content[start:].decode(encoding))
@@ -59,11 +83,11 @@ def text_of(content: bytes) -> str:
         before = _plain_lines(content[start:at].decode(encoding))
         name = encoding.removesuffix("-le").removesuffix("-be").upper()
         raise _error_after(
-            before, f"the byte 0x{content[at]:02X}, which is not {name}", "save the file as UTF-8"
+            before, Decoding.invalid_byte(byte=f"{content[at]:02X}", encoding=name), Decoding.save_as_utf8()
         ) from None
     if "\0" in text:
-        advice = "a part of the file may be UTF-16, as PowerShell appends it; save the file as UTF-8"
-        raise _error_after(text[: text.index("\0")], "a zero byte", advice)
+        advice = Decoding.mixed_encodings()
+        raise _error_after(text[: text.index("\0")], Decoding.zero_byte(), advice)
     return text
 
 

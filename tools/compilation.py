@@ -34,6 +34,7 @@ LEFT_OUT: Final = (
     "phrase.py",
     "protocol/reasons.py",
     "script/start.py",
+    "script/texts.py",
     "script/words.py",
     "sim/__init__.py",
     "sim/intervention/texts.py",

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from typing import Final
 
-from app.errors import RequestError
+from app.errors import RequestError, as_sentence, message_of
 from app.languages import ENGLISH, Words
 from app.live.room import Room
 from app.persistence.notes import DID
@@ -64,7 +64,7 @@ async def _settle(room: Room, branch: Branch, count: int | None) -> None:
             if step.position % SETTLE_SLICE == 0:
                 await asyncio.sleep(0)
     except RuntimeError as error:
-        raise RequestError("no_rest", sentence(str(error)), where="directive", legal="run, step") from None
+        raise RequestError("no_rest", as_sentence(message_of(error)), where="directive", legal="run, step") from None
 
 
 async def count_steps(room: Room, count: int) -> None:

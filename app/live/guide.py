@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
-from app.errors import RequestError
+from app.errors import RequestError, as_sentence, message_of
 from app.explain.why import decided
 from app.languages import ENGLISH, Words
 from app.lessons import AnswerRefused, Answers, Changes, Design, Lesson, Progress, Question, Scenario
@@ -13,10 +13,8 @@ from app.lessons.answers import Answer
 from app.lessons.designing import WHO, plan_of, put_into_force, rest_of
 from app.lessons.document import asked_questions, feedback, goals_document, lesson_document, question_document
 from app.lessons.question import FALLS
-from app.texts import Parts
 from app.wire.server import Decided, Goal, Goals
 from app.wire.server import Question as QuestionFrame
-from raft_core.phrase import Phrase
 from raft_core.script import View
 from raft_core.session import Session
 from raft_core.sim.step import Step
@@ -238,10 +236,7 @@ def _ran_out_of_time(answer: Answer) -> bool:
 
 
 def _not_taken(error: AnswerRefused) -> RequestError:
-    says = Parts.sentence(error.args[0])
-    # Only the English is capitalized. The phrase keeps its key and values, so it can still be translated.
-    says = Phrase(says[:1].upper() + says[1:], says.key, says.english, says.values)
-    return RequestError("bad_answer", says, where="question, choice")
+    return RequestError("bad_answer", as_sentence(message_of(error)), where="question, choice")
 
 
 def _key(question: Question, branch: Branch) -> tuple[str, str]:

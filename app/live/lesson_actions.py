@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from typing import Final
 
-from app.errors import RequestError
+from app.errors import RequestError, as_sentence
 from app.lessons.acts import Act, NobodyThere, filled_now, read_act
 from app.lessons.conditions import predicate
 from app.lessons.error import ScriptError
-from app.live.directives import sentence
 from app.live.playback_clock import Moment
 from app.live.room import Room
 from app.texts import Errors, Legal
@@ -24,7 +23,7 @@ def act_of(text: str) -> Act:
     try:
         return read_act(text)
     except ScriptError as error:
-        raise RequestError("bad_act", sentence(error.says), where="text", legal=error.legal) from None
+        raise RequestError("bad_act", as_sentence(error.says), where="text", legal=error.legal) from None
 
 
 def line_now(room: Room, branch: Branch, position: int, line: str) -> str:
@@ -40,7 +39,7 @@ def line_now(room: Room, branch: Branch, position: int, line: str) -> str:
         name = nobody.name
         raise RequestError("nobody_there", Errors.nobody_there(name), legal=Legal.keep_playing()) from None
     except ScriptError as error:
-        raise RequestError("bad_act", sentence(error.says), where="text", legal=error.legal) from None
+        raise RequestError("bad_act", as_sentence(error.says), where="text", legal=error.legal) from None
 
 
 def moment_of(room: Room, act: Act) -> Moment | None:
@@ -53,7 +52,7 @@ def moment_of(room: Room, act: Act) -> Moment | None:
     try:
         until = predicate(line_now(room, branch, branch.last_position, act.until), {})
     except ScriptError as error:
-        raise RequestError("bad_act", sentence(error.says), where="text", legal=error.legal) from None
+        raise RequestError("bad_act", as_sentence(error.says), where="text", legal=error.legal) from None
     return Moment(until.holds, branch.now_us + round(CONDITION_TIMEOUT_US * _pace(room, branch)))
 
 

@@ -155,8 +155,8 @@ async def _from_script(text: str, edition: int, builder: _Builder) -> Room:
         script = parse(text, "script", edition)
         room = builder.sandbox(script.scenario, builder.words(Pages.script()))
     except ScriptError as error:
-        where = f"{error.file}:{error.line}:{error.column}"
-        raise RequestError("bad_script", f"{where}: {error.says}", where=where, legal=error.legal, status=422) from None
+        where = str(error.place)
+        raise RequestError("bad_script", error.message, where=where, legal=error.legal, status=422) from None
     except ValueError as error:
         raise RequestError("bad_script", str(error), where="script", status=422) from None
     async with room.writing():

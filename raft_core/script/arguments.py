@@ -6,19 +6,20 @@ from typing import Final, TypeVar
 
 from raft_core.ids import SIMULATED, ServerId
 from raft_core.script.error import Place, ScriptError, reason, shown, unknown_word
+from raft_core.script.texts import Expected, WordKinds
 from raft_core.script.words import END, Statement, Word
 from raft_core.units import parse_duration, parse_percent, parse_range
 
 T = TypeVar("T")
 
-SERVER: Final = "a server, S1 to S9"
-LINK: Final = "a link such as S1-S2, or S1>S2 for one direction"
-DIRECTION: Final = "a direction such as S1>S2"
-CLIENT: Final = "a client such as c1"
-DURATION: Final = "a duration such as 150ms, 2s or 400us"
-RANGE: Final = "a range such as 150ms..300ms, or one duration"
-PERCENT: Final = "a percentage from 0% to 100%, such as 2.5%"
-RATE: Final = "a rate from 0.01 to 100, such as 1.5"
+SERVER: Final[str] = Expected.server()
+LINK: Final[str] = Expected.link()
+DIRECTION: Final[str] = Expected.direction()
+CLIENT: Final[str] = Expected.client()
+DURATION: Final[str] = Expected.duration()
+RANGE: Final[str] = Expected.time_range()
+PERCENT: Final[str] = Expected.percent()
+RATE: Final[str] = Expected.rate()
 
 _SERVER_NUMBERS: Final = {name: number for number, name in enumerate(SIMULATED, 1)}
 _LINK: Final = re.compile(r"(S[1-9])([->])(S[1-9])")
@@ -58,7 +59,7 @@ class Arguments:
         """Consume the next word, which must be quoted if it has the form key=value."""
         word = self.take(legal)
         if word.equals >= 0:
-            raise ScriptError(word.place, shown(word.raw), f"{legal}; a word with = in it goes into quotes")
+            raise ScriptError(word.place, shown(word.raw), Expected.quoted_equals(legal))
         return word
 
     def take_bare(self, *words: str) -> bool:
@@ -76,11 +77,11 @@ class Arguments:
             self._at += 1
             keys = [f"{key}=" for key in legal]
             if not word.key:
-                raise unknown_word(word.place, word.raw, keys, "key=value" if keys else "word of this directive")
+                raise unknown_word(word.place, word.raw, keys, WordKinds.option() if keys else WordKinds.argument())
             if word.key not in legal:
-                raise unknown_word(word.place, f"{word.key}=", keys or [END], "key of this directive")
+                raise unknown_word(word.place, f"{word.key}=", keys or [END], WordKinds.key())
             if word.key in found:
-                raise ScriptError(word.place, shown(word.raw), f"{word.key}= once")
+                raise ScriptError(word.place, shown(word.raw), Expected.once(f"{word.key}="))
             found[word.key] = word.value_word()
         return found
 
@@ -103,7 +104,7 @@ def servers(word: Word) -> tuple[ServerId, ...]:
     """Parse a comma-separated list of distinct servers."""
     numbers = [_SERVER_NUMBERS.get(name, 0) for name in word.text.split(",")]
     if 0 in numbers or len(set(numbers)) < len(numbers):
-        raise ScriptError(word.place, shown(word.raw), "different servers with commas between them, such as S4,S5")
+        raise ScriptError(word.place, shown(word.raw), Expected.distinct_servers())
     return tuple(sorted(numbers))
 
 
@@ -158,7 +159,9 @@ def number(word: Word, lowest: int, highest: int) -> int:
     """Parse an integer within bounds."""
     text = word.text
     if not (text.isascii() and text.isdigit() and len(text) <= 18 and lowest <= int(text) <= highest):
-        raise ScriptError(word.place, shown(word.raw), f"a whole number from {lowest:,} to {highest:,}")
+        raise ScriptError(
+            word.place, shown(word.raw), Expected.whole_number(lowest=f"{lowest:,}", highest=f"{highest:,}")
+        )
     return int(text)
 
 

@@ -7,6 +7,8 @@ from dataclasses import dataclass
 from difflib import get_close_matches
 from typing import Final
 
+from raft_core.script.texts import Diagnostics, Problems
+
 
 @dataclass(slots=True, frozen=True)
 class Place:
@@ -22,6 +24,20 @@ class Place:
 
 _QUOTES: Final = "\u201c\u201d\u201e\u00ab\u00bb"
 _MINUS: Final = "\u2212"
+_VALUE_PROBLEMS: Final[dict[str, str]] = {
+    str(problem): problem
+    for problem in (
+        Problems.not_a_duration(),
+        Problems.over_a_day(),
+        Problems.reversed_range(),
+        Problems.not_a_percentage(),
+        Problems.over_100_percent(),
+        Problems.not_a_variant(),
+        Problems.no_time("election_timeout"),
+        Problems.no_time("heartbeat"),
+    )
+}
+"""The translatable form of each reason that the value parsers give, by its English."""
 
 
 class ScriptError(ValueError):
@@ -52,21 +68,28 @@ class ScriptError(ValueError):
     @property
     def says(self) -> str:
         """The message without the location."""
-        trouble = f"found {self.found}"
-        if self.problem:
-            trouble += f": {self.problem}"
-        return f"{trouble.removesuffix('?')}{'?' if trouble.endswith('?') else '.'} Legal here: {self.legal}."
+        found, problem = self.found, self.problem
+        trouble = Diagnostics.found_because(found=found, problem=problem) if problem else Diagnostics.found(found)
+        text = Diagnostics.question if trouble.endswith("?") else Diagnostics.statement
+        return text(trouble=trouble, legal=self.legal)
+
+    @property
+    def message(self) -> str:
+        """The message with the location. Unlike `str(error)`, it can be translated."""
+        return Diagnostics.located(place=str(self.place), message=self.says)
 
     def __str__(self) -> str:
-        return f"{self.place}: {self.says}"
+        return str(self.message)
 
 
 def unknown_word(place: Place, word: str, legal: Iterable[str], what: str) -> ScriptError:
     """Return the error for an unknown word, suggesting a similar one if possible."""
     words = {each.lower(): each for each in legal}
     similar = get_close_matches(word.lower(), words, 1, 0.75)
-    hint = f"; did you mean {words[similar[0]]}?" if similar else ""
-    return ScriptError(place, shown(word), ", ".join(words.values()), f"that is no {what}{hint}")
+    problem = Problems.misspelled(kind=what, word=words[similar[0]]) if similar else Problems.unknown(what)
+    names = list(words.values())
+    # Joining would turn a single phrase into a plain string, which cannot be translated.
+    return ScriptError(place, shown(word), names[0] if len(names) == 1 else ", ".join(names), problem)
 
 
 def typography(line: str) -> str:
@@ -77,7 +100,7 @@ def typography(line: str) -> str:
     for column, letter in enumerate(re.sub('"[^"]*"', lambda quoted: " " * len(quoted[0]), line), 1):
         meant = _looks_like(letter)
         if meant:
-            return f"column {column} has U+{ord(letter):04X}, which only looks like {meant}"
+            return Problems.look_alike(column=column, code=f"{ord(letter):04X}", meant=meant)
     return ""
 
 
@@ -88,14 +111,17 @@ def _looks_like(letter: str) -> str:
         return unicodedata.normalize("NFKC", letter)
     kind = unicodedata.category(letter)
     if kind == "Zs":
-        return "a space"
+        return Diagnostics.space()
     return "-" if kind == "Pd" or letter == _MINUS else '"' if letter in _QUOTES else ""
 
 
 def reason(error: ValueError, found: str) -> str:
     """Extract the reason from a value parser's error, or "" if it only repeats what is allowed."""
     says = str(error).partition(";")[0]
-    return f"it {says.removeprefix(f'{found!r} ')}" if says.startswith(f"{found!r} ") else ""
+    if not says.startswith(f"{found!r} "):
+        return ""
+    english = f"it {says.removeprefix(f'{found!r} ')}"
+    return _VALUE_PROBLEMS.get(english, english)
 
 
 def shown(text: str) -> str:

@@ -9,6 +9,7 @@ from raft_core.script import arguments as read
 from raft_core.script.arguments import Arguments
 from raft_core.script.error import ScriptError, shown, unknown_word
 from raft_core.script.settings import SETTABLE, setting_text
+from raft_core.script.texts import Expected, Problems, WordKinds
 from raft_core.script.words import Word
 from raft_core.sim.intervention import (
     ChangeClock,
@@ -57,13 +58,13 @@ MESSAGE_TYPES: Final = (
     "ReadIndexReply",
 )
 OPERATIONS: Final = {
-    "put": ("key", "value"),
-    "append": ("key", "value"),
-    "delete": ("key",),
-    "cas": ("key", "expected value", "new value"),
-    "get": ("key",),
+    "put": (Expected.key(), Expected.value()),
+    "append": (Expected.key(), Expected.value()),
+    "delete": (Expected.key(),),
+    "cas": (Expected.key(), Expected.expected_value(), Expected.new_value()),
+    "get": (Expected.key(),),
 }
-DISK: Final = "fsync=, hang or full"
+DISK: Final[str] = Expected.disk_state()
 READS: Final = ("index", "lease", "log", "local")
 
 
@@ -82,15 +83,15 @@ def _server(words: Arguments) -> ServerId:
 
 def _invoke(words: Arguments) -> Intervention:
     client = read.client(words.take(read.CLIENT))
-    verb = words.take("an operation: " + ", ".join(OPERATIONS))
-    op = read.one_of(verb, tuple(OPERATIONS), "operation of a client")
-    values = [words.take_plain(f"a {what}").text for what in OPERATIONS[op]]
+    verb = words.take(Expected.operation(", ".join(OPERATIONS)))
+    op = read.one_of(verb, tuple(OPERATIONS), WordKinds.operation())
+    values = [words.take_plain(legal).text for legal in OPERATIONS[op]]
     options = words.options(("read", "to") if op == "get" else ("to",))
     to = read.server(options["to"]) if "to" in options else NOBODY
     how = None
     if op == "get":
         # A plain `get` is a read-index read.
-        how = read.one_of(options["read"], READS, "way to read") if "read" in options else "index"
+        how = read.one_of(options["read"], READS, WordKinds.read()) if "read" in options else "index"
     value = values[-1] if len(values) > 1 else None
     return InvokeClient(client, op, values[0], value, values[1] if op == "cas" else None, how, to)
 
@@ -103,7 +104,7 @@ def _partition(words: Arguments) -> Intervention:
     groups: list[list[ServerId]] = [[]]
     seen: set[ServerId] = set()
     while words.peek() is not None or len(groups) < 2 or not groups[-1]:
-        word = words.take("servers of both sides, with | between them, such as S1 S2 | S3 S4 S5")
+        word = words.take(Expected.partition())
         if word.raw == "|":
             if not groups[-1]:
                 raise ScriptError(word.place, shown("|"), read.SERVER)
@@ -111,7 +112,7 @@ def _partition(words: Arguments) -> Intervention:
             continue
         server = read.server(word)
         if server in seen:
-            raise ScriptError(word.place, shown(word.raw), "every server once")
+            raise ScriptError(word.place, shown(word.raw), Expected.every_server_once())
         seen.add(server)
         groups[-1].append(server)
     return Partition(tuple(tuple(sorted(group)) for group in groups))
@@ -119,7 +120,7 @@ def _partition(words: Arguments) -> Intervention:
 
 def _link(words: Arguments) -> Intervention:
     source, target, one_way = read.link(words.take(read.LINK))
-    legal = "latency=, loss= or duplicate="
+    legal = Expected.link_option()
     if words.peek() is None:
         words.take(legal)
     options = words.options(("latency", "loss", "duplicate"))
@@ -137,7 +138,7 @@ def _disk(words: Arguments) -> Intervention:
     server = _server(words)
     word = words.peek()
     if word is None or word.equals < 0:
-        return StopDisk(server, read.one_of(words.take(DISK), tuple(STOPPED), "state of a disk"))
+        return StopDisk(server, read.one_of(words.take(DISK), tuple(STOPPED), WordKinds.disk_state()))
     return ChangeDisk(server, read.time_range(_only_option(words, "fsync")))
 
 
@@ -162,7 +163,7 @@ def _messages(words: Arguments) -> tuple[ServerId, ServerId, str, bool]:
     every = words.take_bare("all")
     word = words.peek()
     if word is not None and word.raw[:1].isalpha() and not kind and not every:
-        raise unknown_word(word.place, word.raw, [*MESSAGE_TYPES, "all"], "type of message")
+        raise unknown_word(word.place, word.raw, [*MESSAGE_TYPES, "all"], WordKinds.message_type())
     return source, target, kind, every
 
 
@@ -183,7 +184,7 @@ def _set(words: Arguments) -> Intervention:
     for key, value in words.options((*SETTABLE, "seed")).items():
         whole = value.pair or value
         if key == "seed":
-            problem = "the seed of a run does not change"
+            problem = Problems.fixed_seed()
             raise ScriptError(whole.place, shown(whole.raw), ", ".join(SETTABLE), problem)
         pairs.append((key, setting_text(key, value)))
     return SetSetting(tuple(pairs))
@@ -198,7 +199,7 @@ def _asked(words: Arguments) -> ServerId:
 def _add(words: Arguments) -> Intervention:
     server = _server(words)
     options = words.options(("as", "to"))
-    kind = read.one_of(options["as"], ("voter", "learner"), "kind of member") if "as" in options else "voter"
+    kind = read.one_of(options["as"], ("voter", "learner"), WordKinds.member()) if "as" in options else "voter"
     to = read.server(options["to"]) if "to" in options else NOBODY
     return add_server(server, as_learner=kind == "learner", to=to)
 
@@ -206,10 +207,10 @@ def _add(words: Arguments) -> Intervention:
 def _reconfigure(words: Arguments) -> Intervention:
     servers: list[ServerId] = []
     while not servers or ((word := words.peek()) is not None and word.equals < 0):
-        word = words.take("the servers that are to vote, such as S1 S2 S4")
+        word = words.take(Expected.voters())
         server = read.server(word)
         if server in servers:
-            raise ScriptError(word.place, shown(word.raw), "every server once")
+            raise ScriptError(word.place, shown(word.raw), Expected.every_server_once())
         servers.append(server)
     return reconfigure(tuple(servers), _asked(words))
 

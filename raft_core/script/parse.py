@@ -25,6 +25,7 @@ from raft_core.script.forms import FORMS
 from raft_core.script.letter_case import with_usual_words
 from raft_core.script.predicate import Predicate, PredicateReader
 from raft_core.script.start import ScenarioReader
+from raft_core.script.texts import Diagnostics, Expected, Problems, WordKinds
 from raft_core.script.words import END, Statement, Word, check_size, statements
 from raft_core.sim.settings import EDITION
 from raft_core.text import TextError, text_of
@@ -43,7 +44,7 @@ def parse(text: str, file: str = "<script>", edition: int = EDITION) -> Script:
     """
     found = list(statements(text, file))
     if not found:
-        raise ScriptError(Place(file, 1, 1), "an empty script", "cluster S1 S2 S3, the first line of every script")
+        raise ScriptError(Place(file, 1, 1), Diagnostics.empty_script(), Expected.first_line())
     return _in_any_case(partial(_script, edition=edition), found)
 
 
@@ -81,10 +82,10 @@ def _script(found: list[Statement], edition: int) -> Script:
     for statement in found[first:]:
         word = statement.words[0]
         if word.raw == "cluster":
-            raise ScriptError(word.place, shown("cluster"), ", ".join(VERBS), "the cluster line comes once")
+            raise ScriptError(word.place, shown("cluster"), ", ".join(VERBS), Problems.second_cluster())
         if _sets_up(statement):
-            legal = "set-up lines before every other directive"
-            raise ScriptError(word.place, shown(statement.text), legal, "a directive stands before it")
+            legal = Expected.setup_first()
+            raise ScriptError(word.place, shown(statement.text), legal, Problems.late_setup())
         directives.append(Directive(_action(statement, names), word.place))
     return Script(start.scenario, tuple(directives))
 
@@ -99,7 +100,7 @@ def _single(text: str, file: str) -> Action:
     if not found:
         raise ScriptError(Place(file, 1, 1), END, ", ".join(VERBS))
     if len(found) > 1:
-        raise ScriptError(found[1].words[0].place, shown(found[1].text), "one directive")
+        raise ScriptError(found[1].words[0].place, shown(found[1].text), Expected.one_directive())
     return _in_any_case(_directive, found)
 
 
@@ -110,7 +111,7 @@ _known: Final = lru_cache(maxsize=4_096)(_single)
 def _directive(found: list[Statement]) -> Action:
     word = found[0].words[0]
     if word.raw == "cluster" or _sets_up(found[0]):
-        raise ScriptError(word.place, shown(found[0].text), ", ".join(VERBS), "the cluster exists already")
+        raise ScriptError(word.place, shown(found[0].text), ", ".join(VERBS), Problems.cluster_exists())
     return _action(found[0], ())
 
 
@@ -120,10 +121,10 @@ def parse_predicate(text: str, file: str = "<predicate>") -> Predicate:
     origin = Place(file, 1, 1)
     if len(found) != 1:
         place, what = (found[1].words[0].place, shown(found[1].text)) if found else (origin, END)
-        raise ScriptError(place, what, "one predicate, such as leader != none")
+        raise ScriptError(place, what, Expected.one_predicate())
     reader = PredicateReader(found[0], found[0].start, found[0].words[0].place)
     predicate = reader.predicate()
-    _refuse_rest(reader, "and, or, or the end of the predicate")
+    _refuse_rest(reader, Expected.predicate_end())
     return predicate
 
 
@@ -133,7 +134,7 @@ def decode(content: bytes, file: str) -> str:
     try:
         return text_of(content)
     except TextError as error:
-        raise ScriptError(Place(file, error.line, error.column), error.found, "UTF-8 text", error.advice) from None
+        raise ScriptError(Place(file, error.line, error.column), error.found, Expected.utf8(), error.advice) from None
 
 
 def _sets_up(statement: Statement) -> bool:
@@ -154,15 +155,15 @@ def _with_created(members: tuple[str, ...], directives: list[Statement]) -> tupl
 
 
 def _not_a_cluster(word: Word) -> ScriptError:
-    problem = "a script begins with the cluster line"
-    return ScriptError(word.place, shown(word.raw), "cluster, and its servers, such as cluster S1 S2 S3", problem)
+    problem = Problems.no_cluster()
+    return ScriptError(word.place, shown(word.raw), Expected.cluster_line(), problem)
 
 
 def _action(statement: Statement, members: tuple[str, ...]) -> Action:
     word = statement.words[0]
     reader = _READERS.get(word.raw)
     if reader is None:
-        raise unknown_word(word.place, word.raw, VERBS, "directive")
+        raise unknown_word(word.place, word.raw, VERBS, WordKinds.directive())
     words = Arguments(statement, members)
     action = reader(words)
     if not isinstance(action, (RunUntil, Expect, Watch)):
@@ -173,7 +174,7 @@ def _action(statement: Statement, members: tuple[str, ...]) -> Action:
 def _predicate(words: Arguments) -> tuple[Predicate, PredicateReader]:
     word = words.peek()
     if word is None:
-        words.take("a predicate, such as leader != none")
+        words.take(Expected.predicate())
         raise AssertionError("an end of line was taken for a word")
     reader = PredicateReader(words.statement, word.place.column - 1, word.place, words.members)
     return reader.predicate(), reader
@@ -187,12 +188,12 @@ def _refuse_rest(reader: PredicateReader, legal: str) -> None:
 
 def _whole(words: Arguments) -> Predicate:
     predicate, reader = _predicate(words)
-    _refuse_rest(reader, "and, or, or the end of the line")
+    _refuse_rest(reader, Expected.line_end())
     return predicate
 
 
 def _run(words: Arguments) -> Action:
-    legal = f"{read.DURATION}, or until and a predicate"
+    legal = Expected.duration_or_until(read.DURATION)
     if not words.take_bare("until"):
         word = words.take(legal)
         if word.text[:1].isdigit():
@@ -203,7 +204,7 @@ def _run(words: Arguments) -> Action:
     if not rest:
         return RunUntil(predicate, WITHIN_US)
     if rest[0][1].lower() != "within":
-        raise ScriptError(rest[0][0], shown(rest[0][1]), "and, or, within, or the end of the line")
+        raise ScriptError(rest[0][0], shown(rest[0][1]), Expected.within_or_end())
     if len(rest) == 1:
         raise ScriptError(reader.end, END, read.DURATION)
     place, raw = rest[1]
@@ -216,13 +217,13 @@ def _run(words: Arguments) -> Action:
 def _step(words: Arguments) -> Action:
     if words.peek() is None:
         return StepOn()
-    return StepOn(read.number(words.take("how many steps"), 1, MAX_STEPS))
+    return StepOn(read.number(words.take(Expected.step_count()), 1, MAX_STEPS))
 
 
 def _settle(words: Arguments) -> Action:
     if words.peek() is None:
         return Settle()
-    return Settle(read.number(words.take("how many steps"), 1, MAX_STEPS))
+    return Settle(read.number(words.take(Expected.step_count()), 1, MAX_STEPS))
 
 
 def _show(words: Arguments) -> Action:

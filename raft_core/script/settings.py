@@ -4,22 +4,24 @@ from typing import Final
 
 from raft_core.script import arguments as read
 from raft_core.script.error import ScriptError, reason, shown
+from raft_core.script.texts import Expected
 from raft_core.script.words import Word
 from raft_core.sim.settings import SETTING_KINDS, Settings, changed, format_setting
-from raft_core.variant import find
+from raft_core.variant import VARIANTS, find
 
 SETTABLE: Final = tuple(key for key in SETTING_KINDS if key != "seed")
 """The settings that `set` can change. The seed is excluded, because it identifies the history."""
 
-_LEGAL: Final = {
-    "names": "none, or names of variants with commas between",
+_COUNT: Final[str] = Expected.whole_number(lowest=1, highest="10,000")
+_LEGAL: Final[dict[str, str]] = {
+    "names": Expected.variants(", ".join(VARIANTS)),
     "range": read.RANGE,
     "duration": read.DURATION,
     "percent": read.PERCENT,
-    "count": "a whole number from 1 to 10,000",
-    "off|count": "off, or a whole number from 1 to 10,000",
-    "count0": "a whole number from 0 to 10,000",
-    "seed": "a whole number from 0 to 9,223,372,036,854,775,807",
+    "count": _COUNT,
+    "off|count": Expected.off_or(_COUNT),
+    "count0": Expected.whole_number(lowest=0, highest="10,000"),
+    "seed": Expected.whole_number(lowest=0, highest="9,223,372,036,854,775,807"),
 }
 
 
@@ -31,9 +33,6 @@ def setting_text(key: str, word: Word) -> str:
         return ",".join(find(name).name for name in names) if names else word.text
     except ValueError as error:
         legal = _LEGAL.get(kind, ", ".join(kind.split("|")))
-        if kind == "names":
-            # The lookup's error message lists all variants.
-            legal += str(error).partition(";")[2].replace(" variants are", ":", 1)
         raise ScriptError(word.place, shown(word.raw), legal, reason(error, word.text)) from None
 
 

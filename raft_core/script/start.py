@@ -7,6 +7,7 @@ from raft_core.script import arguments as read
 from raft_core.script.arguments import Arguments
 from raft_core.script.error import ScriptError, shown, unknown_word
 from raft_core.script.settings import differing, settings_of
+from raft_core.script.texts import Expected, Problems, WordKinds
 from raft_core.script.words import Statement, Word
 from raft_core.sim.settings import EDITION, SETTING_KINDS, ClientStart, Scenario, ServerStart
 from raft_core.units import format_duration
@@ -16,7 +17,7 @@ MAX_INDEX: Final = 1_000_000
 MAX_SNAPSHOT: Final = 10_000
 SERVER_KEYS: Final = ("term", "voted_for", "snapshot", "log", "commit")
 CLIENT_KEYS: Final = ("retry", "timeout")
-SERVERS: Final = "servers, such as S1 S2 S3"
+SERVERS: Final[str] = Expected.servers()
 
 
 class ScenarioReader:
@@ -65,7 +66,7 @@ class ScenarioReader:
     def _add_member(self, word: Word) -> None:
         server = read.server(word)
         if server in self._members:
-            raise ScriptError(word.place, shown(word.raw), "every server once")
+            raise ScriptError(word.place, shown(word.raw), Expected.every_server_once())
         self._members.append(server)
 
     def _read_learners(self, word: Word | None) -> list[ServerId]:
@@ -74,7 +75,7 @@ class ScenarioReader:
         for name in word.text.split(",") if word is not None else ():
             server = server_number(name) if name in SIMULATED else NOBODY
             if word is not None and (server == NOBODY or server in [*self._members, *learners]):
-                legal = "servers that are not voters, with commas between them, such as S4,S5"
+                legal = Expected.learners()
                 raise ScriptError(word.place, shown(word.raw), legal)
             learners.append(server)
         return learners
@@ -82,22 +83,22 @@ class ScenarioReader:
     def _server(self, words: Arguments) -> None:
         server = self._known(words.take(read.SERVER))
         if server in self._starts:
-            raise ScriptError(words.verb.place, shown(words.statement.text), "one line for every server")
+            raise ScriptError(words.verb.place, shown(words.statement.text), Expected.one_server_line())
         options, down = _server_options(words)
         log = _terms(options["log"]) if "log" in options else ()
         snapshot = _snapshot(options["snapshot"]) if "snapshot" in options else (0, 0)
         if log and log[0] < snapshot[1]:
             place, raw = options["log"].place, options["log"].raw
-            raise ScriptError(
-                place, shown(raw), f"terms from {snapshot[1]} on", f"the snapshot ends in term {snapshot[1]}"
-            )
+            raise ScriptError(place, shown(raw), Expected.terms_from(snapshot[1]), Problems.snapshot_term(snapshot[1]))
         last_term = log[-1] if log else snapshot[1]
         term = last_term
         if "term" in options:
             term = read.number(options["term"], 0, MAX_TERM)
             if term < last_term:
-                problem = f"the last entry of the log has term {last_term}"
-                raise ScriptError(options["term"].place, shown(options["term"].raw), f"{last_term} or more", problem)
+                problem = Problems.log_term(last_term)
+                raise ScriptError(
+                    options["term"].place, shown(options["term"].raw), Expected.at_least(last_term), problem
+                )
         voted_for = NOBODY
         if "voted_for" in options and options["voted_for"].raw != "none":
             voted_for = self._known(options["voted_for"])
@@ -105,25 +106,27 @@ class ScenarioReader:
         commit = read.number(options["commit"], 0, MAX_INDEX) if "commit" in options else first
         if not first <= commit <= last:
             place, raw = options["commit"].place, options["commit"].raw
-            problem = f"the log ends at index {last}" if commit > last else f"the snapshot reaches to index {first}"
-            raise ScriptError(place, shown(raw), f"{first} to {last}", problem)
+            problem = Problems.log_end(last) if commit > last else Problems.snapshot_end(first)
+            raise ScriptError(place, shown(raw), Expected.between(first=first, last=last), problem)
         self._starts[server] = ServerStart(server, term, voted_for, log, commit, not down, snapshot)
 
     def _client(self, words: Arguments) -> None:
         name = read.client(words.take(read.CLIENT))
         if name in self._clients:
-            raise ScriptError(words.verb.place, shown(words.statement.text), "one set-up line for every client")
+            raise ScriptError(words.verb.place, shown(words.statement.text), Expected.one_client_line())
         options = words.options(CLIENT_KEYS)
-        retry = "retry" not in options or read.one_of(options["retry"], ("on", "off"), "value of retry") == "on"
+        retry = "retry" not in options or read.one_of(options["retry"], ("on", "off"), WordKinds.retry()) == "on"
         timeout = read.duration(options["timeout"]) if "timeout" in options else None
         if timeout == 0:
-            raise ScriptError(options["timeout"].place, shown(options["timeout"].raw), f"{read.DURATION}, above zero")
+            raise ScriptError(
+                options["timeout"].place, shown(options["timeout"].raw), Expected.above_zero(read.DURATION)
+            )
         self._clients[name] = ClientStart(name, retry, timeout)
 
     def _known(self, word: Word) -> ServerId:
         server = read.server(word)
         if server not in self._members and server not in self._learners:
-            raise unknown_word(word.place, word.text, self.members, "server of this cluster")
+            raise unknown_word(word.place, word.text, self.members, WordKinds.server())
         return server
 
 
@@ -147,10 +150,12 @@ def _server_options(words: Arguments) -> tuple[dict[str, Word], bool]:
     for word in pairs.words[2:]:
         if word.raw == "down":
             if down:
-                raise ScriptError(word.place, shown(word.raw), "down once")
+                raise ScriptError(word.place, shown(word.raw), Expected.once("down"))
             down = True
         elif not word.key:
-            raise unknown_word(word.place, word.raw, [*[f"{key}=" for key in SERVER_KEYS], "down"], "key of a server")
+            raise unknown_word(
+                word.place, word.raw, [*[f"{key}=" for key in SERVER_KEYS], "down"], WordKinds.server_key()
+            )
         else:
             kept.append(word)
     rest = Arguments(Statement(pairs.line, kept, pairs.start, pairs.end))
@@ -160,20 +165,22 @@ def _server_options(words: Arguments) -> tuple[dict[str, Word], bool]:
 
 def _terms(word: Word) -> tuple[int, ...]:
     """Parse the terms of a log, which must not decrease."""
-    legal = "terms with commas between them, none lower than the one before, such as 1,1,2,3"
+    legal = Expected.terms()
     terms: list[int] = []
     for text in word.text.split(","):
         if not (text.isascii() and text.isdigit() and len(text) <= 10 and 1 <= int(text) <= MAX_TERM):
             raise ScriptError(word.place, shown(word.raw), legal)
         if terms and int(text) < terms[-1]:
-            raise ScriptError(word.place, shown(word.raw), legal, f"term {text} stands after term {terms[-1]}")
+            raise ScriptError(
+                word.place, shown(word.raw), legal, Problems.decreasing_term(term=text, previous=terms[-1])
+            )
         terms.append(int(text))
     return tuple(terms)
 
 
 def _snapshot(word: Word) -> tuple[int, int]:
     """Parse a snapshot's last index and term, such as 5@3."""
-    legal = f"index@term of the last entry it stands for, such as 5@3; the index at most {MAX_SNAPSHOT:,}"
+    legal = Expected.snapshot(f"{MAX_SNAPSHOT:,}")
     index, _, term = word.text.partition("@")
     for text, highest in ((index, MAX_SNAPSHOT), (term, MAX_TERM)):
         if not (text.isascii() and text.isdigit() and len(text) <= 10 and 1 <= int(text) <= highest):

@@ -5,10 +5,11 @@ from collections.abc import Iterator
 from typing import Final
 
 from raft_core.script.error import Place, ScriptError, shown
+from raft_core.script.texts import Diagnostics, Expected, Problems
 
 MAX_DIRECTIVES: Final = 10_000
 MAX_BYTES: Final = 1 << 20
-END: Final = "the end of the line"
+END: Final[str] = Diagnostics.end_of_line()
 
 _PLAIN: Final = re.compile(r'[^ \t;#"|=]+(?=[ \t;#]|$)')
 """The common case: a word without quotes, `|` or `=`."""
@@ -67,7 +68,9 @@ def statements(text: str, file: str) -> Iterator[Statement]:
             count += 1
             if count > MAX_DIRECTIVES:
                 raise ScriptError(
-                    statement.words[0].place, f"directive {count:,}", f"at most {MAX_DIRECTIVES:,} directives a script"
+                    statement.words[0].place,
+                    Diagnostics.directive_number(f"{count:,}"),
+                    Expected.max_directives(f"{MAX_DIRECTIVES:,}"),
                 )
             yield statement
 
@@ -75,7 +78,9 @@ def statements(text: str, file: str) -> Iterator[Statement]:
 def check_size(size: int, file: str) -> None:
     """Raise ScriptError if a script is too large."""
     if size > MAX_BYTES:
-        raise ScriptError(Place(file, 1, 1), f"more than {MAX_BYTES:,} bytes", f"at most {MAX_BYTES:,} bytes a script")
+        raise ScriptError(
+            Place(file, 1, 1), Diagnostics.too_many_bytes(f"{MAX_BYTES:,}"), Expected.max_bytes(f"{MAX_BYTES:,}")
+        )
 
 
 def _line(line: str, origin: Place) -> Iterator[Statement]:
@@ -135,13 +140,11 @@ def quoted_part(line: str, start: int, origin: Place) -> tuple[str, int]:
             letter = line[at] if at < len(line) else ""
             if letter not in ('"', "\\"):
                 place = Place(origin.file, origin.line, at)
-                raise ScriptError(place, shown("\\" + letter), '\\" and \\\\ are the two escapes in quotes')
+                raise ScriptError(place, shown("\\" + letter), Expected.escape())
         text += letter
         at += 1
     place = Place(origin.file, origin.line, start + 1)
-    raise ScriptError(
-        place, shown(line[start:]), "a closing double quote on the same line", "the quote is never closed"
-    )
+    raise ScriptError(place, shown(line[start:]), Expected.closing_quote(), Problems.open_quote())
 
 
 def _refuse_control_characters(line: str, origin: Place) -> None:
@@ -150,4 +153,4 @@ def _refuse_control_characters(line: str, origin: Place) -> None:
     for column, letter in enumerate(line, 1):
         if letter != "\t" and (letter < " " or "\x7f" <= letter < "\xa0" or "\ud800" <= letter <= "\udfff"):
             place = Place(origin.file, origin.line, column)
-            raise ScriptError(place, f"the character U+{ord(letter):04X}", "printable characters, spaces and tabs")
+            raise ScriptError(place, Diagnostics.character(f"{ord(letter):04X}"), Expected.printable())

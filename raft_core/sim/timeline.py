@@ -14,6 +14,7 @@ from raft_core.explain import Verdict
 from raft_core.listener import Listener
 from raft_core.role import NEVER
 from raft_core.sim.intervention import Intervention, Refusal, carry_out
+from raft_core.sim.intervention.texts import Refused
 from raft_core.sim.players import Players
 from raft_core.sim.settings import Scenario
 from raft_core.sim.setup import initial_world
@@ -177,7 +178,7 @@ class Timeline:
             if is_settled:
                 return
         if count is None:
-            raise RuntimeError(f"settle did not come to rest within {MAX_SETTLE_STEPS} steps")
+            raise RuntimeError(Refused.not_settled(MAX_SETTLE_STEPS))
 
     def fork(self, branch: Branch, position: int) -> Branch:
         """Create a branch that shares history up to `position`. Raises IndexError if that is out of range."""

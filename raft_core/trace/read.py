@@ -8,6 +8,7 @@ from typing import Any, Final
 
 from raft_core import ENGINE_VERSION
 from raft_core.edition import EDITION, FIRST
+from raft_core.phrase import Text, Texts
 from raft_core.script import Scenario, ScriptError, Settle, parse, parse_directive
 from raft_core.sim.intervention import Intervention
 from raft_core.sim.timeline import Recorded
@@ -41,13 +42,42 @@ LARGEST_NUMBER: Final = 2**62
 """The limit for positions and times. Not every JSON library supports larger numbers."""
 
 
+class TraceProblems(Texts):
+    """Reasons why a trace cannot be read."""
+
+    located = Text("line {line}: {reason}")
+    too_large = Text("a trace has at most {limit} bytes")
+    no_header = Text("a trace begins with its header line")
+    no_end = Text("the end line is missing; the trace was cut off")
+    repeated_line = Text("a second {kind} line")
+    invalid_field = Text("the {kind} line has no proper '{field}'")
+    not_json = Text("this is not a JSON object")
+    unknown_type = Text("{kind} is not a type of line; types are {legal}")
+    other_format = Text("the format is {found}; this reads {supported}")
+    other_version = Text("the trace has version {found} (engine {engine}); this engine reads version {supported}")
+    other_engine = Text("the trace was made by engine {found}; this is {current}")
+    newer_edition = Text("the trace was made by a newer version (edition {found}); this one knows 1 to {newest}")
+    invalid_setup = Text("the set-up is not a script: {error}")
+    directives_in_setup = Text("the set-up holds more than set-up lines")
+    invalid_directive = Text("the directive is not Raft script: {error}")
+    no_effect = Text("{directive} does nothing to the cluster")
+
+
 class TraceError(ValueError):
     """An invalid trace, with the line number and the reason."""
 
     def __init__(self, line: int, says: str) -> None:
-        super().__init__(f"line {line}: {says}")
+        super().__init__(line, says)
         self.line = line
         self.says = says
+
+    @property
+    def message(self) -> str:
+        """The reason with the line number. Unlike `str(error)`, it can be translated."""
+        return TraceProblems.located(line=self.line, reason=self.says)
+
+    def __str__(self) -> str:
+        return str(self.message)
 
 
 @dataclass(slots=True, frozen=True)
@@ -67,21 +97,21 @@ class Trace:
 def read_trace(text: str) -> Trace:
     """Parse a trace. Raises TraceError if it is invalid, for example if the end line is missing."""
     if len(text) > MAX_TRACE_BYTES:
-        raise TraceError(1, f"a trace has at most {MAX_TRACE_BYTES} bytes")
+        raise TraceError(1, TraceProblems.too_large(MAX_TRACE_BYTES))
     lines = [
         (number, _line(number, line))
         for number, line in enumerate(text.removeprefix("\ufeff").split("\n"), 1)
         if line.strip()
     ]
     if not lines or lines[0][1]["type"] != "header":
-        raise TraceError(1, "a trace begins with its header line")
+        raise TraceError(1, TraceProblems.no_header())
     header, scenario = _header(lines[0][1])
     body = [(number, line) for number, line in lines[1:] if line["type"] != "signature"]
     if not body or body[-1][1]["type"] != "end":
-        raise TraceError(lines[-1][0], "the end line is missing; the trace was cut off")
+        raise TraceError(lines[-1][0], TraceProblems.no_end())
     for number, line in body[:-1]:
         if line["type"] in ("header", "end"):
-            raise TraceError(number, f"a second {line['type']} line")
+            raise TraceError(number, TraceProblems.repeated_line(line["type"]))
     records = tuple(_record(number, line) for number, line in body if line["type"] == "intervention")
     return Trace(
         header,
@@ -110,7 +140,7 @@ def _optional(number: int, line: Line, field: str) -> int | None:
     """Read an optional position or time."""
     value: int | None = line.get(field)
     if value is not None and not _is_number(value):
-        raise TraceError(number, f"the {line['type']} line has no proper {field!r}")
+        raise TraceError(number, TraceProblems.invalid_field(kind=line["type"], field=field))
     return value
 
 
@@ -127,7 +157,7 @@ def _whose(line: Line) -> Header:
     given_until = _optional(1, line, "given_until")
     revision = line.get("revision", "")
     if not isinstance(revision, str) or not _REVISION.fullmatch(revision):
-        raise TraceError(1, "the header line has no proper 'revision'")
+        raise TraceError(1, TraceProblems.invalid_field(kind="header", field="revision"))
     return Header(line["lesson"], line["participant"], line["room"], line["created"], given_until, revision)
 
 
@@ -146,18 +176,18 @@ def _line(number: int, text: str) -> Line:
             # this parser accepts lone surrogates, which cannot be encoded later
             json.dumps(line, ensure_ascii=False).encode()
     except (ValueError, RecursionError):
-        raise TraceError(number, "this is not a JSON object") from None
+        raise TraceError(number, TraceProblems.not_json()) from None
     if not isinstance(line, dict):
-        raise TraceError(number, "this is not a JSON object")
+        raise TraceError(number, TraceProblems.not_json())
     fields = _FIELDS.get(str(line.get("type")))
     if fields is None:
         legal = ", ".join(_FIELDS)
-        raise TraceError(number, f"{line.get('type')!r} is not a type of line; types are {legal}")
+        raise TraceError(number, TraceProblems.unknown_type(kind=repr(line.get("type")), legal=legal))
     for field, types in fields.items():
         value = line.get(field, ...)
         kind = type(value)
         if kind not in types or (kind is int and not 0 <= value <= LARGEST_NUMBER):
-            raise TraceError(number, f"the {line['type']} line has no proper {field!r}")
+            raise TraceError(number, TraceProblems.invalid_field(kind=line["type"], field=field))
     return line
 
 
@@ -167,23 +197,24 @@ def _is_number(value: object) -> bool:
 
 def _header(line: Line) -> tuple[Header, Scenario]:
     if line["format"] != TRACE_FORMAT:
-        raise TraceError(1, f"the format is {line['format']!r}; this reads {TRACE_FORMAT!r}")
+        raise TraceError(1, TraceProblems.other_format(found=repr(line["format"]), supported=repr(TRACE_FORMAT)))
     if line["version"] != TRACE_VERSION:
-        said, ours = line["version"], TRACE_VERSION
-        raise TraceError(1, f"the trace has version {said} (engine {line['engine']}); this engine reads version {ours}")
+        raise TraceError(
+            1, TraceProblems.other_version(found=line["version"], engine=line["engine"], supported=TRACE_VERSION)
+        )
     if line["engine"].split(".")[0] != ENGINE_VERSION.split(".", maxsplit=1)[0]:
-        raise TraceError(1, f"the trace was made by engine {line['engine']}; this is {ENGINE_VERSION}")
+        raise TraceError(1, TraceProblems.other_engine(found=line["engine"], current=ENGINE_VERSION))
     edition = line.get("edition", FIRST)
     if not _is_number(edition) or edition < FIRST:
-        raise TraceError(1, "the header line has no proper 'edition'")
+        raise TraceError(1, TraceProblems.invalid_field(kind="header", field="edition"))
     if edition > EDITION:
-        raise TraceError(1, f"the trace was made by a newer version (edition {edition}); this one knows 1 to {EDITION}")
+        raise TraceError(1, TraceProblems.newer_edition(found=edition, newest=EDITION))
     try:
         script = parse(line["script"], "set-up", edition)
     except ScriptError as error:
-        raise TraceError(1, f"the set-up is not a script: {error}") from None
+        raise TraceError(1, TraceProblems.invalid_setup(error.message)) from None
     if script.directives:
-        raise TraceError(1, "the set-up holds more than set-up lines")
+        raise TraceError(1, TraceProblems.directives_in_setup())
     header = _whose(line)
     return header, script.scenario
 
@@ -199,7 +230,7 @@ def _declined(number: int, end: Line) -> tuple[Declined, ...]:
     """Read the refusals from the end line."""
     told = end.get("refused", [])
     if not isinstance(told, list):
-        raise TraceError(number, "the end line has no proper 'refused'")
+        raise TraceError(number, TraceProblems.invalid_field(kind="end", field="refused"))
     found = []
     for each in told:
         fields = each if isinstance(each, dict) else {}
@@ -208,7 +239,7 @@ def _declined(number: int, end: Line) -> tuple[Declined, ...]:
             [fields.get(key) for key in ("directive", "rule", "who")],
         )
         if not all(_is_number(value) for value in numbers) or any(not isinstance(value, str) for value in words):
-            raise TraceError(number, "the end line has no proper 'refused'")
+            raise TraceError(number, TraceProblems.invalid_field(kind="end", field="refused"))
         _action(number, fields["directive"])
         found.append(Declined(**{key: fields[key] for key in ("position", "time_us", "directive", "rule", "who")}))
     return tuple(found)
@@ -218,7 +249,7 @@ def _action(number: int, directive: str) -> Intervention | Settle:
     try:
         action = parse_directive(directive)
     except ScriptError as error:
-        raise TraceError(number, f"the directive is not Raft script: {error}") from None
+        raise TraceError(number, TraceProblems.invalid_directive(error.message)) from None
     if not isinstance(action, Intervention | Settle):
-        raise TraceError(number, f"{directive!r} does nothing to the cluster")
+        raise TraceError(number, TraceProblems.no_effect(repr(directive)))
     return action

@@ -18,7 +18,7 @@ from app.classroom.classes import Classes
 from app.classroom.gradebook import grades
 from app.classroom.session import ClassSession
 from app.context import Context
-from app.errors import RequestError
+from app.errors import RequestError, as_sentence, message_of
 from app.grading.formats.canvas import GradebookError
 from app.grading.formats.dashboard import REPORTS, TOTALS, TOTALS_CSV, Graded, Wanted
 from app.grading.formats.exports import ExportError
@@ -65,8 +65,7 @@ async def answer(
     try:
         made = await making
     except (ExportError, GradebookError) as error:
-        says = f"{str(error)[:1].upper()}{str(error)[1:]}."
-        raise RequestError("bad_grades", says, where="form", status=422) from None
+        raise RequestError("bad_grades", as_sentence(message_of(error)), where="form", status=422) from None
     if body.form == TOTALS:
         return JSONResponse({**json.loads(made.content), "list": listed, "expires_at": expires_at}, headers=FRESH)
     name = f"orbital-raft-{code}-with-names{ENDINGS[body.form]}"

@@ -102,7 +102,7 @@ async def _read(websocket: WebSocket, session: ClassSession, watcher: Watcher, c
             context.metrics.errors.labels(error.code).inc()
             # Drop error replies for a client that sends invalid frames faster than it reads.
             if not watcher.is_behind:
-                watcher.send(error_frame(error).encode())
+                watcher.send(error_frame(error.spoken(watcher.words)).encode())
 
 
 def show(session: ClassSession, watcher: Watcher, text: str | bytes) -> None:

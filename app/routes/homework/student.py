@@ -184,7 +184,7 @@ def _check_complete(text: str) -> None:
     try:
         read_trace(text_of(text.encode()))
     except (TextError, TraceError) as error:
-        raise _unreadable(Errors.recording_unreadable(str(error))) from None
+        raise _unreadable(Errors.recording_unreadable(error.message)) from None
 
 
 def _unreadable(says: str) -> RequestError:

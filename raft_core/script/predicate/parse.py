@@ -15,6 +15,7 @@ from raft_core.script.predicate.names import (
     Name,
 )
 from raft_core.script.predicate.tree import OPERATORS, And, Compares, Literal, Not, Or, Predicate, Stands
+from raft_core.script.texts import Expected, Problems, WordKinds
 from raft_core.script.words import END, Statement, quoted_part
 
 MAX_DEPTH: Final = 32
@@ -109,20 +110,20 @@ class PredicateReader:
         return And(tuple(parts)) if len(parts) > 1 else parts[0]
 
     def _one(self, depth: int) -> Predicate:
-        token = self._next("a predicate: a name such as leader, not, or a parenthesis")
+        token = self._next(Expected.predicate_start())
         if depth > MAX_DEPTH:
-            raise ScriptError(token.place, shown(token.raw), f"at most {MAX_DEPTH} nots and parentheses in each other")
+            raise ScriptError(token.place, shown(token.raw), Expected.max_depth(MAX_DEPTH))
         if token.is_word("not"):
             return Not(self._one(depth + 1))
         if token.is_sign("("):
             inner = self._either(depth + 1)
-            closing = self._next("and, or, or a closing parenthesis")
+            closing = self._next(Expected.closing_parenthesis())
             if not closing.is_sign(")"):
-                raise ScriptError(closing.place, shown(closing.raw), "and, or, or a closing parenthesis")
+                raise ScriptError(closing.place, shown(closing.raw), Expected.closing_parenthesis())
             return inner
         if token.is_symbol or token.starts_quoted or token.is_word(*_CONNECTIVES):
-            legal = "a name such as leader, S1.role or c1.last"
-            raise ScriptError(token.place, shown(token.raw), legal, "a predicate begins with a name")
+            legal = Expected.name()
+            raise ScriptError(token.place, shown(token.raw), legal, Problems.no_name())
         return self._comparison(self._name(token))
 
     def _comparison(self, left: Name) -> Predicate:
@@ -131,11 +132,11 @@ class PredicateReader:
             if left.is_boolean:
                 return Stands(left)
             place, found = (sign.place, shown(sign.raw)) if sign is not None else (self._end, END)
-            raise ScriptError(place, found, ", ".join(OPERATORS), f"{left.text} is not true or false by itself")
+            raise ScriptError(place, found, ", ".join(OPERATORS), Problems.not_boolean(left.text))
         self._at += 1
-        token = self._next("a word, or a name with a dot")
+        token = self._next(Expected.operand())
         if token.is_symbol:
-            raise ScriptError(token.place, shown(token.raw), "a word, or a name with a dot")
+            raise ScriptError(token.place, shown(token.raw), Expected.operand())
         right: Name | Literal
         if token.has_dot and not token.starts_quoted:
             right = self._name(token)
@@ -145,14 +146,14 @@ class PredicateReader:
             value = token.text if keeps else usual_value(token.text)
             right = Literal(None if value == "none" and '"' not in token.raw else value)
             if left.is_boolean and sign.is_sign("=", "!=") and right.text not in ("true", "false"):
-                raise ScriptError(token.place, shown(token.raw), "true, false", f"{left.text} is either")
+                raise ScriptError(token.place, shown(token.raw), "true, false", Problems.boolean(left.text))
         return Compares(left, sign.text, right)
 
     def _name(self, token: _Token) -> Name:
         name = _name(token)
         for server in name.servers:
             if self._members and server not in self._members:
-                raise unknown_word(token.place, server, self._members, "server of this cluster")
+                raise unknown_word(token.place, server, self._members, WordKinds.server())
         return name
 
 
@@ -198,12 +199,14 @@ def _name(token: _Token) -> Name:
     owner = in_usual_case(owner)
     if owner in SIMULATED:
         if not dot:
-            raise ScriptError(token.place, shown(token.raw), f"{owner}. and one of {', '.join(_SERVER_WORDS)}")
+            raise ScriptError(
+                token.place, shown(token.raw), Expected.server_field(server=owner, names=", ".join(_SERVER_WORDS))
+            )
         return _field(token, owner, rest)
     if CLIENT.fullmatch(owner):
         if rest.lower() not in CLIENT_FIELDS:
             legal = [f"{owner}.{field}" for field in CLIENT_FIELDS]
-            raise unknown_word(token.place, token.text, legal, "name of a client's")
+            raise unknown_word(token.place, token.text, legal, WordKinds.client_field())
         return Name(owner, rest.lower())
     return _field(token, "", token.text)
 
@@ -219,14 +222,14 @@ def _field(token: _Token, owner: str, text: str) -> Name:
     if legal is None:
         prefix = f"{owner}." if owner else ""
         words = _SERVER_WORDS if owner else (*_CLUSTER_WORDS, "S1.role", "c1.last")
-        raise unknown_word(token.place, token.text, [prefix + word for word in words], "name")
+        raise unknown_word(token.place, token.text, [prefix + word for word in words], WordKinds.name())
     if not dot or (not argument and not token.ends_quoted):
         example = legal[0] if legal else "x"
-        raise ScriptError(token.place, shown(token.raw), f"{token.text.rstrip('.')}.{example} and its like")
+        raise ScriptError(token.place, shown(token.raw), Expected.like(f"{token.text.rstrip('.')}.{example}"))
     if legal:
         argument = in_usual_case(argument)
     if legal and argument not in legal:
-        raise unknown_word(token.place, argument, legal, f"word that may stand after {field} and a dot")
+        raise unknown_word(token.place, argument, legal, WordKinds.after_dot(field))
     return Name(owner, field, argument)
 
 

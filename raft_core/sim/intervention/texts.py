@@ -32,3 +32,4 @@ class Refused(Texts):
     not_paused = Text("{server} is not paused")
     leader_has_no_election_timer = Text("{server} is the leader; it has no election timer")
     only_leaders_send_heartbeats = Text("{server} is {role}; only a leader sends heartbeats")
+    not_settled = Text("settle did not come to rest within {limit} steps")

@@ -17,7 +17,7 @@ from app.classroom.classes import Classes
 from app.context import Context
 from app.data import data_folder
 from app.homework.studies import Studies
-from app.http.forwarded import Proxied
+from app.http.forwarded import ProxyMiddleware
 from app.journal import Journal, SqliteJournal
 from app.journal.copy import BACKUP_NOTE, open_backup
 from app.journal.figures import commit_lag, watch
@@ -41,7 +41,7 @@ from app.routes.homework import instructor, student
 from app.routes.homework.pages import homework_pages_router
 from app.routes.log_imports import imports_router
 from app.routes.lti import choosing, launching, registering
-from app.routes.pages import pages_router, tell_errors
+from app.routes.pages import add_error_handlers, pages_router
 from app.routes.recordings import recordings_router
 from app.routes.reference import reference_router
 from app.routes.room_socket import socket_router
@@ -76,7 +76,7 @@ def create_app(settings: Settings | None = None, guest: GuestProgram | None = No
     app.state.context = context
     app.add_middleware(SecurityHeaders, framers=lambda: context.lti.platforms.origins)
     app.add_middleware(RequestLog)
-    app.add_middleware(Proxied, settings=settings)
+    app.add_middleware(ProxyMiddleware, settings=settings)
     if guest is not None:
         # Prevent DNS rebinding, which would make another site's page same-origin.
         app.add_middleware(TrustedHostMiddleware, allowed_hosts=LOOPBACK, www_redirect=False)
@@ -85,7 +85,7 @@ def create_app(settings: Settings | None = None, guest: GuestProgram | None = No
     for router in routers(context):
         answer_heads(router)
         app.include_router(router)
-    tell_errors(app, context)
+    add_error_handlers(app, context)
     return app
 
 

@@ -142,9 +142,9 @@ def serve(
     if guest is not None:
         url = f"{url}lab"
         sys.stdout.write(f"{guest.name} plays the servers of every new sandbox: {url}\n")
-    tell_instructor_key(config)
+    print_instructor_key(config)
     if for_class:
-        sys.stdout.write(way_in(url))
+        sys.stdout.write(join_instructions(url))
     sys.stdout.flush()
     server = LabServer(config)
     if open_browser if open_browser is not None else has_screen():
@@ -175,7 +175,7 @@ def allow_many_connections() -> None:
             return
 
 
-def tell_instructor_key(config: uvicorn.Config) -> None:
+def print_instructor_key(config: uvicorn.Config) -> None:
     """Print the instructor key if it was just generated. Only its hash is stored, so it cannot be shown later."""
     context = getattr(getattr(config.app, "state", None), "context", None)
     fresh = context.classes.instructor.fresh if isinstance(context, Context) else None
@@ -183,7 +183,7 @@ def tell_instructor_key(config: uvicorn.Config) -> None:
         sys.stdout.write(f"The instructor key is {fresh}  (it opens classes and is shown only once)\n")
 
 
-def way_in(url: str) -> str:
+def join_instructions(url: str) -> str:
     """Return instructions for joining, with a QR code if the terminal can display one."""
     if url.startswith(LOCAL):
         return "Only this computer can reach it. Connect to the network of your students, and start it again.\n"

@@ -19,7 +19,7 @@ from babel.messages.pofile import read_po, write_po
 
 import app.main  # noqa: F401 - imports every module that defines texts
 from app.data import data_folder
-from app.explain.rulebook import BOXES, asked_of_any_server
+from app.explain.rulebook import BOXES, generic_question
 from app.languages import NAME_KEY
 from app.lessons import load
 from raft_core.explain import Choice, Judgement, Sentence
@@ -55,7 +55,7 @@ def _of_rules(rules: Rules) -> Iterator[tuple[str, str]]:
     for field in fields(rules):
         rule: Judgement[object, object] | Choice[object, object, object] = getattr(rules, field.name)
         yield f"{field.name}.title", rule.title
-        yield f"{field.name}.of_any_server", asked_of_any_server(rule.title)
+        yield f"{field.name}.of_any_server", generic_question(rule.title)
         yield f"{field.name}.source", rule.source
         if isinstance(rule, Choice):
             yield from _outcomes(field.name, ("says",), rule.sentences)

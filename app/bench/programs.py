@@ -12,7 +12,7 @@ from time import perf_counter
 from typing import Final
 
 from app.bench.measurer import cpu_seconds
-from app.own_raft.process import Patience
+from app.own_raft.process import Timeouts
 from app.own_raft.processes import ProgramProcesses
 from app.own_raft.running import BATCH, HEALED
 from app.own_raft.trial import Program, try_schedules
@@ -75,7 +75,7 @@ def _steps(players: Players | None, numbers: range) -> int:
 
 def _shared(command: tuple[str, ...], workers: int) -> int:
     """Run all schedules in several processes."""
-    program = Program(command, Patience())
+    program = Program(command, Timeouts())
     with ProcessPoolExecutor(workers, mp_context=get_context("spawn")) as pool:
         parts = [
             pool.submit(try_schedules, program, HEALED, SEED, first, BATCH) for first in range(0, SCHEDULES, BATCH)

@@ -12,7 +12,7 @@ from app.classroom.class_list import first_of_each, known_people, who_is_who
 from app.classroom.session import ClassSession
 from app.classroom.state import Round
 from app.grading.assignment import Assignment
-from app.grading.formats.dashboard import REPORTS, Graded, Wanted, assignment_for, with_everybody, write
+from app.grading.formats.dashboard import REPORTS, Graded, Wanted, assignment_for, with_empty_sheets, write
 from app.grading.judge import Grader
 from app.grading.naming import Naming
 from app.grading.owners import owners_of
@@ -109,4 +109,4 @@ def _book(a_class: _Class, grader: Grader) -> Book:
     traces = [(a_class.same.get(student, student), result) for student, result in owned.traces]
     traces += [(a_class.same.get(result.participant, result.participant), result) for result in a_class.lost]
     book = book_of(traces, grader.assignments, owned.presented)
-    return with_everybody(book, grader.assignments, dict.fromkeys(a_class.same.values()))
+    return with_empty_sheets(book, grader.assignments, dict.fromkeys(a_class.same.values()))

@@ -5,7 +5,7 @@ from __future__ import annotations
 import argparse
 from pathlib import Path
 
-from app.cli.files import complain, tell
+from app.cli.files import print_error, tell
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
@@ -31,10 +31,10 @@ def execute(chosen: argparse.Namespace) -> int:
         source = folder_in_use(read_settings(data_dir=chosen.data_dir).data_dir)
         records = copy_folder(source, chosen.out)
     except FileExistsError:
-        complain(f"orbital-raft: {chosen.out} already exists; name a new folder")
+        print_error(f"orbital-raft: {chosen.out} already exists; name a new folder")
         return 2
     except (OSError, ValueError, JournalError) as error:
-        complain(f"orbital-raft: cannot back up: {error}")
+        print_error(f"orbital-raft: cannot back up: {error}")
         return 2
     tell(f"{chosen.out}: {records:,} records and the server's keys. Keep it as safe as the server itself.")
     return 0

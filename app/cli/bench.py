@@ -5,7 +5,7 @@ from __future__ import annotations
 import argparse
 from typing import Final
 
-from app.cli.files import complain, not_started
+from app.cli.files import not_started, print_error
 
 BAD_INPUT: Final = 2
 
@@ -28,7 +28,7 @@ def execute(args: argparse.Namespace) -> int:
     """Run the selected benchmark and return the exit code."""
     if args.against is not None:
         if args.grading is not None or args.program is not None:
-            complain("orbital-raft: --against goes with neither --grading nor --program")
+            print_error("orbital-raft: --against goes with neither --grading nor --program")
             return BAD_INPUT
         from app.bench.against import NoRevisionError
         from app.bench.against import main as compare
@@ -36,7 +36,7 @@ def execute(args: argparse.Namespace) -> int:
         try:
             return compare(args.against, args.rounds)
         except NoRevisionError as error:
-            complain(f"orbital-raft: cannot compare with {args.against}: {error}")
+            print_error(f"orbital-raft: cannot compare with {args.against}: {error}")
             return BAD_INPUT
     if args.grading is not None:
         from app.bench.grading import main as grade
@@ -48,7 +48,7 @@ def execute(args: argparse.Namespace) -> int:
         try:
             return play(args.program)
         except OSError as error:
-            complain(f"orbital-raft: {not_started(args.program, error)}")
+            print_error(f"orbital-raft: {not_started(args.program, error)}")
             return BAD_INPUT
     from app.bench.report import main
 

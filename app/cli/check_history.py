@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Final
 
 from app.cli.client_history import MAX_BYTES, BadLineError, read_history
 from app.cli.explore import seconds_above_zero
-from app.cli.files import FileTrouble, complain, read_text, tell
+from app.cli.files import FileError, print_error, read_text, tell
 
 if TYPE_CHECKING:
     from raft_core.check import Call
@@ -41,14 +41,14 @@ def execute(args: argparse.Namespace) -> int:
 
     try:
         calls = read_history(read_text(args.file, MAX_BYTES))
-    except FileTrouble as error:
-        complain(f"orbital-raft: {error}")
+    except FileError as error:
+        print_error(f"orbital-raft: {error}")
         return BAD_INPUT
     except BadLineError as error:
-        complain(f"{args.file}:{error}")
+        print_error(f"{args.file}:{error}")
         return BAD_INPUT
     if not calls:
-        complain(f"{args.file}: it has no operations")
+        print_error(f"{args.file}: it has no operations")
     deadline = time.monotonic() + args.seconds
     verdict = linearizable(calls, budget=2**62, stop=lambda: time.monotonic() >= deadline)
     count = f"{len(calls):,} operation{'' if len(calls) == 1 else 's'}"

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from app.cli.explore_flp import play
-from app.cli.files import complain, tell
+from app.cli.files import print_error, tell
 from app.memory import tune_garbage_collector
 from raft_core.units import parse_duration
 
@@ -60,16 +60,16 @@ def execute(args: argparse.Namespace) -> int:
     try:
         names = tuple(find(name).name for name in names)
     except ValueError as error:
-        complain(f"orbital-raft: --variant: {error}")
+        print_error(f"orbital-raft: --variant: {error}")
         return BAD_INPUT
     if args.strategy not in (*STRATEGIES, "portfolio"):
-        complain(f"orbital-raft: --strategy: {args.strategy!r} is none of {', '.join(STRATEGIES)}")
+        print_error(f"orbital-raft: --strategy: {args.strategy!r} is none of {', '.join(STRATEGIES)}")
         return BAD_INPUT
     if args.out is not None:
         try:
             args.out.mkdir(parents=True, exist_ok=True)
         except OSError as error:
-            complain(f"orbital-raft: --out: cannot make {args.out}: {error.strerror}")
+            print_error(f"orbital-raft: --out: cannot make {args.out}: {error.strerror}")
             return BAD_INPUT
     if args.flp is not None:
         return play(args)
@@ -89,7 +89,7 @@ def execute(args: argparse.Namespace) -> int:
     try:
         report = search(plan, args.first, _progress if sys.stderr.isatty() else None, tune_garbage_collector)
     except BrokenProcessPool:
-        complain("orbital-raft: a worker ended unexpectedly; try --workers 1")
+        print_error("orbital-raft: a worker ended unexpectedly; try --workers 1")
         return BAD_INPUT
     if sys.stderr.isatty():
         print(file=sys.stderr)
@@ -107,7 +107,7 @@ def _print_report(report: Report, args: argparse.Namespace) -> int:
             try:
                 path.write_text(found.script, encoding="utf-8")
             except OSError as error:
-                complain(f"orbital-raft: --out: cannot write {path}: {error.strerror}")
+                print_error(f"orbital-raft: --out: cannot write {path}: {error.strerror}")
                 return BAD_INPUT
             tell(f"  written to {path}")
     if report.found and args.out is None:

@@ -6,7 +6,7 @@ import argparse
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from app.cli.files import complain, tell
+from app.cli.files import print_error, tell
 
 if TYPE_CHECKING:
     from raft_core.explore.flp import FlpRun
@@ -34,7 +34,7 @@ def play(args: argparse.Namespace) -> int:
         try:
             path.write_text(script_of(run), encoding="utf-8")
         except OSError as error:
-            complain(f"orbital-raft: --out: cannot write {path}: {error.strerror}")
+            print_error(f"orbital-raft: --out: cannot write {path}: {error.strerror}")
             return 2
         tell(f"Written to {path}, with the reason of every choice.")
     return 0 if run.leader else NO_LEADER

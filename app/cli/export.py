@@ -7,7 +7,7 @@ import sys
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from app.cli.files import FileTrouble, check_writable, complain, read_text, write_text
+from app.cli.files import FileError, check_writable, print_error, read_text, write_text
 
 if TYPE_CHECKING:
     from raft_core.trace.read import Trace
@@ -47,42 +47,42 @@ def execute(args: argparse.Namespace) -> int:
         text = read_text(args.trace, MAX_TRACE_BYTES)
         trace = read_trace(text)
         return _page(args, trace, text) if args.form == "html" else _convert(args, trace)
-    except FileTrouble as error:
-        complain(str(error))
+    except FileError as error:
+        print_error(str(error))
         return BAD_INPUT
     except TraceError as error:
-        complain(f"{args.trace}: {error}")
+        print_error(f"{args.trace}: {error}")
         return BAD_INPUT
 
 
 def _convert(args: argparse.Namespace, trace: Trace) -> int:
-    """Write the trace in another tool's format. Raises FileTrouble."""
+    """Write the trace in another tool's format. Raises FileError."""
     from raft_core.export.forms import DiffersError, converted
     from raft_core.export.tla import configuration_text, module_name
 
     try:
         text = converted(trace, args.form, module_name(Path(args.out or "Trace").stem))
     except DiffersError as error:
-        complain(f"{args.trace}: {error}")
+        print_error(f"{args.trace}: {error}")
         return DIFFERS
     _write(args.out, text, configuration_text() if args.form == "tla" else "")
     return 0
 
 
 def _page(args: argparse.Namespace, trace: Trace, text: str) -> int:
-    """Write the trace as an offline page, even if the replay differs. Raises FileTrouble."""
+    """Write the trace as an offline page, even if the replay differs. Raises FileError."""
     from app.offline import LONGEST, page_of_trace
 
     if trace.end["position"] > LONGEST:
         steps = trace.end["position"]
-        raise FileTrouble(f"{args.trace}: a page holds at most {LONGEST:,} events; this trace has {steps:,}")
+        raise FileError(f"{args.trace}: a page holds at most {LONGEST:,} events; this trace has {steps:,}")
     page, difference = page_of_trace(trace, text, Path(args.trace).name, progress_bar if sys.stderr.isatty() else None)
     if sys.stderr.isatty():
         print(file=sys.stderr)
     _write(args.out, page, "")
     if difference is None:
         return 0
-    complain(f"{args.trace}: differs at position {difference.position}: {difference.says}")
+    print_error(f"{args.trace}: differs at position {difference.position}: {difference.says}")
     return DIFFERS
 
 
@@ -95,12 +95,12 @@ def progress_bar(done: int, of: int) -> None:
 
 
 def _check_name(form: str, out: str | None) -> None:
-    """Raise FileTrouble if a TLA+ export's file name is not a valid module name."""
+    """Raise FileError if a TLA+ export's file name is not a valid module name."""
     from raft_core.export.tla import module_name
 
     if form == "tla" and out is not None and module_name(Path(out).stem) != Path(out).stem:
         name = module_name(Path(out).stem)
-        raise FileTrouble(f"cannot write {out}: a TLA+ module is named by letters, digits and _, such as {name}.tla")
+        raise FileError(f"cannot write {out}: a TLA+ module is named by letters, digits and _, such as {name}.tla")
 
 
 def _write(name: str | None, text: str, configuration: str) -> None:

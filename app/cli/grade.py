@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from app.cli.files import FileTrouble, check_writable, complain, read_text, write_text
+from app.cli.files import FileError, check_writable, print_error, read_text, write_text
 from app.cli.keys import add_key_options, key_of
 
 if TYPE_CHECKING:
@@ -72,10 +72,10 @@ def execute(chosen: argparse.Namespace) -> int:
 
     try:
         return _grade(chosen)
-    except (FileTrouble, SourceError, GradebookError, RosterError, ExportError) as trouble:
-        complain(f"orbital-raft: {trouble}")
+    except (FileError, SourceError, GradebookError, RosterError, ExportError) as trouble:
+        print_error(f"orbital-raft: {trouble}")
     except RubricError as error:
-        complain(f"orbital-raft: {chosen.rubric or 'the rubric of the lesson'}: {error}")
+        print_error(f"orbital-raft: {chosen.rubric or 'the rubric of the lesson'}: {error}")
     return BAD_INPUT
 
 
@@ -95,9 +95,9 @@ def _grade(chosen: argparse.Namespace) -> int:
     gradebook = people_in(_text(chosen.gradebook)) if chosen.gradebook is not None else []
     inventory = take_inventory(chosen.traces)
     for name in inventory.passed_over:
-        complain(f"{name} is not a trace, so it is not graded")
+        print_error(f"{name} is not a trace, so it is not graded")
     if not inventory.traces:
-        raise FileTrouble(f"no trace is in {', '.join(chosen.traces)}; traces end in .trace.jsonl")
+        raise FileError(f"no trace is in {', '.join(chosen.traces)}; traces end in .trace.jsonl")
     shows = sys.stderr.isatty() and not chosen.tests
     if chosen.tests:
         inventory.traces, results = _reports(inventory.traces, next(iter(assignments.values())))
@@ -116,20 +116,20 @@ def _grade(chosen: argparse.Namespace) -> int:
         _write(chosen.out, _whole(chosen, book, naming))
     unreadable = [result for result in results if result.status == "unreadable"]
     for result in unreadable:
-        complain(f"{result.file} cannot be read: {result.reason}")
+        print_error(f"{result.file} cannot be read: {result.reason}")
     graded = any(result.verified or result.status == "not_verified" for result in results)
     return 0 if graded and not unreadable else BAD_INPUT
 
 
 def stages_for(chosen: argparse.Namespace) -> Mapping[str, Assignment]:
-    """Return the assignment for `orbital-raft test` reports. Raises FileTrouble and RubricError."""
+    """Return the assignment for `orbital-raft test` reports. Raises FileError and RubricError."""
     from app.grading.compile import rubric_in
     from app.grading.stages import LESSON, assignment_of_stages
 
     try:
         return {LESSON: assignment_of_stages(rubric_in(chosen.rubric) if chosen.rubric is not None else None)}
     except OSError as error:
-        raise FileTrouble(str(error)) from None
+        raise FileError(str(error)) from None
 
 
 def _reports(sources: Sequence[Source], assignment: Assignment) -> tuple[list[Source], list[Result]]:
@@ -163,7 +163,7 @@ def add_lesson_options(parser: argparse.ArgumentParser) -> None:
 
 
 def assignments_for(chosen: argparse.Namespace) -> Mapping[str, Assignment]:
-    """Return the assignments selected by the options, by lesson. Raises FileTrouble and RubricError."""
+    """Return the assignments selected by the options, by lesson. Raises FileError and RubricError."""
     from app.data import data_folder
     from app.grading.compile import assignment_of, assignments_of, rubric_in
     from app.journal import JournalError
@@ -173,17 +173,17 @@ def assignments_for(chosen: argparse.Namespace) -> Mapping[str, Assignment]:
         rubric = rubric_in(chosen.rubric) if chosen.rubric is not None else None
         catalogue = load(chosen.lessons_dir or data_folder("lessons"))
         if rubric is not None and chosen.lesson is None and len(catalogue.working) > 1:
-            raise FileTrouble("a rubric is for one lesson; say with --lesson for which")
+            raise FileError("a rubric is for one lesson; say with --lesson for which")
         history = history_in(chosen.data_dir, catalogue)
         if chosen.revision is None:
             return assignments_of(catalogue, chosen.lesson, rubric, history)
         if chosen.lesson is None:
-            raise FileTrouble("a revision belongs to one lesson; name it with --lesson")
+            raise FileError("a revision belongs to one lesson; name it with --lesson")
         return {chosen.lesson: assignment_of(_revision(history, chosen.lesson, chosen.revision), rubric)}
     except KeyError as error:
-        raise FileTrouble(f"--lesson: {error.args[0]}") from None
+        raise FileError(f"--lesson: {error.args[0]}") from None
     except (OSError, JournalError) as error:
-        raise FileTrouble(str(error)) from None
+        raise FileError(str(error)) from None
 
 
 def history_in(data_dir: Path | None, catalogue: Catalogue) -> LessonHistory:
@@ -200,17 +200,17 @@ def _revision(history: LessonHistory, lesson: str, revision: str) -> Lesson:
     found = history.current(lesson) if revision == "current" else history.find(lesson, revision)
     if found is None:
         known = ", ".join(each.revision.id for each in history.revisions(lesson)) or "none"
-        raise FileTrouble(f"--revision: {lesson} has no revision {revision!r}; its revisions are {known}")
+        raise FileError(f"--revision: {lesson} has no revision {revision!r}; its revisions are {known}")
     return found
 
 
 def _check_options(chosen: argparse.Namespace) -> None:
     if chosen.gradebook is not None and chosen.form != "canvas-csv":
-        raise FileTrouble("--gradebook is filled in with --format canvas-csv")
+        raise FileError("--gradebook is filled in with --format canvas-csv")
     if chosen.tests and (chosen.replays or chosen.lesson is not None):
-        raise FileTrouble("--tests grades reports, which have no lesson and no replay")
+        raise FileError("--tests grades reports, which have no lesson and no replay")
     if chosen.replays and (chosen.form != "html" or chosen.out is None):
-        raise FileTrouble("--replays go beside the pages of --format html, into the folder of --out")
+        raise FileError("--replays go beside the pages of --format html, into the folder of --out")
     if chosen.form not in PER_STUDENT_FORMATS:
         check_writable(chosen.out)
 
@@ -222,7 +222,7 @@ def _whole(chosen: argparse.Namespace, book: Book, naming: Naming) -> str:
     gradebook = _text(chosen.gradebook) if chosen.gradebook is not None else None
     exported = export(chosen.form, book, naming, chosen.assignment, gradebook)
     for note in exported.notes:
-        complain(note)
+        print_error(note)
     return exported.text
 
 
@@ -245,7 +245,7 @@ def _write_each(chosen: argparse.Namespace, book: Book, naming: Naming, sources:
         _write(chosen.out, next(iter(files.values())))
         return
     if chosen.out is None:
-        raise FileTrouble(f"{len(files)} students get a file each; say with --out into which folder")
+        raise FileError(f"{len(files)} students get a file each; say with --out into which folder")
     folder = Path(chosen.out)
     _make_folder(folder)
     for name, text in files.items():
@@ -275,7 +275,7 @@ def _make_folder(folder: Path) -> None:
     try:
         folder.mkdir(parents=True, exist_ok=True)
     except OSError as error:
-        raise FileTrouble(f"cannot make the folder {folder}: {error.strerror or error}") from None
+        raise FileError(f"cannot make the folder {folder}: {error.strerror or error}") from None
 
 
 def _write(out: str | None, text: str) -> None:
@@ -286,18 +286,18 @@ def _write(out: str | None, text: str) -> None:
 
 
 def roster_in(path: Path | None) -> Mapping[str, Person]:
-    """Read a roster, or return an empty one if `path` is None. Raises FileTrouble and RosterError."""
+    """Read a roster, or return an empty one if `path` is None. Raises FileError and RosterError."""
     from app.grading.naming import read_roster
 
     return read_roster(_text(path)) if path is not None else {}
 
 
 def _text(path: Path) -> str:
-    """Read a CSV file, adding Excel's name for UTF-8 to encoding errors. Raises FileTrouble."""
+    """Read a CSV file, adding Excel's name for UTF-8 to encoding errors. Raises FileError."""
     try:
         return read_text(str(path), MAX_BYTES)
-    except FileTrouble as error:
-        raise FileTrouble(str(error).replace("as UTF-8", "as UTF-8 (in Excel: CSV UTF-8)")) from None
+    except FileError as error:
+        raise FileError(str(error).replace("as UTF-8", "as UTF-8 (in Excel: CSV UTF-8)")) from None
 
 
 def _progress(done: int, of: int) -> None:

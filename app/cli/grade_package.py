@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Final, NamedTuple
 
-from app.cli.files import FileTrouble, check_writable, complain
+from app.cli.files import FileError, check_writable, print_error
 from app.cli.grade import add_lesson_options, assignments_for, roster_in
 from app.cli.keys import add_key_options, key_of
 
@@ -80,7 +80,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
 def execute(args: argparse.Namespace) -> int:
     """Write the archive and return the exit code."""
     if args.lesson is None and not args.program:
-        complain("orbital-raft: name a lesson, or say --program to grade what students wrote")
+        print_error("orbital-raft: name a lesson, or say --program to grade what students wrote")
         return BAD_INPUT
     from app.grading.formats.telling import number
     from app.grading.naming import RosterError
@@ -91,18 +91,18 @@ def execute(args: argparse.Namespace) -> int:
         check_writable(out)
         assignment, content, notes = _of_programs(args) if args.program else _of_lesson(args)
         Path(out).write_bytes(content)
-    except (FileTrouble, RosterError) as error:
-        complain(f"orbital-raft: {error}")
+    except (FileError, RosterError) as error:
+        print_error(f"orbital-raft: {error}")
         return BAD_INPUT
     except RubricError as error:
-        complain(f"orbital-raft: {args.rubric or 'the rubric of the lesson'}: {error}")
+        print_error(f"orbital-raft: {args.rubric or 'the rubric of the lesson'}: {error}")
         return BAD_INPUT
     except OSError as error:
-        complain(f"orbital-raft: cannot write {out}: {error.strerror or error}")
+        print_error(f"orbital-raft: cannot write {out}: {error.strerror or error}")
         return BAD_INPUT
     print(f"{out}: {assignment.title}, {number(assignment.possible_score)} points, {len(content) // 1024:,} KB")
     for note in notes:
-        complain(note)
+        print_error(note)
     return 0
 
 
@@ -129,9 +129,9 @@ def _of_programs(args: argparse.Namespace) -> tuple[Assignment, bytes, Sequence[
         for given, usual in zip((args.build, args.run, args.packages), known, strict=True)
     )
     if args.lesson is not None or args.key is not None or args.data_dir is not None or args.roster:
-        raise FileTrouble("--program takes no lesson, roster or key: student code runs beside what is in the archive")
+        raise FileError("--program takes no lesson, roster or key: student code runs beside what is in the archive")
     if not run:
-        raise FileTrouble("--program: say with --language or --run how a server is started")
+        raise FileError("--program: say with --language or --run how a server is started")
     assignment = assignment_of_stages(rubric_in(args.rubric) if args.rubric is not None else None)
     seed = args.seed if args.seed is not None else secrets.randbelow(SEED_LIMIT)
     course = course_document(Course(build, run, seed, args.schedules))

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from app.cli.files import FileTrouble, check_writable, complain, read_text, tell, write_text
+from app.cli.files import FileError, check_writable, print_error, read_text, tell, write_text
 
 if TYPE_CHECKING:
     from raft_core.observe.observation import LogFile
@@ -51,33 +51,33 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
 
 def execute(args: argparse.Namespace) -> int:
     """Import the log and return the exit code."""
-    from raft_core.observe.observation import MOST_BYTES, LogError
+    from raft_core.observe.observation import MAX_BYTES, LogError
     from raft_core.observe.read import read_runs
     from raft_core.observe.verdict import judged
 
     try:
         check_writable(args.out)
-        text = read_text(args.log, MOST_BYTES)
+        text = read_text(args.log, MAX_BYTES)
         file = read_runs(text, _pattern(args), is_one_run=args.one_run)
         if args.run is not None and not 1 <= args.run <= len(file.runs):
-            raise FileTrouble(f"{args.log}: there is no run {args.run}; the log has {_runs(len(file.runs))}")
+            raise FileError(f"{args.log}: there is no run {args.run}; the log has {_runs(len(file.runs))}")
         runs = {number: judged(log) for number, log in enumerate(file.runs, 1) if args.run in (None, number)}
         if args.check or args.out is None:
             _print(file, runs)
         if args.out is not None:
             _write(args, file, runs)
-    except FileTrouble as error:
-        complain(str(error))
+    except FileError as error:
+        print_error(str(error))
         return BAD_INPUT
     except LogError as error:
-        complain(f"{args.log}: {error}")
+        print_error(f"{args.log}: {error}")
         _suggest(args.log, error.pattern)
         return BAD_INPUT
     return FOUND if any(run.findings for run in runs.values()) else 0
 
 
 def _pattern(args: argparse.Namespace) -> Pattern | None:
-    """Build the log pattern from the command-line options, if any. Raises FileTrouble."""
+    """Build the log pattern from the command-line options, if any. Raises FileError."""
     from raft_core.observe.pattern import PatternError, pattern_from
 
     lines = args.pattern[:]
@@ -86,7 +86,7 @@ def _pattern(args: argparse.Namespace) -> Pattern | None:
     try:
         return pattern_from("\n".join(lines)) if lines else None
     except PatternError as error:
-        raise FileTrouble(str(error)) from None
+        raise FileError(str(error)) from None
 
 
 def _suggest(log: str, pattern: Sequence[str]) -> None:
@@ -105,7 +105,7 @@ def _runs(count: int) -> str:
 
 
 def _write(args: argparse.Namespace, file: LogFile, runs: dict[int, Observed]) -> None:
-    """Write the page for the first run with a violation, or else for the first run. Raises FileTrouble."""
+    """Write the page for the first run with a violation, or else for the first run. Raises FileError."""
     from app.cli.export import progress_bar
     from app.offline.imported_log import page_of_run
 
@@ -116,19 +116,19 @@ def _write(args: argparse.Namespace, file: LogFile, runs: dict[int, Observed]) -
         print(file=sys.stderr)
     write_text(args.out, page)
     if len(runs) > 1:
-        complain(f"{args.out} shows run {number} of {len(runs)}; --run NUMBER shows another one")
+        print_error(f"{args.out} shows run {number} of {len(runs)}; --run NUMBER shows another one")
 
 
 def _print(file: LogFile, runs: dict[int, Observed]) -> None:
     """Print the findings in log order, with their line numbers."""
-    from raft_core.observe.verdict import notes_on, verdict_on
+    from raft_core.observe.verdict import build_verdict, reading_notes
 
     several = len(file.runs) > 1
     for number, run in runs.items():
-        verdict = verdict_on(run)
+        verdict = build_verdict(run)
         if several:
             tell(f"run {number} of {len(file.runs)}: {verdict.heading}")
         for line in verdict.lines:
             tell(f"{'  ' if several else ''}{line}")
-    for note in notes_on(file):
+    for note in reading_notes(file):
         tell(note)

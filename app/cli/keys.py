@@ -5,7 +5,7 @@ from __future__ import annotations
 import argparse
 from pathlib import Path
 
-from app.cli.files import FileTrouble
+from app.cli.files import FileError
 
 
 def add_key_options(parser: argparse.ArgumentParser) -> None:
@@ -16,7 +16,7 @@ def add_key_options(parser: argparse.ArgumentParser) -> None:
 
 
 def key_of(args: argparse.Namespace) -> bytes | None:
-    """Read the signing key, or return None if neither option was given. Raises FileTrouble."""
+    """Read the signing key, or return None if neither option was given. Raises FileError."""
     from app.grading.signature import read_key
 
     path: Path | None = args.key or args.data_dir
@@ -25,6 +25,6 @@ def key_of(args: argparse.Namespace) -> bytes | None:
     try:
         return read_key(path)
     except OSError as error:
-        raise FileTrouble(f"cannot read the key in {path}: {error.strerror or error}") from None
+        raise FileError(f"cannot read the key in {path}: {error.strerror or error}") from None
     except ValueError as error:
-        raise FileTrouble(str(error)) from None
+        raise FileError(str(error)) from None

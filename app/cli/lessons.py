@@ -6,7 +6,7 @@ import argparse
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from app.cli.files import FileTrouble, complain, read_text, tell
+from app.cli.files import FileError, print_error, read_text, tell
 
 if TYPE_CHECKING:
     from app.lesson_tools.scaffold import Files, Place
@@ -81,7 +81,7 @@ def execute_new(args: argparse.Namespace) -> int:
         place = place_for(args.slug, args.lesson)
         return _write(place, template(place.slug))
     except ScaffoldError as error:
-        complain(f"orbital-raft: {error}")
+        print_error(f"orbital-raft: {error}")
         return BAD_INPUT
 
 
@@ -96,9 +96,9 @@ def execute_record(args: argparse.Namespace) -> int:
         trace = read_trace(read_text(args.trace, MAX_TRACE_BYTES))
         return _write(place, scenario_files(trace, place.slug))
     except (TraceError, RecordError) as error:
-        complain(f"orbital-raft: {args.trace}: {error}")
-    except (FileTrouble, ScaffoldError) as error:
-        complain(f"orbital-raft: {error}")
+        print_error(f"orbital-raft: {args.trace}: {error}")
+    except (FileError, ScaffoldError) as error:
+        print_error(f"orbital-raft: {error}")
     return BAD_INPUT
 
 
@@ -112,7 +112,7 @@ def execute_translated(args: argparse.Namespace) -> int:
             missing = note_translation(path)
             tell(f"{path}: {'complete' if not missing else 'in English are ' + ', '.join(missing)}")
     except ScriptError as error:
-        complain(f"orbital-raft: {error}")
+        print_error(f"orbital-raft: {error}")
         return BAD_INPUT
     return 0
 

@@ -6,7 +6,7 @@ import argparse
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from app.cli.files import complain, tell
+from app.cli.files import print_error, tell
 
 if TYPE_CHECKING:
     from app.lti.platforms import Platforms
@@ -147,7 +147,7 @@ def _platforms(args: argparse.Namespace) -> Platforms:
 
 
 def _complain(says: str) -> int:
-    complain(f"orbital-raft: {says}")
+    print_error(f"orbital-raft: {says}")
     return 2
 
 

@@ -7,7 +7,7 @@ import shutil
 from pathlib import Path
 from typing import Final
 
-from app.cli.files import complain
+from app.cli.files import print_error
 
 BAD_INPUT: Final = 2
 STARTERS: Final = "own_raft"
@@ -40,16 +40,16 @@ def execute(args: argparse.Namespace) -> int:
     from app.data import data_folder
 
     if args.language not in languages():
-        complain(f"orbital-raft: there is no project in {args.language!r}; there is one in {', '.join(languages())}")
+        print_error(f"orbital-raft: there is no project in {args.language!r}; there is one in {', '.join(languages())}")
         return BAD_INPUT
     folder: Path = args.folder
     if folder.exists() and (not folder.is_dir() or any(folder.iterdir())):
-        complain(f"orbital-raft: {folder} is there already, and not empty; name a new folder")
+        print_error(f"orbital-raft: {folder} is there already, and not empty; name a new folder")
         return BAD_INPUT
     try:
         shutil.copytree(data_folder(STARTERS) / "starters" / args.language, folder, dirs_exist_ok=True)
     except OSError as error:
-        complain(f"orbital-raft: cannot write {folder}: {error.strerror or error}")
+        print_error(f"orbital-raft: cannot write {folder}: {error.strerror or error}")
         return BAD_INPUT
     print(f"{folder} is ready. Begin with {folder / 'README.md'}.")
     return 0

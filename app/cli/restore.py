@@ -5,7 +5,7 @@ from __future__ import annotations
 import argparse
 from pathlib import Path
 
-from app.cli.files import complain, tell
+from app.cli.files import print_error, tell
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
@@ -28,10 +28,10 @@ def execute(chosen: argparse.Namespace) -> int:
     try:
         restore_folder(chosen.backup, chosen.out)
     except FileExistsError:
-        complain(f"orbital-raft: {chosen.out} already exists; name a new or empty folder")
+        print_error(f"orbital-raft: {chosen.out} already exists; name a new or empty folder")
         return 2
     except OSError as error:
-        complain(f"orbital-raft: cannot restore: {error}")
+        print_error(f"orbital-raft: cannot restore: {error}")
         return 2
     tell(f"Restored. To open it, run: orbital-raft serve --data-dir {chosen.out}")
     return 0

@@ -6,7 +6,7 @@ import argparse
 import json
 from typing import TYPE_CHECKING, Any
 
-from app.cli.files import FileTrouble, check_writable, complain, read_bytes, write_text
+from app.cli.files import FileError, check_writable, print_error, read_bytes, write_text
 
 if TYPE_CHECKING:
     from raft_core.script import Outcome, Place, Script, ScriptError
@@ -46,8 +46,8 @@ def execute(args: argparse.Namespace) -> int:
         if args.json:
             print(json.dumps(_result(name, code, script, outcome), indent=2))
         _write(args, outcome)
-    except (ScriptError, FileTrouble) as error:
-        complain(str(error))
+    except (ScriptError, FileError) as error:
+        print_error(str(error))
         if args.json and isinstance(error, ScriptError):
             print(json.dumps(_bad_input(name, error), indent=2))
         return 2
@@ -61,7 +61,7 @@ def _seed(text: str) -> int:
 
 
 def _write(args: argparse.Namespace, outcome: Outcome) -> None:
-    """Write the final state and the trace, if requested. Raises FileTrouble."""
+    """Write the final state and the trace, if requested. Raises FileError."""
     from raft_core.trace.document import state_document
     from raft_core.trace.record import Header, write_trace
 

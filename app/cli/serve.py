@@ -9,7 +9,7 @@ import types
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Final, get_args, get_origin
 
-from app.cli.files import complain, not_started
+from app.cli.files import not_started, print_error
 
 if TYPE_CHECKING:
     from app.own_raft.live import GuestProgram
@@ -90,7 +90,7 @@ def execute(args: argparse.Namespace) -> int:
             flags[REPEATABLE] = os.pathsep.join(flags[REPEATABLE])
         sources = read_sources(config=args.config, **flags)
     except ValueError as error:
-        complain(f"orbital-raft: {error}")
+        print_error(f"orbital-raft: {error}")
         return 2
     if args.for_class and "host" not in sources.origins:
         settings = sources.settings.model_copy(update={"host": EVERYWHERE})
@@ -102,16 +102,16 @@ def execute(args: argparse.Namespace) -> int:
         try:
             copy = open_backup(backup)
         except OSError as error:
-            complain(f"orbital-raft: {error}")
+            print_error(f"orbital-raft: {error}")
             return 2
-        complain(f"orbital-raft: {backup} is a backup and stays unchanged; the server works on its copy in {copy}")
+        print_error(f"orbital-raft: {backup} is a backup and stays unchanged; the server works on its copy in {copy}")
         sources = replace(sources, settings=sources.settings.model_copy(update={"data_dir": copy}))
     if args.program is None:
         return serve(sources.settings, args.open, for_class=args.for_class)
     try:
         guest = _guest(args.program, sources.settings)
     except ValueError as error:
-        complain(f"orbital-raft: --program: {error}")
+        print_error(f"orbital-raft: --program: {error}")
         return 2
     return serve(sources.settings, args.open, guest)
 

@@ -11,7 +11,7 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from app.cli.files import FileTrouble, check_writable, complain, not_started, read_bytes, write_text
+from app.cli.files import FileError, check_writable, not_started, print_error, read_bytes, write_text
 
 if TYPE_CHECKING:
     from app.own_raft.running import StageReport
@@ -49,19 +49,19 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
 
 def execute(args: argparse.Namespace) -> int:
     """Run the stages and return the exit code."""
-    from app.own_raft.process import Patience
+    from app.own_raft.process import Timeouts
     from app.own_raft.report import document
-    from app.own_raft.running import Plan, Running
+    from app.own_raft.running import Plan, StageRunner
     from app.own_raft.stage import STAGES
     from app.own_raft.trial import Program
 
     names = [stage.name for stage in STAGES]
     if args.stage is not None and args.stage not in names:
-        complain(f"orbital-raft: --stage: {args.stage!r} is no stage; stages are {', '.join(names)}")
+        print_error(f"orbital-raft: --stage: {args.stage!r} is no stage; stages are {', '.join(names)}")
         return BAD_INPUT
     stages = STAGES[: names.index(args.stage) + 1] if args.stage is not None else STAGES
     command = (args.program, *args.arguments)
-    plan = Plan(Program(command, Patience()), stages, args.seed, args.schedules, args.workers)
+    plan = Plan(Program(command, Timeouts()), stages, args.seed, args.schedules, args.workers)
     if args.replay is not None:
         return _replay(args.replay, plan.program, args.out)
     reports: list[StageReport] = []
@@ -71,17 +71,17 @@ def execute(args: argparse.Namespace) -> int:
         if args.out is not None:
             args.out.mkdir(parents=True, exist_ok=True)
         progress = Progress()
-        for report in Running(plan, progress.start).stages():
+        for report in StageRunner(plan, progress.start).stages():
             reports.append(report)
             progress.clear()
             _print_report(report, args, command, printed)
         if args.json is not None:
             write_text(args.json, json.dumps(document(command, args.seed, reports), ensure_ascii=False, indent=1))
-    except FileTrouble as error:
-        complain(f"orbital-raft: {error}")
+    except FileError as error:
+        print_error(f"orbital-raft: {error}")
         return BAD_INPUT
     except OSError as error:
-        complain(f"orbital-raft: {not_started(args.program, error)}")
+        print_error(f"orbital-raft: {not_started(args.program, error)}")
         return BAD_INPUT
     return FAILED if any(report.state == "failed" for report in reports) else 0
 
@@ -112,16 +112,16 @@ def _replay(name: str, program: Program, out: Path | None) -> int:
     try:
         script = parse(decode(read_bytes(name, MAX_BYTES), name), name)
         if script.scenario.starts:
-            raise FileTrouble(f"{name} gives servers a state to begin with, and a program begins with an empty disk")
+            raise FileError(f"{name} gives servers a state to begin with, and a program begins with an empty disk")
         keep = None
         if out is not None:
             out.mkdir(parents=True, exist_ok=True)
             keep = partial(write_text, str(out / f"{Path(name).stem}.jsonl"))
         return 0 if replay(program, script, print, keep) else FAILED
-    except (FileTrouble, ScriptError) as error:
-        complain(f"orbital-raft: {error}")
+    except (FileError, ScriptError) as error:
+        print_error(f"orbital-raft: {error}")
     except OSError as error:
-        complain(f"orbital-raft: {not_started(program.command[0], error)}")
+        print_error(f"orbital-raft: {not_started(program.command[0], error)}")
     return BAD_INPUT
 
 

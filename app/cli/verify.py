@@ -6,7 +6,7 @@ import argparse
 from collections.abc import Iterator
 from typing import Final
 
-from app.cli.files import FileTrouble, complain, read_bytes, tell
+from app.cli.files import FileError, print_error, read_bytes, tell
 from app.cli.keys import add_key_options, key_of
 
 DIFFERS: Final = 1
@@ -46,12 +46,12 @@ def execute(args: argparse.Namespace) -> int:
     """Verify every trace and return the highest exit code."""
     try:
         key = key_of(args)
-    except FileTrouble as error:
-        complain(str(error))
+    except FileError as error:
+        print_error(str(error))
         return BAD_INPUT
     codes = [_verify(name, content, key) for name, content in _contents(args.traces)]
     if not codes:
-        complain(f"no traces in {', '.join(args.traces)}; their names end in .trace.jsonl")
+        print_error(f"no traces in {', '.join(args.traces)}; their names end in .trace.jsonl")
     return max(codes, default=BAD_INPUT)
 
 
@@ -83,16 +83,16 @@ def _verify(name: str, content: bytes | str, key: bytes | None) -> int:
     from raft_core.trace.verify import verify
 
     if isinstance(content, str):
-        complain(f"{name}: {content}")
+        print_error(f"{name}: {content}")
         return BAD_INPUT
     try:
         text = text_of(content)
         trace = read_trace(text)
     except (TextError, TraceError) as error:
-        complain(f"{name}: {error}")
+        print_error(f"{name}: {error}")
         return BAD_INPUT
     if trace.end["position"] > MAX_POSITIONS:
-        complain(f"{name}: claims {trace.end['position']:,} positions; at most {MAX_POSITIONS:,} can be replayed")
+        print_error(f"{name}: claims {trace.end['position']:,} positions; at most {MAX_POSITIONS:,} can be replayed")
         return BAD_INPUT
     verification = verify(trace)
     # Verify the decoded text, so that re-saving the file in another encoding keeps the signature valid.

@@ -74,14 +74,14 @@ def _rule_document(name: str, variants: list[Variant], words: Words) -> dict[str
     ]
     return {
         "name": name,
-        "title": words(asked_of_any_server(rule.title)),
+        "title": words(generic_question(rule.title)),
         "source": source_words(rule.source, words),
         "clauses": clauses,
         "variants": [_variant_document(variant, words) for variant in variants],
     }
 
 
-def asked_of_any_server(title: str) -> str:
+def generic_question(title: str) -> str:
     """Replace the placeholders in a rule's question with generic words such as "a server"."""
     title = _OWNER.sub("a server's", title)
     for pattern, words in _REST:

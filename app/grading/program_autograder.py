@@ -28,9 +28,9 @@ from app.grading.sheet import Sheet
 from app.grading.stages import grade_report
 from app.grading.work import processors
 from app.own_raft import isolation
-from app.own_raft.process import Patience
+from app.own_raft.process import Timeouts
 from app.own_raft.report import document
-from app.own_raft.running import Plan, Running
+from app.own_raft.running import Plan, StageRunner
 from app.own_raft.stage import STAGES
 from app.own_raft.trial import Program
 
@@ -84,9 +84,9 @@ def grade(source: Path, submission: Path, about: Submission) -> dict[str, Any]:
 def run_stages(command: tuple[str, ...], course: Course, assignment: Assignment) -> dict[str, Any]:
     """Run the stages up to the last graded one and return the report."""
     last = max(number for number, stage in enumerate(STAGES, 1) if assignment.scenario(stage.name) is not None)
-    program, workers = Program(command, Patience()), worker_count(processors())
+    program, workers = Program(command, Timeouts()), worker_count(processors())
     plan = Plan(program, STAGES[:last], course.seed, course.schedules, workers)
-    return document((), course.seed, list(Running(plan).stages()))
+    return document((), course.seed, list(StageRunner(plan).stages()))
 
 
 def sandboxed(mode: str, folder: Path, command: Sequence[str], user: int = 0) -> tuple[str, ...]:

@@ -26,7 +26,7 @@ KEYS: Final = (
     "unsigned",
 )
 DAY_S: Final = 86_400
-MOST_POINTS: Final = 10_000
+MAX_POINTS: Final = 10_000
 END_OF_DAY: Final = time(23, 59, 59)
 UTC: Final = timezone.utc  # noqa: UP017 - autograders may run on Python 3.10
 
@@ -146,17 +146,17 @@ def read_rubric(document: object) -> Rubric:
     if total == 0:
         raise RubricError("total: write the total number of points, more than 0")
     return Rubric(
-        {key: _number(value, f"points: {key}", MOST_POINTS) for key, value in worth.items()},
-        _number(document.get("kept_when_wrong", 0), "kept_when_wrong", MOST_POINTS),
+        {key: _number(value, f"points: {key}", MAX_POINTS) for key, value in worth.items()},
+        _number(document.get("kept_when_wrong", 0), "kept_when_wrong", MAX_POINTS),
         tuple(scenarios),
-        _number_or_none(total, "total", MOST_POINTS),
+        _number_or_none(total, "total", MAX_POINTS),
         _due(document.get("due"), _time_zone(document.get("time_zone"))),
         _number(document.get("grace_minutes", 0), "grace_minutes", 365 * 24 * 60),
         _number(document.get("late_per_day", 0), "late_per_day", 100),
         _number(document.get("late_at_most", 100), "late_at_most", 100),
-        _number_or_none(document.get("goals"), "goals", MOST_POINTS),
-        _number_or_none(document.get("questions"), "questions", MOST_POINTS),
-        _number(document.get("participation") or 0, "participation", MOST_POINTS),
+        _number_or_none(document.get("goals"), "goals", MAX_POINTS),
+        _number_or_none(document.get("questions"), "questions", MAX_POINTS),
+        _number(document.get("participation") or 0, "participation", MAX_POINTS),
         "best" if answers == "best" else "first",
         _number_or_none(document.get("unsigned"), "unsigned", 100),
     )

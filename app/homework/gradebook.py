@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 
 from app.classroom.class_list import first_of_each, known_people
 from app.grading.assignment import Assignment
-from app.grading.formats.dashboard import REPORTS, Graded, Wanted, assignment_for, with_everybody, write
+from app.grading.formats.dashboard import REPORTS, Graded, Wanted, assignment_for, with_empty_sheets, write
 from app.grading.judge import Grader
 from app.grading.naming import PSEUDONYM, Naming
 from app.grading.people import Person, plain
@@ -89,7 +89,7 @@ def graded(homework: _Homework, wanted: Wanted) -> Graded:
         for each in homework.handed_in[student]
     ]
     book = book_of(traces, assigned)
-    return write(with_everybody(book, assigned, dict.fromkeys(homework.same.values())), naming, wanted)
+    return write(with_empty_sheets(book, assigned, dict.fromkeys(homework.same.values())), naming, wanted)
 
 
 def _own(result: Result, recording: Recording, identity: str) -> Result:

@@ -14,7 +14,7 @@ def path_of(scope: Scope) -> str:
     return path.removeprefix(scope.get("root_path", ""))
 
 
-class Proxied:
+class ProxyMiddleware:
     """ASGI middleware that corrects the scope for a reverse proxy.
 
     The client's address and the scheme come from forwarding headers, but only if the proxy is trusted. Requests work

@@ -39,7 +39,7 @@ def network_of(host: str) -> str:
     return str(IPv6Address(int(found) >> _V6_HOST_BITS << _V6_HOST_BITS))
 
 
-class Allowance:
+class TokenBucket:
     """A token bucket for each address. It holds one minute's tokens and refills at a constant rate."""
 
     def __init__(self, a_minute: int, clock: Callable[[], float] = monotonic) -> None:
@@ -68,7 +68,7 @@ class Allowance:
         return min(self.most, left + (now - at) * self.most / MINUTE_S)
 
 
-class Presence:
+class ConnectionCounter:
     """The number of open connections for each address."""
 
     def __init__(self, most: int) -> None:

@@ -21,7 +21,7 @@ VERSION: Final = 1
 BUSY_S: Final = 10.0
 TIDY_MS: Final = 100
 """The maximum time that a reader may block writes while the write-ahead log is truncated."""
-MOST_ROWS: Final = 150
+MAX_ROWS: Final = 150
 """The maximum number of rows per INSERT. SQLite before 3.32 allows only 999 parameters."""
 PROBE_BYTES: Final = 256 * 1024
 """The free space required before a full journal accepts writes again."""
@@ -200,8 +200,8 @@ def refused(error: sqlite3.Error) -> JournalError:
 
 
 def _inserts(added: list[tuple[object, ...]]) -> Iterator[Statement]:
-    for first in range(0, len(added), MOST_ROWS):
-        some = added[first : first + MOST_ROWS]
+    for first in range(0, len(added), MAX_ROWS):
+        some = added[first : first + MAX_ROWS]
         places = ", ".join(["(?, ?, ?, ?, ?, ?)"] * len(some))
         statement = f"INSERT INTO record (stream, number, written, kind, data, sum) VALUES {places}"  # noqa: S608
         yield statement, [value for row in some for value in row]

@@ -13,7 +13,7 @@ from random import Random
 from typing import Final
 
 from app.lesson_tools.trial import Trial, beginning, fork, right
-from app.lessons.acts import Act, NobodyThere, filled_now, is_so_already
+from app.lessons.acts import Act, NobodyThere, filled_now, is_no_op
 from app.lessons.conditions import predicate
 from app.lessons.model import Scenario, Step
 from raft_core.script import View, parse_directive
@@ -90,7 +90,7 @@ class _Learner:
             done = self.trial.session.intervene(self.trial.branch, action)
             if isinstance(done, Refusal):
                 self.trial.observe(done.rule, right)
-                if is_so_already(action.directive, done.rule) and not act.tries:
+                if is_no_op(action.directive, done.rule) and not act.tries:
                     continue
                 if act.tries and line == act.lines[-1]:
                     return

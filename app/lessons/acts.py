@@ -64,7 +64,7 @@ class Act:
     tries: bool = False
 
 
-def is_so_already(line: str, rule: str) -> bool:
+def is_no_op(line: str, rule: str) -> bool:
     """Return whether a rejected line can be skipped because the server is already in the requested state."""
     return NO_OP_RULES.get(line.split(maxsplit=1)[0]) == rule
 

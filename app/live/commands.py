@@ -7,7 +7,7 @@ from typing import Final, TypeAlias
 
 from app.errors import RequestError
 from app.explain.why import explain
-from app.lessons.acts import is_so_already
+from app.lessons.acts import is_no_op
 from app.live import branching
 from app.live.counterexample_search import CounterexampleSearch, plan_for
 from app.live.directives import check_due, count_steps, run_directive, sentence
@@ -164,7 +164,7 @@ async def act(room: Room, viewer: Viewer, frame: Act) -> ServerFrame:
             type="intervene", request=frame.request, directive=directive, branch=branch.id, position=position
         )
         done = await intervene(room, viewer, each)
-        if isinstance(done, Refused) and is_so_already(directive, done.rule) and not wanted.tries:
+        if isinstance(done, Refused) and is_no_op(directive, done.rule) and not wanted.tries:
             continue
         if not isinstance(done, Accepted):
             return done

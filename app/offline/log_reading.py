@@ -15,7 +15,7 @@ from raft_core.observe.lines import lines_of
 from raft_core.observe.observation import LogError
 from raft_core.observe.pattern import Pattern, PatternError, pattern_from
 from raft_core.observe.read import read_runs
-from raft_core.observe.verdict import Verdict, judged, notes_on, verdict_on
+from raft_core.observe.verdict import Verdict, build_verdict, judged, reading_notes
 from raft_core.text import TextError, text_of
 
 MAX_PATTERN_LENGTH: Final = 20_000
@@ -69,7 +69,7 @@ def _read(text: str, packed: bytes, pattern: str) -> ParsedLog:
     try:
         with _time_limit():
             file = read_runs(text, _pattern(pattern))
-        verdicts = [verdict_on(judged(run)) for run in file.runs]
+        verdicts = [build_verdict(judged(run)) for run in file.runs]
     except LogError as error:
         lines = pattern or "\n".join(error.pattern)
         wants = error.wants_pattern or bool(pattern)
@@ -79,7 +79,7 @@ def _read(text: str, packed: bytes, pattern: str) -> ParsedLog:
     except TimeoutError:
         says = f"the pattern took more than {TIMEOUT_S} s on this log; try a simpler one"
         return ParsedLog(packed, pattern, line=1, says=says, wants_pattern=True, sample=sample)
-    return ParsedLog(packed, pattern, verdicts, notes_on(file))
+    return ParsedLog(packed, pattern, verdicts, reading_notes(file))
 
 
 def _pattern(text: str) -> Pattern | None:

@@ -6,12 +6,12 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
-from app.own_raft.process import Patience
+from app.own_raft.process import Timeouts
 from app.own_raft.processes import ProgramProcesses
 
 LOOPBACK: Final = ("127.0.0.1", "localhost")
 """The only hosts that the server may bind to, or be addressed as, while it runs a local program."""
-LIVE: Final = Patience(2.0, 5.0, 1.0)
+LIVE: Final = Timeouts(2.0, 5.0, 1.0)
 """Short timeouts, because waiting for the program blocks the whole server."""
 
 

@@ -14,7 +14,7 @@ from inspect import signature
 from pathlib import Path
 from typing import Any, Final
 
-from raft_core.outside.moment import Silence, Trouble
+from raft_core.outside.moment import ProgramError, ProgramTimeoutError
 
 MAX_BYTES: Final = 4 * 1024 * 1024
 MAX_STDERR_BYTES: Final = 4_096
@@ -27,11 +27,11 @@ IDLE_S: Final = 0.02
 
 
 @dataclass(slots=True, frozen=True)
-class Patience:
+class Timeouts:
     """The time limits for a response, in seconds: CPU time, wall-clock time, and time spent blocked on stdin."""
 
     working_s: float = 10.0
-    at_all_s: float = 60.0
+    wall_clock_s: float = 60.0
     waiting_s: float = 3.0
 
 
@@ -66,7 +66,7 @@ class ProcessGroup:
 class Process:
     """A running program. The constructor raises OSError if it cannot be started."""
 
-    def __init__(self, command: tuple[str, ...], group: ProcessGroup, timeouts: Patience) -> None:
+    def __init__(self, command: tuple[str, ...], group: ProcessGroup, timeouts: Timeouts) -> None:
         self._process = subprocess.Popen(
             command,
             bufsize=0,
@@ -86,7 +86,10 @@ class Process:
         self._stderr = b""
 
     def ask(self, line: bytes) -> tuple[bytes, str]:
-        """Send a line, and return the response and any stderr output. Raises `Trouble` if the program misbehaves."""
+        """Send a line, and return the response and any stderr output.
+
+        Raises `ProgramError` if the program misbehaves.
+        """
         self._stderr = b""
         rest = self._write(line)
         text = b""
@@ -107,7 +110,7 @@ class Process:
         if text.count(b"\n") != 1:
             first, second = text.split(b"\n")[:2]
             says = "it printed more than one line for one input"
-            raise Trouble(f"{says}: {shown(first)} and {shown(second)}. Print other output to stderr")
+            raise ProgramError(f"{says}: {shown(first)} and {shown(second)}. Print other output to stderr")
         return text, self._stderr.decode(errors="replace")
 
     def is_quiet(self, for_s: float) -> bool:
@@ -132,7 +135,7 @@ class Process:
         except BlockingIOError:
             rest = line
         except BrokenPipeError:
-            raise Trouble(self._describe_exit()) from None
+            raise ProgramError(self._describe_exit()) from None
         if rest and not self._is_full:
             self._poll.register(self._in, select.POLLOUT)
         elif self._is_full and not rest:
@@ -143,9 +146,9 @@ class Process:
     def _read(self, before: bytes) -> bytes:
         more = os.read(self._out, CHUNK)
         if not more:
-            raise Trouble(self._describe_exit())
+            raise ProgramError(self._describe_exit())
         if len(before) + len(more) > MAX_BYTES:
-            raise Trouble(f"its answer is longer than {MAX_BYTES:,} bytes and begins with {shown(before)}")
+            raise ProgramError(f"its answer is longer than {MAX_BYTES:,} bytes and begins with {shown(before)}")
         return more
 
     def _read_stderr(self) -> None:
@@ -176,7 +179,7 @@ class Process:
 class _Watchdog:
     """A watchdog that enforces the timeouts on a slow response."""
 
-    def __init__(self, process: int, pipe: int, timeouts: Patience) -> None:
+    def __init__(self, process: int, pipe: int, timeouts: Timeouts) -> None:
         self._process = process
         self._pipe = pipe
         self._timeouts = timeouts
@@ -185,20 +188,20 @@ class _Watchdog:
         self._idle_since_s = self._since_s
 
     def check(self) -> None:
-        """Raise `Silence` if a timeout has expired."""
+        """Raise `ProgramTimeoutError` if a timeout has expired."""
         now_s, worked_s = time.monotonic(), processor_s(self._process)
         if worked_s - self._last_s > IDLE_S or not self._is_waiting():
             self._idle_since_s = now_s
         self._last_s = worked_s
         if now_s - self._idle_since_s >= self._timeouts.waiting_s:
             says = "it is waiting for the next line without answering this one"
-            raise Silence(f"{says}. Does it answer every input, and flush stdout afterwards?")
+            raise ProgramTimeoutError(f"{says}. Does it answer every input, and flush stdout afterwards?")
         if worked_s - self._worked_s >= self._timeouts.working_s:
             says = f"it did not answer within {self._timeouts.working_s:g} s of processor time"
-            raise Silence(f"{says}. Is there an endless loop?")
-        if now_s - self._since_s >= self._timeouts.at_all_s:
-            says = f"it did not answer within {self._timeouts.at_all_s:g} s"
-            raise Silence(f"{says}. Does it sleep, or wait for a lock or another process?")
+            raise ProgramTimeoutError(f"{says}. Is there an endless loop?")
+        if now_s - self._since_s >= self._timeouts.wall_clock_s:
+            says = f"it did not answer within {self._timeouts.wall_clock_s:g} s"
+            raise ProgramTimeoutError(f"{says}. Does it sleep, or wait for a lock or another process?")
 
     def _is_waiting(self) -> bool:
         """Return whether the process has consumed its input and is blocked reading more."""

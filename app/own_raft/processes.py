@@ -7,10 +7,10 @@ from collections.abc import Callable
 from types import TracebackType
 from typing import TYPE_CHECKING, Final
 
-from app.own_raft.process import Patience, Process, ProcessGroup, shown
+from app.own_raft.process import Process, ProcessGroup, Timeouts, shown
 from raft_core.ids import SERVER_NAMES, ServerId
-from raft_core.outside.answer import Answer, FormError, read_answer
-from raft_core.outside.moment import Moment, Silence, Trouble
+from raft_core.outside.answer import Answer, AnswerFormatError, read_answer
+from raft_core.outside.moment import Moment, ProgramError, ProgramTimeoutError
 from raft_core.outside.program_cluster import ProgramCluster
 
 if TYPE_CHECKING:
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
 MAX_SHOWN_INPUT: Final = 400
 MAX_CACHED_BYTES: Final = 24
-DEFAULT_TIMEOUTS: Final = Patience()
+DEFAULT_TIMEOUTS: Final = Timeouts()
 
 
 class ServerProcess:
@@ -45,7 +45,7 @@ class ProgramProcesses(ProgramCluster):
     def __init__(
         self,
         command: tuple[str, ...],
-        timeouts: Patience = DEFAULT_TIMEOUTS,
+        timeouts: Timeouts = DEFAULT_TIMEOUTS,
         remembers: bool = True,
         renews: bool = False,
     ) -> None:
@@ -98,7 +98,7 @@ class ProgramProcesses(ProgramCluster):
                     text, _ = process.ask(known.line)
                     if text != known.text:
                         return _difference(server, known, text)
-            except Trouble as trouble:
+            except ProgramError as trouble:
                 return f"{SERVER_NAMES[server]}: given the same input again, {_as_sentence(trouble.says)}"
             finally:
                 process.end()
@@ -120,7 +120,7 @@ class ProgramProcesses(ProgramCluster):
         return running
 
     def _read(self, text: bytes) -> Answer:
-        """Parse a response line. Raises `FormError` if it is malformed."""
+        """Parse a response line. Raises `AnswerFormatError` if it is malformed."""
         known = self._short.get(text)
         if known is None:
             known = read_answer(text.decode("utf-8", errors="replace"))
@@ -128,25 +128,27 @@ class ProgramProcesses(ProgramCluster):
                 self._short[text] = known
         return known
 
-    def answer(self, server: ServerId, at: Moment | None, line: bytes) -> Moment | Trouble:
+    def answer(self, server: ServerId, at: Moment | None, line: bytes) -> Moment | ProgramError:
         try:
             running = self._process_at(server, at)
         except OSError as error:
-            return Trouble(f"its program cannot be started: {error.strerror or error}")
+            return ProgramError(f"its program cannot be started: {error.strerror or error}")
         text = b""
         try:
             if at is not None and running.at is not at:
                 _replay_to(server, running, at)
             text, remarks = running.process.ask(line)
             running.at = Moment(at, line, text, self._read(text), remarks)
-        except FormError as error:
+        except AnswerFormatError as error:
             running.at = None
-            return Trouble(f"{error}. The input was {shown(line, MAX_SHOWN_INPUT)}, and the answer was {shown(text)}")
-        except Trouble as trouble:
-            self.was_slow = self.was_slow or isinstance(trouble, Silence)
+            return ProgramError(
+                f"{error}. The input was {shown(line, MAX_SHOWN_INPUT)}, and the answer was {shown(text)}"
+            )
+        except ProgramError as trouble:
+            self.was_slow = self.was_slow or isinstance(trouble, ProgramTimeoutError)
             running.process.end()
             del self._processes[server]
-            return Trouble(f"{_as_sentence(trouble.says)} The input was {shown(line, MAX_SHOWN_INPUT)}")
+            return ProgramError(f"{_as_sentence(trouble.says)} The input was {shown(line, MAX_SHOWN_INPUT)}")
         return running.at
 
 
@@ -166,11 +168,11 @@ def _needs_restart(reached: Moment, at: Moment | None) -> bool:
 
 
 def _replay_to(server: ServerId, running: ServerProcess, at: Moment) -> None:
-    """Replay a process's input up to `at`. Raises `Trouble` if a response differs."""
+    """Replay a process's input up to `at`. Raises `ProgramError` if a response differs."""
     for known in _path(at, running.at):
         text, _ = running.process.ask(known.line)
         if text != known.text:
-            raise Trouble(_difference(server, known, text))
+            raise ProgramError(_difference(server, known, text))
     running.at = at
 
 

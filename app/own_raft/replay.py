@@ -30,10 +30,10 @@ class Printer:
         self._tell(f"{'':>15}said     {moment.text.decode().strip()}")
         for remark in moment.remarks.splitlines():
             self._tell(f"{'':>15}stderr   {remark}")
-        known = len(self._reference.opinions)
+        known = len(self._reference.deviations)
         self._reference.saw(world, before, machine, moment, cause)
-        for opinion in self._reference.opinions[known:]:
-            self._tell(f"{'':>15}Figure 2 {opinion.differs}. {opinion.clause}")
+        for deviation in self._reference.deviations[known:]:
+            self._tell(f"{'':>15}Figure 2 {deviation.differs}. {deviation.clause}")
 
 
 def replay(

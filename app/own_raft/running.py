@@ -10,7 +10,7 @@ from multiprocessing import get_context
 from typing import Final
 
 from app.memory import tune_garbage_collector
-from app.own_raft.process import Patience
+from app.own_raft.process import Timeouts
 from app.own_raft.processes import ProgramProcesses
 from app.own_raft.stage import SEEDS, STAGES, Stage, scenes
 from app.own_raft.talk import talk
@@ -20,7 +20,7 @@ from raft_core.check import PROPERTIES
 
 BATCH: Final = 25
 """The number of consecutive schedules in one worker task."""
-SHORT_TIMEOUTS: Final = Patience(1.0, 5.0, 1.0)
+SHORT_TIMEOUTS: Final = Timeouts(1.0, 5.0, 1.0)
 """Shorter timeouts for a program that has already timed out once."""
 
 CALM: Final = Stage("calm", "breaks nothing while servers do not crash", frozenset(PROPERTIES), "calm")
@@ -48,7 +48,7 @@ class Plan:
     seeds: int = SEEDS
 
 
-class Running:
+class StageRunner:
     """A single test run. Running it raises OSError if the program cannot be started."""
 
     def __init__(self, plan: Plan, begins: Callable[[Stage, str], None] | None = None) -> None:

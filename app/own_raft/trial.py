@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 
-from app.own_raft.process import Patience
+from app.own_raft.process import Timeouts
 from app.own_raft.processes import ProgramProcesses
 from app.own_raft.stage import Scene, Stage
 from raft_core.check import Finding
@@ -25,7 +25,7 @@ class Program:
     """The command line and timeouts of the program under test."""
 
     command: tuple[str, ...]
-    timeouts: Patience
+    timeouts: Timeouts
 
 
 @dataclass(slots=True, frozen=True)

@@ -158,7 +158,7 @@ def _opinion(reference: Reference, finding: Finding | None) -> str:
     if finding is not None and finding.property == "program":
         return ""
     about = finding.servers if finding is not None else ()
-    told = [opinion for opinion in reference.opinions if opinion.server in about] or reference.opinions
+    told = [opinion for opinion in reference.deviations if opinion.server in about] or reference.deviations
     if told:
         return told[0].says
     return FIGURE_2.get(finding.property, "") if finding is not None else ""

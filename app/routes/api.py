@@ -13,7 +13,7 @@ from app.context import Context
 from app.errors import RequestError
 from app.explain.rulebook import rulebook
 from app.http.own_pages import check_origin, check_type
-from app.http.rate_limits import Allowance, address_of, too_many
+from app.http.rate_limits import TokenBucket, address_of, too_many
 from app.http.request_body import read_body
 from app.lesson_tools.record import scenario_archive
 from app.lessons.document import catalogue_document
@@ -40,7 +40,7 @@ MAX_BODY_BYTES = max(6 * MAX_BYTES, 2 * MAX_TRACE)
 def api_router(context: Context) -> APIRouter:
     """Create the routes for rooms, health checks and metrics."""
     router = APIRouter(dependencies=[Depends(_room_loader(context))])
-    openings = Allowance(context.settings.max_openings)
+    openings = TokenBucket(context.settings.max_openings)
 
     @router.post("/api/rooms")
     async def open_a_room(request: Request) -> JSONResponse:
@@ -186,7 +186,7 @@ def _room_loader(context: Context) -> Callable[[Request], Awaitable[None]]:
     return wake
 
 
-def _check_rate(openings: Allowance, request: Request) -> None:
+def _check_rate(openings: TokenBucket, request: Request) -> None:
     wait_s = openings.take(address_of(request))
     if wait_s:
         says = Errors.too_many_openings(wait_s)

@@ -16,7 +16,7 @@ from starlette.responses import HTMLResponse, JSONResponse, RedirectResponse, Re
 from app.context import Context
 from app.errors import RequestError
 from app.http.own_pages import check_origin, check_type
-from app.http.rate_limits import Allowance, address_of, too_many
+from app.http.rate_limits import TokenBucket, address_of, too_many
 from app.http.request_body import read_body
 from app.offline.log_reading import MAX_PATTERN_LENGTH, ParsedLog, page_of, read_again, read_first
 from app.offline.page import policy_of
@@ -87,7 +87,7 @@ def imports_router(context: Context) -> APIRouter:
     """Create the routes for uploading and viewing logs."""
     router = APIRouter()
     imports = Imports(context)
-    allowance = Allowance(context.settings.max_openings)
+    allowance = TokenBucket(context.settings.max_openings)
 
     def check_rate(request: Request) -> None:
         wait_s = allowance.take(address_of(request))

@@ -70,7 +70,7 @@ def _first_parts(context: Context, query: Mapping[str, str]) -> str:
     return " ".join(scenario.steps[0].shows)
 
 
-def tell_errors(app: FastAPI, context: Context) -> None:
+def add_error_handlers(app: FastAPI, context: Context) -> None:
     """Install the error handlers, which respond with JSON to API clients and with HTML to browsers."""
 
     def respond(request: Request, error: RequestError, status: int, title: str) -> Response:

@@ -12,7 +12,7 @@ from starlette.websockets import WebSocketDisconnect
 
 from app.context import Context
 from app.errors import RequestError
-from app.http.rate_limits import Presence, address_of, too_many
+from app.http.rate_limits import ConnectionCounter, address_of, too_many
 from app.http.websocket_frames import DIRECT
 from app.live.commands import handle_frame
 from app.live.room import Room
@@ -42,7 +42,7 @@ def socket_router(context: Context) -> APIRouter:
     """Create the /ws/rooms/{room_id} route."""
     router = APIRouter()
     rooms, settings, metrics = context.rooms, context.settings, context.metrics
-    presence = Presence(settings.max_connections)
+    presence = ConnectionCounter(settings.max_connections)
     log = logging.getLogger(f"{LOGGER}.socket")
 
     @router.websocket("/ws/rooms/{room_id}")

@@ -21,7 +21,7 @@ from raft_core.sim.intervention import (
 from raft_core.sim.intervention.links import HealEverything
 from raft_core.sim.server import Server
 
-MOST_SERVERS = 7
+MAX_SERVERS = 7
 DRIFTS = (96, 100, 105)
 """Clock rates in percent, any two of which lie within the default clock_drift_bound."""
 
@@ -62,7 +62,7 @@ def change_members(scene: Scene) -> Intervention | None:
         return None
     leader = random.pick(leaders)
     configuration, to = leader.node.configuration, leader.id
-    outside = [server for server in range(1, MOST_SERVERS + 1) if server not in configuration.members]
+    outside = [server for server in range(1, MAX_SERVERS + 1) if server not in configuration.members]
     kind = random.below(8)
     if kind < 3 and outside:
         return add_server(random.pick(outside), as_learner=random.happens(40), to=to)
@@ -70,7 +70,7 @@ def change_members(scene: Scene) -> Intervention | None:
         return promote(random.pick(configuration.learners), to)
     if kind < 6:
         return remove(random.pick(configuration.members), to)
-    voters = _some(scene, range(1, MOST_SERVERS + 1))
+    voters = _some(scene, range(1, MAX_SERVERS + 1))
     return reconfigure(voters, to) if voters else None
 
 

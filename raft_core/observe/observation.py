@@ -9,7 +9,7 @@ from raft_core.ids import SERVER_NAMES
 ROLES: Final = ("follower", "pre_candidate", "candidate", "leader")
 
 MAX_LINES: Final = 100_000
-MOST_BYTES: Final = 64 * 1024 * 1024
+MAX_BYTES: Final = 64 * 1024 * 1024
 MAX_NODES: Final = len(SERVER_NAMES) - 1
 
 

@@ -7,7 +7,7 @@ from typing import Final, TypeAlias
 from raft_core.observe.etcd import is_etcd, read_etcd
 from raft_core.observe.json_lines import is_json_line, nodes_of, read_by_pattern, read_json_lines
 from raft_core.observe.lines import Fields, Part, RawLine, json_object, lines_of, parts_of
-from raft_core.observe.observation import MOST_BYTES, LogError, LogFile, ObservedLog
+from raft_core.observe.observation import MAX_BYTES, LogError, LogFile, ObservedLog
 from raft_core.observe.order import in_order
 from raft_core.observe.pattern import Pattern
 from raft_core.observe.run_boundaries import runs_in
@@ -29,8 +29,8 @@ def read_runs(text: str, pattern: Pattern | None = None, *, is_one_run: bool = F
     `pattern` extracts the fields if the lines have no known format. `is_one_run` disables the inference of run
     boundaries, but explicit markers still split the log.
     """
-    if len(text) > MOST_BYTES:
-        raise LogError(1, f"the log has more than {MOST_BYTES:,} bytes")
+    if len(text) > MAX_BYTES:
+        raise LogError(1, f"the log has more than {MAX_BYTES:,} bytes")
     forms = _Forms()
     parts, passed_over = parts_of(text, forms.read if pattern is None else pattern.read)
     if not parts:

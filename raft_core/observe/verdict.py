@@ -33,7 +33,7 @@ def judged(log: ObservedLog) -> Observed:
     return observed
 
 
-def verdict_on(observed: Observed) -> Verdict:
+def build_verdict(observed: Observed) -> Verdict:
     """Build the report for a replayed run."""
     findings = [
         f"line {observed.lines[finding.position - 1].line}: {finding.property}: {observed.named(finding.says)}"
@@ -55,7 +55,7 @@ def heading(run: Observed | ObservedLog) -> str:
     return f"{run.title}, {place}" if run.title else place
 
 
-def notes_on(file: LogFile) -> list[str]:
+def reading_notes(file: LogFile) -> list[str]:
     """Return notes about inferred run boundaries and skipped lines."""
     notes = []
     for run in file.runs:

@@ -17,7 +17,7 @@ Span: TypeAlias = "tuple[int, int]"
 """The minimum and maximum duration of a timer, in microseconds."""
 
 
-class FormError(ValueError):
+class AnswerFormatError(ValueError):
     """Raised for a malformed answer. The message names the field, its value and the valid values."""
 
 
@@ -91,26 +91,28 @@ def _json_of(line: str) -> object:
 
 
 def read_answer(text: str) -> Answer:
-    """Parse and validate an answer. Raises FormError."""
+    """Parse and validate an answer. Raises AnswerFormatError."""
     try:
         said = _json_of(text)
     except (ValueError, RecursionError):
-        raise FormError("its answer is not JSON; print remarks to stderr, and nothing but answers to stdout") from None
+        raise AnswerFormatError(
+            "its answer is not JSON; print remarks to stderr, and nothing but answers to stdout"
+        ) from None
     if not isinstance(said, dict):
-        raise FormError("its answer is JSON, but no object; the shortest legal answer is {}")
+        raise AnswerFormatError("its answer is JSON, but no object; the shortest legal answer is {}")
     answer = Answer()
     for name, value in said.items():
         read = _FIELDS.get(name)
         if read is None:
-            raise FormError(f"its answer has a field {name!r}; legal are {', '.join(_FIELDS)}")
+            raise AnswerFormatError(f"its answer has a field {name!r}; legal are {', '.join(_FIELDS)}")
         read(answer, value)
     answer.is_refusal = answer.leader is not None and len(said) == 1
     return answer
 
 
-def _wrong(field: str, value: object, legal: str) -> FormError:
+def _wrong(field: str, value: object, legal: str) -> AnswerFormatError:
     shown = json.dumps(value, ensure_ascii=False)
-    return FormError(f"{field} is {shown if len(shown) <= 80 else shown[:77] + '...'}; legal is {legal}")
+    return AnswerFormatError(f"{field} is {shown if len(shown) <= 80 else shown[:77] + '...'}; legal is {legal}")
 
 
 def _whole(field: str, value: object, least: int = 0) -> int:

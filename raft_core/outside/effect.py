@@ -10,7 +10,7 @@ from raft_core.messages import AppendEntries, InstallSnapshot, RequestVoteReply
 from raft_core.node import Node
 from raft_core.outside import program_messages
 from raft_core.outside.answer import Answer, Entry
-from raft_core.outside.moment import Trouble
+from raft_core.outside.moment import ProgramError
 from raft_core.outside.player import Player
 from raft_core.outside.report import Report, append_applied_entry
 from raft_core.outside.texts import UnknownCommandError, unpacked
@@ -23,9 +23,9 @@ STATE: Final = ("term", "role", "vote")
 
 
 def take_effect(player: Player, world: World, machine: Server, answer: Answer, cause: object, starts: bool) -> None:
-    """Apply an answer to the message or command `cause`. Raises `Trouble`."""
+    """Apply an answer to the message or command `cause`. Raises `ProgramError`."""
     if answer.error is not None:
-        raise Trouble(f"the program found something wrong with itself: {answer.error}")
+        raise ProgramError(f"the program found something wrong with itself: {answer.error}")
     if answer.write:
         player.disk = {name: value for name, value in {**player.disk, **answer.write}.items() if value is not None}
     if starts:
@@ -39,7 +39,7 @@ def take_effect(player: Player, world: World, machine: Server, answer: Answer, c
         if answer.apply:
             _apply(player, world, machine, answer)
     except UnknownCommandError as error:
-        raise Trouble(f"it tells of {error.args[0]}") from None
+        raise ProgramError(f"it tells of {error.args[0]}") from None
     for target, payload in answer.send:
         if target != machine.id and world.servers[target] is not None:
             world.transmit(machine, program_messages.message(payload, machine.id, target, machine.node))
@@ -96,13 +96,13 @@ def _compact(player: Player, report: Report, answer: Answer, *, starts: bool) ->
         try:
             report.install(*unpacked(answer.restore[1]), starts=starts)
         except ValueError as error:
-            raise Trouble(f"it restores {error}") from None
+            raise ProgramError(f"it restores {error}") from None
     elif answer.snapshot is not None and answer.snapshot[0] > report.node.snapshot.index:
         index = answer.snapshot[0]
         handed = [data for offered, data in player.offers if offered == index]
         if not handed:
             says = f"it tells of a snapshot up to index {index}, and was never handed one"
-            raise Trouble(f"{says}; say 'restore' for one that came from another server")
+            raise ProgramError(f"{says}; say 'restore' for one that came from another server")
         report.take_snapshot(unpacked(handed[0])[0])
 
 
@@ -112,7 +112,7 @@ def _apply(player: Player, world: World, machine: Server, answer: Answer) -> Non
     first, last = answer.apply[0].index, answer.apply[-1].index
     for place, told in enumerate(answer.apply):
         if told.index != first + place:
-            raise Trouble(f"it applies index {told.index} right after index {first + place - 1}")
+            raise ProgramError(f"it applies index {told.index} right after index {first + place - 1}")
     if not player.tells_log:
         entry = node.log.entry(first - 1) if node.log.base_index < first - 1 <= node.log.last_index else None
         for told in answer.apply:
@@ -132,14 +132,14 @@ def _apply(player: Player, world: World, machine: Server, answer: Answer) -> Non
 
 
 def _compare(player: Player, node: Node, told: Entry) -> None:
-    """Raise `Trouble` unless an applied entry matches the log."""
+    """Raise `ProgramError` unless an applied entry matches the log."""
     if told.index > node.log.last_index:
-        raise Trouble(f"it applies index {told.index}, and its log ends at {node.log.last_index}")
+        raise ProgramError(f"it applies index {told.index}, and its log ends at {node.log.last_index}")
     if told.index > node.log.base_index:
         entry = node.log.entry(told.index)
         applied = player.context.texts.entry(None, Entry(0, entry.term, told.command, told.servers))
         if not same_entry(entry, applied):
-            raise Trouble(f"it applies {applied.words} at index {told.index}, where its log has {entry.words}")
+            raise ProgramError(f"it applies {applied.words} at index {told.index}, where its log has {entry.words}")
 
 
 def _execute(player: Player, world: World, machine: Server, command: Command, index: int, repeated: list[int]) -> None:

@@ -10,7 +10,7 @@ from raft_core.ids import ServerId
 from raft_core.outside.answer import Answer
 
 
-class Trouble(Exception):  # noqa: N818
+class ProgramError(Exception):
     """Raised when a program violates the protocol. `says` describes the violation to its author."""
 
     def __init__(self, says: str) -> None:
@@ -18,7 +18,7 @@ class Trouble(Exception):  # noqa: N818
         self.says = says
 
 
-class Silence(Trouble):
+class ProgramTimeoutError(ProgramError):
     """Raised when a program does not answer in time."""
 
 
@@ -36,7 +36,7 @@ class Moment:
         self.text = text
         self.answer = answer
         self.remarks = remarks
-        self.next: dict[bytes, Moment | Trouble] = {}
+        self.next: dict[bytes, Moment | ProgramError] = {}
 
     @property
     def starts(self) -> bool:
@@ -49,4 +49,4 @@ class Conversation(ABC):
 
     @abstractmethod
     def ask(self, server: ServerId, at: Moment | None, line: bytes) -> Moment:
-        """Send a line to a server's program in state `at`, or to a new one if `at` is None. Raises `Trouble`."""
+        """Send a line to a server's program in state `at`, or to a new one if `at` is None. Raises `ProgramError`."""

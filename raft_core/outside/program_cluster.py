@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from raft_core.ids import ServerId
 from raft_core.outside.cluster_context import ClusterContext, Witness
-from raft_core.outside.moment import Conversation, Moment, Trouble
+from raft_core.outside.moment import Conversation, Moment, ProgramError
 from raft_core.outside.program_server import ProgramServers
 from raft_core.sim.players import Players
 from raft_core.sim.settings import Scenario
@@ -22,10 +22,10 @@ class ProgramCluster(Players, Conversation):
     def __init__(self, remembers: bool = True) -> None:
         self.witnesses: tuple[Witness, ...] = ()
         self._remembers = remembers
-        self._starts: dict[bytes, Moment | Trouble] = {}
+        self._starts: dict[bytes, Moment | ProgramError] = {}
 
     @abstractmethod
-    def answer(self, server: ServerId, at: Moment | None, line: bytes) -> Moment | Trouble:
+    def answer(self, server: ServerId, at: Moment | None, line: bytes) -> Moment | ProgramError:
         """Query the program, first replaying its input up to `at` if necessary."""
 
     @property
@@ -50,6 +50,6 @@ class ProgramCluster(Players, Conversation):
             found = self.answer(server, at, line)
             if self._remembers:
                 known[line] = found
-        if isinstance(found, Trouble):
+        if isinstance(found, ProgramError):
             raise found
         return found

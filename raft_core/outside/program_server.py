@@ -17,7 +17,7 @@ from raft_core.messages import Carrier, ProgramMessage
 from raft_core.node import Write
 from raft_core.outside.cluster_context import ClusterContext
 from raft_core.outside.effect import reply, take_effect
-from raft_core.outside.moment import Conversation, Moment, Trouble
+from raft_core.outside.moment import Conversation, Moment, ProgramError
 from raft_core.outside.player import Held, Player
 from raft_core.outside.texts import packed
 from raft_core.protocol.clients import on_command, on_local_read
@@ -68,7 +68,7 @@ class ProgramServer(Player):
                 self.find_due()
             else:
                 self._tell(world, machine, handle, input_)
-        except Trouble as trouble:
+        except ProgramError as trouble:
             stop(world, machine.id)
             if machine.external is not None:
                 machine.external.trouble = f"{machine.node.name}: {trouble.says}."
@@ -97,12 +97,12 @@ class ProgramServer(Player):
             self._take_effect(world, machine, moment, cause)
 
     def _count(self, world: World, moment: Moment) -> None:
-        """Raise `Trouble` if the program floods the network, which would make the run endless."""
+        """Raise `ProgramError` if the program floods the network, which would make the run endless."""
         if world.time_us - self.sent_since_us > A_SECOND:
             self.sent, self.sent_since_us = 0, world.time_us
         self.sent += len(moment.answer.send)
         if self.sent > MAX_MESSAGES:
-            raise Trouble(FLOODS.format(MAX_MESSAGES, _encoded(moment.answer.send[-1][1])))
+            raise ProgramError(FLOODS.format(MAX_MESSAGES, _encoded(moment.answer.send[-1][1])))
 
     def _told(
         self, world: World, machine: Server, handle: Callable[..., None], input_: object

@@ -70,7 +70,7 @@ class Comparison:
 
 
 @dataclass(slots=True, frozen=True)
-class ReferenceReaction:
+class Deviation:
     """A point where a program deviates from Figure 2: the time, the input, the difference and the deciding clause."""
 
     time_us: int
@@ -91,7 +91,7 @@ class Reference:
     """An observer that compares a program's answers with Figure 2. `latest` is the most recent comparison."""
 
     def __init__(self) -> None:
-        self.opinions: list[ReferenceReaction] = []
+        self.deviations: list[Deviation] = []
         self.latest: Comparison | None = None
         # The matchIndex of each follower, by leader and term.
         self._match: dict[tuple[ServerId, int], dict[ServerId, int]] = {}
@@ -111,7 +111,7 @@ class Reference:
                 name = SERVER_NAMES[voted_for]
                 clause = f"A new term clears votedFor, which was {name} in term {was_in} (Figure 2, State). {clause}"
             about = self.latest.about
-            self.opinions.append(ReferenceReaction(world.time_us, world.position, before.id, about, differs, clause))
+            self.deviations.append(Deviation(world.time_us, world.position, before.id, about, differs, clause))
 
 
 def compare(

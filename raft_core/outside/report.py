@@ -9,7 +9,7 @@ from raft_core.node import Node
 from raft_core.observe.observation import Observation
 from raft_core.observe.reaction import ObservedReaction
 from raft_core.outside.answer import Answer
-from raft_core.outside.moment import Trouble
+from raft_core.outside.moment import ProgramError
 from raft_core.outside.texts import Texts
 from raft_core.sim.server import Server
 from raft_core.snapshot import Snapshot
@@ -33,7 +33,7 @@ class Report(ObservedReaction):
         log = node.change_log()
         if first > log.last_index + 1:
             says = f"it tells of its log from index {first} on, and what it told before ends at {log.last_index}"
-            raise Trouble(f"{says}; tell of what stands between, or of a snapshot")
+            raise ProgramError(f"{says}; tell of what stands between, or of a snapshot")
         skipped = max(0, log.base_index + 1 - first)
         same = first + skipped - 1
         before = log.entry(same) if same > log.base_index else None
@@ -64,7 +64,7 @@ class Report(ObservedReaction):
         index, term = self.answer.snapshot
         node, log = self.node, self.node.change_log()
         if not log.base_index <= index <= log.last_index:
-            raise Trouble(f"it took a snapshot up to index {index}, and its log ends at {log.last_index}")
+            raise ProgramError(f"it took a snapshot up to index {index}, and its log ends at {log.last_index}")
         known = [placed for placed in node.configurations if placed[0] <= index]
         node.snapshot = Snapshot.of(machine, index, term, known[-1][1])
         node.configurations = (known[-1], *node.configurations[len(known) :])

@@ -16,7 +16,7 @@ class Link:
         self.loss = loss
         self.duplicate = duplicate
 
-    def habits(self, settings: Settings) -> tuple[tuple[int, int], int, int]:
+    def effective_settings(self, settings: Settings) -> tuple[tuple[int, int], int, int]:
         """Return the effective latency, loss rate and duplication rate."""
         return (
             settings.latency if self.latency is None else self.latency,

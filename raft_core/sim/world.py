@@ -349,7 +349,7 @@ class World:
                 return
             link = network.link(sender, target)
             if link is not None:
-                latency, loss, duplicate = link.habits(settings)
+                latency, loss, duplicate = link.effective_settings(settings)
         key = sender * 10 + target
         if loss and chance.happens(loss, settings.seed, chance.LOSS, key, count):
             self.events.append(MessageDropped(number, message, "loss"))
@@ -388,7 +388,7 @@ class World:
         for flight in held:
             key = flight.message.source * 10 + flight.message.target
             link = self.network.link(flight.message.source, flight.message.target)
-            latency = self.settings.latency if link is None else link.habits(self.settings)[0]
+            latency = self.settings.latency if link is None else link.effective_settings(self.settings)[0]
             self.launch(flight.arriving(self._arrival(latency, key, chance.RELEASE, flight.number)))
 
     def _arrival(self, latency: tuple[int, int], key: int, purpose: int, count: int) -> int:

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
-from app.explain.rulebook import asked_of_any_server, rulebook
+from app.explain.rulebook import generic_question, rulebook
 from app.wire.server import Error
 from raft_core.rules import RAFT
 from raft_core.variant import VARIANTS
@@ -117,4 +117,4 @@ def test_rulebook_lists_every_rule_and_variant_once() -> None:
     ],
 )
 def test_rule_titles_replace_placeholders_with_generic_words(title: str, asks: str) -> None:
-    assert asked_of_any_server(title) == asks
+    assert generic_question(title) == asks

@@ -15,7 +15,7 @@ from app.classroom.login_throttle import FREE, Guesses, TooManyTries
 from app.classroom.names import LETTERS, distinct, initials, new_code, new_pseudonym, read_code, read_name, shown_code
 from app.errors import RequestError
 from app.security import Signer
-from app.server import configure, tell_instructor_key
+from app.server import configure, print_instructor_key
 from tests.app.browser import Browser
 from tests.app.classmates import Person, instructor, person, presenter, student
 
@@ -63,11 +63,11 @@ def test_instructor_key_is_printed_only_on_first_start(
     make_settings: MakeSettings, capsys: pytest.CaptureFixture[str]
 ) -> None:
     settings = make_settings()
-    tell_instructor_key(configure(settings))
+    print_instructor_key(configure(settings))
     told = capsys.readouterr().out
     key = told.removeprefix("The instructor key is ").split()[0]
     assert Instructor(settings.data_dir).holds(key)
-    tell_instructor_key(configure(settings))
+    print_instructor_key(configure(settings))
     assert capsys.readouterr().out == ""
 
 

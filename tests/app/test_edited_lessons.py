@@ -23,7 +23,7 @@ LESSON = "week-one"
 
 @pytest.fixture
 def lessons(tmp_path) -> Path:
-    """An instructor's own lesson, with one scenario of the course."""
+    """Create an instructor's own lesson, with one scenario of the course."""
     source, lesson = data_folder("lessons") / "02-the-raft-algorithm", tmp_path / "lessons" / f"01-{LESSON}"
     shutil.copytree(source / f"01-{SCENARIO}", lesson / f"01-{SCENARIO}")
     shutil.copy(source / "lesson.md", lesson)

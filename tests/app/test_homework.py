@@ -18,8 +18,8 @@ from raft_core.trace.read import read_trace
 from tests.app.classmates import LESSON, SCENARIO, act, instructor, person, vote
 from tests.app.homework import begin, enter, grades, hand_in, scores, set_homework, work
 from tests.app.waiting import wait_for_next_second
+from tests.grading.gradescope import Autograder
 from tests.grading.sessions import session, signed
-from tests.grading.test_package import Autograder
 
 if TYPE_CHECKING:
     from pathlib import Path

@@ -17,7 +17,7 @@ from app.offline.log_reading import read_again
 from app.routes.log_imports import MAX_CACHED, MAX_LOG_BYTES
 from raft_core.export.forms import FORMS
 from raft_core.observe.read import read_runs
-from raft_core.observe.verdict import judged, verdict_on
+from raft_core.observe.verdict import build_verdict, judged
 from tests.app.browser import Browser, error_of, opened
 from tests.importing.logs import GOOD, text_of
 
@@ -72,7 +72,7 @@ def test_log_with_several_runs_lists_verdicts_and_links_to_each(client: Browser)
     content = f"Test (3A): one ...\n{text_of(*GOOD)}  ... Passed\nTest (3B): <two> ...\n{second}FAIL\n"
     page = client.post("/api/imports?name=out.txt", content=content.encode("utf-16"), headers=LOG).json()["page"]
     choice = client.get(page).text
-    for line in [line for run in read_runs(content).runs for line in verdict_on(judged(run)).lines]:
+    for line in [line for run in read_runs(content).runs for line in build_verdict(judged(run)).lines]:
         assert escape(line) in choice
     assert f'<a href="{page}/2">Test (3B): &lt;two&gt;, lines 14 to 15</a>' in choice
     assert "<title>out.txt | Orbital Raft</title>" in client.get(f"{page}/2").text

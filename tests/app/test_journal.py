@@ -17,7 +17,7 @@ import pytest
 from app.journal import JournalError, JournalFull, Record, SqliteJournal
 from app.journal.journal import FILE, back_up
 from app.journal.lock import FolderLock, FolderTaken
-from app.journal.store import MOST_ROWS
+from app.journal.store import MAX_ROWS
 from tests.app.waiting import wait_until
 from tests.app.watching import timed
 
@@ -377,7 +377,7 @@ def test_journal_files_are_readable_only_by_their_owner(tmp_path: Path) -> None:
 
 def test_large_commit_preserves_order_around_a_replaced_stream(open_journal: Open) -> None:
     journal = open_journal()
-    many = [record("room:b", number) for number in range(2 * MOST_ROWS + 1)]
+    many = [record("room:b", number) for number in range(2 * MAX_ROWS + 1)]
     old, new, newer = (record("room:a", number) for number in range(3))
     journal.write_soon(old, *many)
     timed(journal.replace("room:a", new))

@@ -30,7 +30,7 @@ from tests.lessons.samples import KINDS
 KILLS: Final = 6
 ROOMS: Final = 25
 """The number of rooms active at each kill. It is large so that server startup does not dominate the test."""
-LONGEST_LIFE_S: Final = 1.4
+MAX_LIFE_S: Final = 1.4
 LINES: Final = (
     "crash S1",
     "restart S1",
@@ -190,7 +190,7 @@ def live_and_die(
         for learner in learners:
             learner.start()
         everybody = [*learners, *course.begin(life)]
-        sleep(dice.uniform(0.05, LONGEST_LIFE_S))
+        sleep(dice.uniform(0.05, MAX_LIFE_S))
         server.kill()
         for each in everybody:
             each.join(timeout=PATIENCE_S)

@@ -13,7 +13,7 @@ from starlette.requests import HTTPConnection
 import app.http.request_body
 import app.http.request_timeout
 from app.bench.load.line import Line, Refused, room_path
-from app.http.rate_limits import FORGET_AT, Allowance, Presence, address_of
+from app.http.rate_limits import FORGET_AT, ConnectionCounter, TokenBucket, address_of
 from app.main import create_app
 from tests.app.browser import Browser
 from tests.app.waiting import ManualClock, wait_until
@@ -37,7 +37,7 @@ def is_closed(connection: socket.socket, send: bytes = b"") -> bool:
 
 def test_allowance_permits_a_burst_and_refills_evenly() -> None:
     clock = ManualClock()
-    allowance = Allowance(6, clock)
+    allowance = TokenBucket(6, clock)
     assert [allowance.take("a") for _ in range(7)] == [0] * 6 + [10]
     clock.now_s += 4
     assert allowance.take("a") == 6, "it says how long"
@@ -49,7 +49,7 @@ def test_allowance_permits_a_burst_and_refills_evenly() -> None:
 
 def test_addresses_with_a_full_allowance_are_evicted() -> None:
     clock = ManualClock()
-    allowance = Allowance(60, clock)
+    allowance = TokenBucket(60, clock)
     for number in range(FORGET_AT):
         allowance.take(str(number))
     clock.now_s += 61
@@ -58,7 +58,7 @@ def test_addresses_with_a_full_allowance_are_evicted() -> None:
 
 
 def test_connections_are_counted_by_address() -> None:
-    presence = Presence(2)
+    presence = ConnectionCounter(2)
     assert [presence.enter("a"), presence.enter("a"), presence.enter("a"), presence.enter("b")] == [
         True,
         True,

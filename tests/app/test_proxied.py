@@ -12,7 +12,7 @@ from starlette.responses import Response
 from starlette.types import Message, Receive, Scope, Send
 
 from app.classroom.capability import give, take_back
-from app.http.forwarded import Proxied, path_of
+from app.http.forwarded import ProxyMiddleware, path_of
 from app.main import create_app
 from tests.app.browser import Browser
 
@@ -63,7 +63,7 @@ def seen(make_settings: MakeSettings, client: str, trusted: str, **headers: str)
 
     fields = [(name.replace("_", "-").encode(), value.encode()) for name, value in headers.items()]
     scope = {"type": "http", "path": "/lab", "scheme": "http", "client": (client, 4), "headers": fields}
-    proxied = Proxied(app, make_settings(trusted_proxies=trusted, root_path="/raft"))
+    proxied = ProxyMiddleware(app, make_settings(trusted_proxies=trusted, root_path="/raft"))
     asyncio.run(proxied(scope, receive, send))
     return found[0]
 

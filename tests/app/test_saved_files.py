@@ -1,4 +1,4 @@
-"""A command does the same with a file however Windows, an editor or PowerShell saved it, and escapes what it shows."""
+"""Commands read files saved by Windows, editors and PowerShell alike, and escape what they print."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ as_saved = pytest.mark.parametrize("save", SAVED.values(), ids=SAVED)
 
 @pytest.fixture(scope="module")
 def trace(tmp_path_factory: pytest.TempPathFactory) -> str:
-    """A trace from a run of the script."""
+    """Return the trace of a run of the script."""
     folder = tmp_path_factory.mktemp("run")
     (folder / "a.raft").write_text(SCRIPT, encoding="utf-8")
     assert main(["run", str(folder / "a.raft"), "--trace", str(folder / "a.trace.jsonl")]) == 0
@@ -34,7 +34,9 @@ def trace(tmp_path_factory: pytest.TempPathFactory) -> str:
 
 
 @as_saved
-def test_a_script(save: Callable[[str], bytes], tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_script_is_read_in_every_saved_form(
+    save: Callable[[str], bytes], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     script = tmp_path / "a.raft"
     script.write_bytes(save(SCRIPT))
     assert main(["run", str(script)]) == 0
@@ -44,7 +46,9 @@ def test_a_script(save: Callable[[str], bytes], tmp_path: Path, monkeypatch: pyt
 
 @pytest.mark.slow
 @as_saved
-def test_a_trace(save: Callable[[str], bytes], trace: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_trace_is_read_in_every_saved_form(
+    save: Callable[[str], bytes], trace: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
     file = tmp_path / "a.trace.jsonl"
     file.write_bytes(save(trace))
     assert main(["verify", str(file)]) == 0
@@ -55,7 +59,9 @@ def test_a_trace(save: Callable[[str], bytes], trace: str, tmp_path: Path, capsy
 
 
 @as_saved
-def test_a_history(save: Callable[[str], bytes], tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_history_is_read_in_every_saved_form(
+    save: Callable[[str], bytes], tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
     file = tmp_path / "history.jsonl"
     file.write_bytes(save("\n".join(EXAMPLES.values())))
     assert main(["check-history", str(file)]) == 0
@@ -63,7 +69,7 @@ def test_a_history(save: Callable[[str], bytes], tmp_path: Path, capsys: pytest.
 
 
 @as_saved
-def test_the_signature_of_a_trace(
+def test_signature_survives_saving_again(
     save: Callable[[str], bytes], trace: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     signature = Signer(tmp_path).sign(trace.encode())
@@ -89,7 +95,7 @@ def test_a_file_in_another_encoding_is_refused_with_line_and_cause(
         assert "save the file as UTF-8" in told
 
 
-def test_the_name_of_a_file_does_not_command_the_terminal(
+def test_control_characters_in_file_names_are_escaped(
     trace: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     name = "a\x1b[2J\nb.trace.jsonl"

@@ -1,4 +1,4 @@
-"""A data folder that the first edition wrote opens whole: rooms with branches, answers and goals, and the class."""
+"""A data folder from the first edition opens with its rooms, branches, answers, goals and class."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def saved(tmp_path: Path) -> dict[str, Any]:
 
 
 def branches_of(room: Room) -> dict[str, Any]:
-    """The branches of a room as they were written down when the room was saved."""
+    """Return a room's branches in the form that the golden data uses."""
     timeline, guide = room.session.timeline, room.guide
     found = {}
     for branch in timeline.branches.values():
@@ -51,7 +51,7 @@ def branches_of(room: Room) -> dict[str, Any]:
     return found
 
 
-def test_every_room_and_the_class_open_with_all_that_was_in_them(saved: dict[str, Any], serve: Serve) -> None:
+def test_saved_rooms_and_class_open_unchanged(saved: dict[str, Any], serve: Serve) -> None:
     served = serve()
     somebody = person(served)
     rooms = served.context.rooms
@@ -70,7 +70,7 @@ def test_every_room_and_the_class_open_with_all_that_was_in_them(saved: dict[str
     assert sorted(learners) == saved["class"]["members"]
 
 
-def test_a_saved_room_goes_on_under_its_own_rules(saved: dict[str, Any], serve: Serve) -> None:
+def test_saved_room_continues_under_its_edition(saved: dict[str, Any], serve: Serve) -> None:
     served = serve()
     expected = saved["rooms"]["sandbox"]
     seat = {"room": expected["room"], "key": expected["key"]}

@@ -17,7 +17,7 @@ import pytest
 from app.cli import main
 from app.http.local_network import addresses, best_first
 from app.monitoring.logging_json import JsonFormatter
-from app.server import address, has_screen, listen, serve, way_in
+from app.server import address, has_screen, join_instructions, listen, serve
 from app.settings import Settings
 
 if TYPE_CHECKING:
@@ -40,11 +40,11 @@ def test_printed_url_is_usable_in_a_browser(host: str, url: str) -> None:
 
 
 def test_class_mode_prints_join_instructions() -> None:
-    told = way_in("http://192.168.1.20:8000/")
+    told = join_instructions("http://192.168.1.20:8000/")
     assert told.startswith("Phones on the same network open http://192.168.1.20:8000/join\n")
     assert len(told.splitlines()) > 10
     for url in ("http://127.0.0.1:8000/", "http://[::1]:8000/"):
-        assert way_in(url).startswith("Only this computer can reach it.")
+        assert join_instructions(url).startswith("Only this computer can reach it.")
 
 
 def test_only_reachable_addresses_are_suggested() -> None:

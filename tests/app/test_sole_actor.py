@@ -3,12 +3,12 @@
 import pytest
 
 from app.explain.why import account, sole_actor
-from tests.sim.restless import restless_session
+from tests.sim.chaos import chaotic_session
 
 
 @pytest.mark.parametrize("seed", range(1, 4))
 def test_sole_actor_has_the_same_explanation_as_the_step(seed):
-    session = restless_session(seed)
+    session = chaotic_session(seed)
     timeline, branch, found = session.timeline, session.main, 0
     for step in timeline.steps(branch):
         world, heard = timeline.world(branch, step.position), timeline.explain(branch, step.position)

@@ -13,7 +13,7 @@ from raft_core.observe.observed import Observed
 from raft_core.observe.pattern import PatternError, pattern_from
 from raft_core.observe.read import read_runs
 from raft_core.observe.stuck import why_stuck
-from raft_core.observe.verdict import judged, verdict_on
+from raft_core.observe.verdict import build_verdict, judged
 
 LAB = r"""
 Test (3A): election after network failure ...
@@ -61,7 +61,7 @@ def test_debug_output_is_read_with_several_expressions() -> None:
 def test_two_leaders_are_reported_in_a_plain_text_log() -> None:
     text = LAB + "2024/02/03 12:00:04 [S2 T1] became leader\n"
     run = run_of(text.replace("[S2 T2]", "[S2 T1]"), r"\[S(?<node>\d+) T(?<term>\d+)\]", "became (?<role>leader)")
-    assert [verdict_on(run).findings[0]] == ["line 9: election_safety: 1 and 2 both lead term 1."]
+    assert [build_verdict(run).findings[0]] == ["line 9: election_safety: 1 and 2 both lead term 1."]
 
 
 def test_properties_without_data_are_skipped() -> None:

@@ -8,7 +8,7 @@ import pytest
 
 from raft_core.observe.observation import LogFile
 from raft_core.observe.read import read_runs
-from raft_core.observe.verdict import Verdict, judged, notes_on, verdict_on
+from raft_core.observe.verdict import Verdict, build_verdict, judged, reading_notes
 from tests.importing.logs import CLUSTER, GOOD, Line, text_of
 
 
@@ -30,7 +30,7 @@ END = ["PASS", "ok  \t6.5840/raft\t0.002s"]
 
 
 def verdicts(*lines: str, **options: bool) -> list[Verdict]:
-    return [verdict_on(judged(run)) for run in read_runs("\n".join(lines), **options).runs]
+    return [build_verdict(judged(run)) for run in read_runs("\n".join(lines), **options).runs]
 
 
 def headings(*lines: str) -> list[str]:
@@ -41,7 +41,7 @@ def test_runner_lines_are_skipped_and_counted() -> None:
     file = read_runs("\n".join([*FIRST, *END]))
     (run,) = file.runs
     assert (len(run.lines), file.passed_over) == (4, 4)
-    assert notes_on(file) == ["4 other lines are not of the log, and passed over"]
+    assert reading_notes(file) == ["4 other lines are not of the log, and passed over"]
 
 
 def test_each_test_is_a_separate_run() -> None:
@@ -101,7 +101,7 @@ def test_logger_prefix_is_ignored() -> None:
 def test_unmarked_cluster_reset_starts_a_new_run() -> None:
     file = read_runs("\n".join([*election("0"), *election("1")]))
     assert [judged(run).findings for run in file.runs] == [[], []]
-    (note,) = notes_on(file)
+    (note,) = reading_notes(file)
     assert note.startswith("line 5: every server is back in its first term, so another run begins here")
 
 

@@ -6,8 +6,8 @@ import json
 from typing import Any
 
 from raft_core.ids import ServerId
-from raft_core.outside.answer import FormError, read_answer
-from raft_core.outside.moment import Moment, Trouble
+from raft_core.outside.answer import AnswerFormatError, read_answer
+from raft_core.outside.moment import Moment, ProgramError
 from raft_core.outside.program_cluster import ProgramCluster
 
 
@@ -20,17 +20,17 @@ class InProcessCluster(ProgramCluster):
         exec(compile(source.removesuffix("main()\n"), "raft.py", "exec"), self._names)  # noqa: S102 - trusted input
         self._servers: dict[ServerId, Any] = {}
 
-    def answer(self, server: ServerId, at: Moment | None, line: bytes) -> Moment | Trouble:
+    def answer(self, server: ServerId, at: Moment | None, line: bytes) -> Moment | ProgramError:
         told = json.loads(line)
         if at is None:
             self._servers[server] = self._names["Server"](told["start"])
         try:
             text = self._names["react"](self._servers[server], told)
             return Moment(at, line, text.encode(), read_answer(text))
-        except FormError as error:
-            return Trouble(str(error))
+        except AnswerFormatError as error:
+            return ProgramError(str(error))
         except (ArithmeticError, LookupError, TypeError, ValueError) as error:
-            return Trouble(f"it ended with {error!r}")
+            return ProgramError(f"it ended with {error!r}")
 
     def contradiction(self) -> str:
         return ""

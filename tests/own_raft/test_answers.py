@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from raft_core.outside.answer import FormError, read_answer
+from raft_core.outside.answer import AnswerFormatError, read_answer
 
 WRONG = {
     "hello": "its answer is not JSON; print remarks to stderr, and nothing but answers to stdout",
@@ -26,7 +26,7 @@ WRONG = {
 
 @pytest.mark.parametrize("text", WRONG)
 def test_invalid_answer_is_reported_with_valid_values(text: str) -> None:
-    with pytest.raises(FormError) as wrong:
+    with pytest.raises(AnswerFormatError) as wrong:
         read_answer(text)
     assert str(wrong.value) == WRONG[text]
 

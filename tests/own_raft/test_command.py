@@ -10,8 +10,8 @@ import pytest
 
 from app.cli import main
 from app.offline.imported_log import render_log
-from app.own_raft.process import Patience
-from app.own_raft.running import Plan, Running
+from app.own_raft.process import Timeouts
+from app.own_raft.running import Plan, StageRunner
 from app.own_raft.stage import STAGES
 from app.own_raft.trial import Program
 from raft_core.observe.observed import Observed
@@ -69,8 +69,8 @@ def test_replay_of_a_fixed_bug_succeeds(tmp_path: Path, capsys: pytest.CaptureFi
 
 @pytest.mark.slow
 def test_complete_raft_passes_every_stage() -> None:
-    program = Program((sys.executable, str(WHOLE)), Patience())
-    reports = list(Running(Plan(program, schedules=4, seeds=1)).stages())
+    program = Program((sys.executable, str(WHOLE)), Timeouts())
+    reports = list(StageRunner(Plan(program, schedules=4, seeds=1)).stages())
     assert [check for report in reports for check in report.checks if check.state != "passed"] == []
     assert [(report.stage, report.state) for report in reports] == [(stage, "passed") for stage in STAGES]
 

@@ -9,7 +9,7 @@ from typing import Final
 
 import pytest
 
-from app.own_raft.process import Patience
+from app.own_raft.process import Timeouts
 from app.own_raft.processes import ProgramProcesses
 from app.own_raft.stage import STAGES, scenes
 from app.own_raft.trial import scene_breaks, schedules_break
@@ -36,7 +36,7 @@ def etcd(tmp_path_factory: pytest.TempPathFactory) -> str:
 def failing(*command: str) -> list[str]:
     """Return the names of the scripts and stages that fail with one seed."""
     failed = []
-    with ProgramProcesses(command, Patience()) as processes:
+    with ProgramProcesses(command, Timeouts()) as processes:
         for stage in STAGES[1:]:
             if stage.needs and stage.needs not in processes.wants:
                 continue
@@ -52,7 +52,7 @@ def test_only_the_election_timer_differs_with_fixed_membership(etcd: str) -> Non
 
 
 def test_configuration_takes_effect_when_applied(etcd: str) -> None:
-    with ProgramProcesses((etcd,), Patience()) as processes:
+    with ProgramProcesses((etcd,), Timeouts()) as processes:
         broken = schedules_break(processes, STAGES[5], 1, range(10))
     assert broken is not None
     assert broken.finding is not None

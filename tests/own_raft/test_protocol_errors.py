@@ -7,13 +7,13 @@ from pathlib import Path
 
 import pytest
 
-from app.own_raft.process import Patience
+from app.own_raft.process import Timeouts
 from app.own_raft.processes import ProgramProcesses
 from app.own_raft.stage import STAGES, scenes
 from app.own_raft.talk import talk
 
 MISBEHAVING = Path(__file__).parent / "programs" / "misbehaving.py"
-HASTY = Patience(working_s=0.3, at_all_s=20, waiting_s=0.5)
+HASTY = Timeouts(working_s=0.3, wall_clock_s=20, waiting_s=0.5)
 
 SAYS = {
     "mute": (

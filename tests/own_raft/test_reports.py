@@ -93,7 +93,7 @@ def test_election_stage_detects_incomplete_step_down(does: str) -> None:
 
 @pytest.mark.parametrize("name", ["matchIndex", "match", "match_index", "upTo"])
 def test_field_names_do_not_cause_false_deviations(name: str) -> None:
-    assert reference_on(program("matchIndex", name)).opinions == []
+    assert reference_on(program("matchIndex", name)).deviations == []
 
 
 def test_transcript_treats_applied_entries_as_committed() -> None:
@@ -105,7 +105,7 @@ def test_transcript_treats_applied_entries_as_committed() -> None:
 
 def test_uncleared_vote_is_explained() -> None:
     reference = reference_on(program("self.vote = None\n", "pass\n"), TWICE)
-    assert any("A new term clears votedFor, which was S" in opinion.says for opinion in reference.opinions)
+    assert any("A new term clears votedFor, which was S" in opinion.says for opinion in reference.deviations)
 
 
 def test_script_for_a_crashed_program_is_parseable() -> None:

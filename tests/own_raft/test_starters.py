@@ -13,7 +13,7 @@ import pytest
 
 from app.cli import main
 from app.cli.new import languages
-from app.own_raft.process import Patience
+from app.own_raft.process import Timeouts
 from app.own_raft.processes import ProgramProcesses
 from app.own_raft.stage import STAGES, scenes
 from app.own_raft.talk import talk
@@ -63,14 +63,14 @@ def test_every_language_is_covered() -> None:
 @pytest.mark.parametrize("language", PROJECTS)
 def test_empty_project_fails_only_the_election_timer_check(language: str, tmp_path: Path) -> None:
     command = build(language, new(language, tmp_path / "mine"))
-    with ProgramProcesses(command, Patience()) as processes:
+    with ProgramProcesses(command, Timeouts()) as processes:
         checks = talk(processes, STAGES[0], scenes("talk")[0], 1)
     assert [check.name for check in checks if check.state == "failed"] == ["sets its election timer"]
 
 
 def elects(command: tuple[str, ...]) -> None:
     """Assert that a program passes the first two stages with one seed."""
-    with ProgramProcesses(command, Patience()) as processes:
+    with ProgramProcesses(command, Timeouts()) as processes:
         assert {check.state for check in talk(processes, STAGES[0], scenes("talk")[0], 1)} == {"passed"}
         assert [scene.name for scene in scenes("election") if scene_breaks(processes, STAGES[1], scene, (1,))] == []
 
@@ -95,6 +95,6 @@ def test_rust_example_elects_a_leader(tmp_path: Path) -> None:
 def test_complete_rust_raft_passes_every_script(tmp_path: Path) -> None:
     project = new("rust", tmp_path / "mine")
     shutil.copy(WHOLE / "raft.rs", project / "src" / "raft.rs")
-    with ProgramProcesses(build("rust", project), Patience()) as processes:
+    with ProgramProcesses(build("rust", project), Timeouts()) as processes:
         broken = [scene_breaks(processes, stage, scene, (1,)) for stage in STAGES for scene in scenes(stage.name)]
     assert set(broken) == {None}

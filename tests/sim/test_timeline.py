@@ -10,7 +10,7 @@ from raft_core.sim.settings import Scenario, Settings
 from raft_core.sim.timeline import Branch
 from raft_core.trace.digest import Digest
 from raft_core.trace.document import state_document
-from tests.sim.restless import restless_session
+from tests.sim.chaos import chaotic_session
 
 LAB = Scenario((1, 2, 3), settings=Settings(seed=3))
 
@@ -33,10 +33,10 @@ def digest(session: Session, branch: Branch) -> str:
 
 @pytest.mark.parametrize("seed", [1, 2, 3])
 def test_later_step_never_changes_an_earlier_world(seed: int) -> None:
-    early = restless_session(seed, rounds=12)
+    early = chaotic_session(seed, rounds=12)
     positions = range(0, early.main.last_position + 1, 7)
     before = [document(early, early.main, position) for position in positions]
-    late = restless_session(seed, rounds=40)
+    late = chaotic_session(seed, rounds=40)
     assert [document(late, late.main, position) for position in positions] == before
 
 
@@ -79,8 +79,8 @@ def test_fork_without_interventions_repeats_the_history() -> None:
 
 
 def test_discarded_worlds_are_recomputed() -> None:
-    dense = restless_session(5)
-    sparse = restless_session(5)
+    dense = chaotic_session(5)
+    sparse = chaotic_session(5)
     sparse.timeline._keep = 10
     sparse.timeline._thin(sparse.main)
     assert len(sparse.main.worlds) < len(dense.main.worlds) // 4
@@ -89,7 +89,7 @@ def test_discarded_worlds_are_recomputed() -> None:
 
 
 def test_replayed_step_equals_the_original() -> None:
-    session = restless_session(4, rounds=25)
+    session = chaotic_session(4, rounds=25)
     timeline, branch = session.timeline, session.main
     for step in branch.steps:
         world = timeline.world(branch, step.position - 1).copy()
@@ -101,7 +101,7 @@ def test_replayed_step_equals_the_original() -> None:
 
 
 def test_every_explanation_is_fully_formatted() -> None:
-    session = restless_session(6, rounds=25)
+    session = chaotic_session(6, rounds=25)
     for step in session.main.steps:
         for verdict in session.timeline.explain(session.main, step.position):
             assert verdict.title.endswith("?")

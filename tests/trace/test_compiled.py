@@ -15,6 +15,7 @@ from pathlib import Path
 import pytest
 
 from raft_core import log
+from raft_core.edition import EDITION
 from raft_core.explore import Case
 from raft_core.rules import RAFT, Rules
 from raft_core.script import parse
@@ -24,8 +25,7 @@ from raft_core.sim.timeline import Branch
 from raft_core.trace.digest import Digest
 from raft_core.trace.read import read_trace
 from raft_core.trace.verify import verify
-from tests.trace.test_determinism import ROOT, digest_of, scripts
-from tests.trace.test_editions import EDITION, golden
+from tests.trace.runs import ROOT, digest_of, golden, scripts
 
 MODULES = (
     "event/",

@@ -8,7 +8,7 @@ from raft_core.explore.schedule import run_schedule
 from raft_core.session import Session
 from raft_core.trace.delta import DeltaWriter
 from raft_core.trace.document import server_fields, state_document
-from tests.sim.restless import restless_session
+from tests.sim.chaos import chaotic_session
 
 Document = dict[str, Any]
 
@@ -42,7 +42,7 @@ def added(state: Document, delta: Document) -> Document:
 
 @pytest.mark.parametrize("seed", range(1, 6))
 def test_deltas_add_up_to_every_state(seed: int) -> None:
-    session = restless_session(seed)
+    session = chaotic_session(seed)
     branch = session.main
     state = state_document(session.timeline.world(branch, 0), [], "yes")
     writer = DeltaWriter(session.timeline.world(branch, 0))
@@ -53,7 +53,7 @@ def test_deltas_add_up_to_every_state(seed: int) -> None:
 
 
 def test_a_step_with_few_changes_has_a_small_delta() -> None:
-    session = restless_session(2)
+    session = chaotic_session(2)
     branch = session.main
     writer = DeltaWriter(session.timeline.world(branch, branch.last_position))
     assert writer.delta(session.timeline.world(branch, branch.last_position), [], None) == {

@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 from dataclasses import replace
 from pathlib import Path
-from zipfile import ZipFile
 
 import pytest
 
@@ -17,14 +16,9 @@ from raft_core.trace.read import TraceError, read_trace
 from raft_core.trace.record import Header, write_trace
 from raft_core.trace.verify import verify
 from raft_core.variant import VARIANTS
+from tests.trace.runs import golden
 
-GOLDEN = Path("tests/golden")
 HOW = "a corrected rule, variant or checker needs an edition: CONTRIBUTING.md, 'Correcting the protocol'"
-
-
-def golden(number: int) -> dict[str, str]:
-    with ZipFile(GOLDEN / f"edition-{number}.zip") as archive:
-        return {name: archive.read(name).decode() for name in archive.namelist()}
 
 
 def differing(traces: dict[str, str]) -> list[str]:

@@ -19,7 +19,7 @@ from raft_core.trace.read import read_trace
 from raft_core.trace.record import Header, write_trace
 from raft_core.trace.replay import ReplayError, replay
 from raft_core.trace.verify import verify
-from tests.sim.restless import restless_session
+from tests.sim.chaos import chaotic_session
 
 
 def digest(steps: list[Step]) -> str:
@@ -39,7 +39,7 @@ def again(session: Session, branch: Branch, until: int | None = None) -> tuple[S
 
 @pytest.mark.parametrize("seed", range(1, 5))
 def test_a_replay_takes_the_same_steps_and_reaches_the_same_time(seed: int) -> None:
-    session = restless_session(seed, rounds=25)
+    session = chaotic_session(seed, rounds=25)
     fresh, steps = again(session, session.main)
     assert digest(steps) == digest(session.timeline.steps(session.main))
     assert fresh.main.now_us == session.main.now_us
@@ -47,7 +47,7 @@ def test_a_replay_takes_the_same_steps_and_reaches_the_same_time(seed: int) -> N
 
 
 def test_a_branch_replays_from_its_fork() -> None:
-    session = restless_session(9, rounds=10)
+    session = chaotic_session(9, rounds=10)
     fork = session.main.last_position // 2
     twig = session.fork(session.main, fork)
     while session.advance(twig, twig.now_us + 300_000) and twig.last_position < fork + 40:

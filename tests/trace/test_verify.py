@@ -10,7 +10,7 @@ from raft_core.session import Session
 from raft_core.trace.read import TraceError, read_trace
 from raft_core.trace.record import Answered, Extras, Header, encode, write_trace
 from raft_core.trace.verify import Verification, verify
-from tests.sim.restless import restless_session
+from tests.sim.chaos import chaotic_session
 
 
 def trace_of(session: Session, *, with_events: bool = False) -> str:
@@ -21,7 +21,7 @@ def trace_of(session: Session, *, with_events: bool = False) -> str:
 
 @pytest.fixture(scope="module")
 def text() -> str:
-    return trace_of(restless_session(8))
+    return trace_of(chaotic_session(8))
 
 
 def changed(text: str, number: int, **fields: object) -> str:
@@ -42,11 +42,11 @@ def interventions(text: str) -> list[int]:
 @pytest.mark.parametrize("with_events", [False, True])
 @pytest.mark.parametrize("seed", range(1, 5))
 def test_an_unchanged_trace_verifies(seed: int, with_events: bool) -> None:
-    assert check(trace_of(restless_session(seed, rounds=25), with_events=with_events)).identical
+    assert check(trace_of(chaotic_session(seed, rounds=25), with_events=with_events)).identical
 
 
 def test_a_branch_verifies_with_its_inherited_steps() -> None:
-    session = restless_session(9, rounds=10)
+    session = chaotic_session(9, rounds=10)
     twig = session.fork(session.main, session.main.last_position // 2)
     until_us = twig.now_us + 300_000
     while session.advance(twig, until_us):
@@ -99,7 +99,7 @@ def test_forged_findings_and_digests_are_detected(text: str) -> None:
 
 
 def test_a_changed_event_is_detected_at_its_position() -> None:
-    text = trace_of(restless_session(3, rounds=6), with_events=True)
+    text = trace_of(chaotic_session(3, rounds=6), with_events=True)
     number = next(n for n, line in enumerate(text.splitlines()) if '"kind":"ElectionStarted"' in line)
     line = json.loads(text.splitlines()[number])
     found = check(changed(text, number, event={**line["event"], "term": 77}))
@@ -132,7 +132,7 @@ def test_an_invalid_trace_reports_the_line(text: str, spoil: Any, says: str) -> 
 
 
 def test_a_long_session_is_a_few_kilobytes() -> None:
-    session = restless_session(12, rounds=180)
+    session = chaotic_session(12, rounds=180)
     assert len(session.timeline.recorded(session.main)) >= 77
     per_intervention = len(write_trace(session, session.main, Header())) / len(session.timeline.recorded(session.main))
     assert per_intervention * 77 < 20_000

@@ -61,8 +61,8 @@ def _launch(port: int, issuer: str, key: str, student: str) -> float:
     lab = f"http://127.0.0.1:{port}"
     target = f"{lab}/lti/launch"
     began = monotonic()
-    wish = {"iss": issuer, "client_id": "lab", "login_hint": student, "target_link_uri": target}
-    begun = _ask(port, "GET", f"/lti/login?{urlencode(wish)}")
+    payload = {"iss": issuer, "client_id": "lab", "login_hint": student, "target_link_uri": target}
+    begun = _ask(port, "GET", f"/lti/login?{urlencode(payload)}")
     asked = dict(parse_qsl(urlsplit(begun.headers["Location"]).query))
     now = int(time())
     claims: dict[str, Any] = {

@@ -58,7 +58,7 @@ def assignment_for(
     return assignment_of(lesson, replace(rubric, scenarios=tuple(scenarios) or rubric.scenarios), revisions)
 
 
-def with_everybody(book: Book, assigned: Mapping[str, Assignment], students: Iterable[str]) -> Book:
+def with_empty_sheets(book: Book, assigned: Mapping[str, Assignment], students: Iterable[str]) -> Book:
     """Return the book with an empty sheet added for each student and lesson without a submission."""
     known = {(sheet.student, sheet.assignment.lesson) for sheet in book.sheets}
     empty = [

@@ -20,18 +20,18 @@ from app.routes.classes.requests import (
     FRESH,
     Answering,
     Asking,
-    Becoming,
+    ControlRequest,
+    CustomQuestionRequest,
     Exploring,
-    Handing,
-    Inventing,
+    HandRequest,
     Moving,
     Nothing,
-    Raising,
-    Revealing,
-    Switching,
+    RevealRequest,
+    RoleRequest,
+    UpdateClassRequest,
     Voting,
+    lesson_ids,
     new_room,
-    taken_in,
 )
 from app.texts import Errors, Legal
 
@@ -78,7 +78,7 @@ def class_router(context: Context, classes: Classes) -> APIRouter:
     @router.post("/hand")
     async def raise_hand(request: Request, identity: str) -> JSONResponse:
         """Raise or lower the student's hand."""
-        body = await asking.body(request, Raising)
+        body = await asking.body(request, HandRequest)
         session, member = asking.member(request, identity, "learner")
         await actions.raise_hand(session, member, body.up)
         return JSONResponse({"up": body.up})
@@ -94,7 +94,7 @@ def class_router(context: Context, classes: Classes) -> APIRouter:
     @router.post("/control")
     async def hand(request: Request, identity: str) -> JSONResponse:
         """Grant, revoke or give back control of the presenter's room."""
-        body = await asking.body(request, Handing)
+        body = await asking.body(request, ControlRequest)
         session, member = asking.member(request, identity)
         await actions.hand(session, member, body.member)
         return JSONResponse(actions.head_of(session).model_dump())
@@ -110,7 +110,7 @@ def presenting_router(context: Context, classes: Classes) -> APIRouter:
     @router.patch("")
     async def switch(request: Request, identity: str) -> JSONResponse:
         """Change the class's title, or its locked, frozen, names-hidden and follow-me flags."""
-        body = await asking.body(request, Switching)
+        body = await asking.body(request, UpdateClassRequest)
         session = asking.session(request, identity, *PRESENTING)
         switches: dict[str, Any] = body.model_dump(exclude_none=True)
         if body.title is not None:
@@ -121,7 +121,7 @@ def presenting_router(context: Context, classes: Classes) -> APIRouter:
     @router.post("/reveal")
     async def reveal(request: Request, identity: str) -> JSONResponse:
         """Show or hide a question's results for the students."""
-        body = await asking.body(request, Revealing)
+        body = await asking.body(request, RevealRequest)
         session = asking.session(request, identity, *PRESENTING)
         return JSONResponse((await actions.reveal(session, body.question, body.revealed)).model_dump())
 
@@ -151,7 +151,7 @@ def presenting_router(context: Context, classes: Classes) -> APIRouter:
     @router.post("/questions")
     async def ask_class(request: Request, identity: str) -> JSONResponse:
         """Ask the class a custom question."""
-        body = await asking.body(request, Inventing)
+        body = await asking.body(request, CustomQuestionRequest)
         session = asking.session(request, identity, *PRESENTING)
         poll = await voting.ask_class(session, body.prompt, body.options)
         return JSONResponse({"question": poll.id}, 201)
@@ -162,7 +162,7 @@ def presenting_router(context: Context, classes: Classes) -> APIRouter:
         body = await asking.body(request, Moving)
         session, member = asking.member(request, identity, *PRESENTING)
         room = await new_room(context, request, body)
-        await actions.move(session, room, *taken_in(room))
+        await actions.move(session, room, *lesson_ids(room))
         return JSONResponse({"seat": session.seat(member, room.id).model_dump()})
 
     @router.post("/call")
@@ -199,7 +199,7 @@ def members_router(context: Context, classes: Classes) -> APIRouter:
     @router.post("/members/{other}/hand")
     async def lower_hand(request: Request, identity: str, other: str) -> JSONResponse:
         """Lower or raise a student's hand."""
-        body = await asking.body(request, Raising)
+        body = await asking.body(request, HandRequest)
         session = asking.session(request, identity, *PRESENTING)
         await actions.raise_hand(session, actions.member_of(session, other), body.up)
         return JSONResponse({})
@@ -207,7 +207,7 @@ def members_router(context: Context, classes: Classes) -> APIRouter:
     @router.post("/members/{other}/role")
     async def set_role(request: Request, identity: str, other: str) -> JSONResponse:
         """Change a member's role to presenter or learner."""
-        body = await asking.body(request, Becoming)
+        body = await asking.body(request, RoleRequest)
         session = asking.session(request, identity, "owner")
         await actions.set_role(session, other, body.role)
         return JSONResponse({})

@@ -30,8 +30,8 @@ from app.routes.classes.requests import (
     Nothing,
     Opening,
     Ticket,
+    lesson_ids,
     new_room,
-    taken_in,
 )
 from app.texts import Errors
 
@@ -83,7 +83,7 @@ def opening_router(context: Context, classes: Classes) -> APIRouter:
         people = read_class_list(body.students)
         classes.check_space()
         room = await new_room(context, request, body)
-        joined = await classes.open(body.title, body.name, room, *taken_in(room))
+        joined = await classes.open(body.title, body.name, room, *lesson_ids(room))
         if people:
             await joined.session.log.write("listed", people=[asdict(person) for person in people])
         return _welcome(request, classes, joined)

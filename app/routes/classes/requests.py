@@ -97,7 +97,7 @@ class Exploring(Body):
     position: int | None = Field(None, ge=0)
 
 
-class Switching(Body):
+class UpdateClassRequest(Body):
     """A request to change class settings. Omitted fields are unchanged."""
 
     locked: bool | None = None
@@ -107,13 +107,13 @@ class Switching(Body):
     title: str | None = Field(None, max_length=200)
 
 
-class Handing(Body):
+class ControlRequest(Body):
     """A request to give control to a member, or with null back to the presenter."""
 
     member: str | None = Field(max_length=100)
 
 
-class Revealing(Body):
+class RevealRequest(Body):
     """A request to show or hide a question's results."""
 
     question: str = Field(max_length=200)
@@ -130,7 +130,7 @@ class Voting(Body):
 Option = Annotated[str, Field(min_length=1, max_length=LONGEST)]
 
 
-class Inventing(Body):
+class CustomQuestionRequest(Body):
     """A request to ask a custom question."""
 
     prompt: str = Field(min_length=1, max_length=LONGEST)
@@ -144,13 +144,13 @@ class Answering(Body):
     choice: str = Field(max_length=200)
 
 
-class Raising(Body):
+class HandRequest(Body):
     """A request to raise or lower a hand."""
 
     up: bool
 
 
-class Becoming(Body):
+class RoleRequest(Body):
     """A request to change a member's role."""
 
     role: Literal["presenter", "learner"]
@@ -223,6 +223,6 @@ async def new_room(context: Context, request: Request, body: Opening | Moving) -
     return await open_room(wanted, context.catalogue, context.settings, context.metrics, context.workers, words)
 
 
-def taken_in(room: Room) -> tuple[str | None, str | None]:
+def lesson_ids(room: Room) -> tuple[str | None, str | None]:
     """Return the IDs of a room's lesson and scenario, or two Nones for a sandbox."""
     return (room.guide.lesson.id, room.guide.scenario.id) if room.guide is not None else (None, None)

@@ -22,7 +22,7 @@ from app.homework.study import Study
 from app.homework.task import DAY_S, Student
 from app.lti.content import Content, content_of
 from app.lti.launch import Launch
-from app.routes.classes.requests import FRESH, Moving, new_room, taken_in
+from app.routes.classes.requests import FRESH, Moving, lesson_ids, new_room
 from app.routes.homework.requests import cookie_of as homework_cookie
 from app.routes.lti.requests import HomeworkDeletedError
 from app.texts import Launches
@@ -63,7 +63,7 @@ def arrival_of(document: Mapping[str, Any]) -> Arrival:
     return Arrival(document["path"], tuple(Pass(**each) for each in document["passes"]))
 
 
-class Arriving:
+class LaunchResolver:
     """A resolver from launches to homework or classes. It raises RequestError if a launch has no target."""
 
     def __init__(self, context: Context) -> None:
@@ -146,4 +146,4 @@ class Arriving:
         room = await new_room(self._context, request, Moving(lesson=content.lesson, scenario=scenario))
         title = launch.link_title or launch.course_title or content.title(self._context.catalogue)
         name = account.person.name[:40]
-        return await classes.open(title[:80], name, room, *taken_in(room), launch.place, account)
+        return await classes.open(title[:80], name, room, *lesson_ids(room), launch.place, account)

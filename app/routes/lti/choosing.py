@@ -19,7 +19,7 @@ from app.lti.content import read_content
 from app.lti.login import LAUNCH, read_note, refused
 from app.lti.platforms import origin_of
 from app.lti.sealed import seal
-from app.routes.lti.arrivals import Arriving
+from app.routes.lti.arrivals import LaunchResolver
 from app.routes.lti.requests import fresh_page, home_of, read_form, tell
 from app.security import POLICY_HEADER, policy_for
 from app.texts import Errors, Launches
@@ -70,7 +70,7 @@ def choosing_router(context: Context) -> APIRouter:
         if wish.place is not None:
             place = Place(**wish.place)
             study = await context.studies.at(place, content.homework(title, context.catalogue))
-            return Arriving(context).teach(study, place).lead(request, context.settings.root_path)
+            return LaunchResolver(context).teach(study, place).lead(request, context.settings.root_path)
         url = f"{home_of(request)}{LAUNCH}"
         item = item_of(content, title, url, context.catalogue, graded=wish.graded)
         token = await to_thread(context.lti.own_keys.sign, answer_to(wish, platform, [item], int(time())))

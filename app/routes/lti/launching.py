@@ -22,7 +22,7 @@ from app.lti.login import LOGIN_S, Begun, read_note, refused
 from app.lti.platforms import Platform, origin_of
 from app.lti.sealed import seal
 from app.routes.classes.requests import FRESH
-from app.routes.lti.arrivals import SEE_OTHER, Arriving, arrival_of
+from app.routes.lti.arrivals import SEE_OTHER, LaunchResolver, arrival_of
 from app.routes.lti.choosing import choosing_page
 from app.routes.lti.requests import fresh_page, home_of, read_form, tell
 from app.security import POLICY_HEADER
@@ -34,7 +34,7 @@ ARRIVAL: Final = "arrival"
 def launching_router(context: Context) -> APIRouter:
     """Create the endpoints that a platform calls."""
     router = APIRouter(prefix="/lti")
-    tool, arriving = context.lti, Arriving(context)
+    tool, arriving = context.lti, LaunchResolver(context)
 
     @router.get("/keys")
     async def own_keys() -> JSONResponse:
@@ -101,7 +101,7 @@ def launching_router(context: Context) -> APIRouter:
 
 
 async def _open(
-    context: Context, request: Request, launched: Launch, arriving: Arriving, *, has_cookie: bool
+    context: Context, request: Request, launched: Launch, arriving: LaunchResolver, *, has_cookie: bool
 ) -> Response:
     """Open the target of a verified launch."""
     if launched.message == "LtiDeepLinkingRequest":

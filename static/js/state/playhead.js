@@ -2,7 +2,7 @@
 // A live viewer trails the server by about a tenth of a second, so that motion stays smooth between frames. In the past, the playhead
 // replays locally until it reaches the live edge. Its rate is constant between changes, so animations can extrapolate from it.
 
-/** How far a live viewer stays behind the server, in real microseconds. */
+/** The delay of a live viewer behind the server, in real microseconds. */
 export const TRAIL_US = 130_000;
 /** The look-ahead for message animations, in real time. It must extend past the next update. */
 export const AHEAD_US = 290_000;

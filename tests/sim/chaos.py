@@ -19,7 +19,7 @@ from raft_core.sim.settings import Scenario, Settings
 SERVERS = (1, 2, 3, 4, 5)
 
 
-def restless_session(seed: int, rounds: int = 40) -> Session:
+def chaotic_session(seed: int, rounds: int = 40) -> Session:
     """Run five servers with random faults and writes, on a network that loses and duplicates messages."""
     settings = Settings(seed=seed, loss=500, duplicate=500)
     session = Session(Scenario(SERVERS, settings=settings))

@@ -9,9 +9,17 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Final
 
+from raft_core.phrase import Text, Texts
+
 DELIMITERS: Final = (",", ";", "\t")
 _SAMPLE_ROWS: Final = 50
 """The number of rows sampled to detect the delimiter."""
+
+
+class TableProblems(Texts):
+    """Reasons why a table cannot be read."""
+
+    open_cell = Text('line {line}: a " opens a cell, and no " closes it')
 
 
 class TableError(ValueError):
@@ -91,7 +99,7 @@ def _rows(text: str, delimiter: str, first_line: int) -> list[tuple[int, list[st
 
 
 def _open_cell(line: int) -> TableError:
-    return TableError(f'line {line}: a " opens a cell, and no " closes it')
+    return TableError(TableProblems.open_cell(line))
 
 
 def _is_open(text: str, start: int, delimiter: str) -> bool:

@@ -225,6 +225,13 @@ class Parts(Texts):
     other_question_open = Text("question {question} is not open; the open question is {open}")
     no_question_open = Text("question {question} is not open; no question is open")
     not_an_answer = Text("{choice} is not an answer to {question}; answers are {answers}")
+    nothing_to_pick = Text("nothing: there is nothing to pick from")
+    items_in_order = Text("{items}, each once, in an order, with commas")
+    a_number = Text("a number such as 3 or 0.5")
+    gradebook_unreadable = Text("the gradebook cannot be read: {reason}")
+    not_a_gradebook = Text("this is not a Canvas gradebook, whose first line has the columns {columns}")
+    one_lesson_only = Text("{form} covers one lesson; choose it with --lesson")
+    unknown_to_moodle = Text("Moodle cannot identify any of these students; use a roster with login, id or email")
 
 
 class ClassRoles(Texts):

@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Final
 
+from app.errors import message_of
 from app.grading.people import Person, plain
 from app.spreadsheets import TableError, read_table
 from app.texts import Parts
@@ -37,7 +38,7 @@ def read_roster(text: str) -> dict[str, Person]:
     try:
         rows = read_table(text.removeprefix("\ufeff")).rows
     except TableError as error:
-        raise RosterError(Parts.roster_unreadable(str(error))) from None
+        raise RosterError(Parts.roster_unreadable(message_of(error))) from None
     columns = _columns(rows[0]) if rows else {}
     if "name" not in columns and "last" not in columns and "participant" not in columns:
         raise RosterError(Parts.roster_header(", ".join(rows[0])) if rows else Parts.roster_empty())

@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import ClassVar, Final, Literal
 
+from app.texts import Parts
 from raft_core.script import RunFor
 from raft_core.script.directive import Action
 
@@ -164,7 +165,7 @@ class Pick(_Telling):
         return choice in candidates
 
     def legal(self, candidates: Sequence[str]) -> str:
-        return ", ".join(candidates) or "nothing: there is nothing to pick from"
+        return ", ".join(candidates) or Parts.nothing_to_pick()
 
     def is_right(self, choice: str, came_true: str) -> bool:
         return choice in came_true.split(",")
@@ -192,7 +193,7 @@ class Order(_Telling):
         return sorted(choice.split(",")) == sorted(item.id for item in self.items)
 
     def legal(self, candidates: Sequence[str]) -> str:
-        return f"{', '.join(item.id for item in self.items)}, each once, in an order, with commas"
+        return Parts.items_in_order(", ".join(item.id for item in self.items))
 
     def is_right(self, choice: str, came_true: str) -> bool:
         """Return whether the items are in chronological order. Simultaneous items may be in any order."""
@@ -227,7 +228,7 @@ class Number(_Telling):
         return NUMBER.fullmatch(choice) is not None
 
     def legal(self, candidates: Sequence[str]) -> str:
-        return "a number such as 3 or 0.5"
+        return Parts.a_number()
 
     def is_right(self, choice: str, came_true: str) -> bool:
         """Return whether the answer is within the tolerance."""

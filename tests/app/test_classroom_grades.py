@@ -54,6 +54,18 @@ def test_totals_include_every_student(serve: Serve) -> None:
 
 
 @pytest.mark.slow
+def test_export_errors_are_translated(serve: Serve) -> None:
+    owner, _, _ = a_class(serve)
+    for body, says in [
+        ({"form": "moodle-csv"}, "Moodle 无法识别其中任何一名学生"),
+        ({"form": "canvas-csv", "gradebook": "a,b"}, "这不是 Canvas 成绩册"),
+        ({"form": "canvas-csv", "gradebook": 'a,"b'}, "却没有闭合的"),
+    ]:
+        response = owner.client.post(f"{owner.path}/grades", json=body, headers={"accept-language": "zh-CN"})
+        assert says in response.json()["says"]
+
+
+@pytest.mark.slow
 def test_class_list_enables_lms_exports(serve: Serve) -> None:
     owner, ben, _ = a_class(serve)
     assert owner.refused("POST", f"{owner.path}/grades", {"form": "moodle-csv"}) == (422, "bad_grades")

@@ -8,8 +8,10 @@ import re
 import pytest
 
 from app.data import data_folder
-from app.errors import RequestError
+from app.errors import RequestError, as_sentence, message_of
 from app.languages import Languages
+from app.lessons import AnswerRefused
+from app.lessons.answers import check_choice
 from raft_core.script import ScriptError, parse
 from raft_core.text import TextError, text_of
 from raft_core.trace.read import TraceError, read_trace
@@ -17,6 +19,7 @@ from tests.app.browser import Browser
 from tests.app.conftest import MakeSettings
 from tests.app.watching import ask, timed
 from tests.app.why_rooms import REFUSAL, played
+from tests.lessons.samples import kind
 
 CHINESE = Languages(data_folder("templates") / "words").words("zh-CN")
 HEADERS = {"accept-language": "zh-CN"}
@@ -103,3 +106,11 @@ def test_errors_stay_translatable_after_pickling(read, content) -> None:
     copy = pickle.loads(pickle.dumps(raised.value))  # noqa: S301 - our own data
     assert str(copy) == str(raised.value)
     assert_chinese(CHINESE(copy.message))
+
+
+@pytest.mark.parametrize("scenario", ["pick-a-server", "order-the-steps", "a-number", "a-design"])
+def test_refused_answers_are_explained_in_chinese(scenario: str) -> None:
+    (question,) = kind(scenario).questions
+    with pytest.raises(AnswerRefused) as raised:
+        check_choice(question, "?", [])
+    assert_chinese(CHINESE(as_sentence(message_of(raised.value))))

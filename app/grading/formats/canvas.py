@@ -11,12 +11,14 @@ from dataclasses import dataclass
 from difflib import get_close_matches
 from typing import Final
 
+from app.errors import message_of
 from app.grading.formats.tables import csv_text
 from app.grading.formats.telling import number
 from app.grading.naming import Naming
 from app.grading.people import Person, called, match, plain
 from app.grading.sheet import Book
 from app.spreadsheets import Table, TableError, for_excel, read_table
+from app.texts import Parts
 
 IDENTITY: Final = ("Student", "ID", "SIS User ID", "SIS Login ID", "Section")
 NAMES: Final = ("LastName", "FirstName")
@@ -116,10 +118,10 @@ def _read(gradebook: str) -> Table:
     try:
         table = read_table(gradebook.removeprefix("\ufeff"))
     except TableError as error:
-        raise GradebookError(f"the gradebook cannot be read: {error}") from None
+        raise GradebookError(Parts.gradebook_unreadable(message_of(error))) from None
     header = [cell.strip() for cell in table.rows[0]] if table.rows else []
     if "ID" not in header or not ("Student" in header or set(NAMES) <= set(header)):
-        raise GradebookError(f"this is not a Canvas gradebook, whose first line has the columns {', '.join(IDENTITY)}")
+        raise GradebookError(Parts.not_a_gradebook(", ".join(IDENTITY)))
     return table
 
 

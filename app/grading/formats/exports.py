@@ -14,6 +14,7 @@ from app.grading.formats.telling import revision_notes
 from app.grading.formats.xapi import statements
 from app.grading.naming import Naming
 from app.grading.sheet import Book
+from app.texts import Parts
 
 SINGLE_LESSON_FORMATS: Final = ("canvas-csv", "moodle-csv")
 
@@ -37,7 +38,7 @@ def export(form: str, book: Book, naming: Naming, title: str | None = None, grad
     GradebookError.
     """
     if form in SINGLE_LESSON_FORMATS and len({sheet.assignment.lesson for sheet in book.sheets}) > 1:
-        raise ExportError(f"{form} covers one lesson; choose it with --lesson")
+        raise ExportError(Parts.one_lesson_only(form))
     # Warnings use real names, even if the grades use pseudonyms.
     known = replace(naming, with_names=True)
     if gradebook is not None:
@@ -79,7 +80,7 @@ def _canvas_notes(book: Book, naming: Naming) -> list[str]:
 def _moodle_notes(book: Book, naming: Naming) -> list[str]:
     unknown = [sheet.student for sheet in book.sheets if not is_in_moodle(naming.person(sheet.student))]
     if book.sheets and len(unknown) == len(book.sheets):
-        raise ExportError("Moodle cannot identify any of these students; use a roster with login, id or email")
+        raise ExportError(Parts.unknown_to_moodle())
     says = "has no username, ID number or e-mail address in the roster, so is left out"
     notes = [f"{naming.shown(student)} {says}" for student in unknown]
     if moodle_scale(book) != 1:

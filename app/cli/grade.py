@@ -188,12 +188,13 @@ def assignments_for(chosen: argparse.Namespace) -> Mapping[str, Assignment]:
 
 def history_in(data_dir: Path | None, catalogue: Catalogue) -> LessonHistory:
     """Return the history of the lessons, with the revisions stored in a data folder if one is given."""
+    from app.journal.copy import folder_in_use
     from app.journal.journal import FILE
     from app.journal.reader import JournalReader
     from app.lessons.history import LessonHistory
 
-    has_journal = data_dir is not None and (data_dir / FILE).is_file()
-    return LessonHistory(lambda: catalogue, JournalReader(data_dir / FILE) if data_dir and has_journal else None)
+    path = folder_in_use(data_dir) / FILE if data_dir is not None else None
+    return LessonHistory(lambda: catalogue, JournalReader(path) if path is not None and path.is_file() else None)
 
 
 def _revision(history: LessonHistory, lesson: str, revision: str) -> Lesson:

@@ -7,8 +7,10 @@ import io
 import zipfile
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
+from typing import Final
 
 from app.classroom.class_list import first_of_each, known_people
+from app.errors import RequestError
 from app.grading.assignment import Assignment
 from app.grading.formats.dashboard import REPORTS, Graded, Wanted, assignment_for, with_empty_sheets, write
 from app.grading.judge import Grader
@@ -20,7 +22,10 @@ from app.homework.inbox import Recording
 from app.homework.study import Study
 from app.homework.task import Student
 from app.security import Signer
+from app.texts import Errors
 from app.workers import Workers
+
+NOT_COLLECTED: Final = "the server could not open its room or its lesson, so only what was handed in earlier counts"
 
 
 @dataclass(slots=True, frozen=True)
@@ -38,6 +43,7 @@ class _Homework:
     identities: Mapping[str, str]
     people: Mapping[str, Person]
     same: Mapping[str, str]
+    missing: Mapping[str, Sequence[str]]
 
 
 async def grades(
@@ -66,14 +72,17 @@ async def grades(
         {student: task.students[student].identity for student in students},
         people,
         first_of_each(people, known),
+        {student: task.students[student].missing for student in students},
     )
     return await workers.submit(graded, homework, wanted)
 
 
 def assignments_of(study: Study, wanted: Wanted) -> dict[str, Assignment]:
-    """Return the homework's assignment by its lesson, or nothing if the lesson is unknown. Raises RubricError."""
+    """Return the homework's assignment by its lesson. Raises RubricError, and RequestError for an unknown lesson."""
     revisions = study.revisions()
-    if not revisions or wanted.lesson not in (None, study.task.lesson):
+    if not revisions:
+        raise RequestError("unknown_lesson", Errors.homework_lesson_gone(), where="lesson", status=404)
+    if wanted.lesson not in (None, study.task.lesson):
         return {}
     return {study.task.lesson: assignment_for(revisions[0], study.task.scenarios, wanted, revisions)}
 
@@ -87,6 +96,11 @@ def graded(homework: _Homework, wanted: Wanted) -> Graded:
         (homework.same[student], _own(grader.grade(f"{each.name}.trace.jsonl", each.text.encode()), each, identity))
         for student, identity in homework.identities.items()
         for each in homework.handed_in[student]
+    ]
+    traces += [
+        (homework.same[student], Result("", "unreadable", NOT_COLLECTED, lesson=homework.lesson, scenario=scenario))
+        for student, scenarios in homework.missing.items()
+        for scenario in scenarios
     ]
     book = book_of(traces, assigned)
     return write(with_empty_sheets(book, assigned, dict.fromkeys(homework.same.values())), naming, wanted)

@@ -39,6 +39,8 @@ MOST_ROOMS: Final = 12
 MOST_FILES: Final = 20
 LOST: Final = ("unknown_room", "room_damaged")
 """What is said of a room that cannot be had any more; what was handed in from it stays."""
+GRADING_SETTINGS: Final = ("due", "late_per_day", "unsigned")
+"""Settings that can change the score of work that is already handed in."""
 
 
 Listener = Callable[["Study", Student], None]
@@ -160,11 +162,13 @@ class Study:
         met, taken = sum(goal.met for goal in goals), student.taken[scenario]
         if met > taken.met or taken.goals != len(goals):
             self.log.note("progress", member=student.id, scenario=scenario, met=met, goals=len(goals))
-        if self.task.place is not None:
-            points = own_points(room.guide, room.branch, None)
-            if points > self._points.get(room.id, 0):
-                self._points[room.id] = points
-                self._tell(student)
+        points, before = own_points(room.guide, room.branch, None), self._points.get(room.id)
+        self._points[room.id] = max(points, before or 0)
+        if before is not None and points > before and not student.is_ahead:
+            # The clock can earn points after a hand-in, without any action of the student.
+            self.log.note("acted", member=student.id)
+        if points > (before or 0):
+            self._tell(student)
 
     def whose(self, room: str, branch: Branch) -> tuple[str, int | None]:
         """How the owner of a room has said who they are; the whole run is theirs."""
@@ -192,8 +196,12 @@ class Study:
     async def take_in(self, student: Student, at: int | None = None) -> None:
         """Hand it in for the student, without telling anybody."""
         async with self._lock(student):
-            await self.inbox.add(student.id, await self.recordings(student, at))
-            await self.log.write("handed_in", member=student.id, time=at)
+            points = {room: self._points[room] for _, room in student.rooms if room in self._points}
+            recordings, missing = await self._record(student, at)
+            await self.inbox.add(student.id, recordings)
+            await self.log.write("handed_in", member=student.id, time=at, missing=missing)
+            if any(self._points[room] > before for room, before in points.items()):
+                self.log.note("acted", member=student.id)
 
     async def hand_in_files(self, student: Student, texts: Sequence[str]) -> None:
         """Hand in recordings that were made elsewhere."""
@@ -213,6 +221,10 @@ class Study:
         await self.log.write("changed", **changes, **({"collect": True} if is_closing else {}))
         if is_closing:
             await self.collect()
+        if not changes.keys().isdisjoint(GRADING_SETTINGS):
+            for student in self.task.students.values():
+                if student.handed_in is not None:
+                    self._tell(student)
 
     async def collect(self) -> None:
         """Collect work that was not handed in, once at the due date and once when the homework is closed."""
@@ -234,7 +246,7 @@ class Study:
         """Hand in for every student who has new work, and return whether all of it could be saved."""
         is_complete = True
         for student in list(self.task.students.values()):
-            if student.is_ahead:
+            if student.is_ahead or student.missing:
                 try:
                     await self.hand_in(student, at)
                 except RequestError:
@@ -244,11 +256,21 @@ class Study:
 
     async def recordings(self, student: Student, at: int | None = None) -> list[Recording]:
         """The signed traces of everything that a student has done so far, as of now or of a time."""
+        recordings, _ = await self._record(student, at)
+        return recordings
+
+    async def _record(self, student: Student, at: int | None) -> tuple[list[Recording], list[str]]:
+        """Return the traces of a student's rooms, and the scenarios of the rooms that could not be recorded."""
         now = at if at is not None else int(self._clock())
-        return [each for _, room in student.rooms for each in await self._recordings_in(student, room, now)]
+        found = [(scenario, await self._recordings_in(student, room, now)) for scenario, room in student.rooms]
+        missing = [scenario for scenario, recordings in found if not recordings]
+        return [each for _, recordings in found for each in recordings], missing
 
     async def _recordings_in(self, student: Student, name: str, now: int) -> list[Recording]:
-        """Of the branch of a room with the most points, and of others that add a goal; none if the room is lost."""
+        """Record the branch of a room with the most points, and others that add a goal.
+
+        Return nothing if the room or its lesson is lost. A trace without its answers must not replace an earlier one.
+        """
         was_awake = self._rooms.is_awake(name)
         try:
             await self._rooms.wake(name, self.seat(student, name).key, over_limit=True)
@@ -258,7 +280,7 @@ class Study:
                 return []
             raise
         found, days = [], self.task.days_late(now)
-        for entry in entries_of_private_room(room, None):
+        for entry in entries_of_private_room(room, None) if room.guide is not None else ():
             header = replace(room.header(entry.branch), participant=student.identity, created=now)
             text = signed_trace(room.session, entry.branch, self._signer, header, entry.extras)
             late = f"-late{days}" if days else ""

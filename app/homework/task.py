@@ -67,6 +67,8 @@ class Student:
     section: str = ""
     """The part of the course that they are in, as that platform calls it."""
     score: Score | None = None
+    missing: tuple[str, ...] = ()
+    """The scenarios of the rooms that could not be opened at the last hand-in."""
     has_sent_score: bool = False
     """Whether the platform has accepted any score of the student for this homework."""
     acted_at: int = 0
@@ -251,7 +253,7 @@ class Task(Fold):
         if data.get("files"):
             student.files += data["files"]
         else:
-            student.is_ahead = False
+            student.is_ahead, student.missing = False, tuple(data.get("missing", ()))
 
     def _on_forgotten(self, data: Mapping[str, Any]) -> None:
         person = self.people.get(data["member"])

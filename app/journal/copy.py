@@ -39,7 +39,7 @@ def copy_folder(source: Path, target: Path) -> int:
 
 
 def restore_folder(backup: Path, target: Path) -> None:
-    """Copy a backup into a new data folder. The target appears only when the copy is complete.
+    """Copy a backup into a new data folder. Its journal appears only when the copy is complete.
 
     The journal is copied as a file, because SQLite writes to a folder even to read from it. So the backup may be
     read-only or damaged. Raises FileExistsError if the target exists and is not an empty folder, OSError otherwise.
@@ -48,10 +48,11 @@ def restore_folder(backup: Path, target: Path) -> None:
         raise FileNotFoundError(f"{backup} holds no journal; name a folder that `orbital-raft backup` made")
     if target.exists() and (not target.is_dir() or any(target.iterdir())):
         raise FileExistsError(target)
-    target = target.resolve()
+    # An existing target may be a mount point, or its parent may be read-only, so it is filled and not replaced.
+    is_new = not target.exists()
     target.parent.mkdir(parents=True, exist_ok=True)
-    with TemporaryDirectory(prefix=".restoring-", dir=target.parent) as temporary:
-        copy = Path(temporary) / target.name
+    with TemporaryDirectory(prefix=".restoring-", dir=target.parent if is_new else target) as temporary:
+        copy = Path(temporary) / "data"
         copy.mkdir(mode=0o700)
         journal = _journal_versions(backup)
         for file in (*journal, *_other_files(backup)):
@@ -60,9 +61,11 @@ def restore_folder(backup: Path, target: Path) -> None:
         if _journal_versions(backup) != journal:
             raise OSError(f"a server is writing to {backup}; copy it with `orbital-raft backup` first")
         (copy / RESTORED_AT).write_text(f"{int(time())}\n", encoding="ascii")
-        if target.exists():
-            target.rmdir()
-        copy.rename(target)
+        if is_new:
+            copy.rename(target)
+        else:
+            for file in sorted(copy.iterdir(), key=lambda file: file.name == FILE):
+                file.rename(target / file.name)
 
 
 def restored_at(folder: Path) -> int:

@@ -38,7 +38,7 @@ def _numbered(counts: Mapping[str, int]) -> Iterator[str]:
 
 PAPER_CONTENTS: Final = Contents(sections={"": 12, "5": 6, "5.4": 3, "9": 3}, figures={"": 16})
 
-# Counted in the LaTeX source (github.com/ongardie/dissertation).
+# These numbers come from the dissertation's LaTeX source (github.com/ongardie/dissertation).
 DISSERTATION_CONTENTS: Final = Contents(
     sections={
         "": 12,

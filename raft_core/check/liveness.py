@@ -78,7 +78,7 @@ _DISTURBING: Final = frozenset(
 
 
 def election_bound_us(settings: Settings) -> int:
-    """Return the maximum time that a calm group may be without a leader."""
+    """Return the maximum time that a connected, fault-free group may be without a leader."""
     return MAX_ELECTION_ROUNDS * (2 * settings.election_timeout[1] + 4 * settings.latency[1] + settings.fsync[1])
 
 

@@ -31,7 +31,7 @@ def take_effect(player: Player, world: World, machine: Server, answer: Answer, c
     if starts:
         player.wants = answer.wants
     if answer.is_refusal and isinstance(cause, Command) and machine.node.role.kind == FOLLOWER:
-        # Shortcut for the usual answer while there is no leader. It changes no state.
+        # A follower's refusal of a command is frequent and changes no state, so reply at once.
         reply(world, machine.id, cause, "not_leader", None, 0, answer.leader or NOBODY)
         return
     try:

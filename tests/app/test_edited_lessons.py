@@ -13,6 +13,7 @@ from app.data import data_folder
 from app.grading.assignment import read_assignment, write_assignment
 from app.grading.compile import assignments_of
 from app.grading.judge import Grader
+from app.lessons.history import LessonHistory
 from tests.app.classmates import SCENARIO, act, instructor, person, presenter, student, vote
 from tests.course import course
 from tests.lessons.edits import replace_in
@@ -119,6 +120,25 @@ def test_grade_finds_the_revision_in_the_data_folder(serve, lessons, tmp_path, c
     for score, reason in (graded(), graded(*data, "--lesson", LESSON, "--revision", "current")):
         assert score == 0
         assert "recorded with another revision of the lesson" in reason
+
+
+def test_work_survives_while_its_only_revision_is_broken(serve, lessons, monkeypatch) -> None:
+    with monkeypatch.context() as patch:
+        # The releases stored no revisions.
+        patch.setattr(LessonHistory, "records", lambda self, lesson: [])
+        served = serve(lessons_dir=lessons, replace_course=True)
+        teacher = instructor(served)
+        homework = teacher.ask("POST", "/api/homework", {"title": "Week 1", "lesson": LESSON}, 201)
+        act(person(served).enter(do_homework(served, homework, "Ada")), "crash S1")
+    path, file = f"/api/homework/{homework['homework']}", next(lessons.glob("*/lesson.md"))
+    replace_in(file, "title:", "broken:")
+    served, teacher = restart(served, serve, lessons, teacher)
+    assert teacher.refused("POST", f"{path}/grades", {"form": "totals"}) == (404, "unknown_lesson")
+    teacher.ask("PATCH", path, {"open": False})
+
+    replace_in(file, "broken:", "title:")
+    served, teacher = restart(served, serve, lessons, teacher)
+    assert [each["score"] for each in totals(teacher, path)] == [2]
 
 
 def test_a_trace_opens_in_the_lab_with_its_revision(serve, lessons) -> None:

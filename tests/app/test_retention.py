@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from app.cli import main
+from app.journal import SqliteJournal
 from app.journal.copy import BACKUP_NOTE, WORKING_COPY
 from app.live.saving import room_store
 from app.settings import DAY_S, read_settings
@@ -134,6 +135,17 @@ def test_a_damaged_backup_is_repaired_only_in_the_copy(serve, tmp_path):
     assert main(["restore", str(backup), str(tmp_path / "copy")]) == 0
     assert serve(data_dir=tmp_path / "copy").context.journal.repair is not None
     assert contents(backup) == before
+
+
+def test_restore_fills_an_empty_folder_in_place(tmp_path):
+    """The folder may be a mount point, which cannot be replaced."""
+    backup, target = tmp_path / "backup", tmp_path / "volume"
+    SqliteJournal(backup).close()
+    target.mkdir()
+    before = target.stat().st_ino
+    assert main(["restore", str(backup), str(target)]) == 0
+    assert target.stat().st_ino == before
+    assert sorted(file.name for file in target.iterdir()) == ["journal.sqlite", "restored-at"]
 
 
 def test_restore_overwrites_nothing(tmp_path, capsys):

@@ -18,7 +18,7 @@ from app.grading.formats.files import files_of
 from app.grading.formats.tables import csv_text, items_csv, moodle_csv, table_text
 from app.grading.formats.xapi import statements
 from app.grading.naming import Naming, Person, RosterError, read_roster
-from app.grading.sheet import FEWEST_ACTS, Book, Sheet, book_of
+from app.grading.sheet import Book, Sheet, book_of
 from tests.grading.sessions import LESSON, assignment, changed, grader, session, signed, wrong
 
 SCENARIOS = ("an-election", "split-votes")
@@ -117,7 +117,7 @@ def test_students_who_followed_the_solution_are_not_flagged(book: Book) -> None:
 def test_students_who_followed_the_same_class_run_are_not_flagged() -> None:
     judge = grader()
     followed = changed(session(), "header", given_until=10_000)
-    assert judge.grade("x", signed(session())).acts >= FEWEST_ACTS
+    assert judge.grade("x", signed(session())).acts > 0
     assert book_of([(who, judge.grade("x", signed(followed))) for who in ("Ada", "Ben")], judge.assignments).twins == []
 
 

@@ -17,7 +17,7 @@ from app.settings import DAY_S
 from raft_core import ENGINE_VERSION
 from tests.app.classmates import SCENARIO, Person
 from tests.app.homework import work
-from tests.app.waiting import wait_for_next_second
+from tests.app.waiting import wait_for_next_second, wait_until
 from tests.lti.launches import Browser, code_of
 from tests.lti.students import ELECTION, launch, until
 
@@ -178,3 +178,12 @@ def test_a_teacher_of_the_course_can_open_an_ended_class_after_its_cookie_is_gon
     assert student.ask("POST", f"{path}/owner", json={}).status_code == 403
     assert teacher.ask("POST", f"{path}/owner", json={}).status_code == 200
     assert teacher.ask("GET", f"{path}/retention").status_code == 200
+
+
+def test_an_extension_sends_the_better_score(served, school) -> None:
+    teacher = launch(served, school, "okafor", "week-3")
+    teacher.ask("PATCH", api(served), {"due": int(time.time()) - 3_600, "late_per_day": 50})
+    work(open_room(served, launch(served, school, "ada", "week-3")))
+    wait_until(lambda: [score["scoreGiven"] for score in school.scores][-1:] == [1])
+    teacher.ask("PATCH", api(served), {"due": int(time.time()) + 86_400})
+    wait_until(lambda: school.scores[-1]["scoreGiven"] == 2)

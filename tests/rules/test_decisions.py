@@ -91,7 +91,7 @@ def listen(
     ear = Ear()
     aloud = listening(rules, ear.hear, besides)
     for module in (edition, session):
-        monkeypatch.setattr(module, "rules_in", lambda _: lambda names: aloud)
+        monkeypatch.setattr(module, "rules_in", lambda *_: lambda names: aloud)
     for seed in seeds:
         run_schedule(seed)
     for script in scripts:

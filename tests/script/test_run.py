@@ -37,7 +37,7 @@ def test_an_intervention_takes_one_position() -> None:
     assert outcome.branch.now_us == 0
 
 
-def test_an_expectation_takes_no_position() -> None:
+def test_expect_does_not_advance_the_run() -> None:
     assert passed(BY_HAND + "expect quiet; show; show S1; never refused; always quiet").branch.last_position == 0
 
 

@@ -131,8 +131,6 @@ def results_router(context: Context) -> APIRouter:
         study = studies.find(identity)
         task = study.task
         assigned = assignments_of(study, Wanted(points=task.points))
-        if task.lesson not in assigned:
-            raise RequestError("unknown_lesson", Errors.homework_lesson_gone(), where="lesson", status=404)
         package = grade_package(assigned[task.lesson], context.signer.key, _roster(task))
         return _zip(package, f"homework-{task.code}-autograder")
 

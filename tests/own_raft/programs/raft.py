@@ -99,7 +99,7 @@ class Server:
             entry = self.entries_after(self.applied - 1)[0]
             self.answer.setdefault("apply", []).append({"index": self.applied, **entry})
 
-    # Elections (5.2).
+    # Elections (section 5.2).
 
     def on_election_timer(self):
         self.wait()
@@ -143,7 +143,7 @@ class Server:
             self.set_timer(election=None)
             self.append({"term": self.term})
 
-    # Replication (5.3).
+    # Replication (section 5.3).
 
     def append(self, entry):
         self.replace_after(self.last_index(), [entry])
@@ -222,7 +222,7 @@ class Server:
         else:
             self.answer["not_leader"] = self.leader
 
-    # Snapshots (7).
+    # Snapshots (section 7).
 
     def on_snapshot(self, index, data):
         if index > self.snapshot["index"]:

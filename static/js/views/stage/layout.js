@@ -359,7 +359,7 @@ export function hull(circles) {
 }
 
 /**
- * Return the fraction of `way` at which it crosses an outline, or null if it does not.
+ * Return how far along a path it crosses an outline, from 0 to 1, or null if it does not cross.
  * @param {Way} way
  * @param {Point[]} outline
  * @returns {number|null}

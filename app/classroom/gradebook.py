@@ -12,7 +12,7 @@ from app.classroom.class_list import first_of_each, known_people, who_is_who
 from app.classroom.session import ClassSession
 from app.classroom.state import Round
 from app.grading.assignment import Assignment
-from app.grading.formats.dashboard import REPORTS, Graded, Wanted, assignment_for, with_empty_sheets, write
+from app.grading.formats.dashboard import REPORTS, Graded, GradeRequest, assignment_for, with_empty_sheets, write
 from app.grading.judge import Grader
 from app.grading.naming import Naming
 from app.grading.owners import owners_of
@@ -45,7 +45,7 @@ class _Class:
 
 
 async def grades(
-    session: ClassSession, signer: Signer, workers: Workers, history: LessonHistory, wanted: Wanted
+    session: ClassSession, signer: Signer, workers: Workers, history: LessonHistory, wanted: GradeRequest
 ) -> Graded:
     """Grade everybody in the class, also those who have done nothing."""
     taught: dict[str, dict[str, Lesson]] = {}
@@ -74,7 +74,7 @@ async def lesson_of(session: ClassSession, taught: Round, history: LessonHistory
     return next((each for each in found if any(scenario.id == taught.scenario for scenario in each.scenarios)), None)
 
 
-def _assignment(taught: Mapping[str, Lesson], history: LessonHistory, wanted: Wanted) -> Assignment:
+def _assignment(taught: Mapping[str, Lesson], history: LessonHistory, wanted: GradeRequest) -> Assignment:
     """Return the assignment of one lesson, with each scenario in the revision that it was taught with."""
     latest = list(taught.values())[-1]
     versions = {each.id: each for each in latest.scenarios}
@@ -92,7 +92,7 @@ def _lost(job: Job) -> Result:
     return Result("", "unreadable", reason, None, lesson, scenario, job.round.title, job.member.pseudonym, job.room)
 
 
-def graded(a_class: _Class, wanted: Wanted) -> Graded:
+def graded(a_class: _Class, wanted: GradeRequest) -> Graded:
     """Execute every run again and write the grades. For a worker: it takes as long as all the runs together."""
     book = _book(a_class, Grader(a_class.assigned, a_class.key, wanted.lesson, detailed=wanted.form == REPORTS))
     return write(book, Naming(wanted.names, a_class.people, a_class.key), wanted)

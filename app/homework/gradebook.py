@@ -12,7 +12,7 @@ from typing import Final
 from app.classroom.class_list import first_of_each, known_people
 from app.errors import RequestError
 from app.grading.assignment import Assignment
-from app.grading.formats.dashboard import REPORTS, Graded, Wanted, assignment_for, with_empty_sheets, write
+from app.grading.formats.dashboard import REPORTS, Graded, GradeRequest, assignment_for, with_empty_sheets, write
 from app.grading.judge import Grader
 from app.grading.naming import PSEUDONYM, Naming
 from app.grading.people import Person, plain
@@ -50,7 +50,7 @@ async def grades(
     study: Study,
     signer: Signer,
     workers: Workers,
-    wanted: Wanted,
+    wanted: GradeRequest,
     only: Student | None = None,
 ) -> Graded:
     """Grade everybody who came, also those who have handed in nothing; or `only` one student."""
@@ -77,7 +77,7 @@ async def grades(
     return await workers.submit(graded, homework, wanted)
 
 
-def assignments_of(study: Study, wanted: Wanted) -> dict[str, Assignment]:
+def assignments_of(study: Study, wanted: GradeRequest) -> dict[str, Assignment]:
     """Return the homework's assignment by its lesson. Raises RubricError, and RequestError for an unknown lesson."""
     revisions = study.revisions()
     if not revisions:
@@ -87,7 +87,7 @@ def assignments_of(study: Study, wanted: Wanted) -> dict[str, Assignment]:
     return {study.task.lesson: assignment_for(revisions[0], study.task.scenarios, wanted, revisions)}
 
 
-def graded(homework: _Homework, wanted: Wanted) -> Graded:
+def graded(homework: _Homework, wanted: GradeRequest) -> Graded:
     """Execute every run again and write the grades. For a worker: it takes as long as all the runs together."""
     assigned = homework.assigned
     grader = Grader(assigned, homework.key, homework.lesson, detailed=wanted.form == REPORTS)

@@ -13,7 +13,7 @@ from random import Random
 from typing import Final
 
 from app.lesson_tools.trial import Trial, beginning, fork, right
-from app.lessons.acts import Act, NobodyThere, filled_now, is_no_op
+from app.lessons.acts import Act, NoSuchServerError, filled_now, is_no_op
 from app.lessons.conditions import predicate
 from app.lessons.model import Scenario, Step
 from raft_core.script import View, parse_directive
@@ -122,7 +122,7 @@ class _Learner:
         """Replace the names in a line with their current values. Raises _Stuck."""
         try:
             return filled_now(text, self.trial.progress.remembered, self.view)
-        except NobodyThere as nobody:
+        except NoSuchServerError as nobody:
             raise _Stuck(f"cannot be done: {nobody}") from None
 
     @property

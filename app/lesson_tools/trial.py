@@ -6,7 +6,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Final
 
-from app.lessons.designing import put_into_force
+from app.lessons.designing import apply_design
 from app.lessons.error import Place, ScriptError
 from app.lessons.judging import Moment
 from app.lessons.model import Scenario
@@ -77,7 +77,7 @@ class Trial:
         answer = self.progress.answer(question.id, choice)
         asked = self.progress.asked(question.id)
         if isinstance(question, Design) and asked is not None:
-            for _ in put_into_force(self.session, self.branch, question, asked.values, answer.choice):
+            for _ in apply_design(self.session, self.branch, question, asked.values, answer.choice):
                 self.observe("", choose)
 
 

@@ -43,7 +43,7 @@ _NAMES: Final = re.compile(r"\{([^{}]*)\}")
 _PLAY: Final = re.compile(r"play(?:\s+until\s+(?P<until>.+)|\s+(?P<time>\S+))?", re.DOTALL)
 
 
-class NobodyThere(ValueError):  # noqa: N818 - shown to the learner as a rejection
+class NoSuchServerError(ValueError):
     """An action refers to a server that does not currently exist, such as `{leader}` when there is no leader."""
 
     def __init__(self, name: str) -> None:
@@ -128,7 +128,7 @@ def _examples(text: str, scope: Scope) -> dict[str, str]:
 
 
 def filled_now(text: str, known: Mapping[str, str], view: View) -> str:
-    """Expand the placeholders in a line or predicate with their current values. Raises NobodyThere."""
+    """Expand the placeholders in a line or predicate with their current values. Raises NoSuchServerError."""
     values = {name: known.get(name) or _value(name, view) for name in _NAMES.findall(text)}
     line = filled(text, values)
     if line.startswith(LEAD) and operand("leader").value(view) not in (None, line.removeprefix(LEAD)):
@@ -144,7 +144,7 @@ def _lead_as_timeout(line: str) -> str:
 def _value(name: str, view: View) -> str:
     value = _first_in_state(name, view) if name in SERVER_STATES else operand(name).value(view)
     if value is None:
-        raise NobodyThere(SERVER_STATES.get(name, name))
+        raise NoSuchServerError(SERVER_STATES.get(name, name))
     return str(value)
 
 

@@ -19,7 +19,7 @@ WHO: Final = "lesson"
 Plan = list[tuple[int, Intervention]]
 
 
-def put_into_force(
+def apply_design(
     session: Session, branch: Branch, design: Design, values: Mapping[str, str], choice: str | None
 ) -> Iterator[Step]:
     """Schedule a design and its fault, and yield the immediate steps. A skipped design schedules only the fault."""

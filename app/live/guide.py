@@ -10,7 +10,7 @@ from app.explain.why import decided
 from app.languages import ENGLISH, Words
 from app.lessons import AnswerRefused, Answers, Changes, Design, Lesson, Progress, Question, Scenario
 from app.lessons.answers import Answer
-from app.lessons.designing import WHO, plan_of, put_into_force, rest_of
+from app.lessons.designing import WHO, apply_design, plan_of, rest_of
 from app.lessons.document import asked_questions, feedback, goals_document, lesson_document, question_document
 from app.lessons.question import FALLS
 from app.wire.server import Decided, Goal, Goals
@@ -124,13 +124,13 @@ class Guide:
         asked = self._progress[branch.id].asked(question)
         return asked.position if asked is not None and isinstance(self.scenario.question(question), Design) else None
 
-    def put_into_force(self, branch: Branch, question: Question) -> Iterator[Step]:
+    def apply_design(self, branch: Branch, question: Question) -> Iterator[Step]:
         """Apply the chosen design, and yield the steps that it causes immediately."""
         progress = self._progress[branch.id]
         asked, answer = progress.asked(question.id), progress.answer_to(question.id)
         if isinstance(question, Design) and asked is not None and answer is not None:
             self._decided.pop(_key(question, branch), None)
-            yield from put_into_force(self._session, branch, question, asked.values, answer.choice)
+            yield from apply_design(self._session, branch, question, asked.values, answer.choice)
 
     def go_on_with_designs(self, branch: Branch) -> None:
         """Schedule the remaining actions of the latest design after a replay."""

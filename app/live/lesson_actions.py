@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Final
 
 from app.errors import RequestError, as_sentence
-from app.lessons.acts import Act, NobodyThere, filled_now, read_act
+from app.lessons.acts import Act, NoSuchServerError, filled_now, read_act
 from app.lessons.conditions import predicate
 from app.lessons.error import ScriptError
 from app.live.playback_clock import Moment
@@ -35,7 +35,7 @@ def line_now(room: Room, branch: Branch, position: int, line: str) -> str:
     view = View(room.session.timeline.world(branch, position), room.session.checks(branch))
     try:
         return filled_now(line, known, view)
-    except NobodyThere as nobody:
+    except NoSuchServerError as nobody:
         name = nobody.name
         raise RequestError("nobody_there", Errors.nobody_there(name), legal=Legal.keep_playing()) from None
     except ScriptError as error:

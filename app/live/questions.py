@@ -15,7 +15,7 @@ def answered(room: Room, question: Question) -> None:
     if room.guide is not None:
         for other in room.guide.waiting(room.branch):
             room.tell_question(other)
-        for step in room.guide.put_into_force(room.branch, question):
+        for step in room.guide.apply_design(room.branch, question):
             room.take(step)
         room.clock.go_on()
 

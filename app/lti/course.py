@@ -21,7 +21,7 @@ from zipfile import ZipFile
 from app.classroom.class_log import ClassLog
 from app.classroom.session import ClassSession
 from app.errors import RequestError
-from app.grading.formats.dashboard import REPORTS, TOTALS, Wanted
+from app.grading.formats.dashboard import REPORTS, TOTALS, GradeRequest
 from app.homework.gradebook import grades
 from app.homework.studies import Studies
 from app.homework.study import Study
@@ -127,7 +127,7 @@ class Courses:
         student = study.find(member)
         if not same_token(self.report_of(study, student), f"{identity}/{member}/{signature}"):
             raise RequestError("bad_ticket", Errors.link_not_valid(), where="path", status=403)
-        wanted = Wanted(form=REPORTS, names=True)
+        wanted = GradeRequest(form=REPORTS, names=True)
         made = await grades(study, self._signer, self._workers, wanted, student)
         with ZipFile(BytesIO(made.content)) as archive:
             return archive.read(archive.namelist()[0]).decode()
@@ -204,7 +204,7 @@ class Courses:
             await self._record_failure(study, student, str(error), refusal)
 
     async def _score(self, study: Study, student: Student) -> tuple[float, float]:
-        wanted = Wanted(form=TOTALS, names=True)
+        wanted = GradeRequest(form=TOTALS, names=True)
         made = await grades(study, self._signer, self._workers, wanted, student)
         (row,) = json.loads(made.content)["students"]
         return row["score"], row["possible"]

@@ -27,7 +27,7 @@ RESTARTS: Final = 1012
 """WebSocket close codes. Browsers do not reconnect after the first three, and show a restart notice after the last."""
 
 
-def denial_of(websocket: WebSocket, settings: Settings) -> RequestError | None:
+def handshake_error(websocket: WebSocket, settings: Settings) -> RequestError | None:
     """Return the reason to reject the handshake, or None to accept it."""
     error = foreign(websocket, settings, Errors.origin_cannot_connect)
     if error is None and PROTOCOL not in websocket.scope["subprotocols"]:
@@ -59,7 +59,7 @@ async def received(websocket: WebSocket) -> str | bytes:
     return text if text is not None else message.get("bytes") or b""
 
 
-async def until_one_ends(reading: Coroutine[Any, Any, None], sending: Coroutine[Any, Any, None]) -> bool:
+async def run_duplex(reading: Coroutine[Any, Any, None], sending: Coroutine[Any, Any, None]) -> bool:
     """Run both coroutines until one finishes.
 
     Return True if the server ended the exchange, or False if the client disconnected or stalled.

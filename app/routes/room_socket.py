@@ -25,11 +25,11 @@ from app.routes.connections import (
     ROOM_OVER,
     TRY_LATER,
     UNKNOWN_ROOM,
-    denial_of,
     error_frame,
+    handshake_error,
     last_word,
     received,
-    until_one_ends,
+    run_duplex,
 )
 from app.settings import Settings
 from app.texts import Errors, Legal
@@ -47,7 +47,7 @@ def socket_router(context: Context) -> APIRouter:
 
     @router.websocket("/ws/rooms/{room_id}")
     async def connect(websocket: WebSocket, room_id: str) -> None:
-        denial = denial_of(websocket, settings)
+        denial = handshake_error(websocket, settings)
         address = address_of(websocket)
         if denial is None and not presence.enter(address):
             says = Errors.too_many_connections()
@@ -90,7 +90,7 @@ async def _serve(websocket: WebSocket, room: Room, viewer: Viewer, settings: Set
     _resume_from_address(websocket, room, viewer)
     reading = _read(websocket, room, viewer, settings, metrics)
     sending = viewer.run(websocket.send_text, websocket.scope["extensions"].get(DIRECT))
-    if not await until_one_ends(reading, sending):
+    if not await run_duplex(reading, sending):
         return
     with contextlib.suppress(WebSocketDisconnect):
         if room.is_over:

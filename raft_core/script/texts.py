@@ -40,7 +40,7 @@ class Expected(Texts):
     operation = Text("an operation: {operations}")
     key = Text("a key")
     value = Text("a value")
-    expected_value = Text("a expected value")
+    expected_value = Text("an expected value")
     new_value = Text("a new value")
     partition = Text("servers of both sides, with | between them, such as S1 S2 | S3 S4 S5")
     every_server_once = Text("every server once")

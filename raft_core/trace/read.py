@@ -38,7 +38,7 @@ _FIELDS: Final[dict[str, dict[str, tuple[type, ...]]]] = {
 """The required fields of each line type. The application adds and checks the signature line."""
 
 
-LARGEST_NUMBER: Final = 2**62
+MAX_NUMBER: Final = 2**62
 """The limit for positions and times. Not every JSON library supports larger numbers."""
 
 
@@ -186,13 +186,13 @@ def _line(number: int, text: str) -> Line:
     for field, types in fields.items():
         value = line.get(field, ...)
         kind = type(value)
-        if kind not in types or (kind is int and not 0 <= value <= LARGEST_NUMBER):
+        if kind not in types or (kind is int and not 0 <= value <= MAX_NUMBER):
             raise TraceError(number, TraceProblems.invalid_field(kind=line["type"], field=field))
     return line
 
 
 def _is_number(value: object) -> bool:
-    return type(value) is int and 0 <= value <= LARGEST_NUMBER
+    return type(value) is int and 0 <= value <= MAX_NUMBER
 
 
 def _header(line: Line) -> tuple[Header, Scenario]:

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Final
 
 from app.lessons import BrokenLesson, Catalogue, Changes, Design, Lesson, Progress, Scenario, load
-from app.lessons.designing import put_into_force
+from app.lessons.designing import apply_design
 from raft_core.script import View, parse, parse_directive
 from raft_core.session import Session
 from raft_core.sim.step import Step
@@ -213,7 +213,7 @@ class Room:
         given = self.progress.answer(question or (held.id if held is not None else ""), choice).question
         asked = self.progress.asked(given.id)
         if isinstance(given, Design) and asked is not None:
-            for _ in put_into_force(self.session, self.branch, given, asked.values, choice):
+            for _ in apply_design(self.session, self.branch, given, asked.values, choice):
                 self.observe()
 
     def do(self, *directives: str) -> None:

@@ -8,7 +8,7 @@ import pytest
 
 from app.lesson_tools.rehearsal import can_be_rehearsed, rehearse
 from app.lessons import load
-from app.lessons.acts import NobodyThere, filled_now, read_act
+from app.lessons.acts import NoSuchServerError, filled_now, read_act
 from app.lessons.document import goals_document, lesson_document
 from app.lessons.error import ScriptError
 from app.lessons.render import acts_in, html_of, plain
@@ -125,7 +125,7 @@ def test_placeholders_expand_to_current_values(tmp_path: Path) -> None:
         known = {"old": "S3"}
         return filled_now(text, known, View(room.session.world(room.branch), room.session.checks(room.branch)))
 
-    with pytest.raises(NobodyThere, match="there is no leader now"):
+    with pytest.raises(NoSuchServerError, match="there is no leader now"):
         now("crash {leader}")
     room.do("timeout S2")
     room.run(2_000_000)

@@ -28,7 +28,7 @@ REPORTS: Final = "reports"
 
 
 @dataclass(slots=True, frozen=True)
-class Wanted:
+class GradeRequest:
     """The options of a grade export request.
 
     `points` overrides keys of the rubric. `lesson` is required if there are several. `gradebook` is a Canvas export to
@@ -51,7 +51,7 @@ class Graded:
 
 
 def assignment_for(
-    lesson: Lesson, scenarios: Sequence[str], wanted: Wanted, revisions: Iterable[Lesson] = ()
+    lesson: Lesson, scenarios: Sequence[str], wanted: GradeRequest, revisions: Iterable[Lesson] = ()
 ) -> Assignment:
     """Return the assignment for some scenarios of a lesson, or for all if none is named. Raises RubricError."""
     rubric = read_rubric({**lesson.rubric, **wanted.points})
@@ -71,7 +71,7 @@ def with_empty_sheets(book: Book, assigned: Mapping[str, Assignment], students: 
     return Book(tuple(sheets), book.loose, book.notes)
 
 
-def write(book: Book, naming: Naming, wanted: Wanted) -> Graded:
+def write(book: Book, naming: Naming, wanted: GradeRequest) -> Graded:
     """Export the grades in the requested format. Raises ExportError and GradebookError."""
     if wanted.form == TOTALS:
         return Graded(json.dumps(_totals(book, naming)).encode())

@@ -17,9 +17,9 @@ from app.classroom.snapshot import earlier_scene, snapshot_of
 from app.context import Context
 from app.errors import RequestError
 from app.routes.classes.requests import (
-    FRESH,
+    NO_STORE,
     Answering,
-    Asking,
+    ClassAuth,
     ControlRequest,
     CustomQuestionRequest,
     Exploring,
@@ -39,7 +39,7 @@ from app.texts import Errors, Legal
 def class_router(context: Context, classes: Classes) -> APIRouter:
     """Create the routes for all members of a class."""
     router = APIRouter(prefix="/api/classes/{identity}")
-    asking = Asking(context, classes)
+    asking = ClassAuth(context, classes)
 
     @router.get("")
     async def whole(request: Request, identity: str) -> JSONResponse:
@@ -47,7 +47,7 @@ def class_router(context: Context, classes: Classes) -> APIRouter:
         session, member = asking.member(request, identity, may_be_over=True)
         await session.woken(session.state.round.room)
         document = documents.class_document(snapshot_of(session), member)
-        return JSONResponse(document.model_dump(mode="json"), headers=FRESH)
+        return JSONResponse(document.model_dump(mode="json"), headers=NO_STORE)
 
     @router.post("/explore")
     async def explore(request: Request, identity: str) -> JSONResponse:
@@ -105,7 +105,7 @@ def class_router(context: Context, classes: Classes) -> APIRouter:
 def presenting_router(context: Context, classes: Classes) -> APIRouter:
     """Create the routes for presenters."""
     router = APIRouter(prefix="/api/classes/{identity}")
-    asking = Asking(context, classes)
+    asking = ClassAuth(context, classes)
 
     @router.patch("")
     async def switch(request: Request, identity: str) -> JSONResponse:
@@ -135,7 +135,7 @@ def presenting_router(context: Context, classes: Classes) -> APIRouter:
             raise RequestError("unknown_round", Errors.no_such_round(), legal=legal, status=404)
         lesson = await lesson_of(session, rounds[number], context.library.history)
         scenario = lesson.scenario(rounds[number].scenario or "") if lesson is not None else None
-        return JSONResponse(documents.earlier_document(earlier_scene(session, number, scenario)), headers=FRESH)
+        return JSONResponse(documents.earlier_document(earlier_scene(session, number, scenario)), headers=NO_STORE)
 
     @router.post("/vote")
     async def close_vote(request: Request, identity: str) -> JSONResponse:
@@ -187,14 +187,14 @@ def presenting_router(context: Context, classes: Classes) -> APIRouter:
 def members_router(context: Context, classes: Classes) -> APIRouter:
     """Create the routes with which presenters manage members."""
     router = APIRouter(prefix="/api/classes/{identity}")
-    asking = Asking(context, classes)
+    asking = ClassAuth(context, classes)
 
     @router.post("/members/{other}/ticket")
     async def ticket(request: Request, identity: str, other: str) -> JSONResponse:
         """Issue a ticket with which a member can rejoin on another device."""
         await asking.body(request, Nothing)
         session = asking.session(request, identity, *PRESENTING)
-        return JSONResponse({"ticket": classes.ticket(session, other), "minutes": TICKET_S // 60}, headers=FRESH)
+        return JSONResponse({"ticket": classes.ticket(session, other), "minutes": TICKET_S // 60}, headers=NO_STORE)
 
     @router.post("/members/{other}/hand")
     async def lower_hand(request: Request, identity: str, other: str) -> JSONResponse:

@@ -15,10 +15,10 @@ from app.classroom.classes import Classes
 from app.classroom.forgetting import forget_member
 from app.classroom.gradebook import grades
 from app.context import Context
-from app.grading.formats.dashboard import Wanted
+from app.grading.formats.dashboard import GradeRequest
 from app.routes.classes.requests import (
-    FRESH,
-    Asking,
+    NO_STORE,
+    ClassAuth,
     Nothing,
 )
 
@@ -26,13 +26,13 @@ from app.routes.classes.requests import (
 def keeping_router(context: Context, classes: Classes) -> APIRouter:
     """Create the export and deletion routes."""
     router = APIRouter(prefix="/api/classes/{identity}")
-    asking = Asking(context, classes)
+    asking = ClassAuth(context, classes)
 
     @router.get("/traces")
     async def traces(request: Request, identity: str, names: bool = False) -> Response:
         """Download a ZIP archive of all members' signed traces."""
         session = asking.session(request, identity, *PRESENTING, may_be_over=True)
-        headers = {"Content-Disposition": _saved_as(session.state.code, names, "zip"), **FRESH}
+        headers = {"Content-Disposition": _saved_as(session.state.code, names, "zip"), **NO_STORE}
         pieces = archive(session, context.signer, names)
         return StreamingResponse(pieces, media_type="application/zip", headers=headers)
 
@@ -40,8 +40,10 @@ def keeping_router(context: Context, classes: Classes) -> APIRouter:
     async def table(request: Request, identity: str, names: bool = False) -> Response:
         """Replay and grade the traces, and return a CSV with one row per student and goal or question."""
         session = asking.session(request, identity, *PRESENTING, may_be_over=True)
-        made = await grades(session, context.signer, context.workers, context.library.history, Wanted(names=names))
-        headers = {"Content-Disposition": _saved_as(session.state.code, names, "csv"), **FRESH}
+        made = await grades(
+            session, context.signer, context.workers, context.library.history, GradeRequest(names=names)
+        )
+        headers = {"Content-Disposition": _saved_as(session.state.code, names, "csv"), **NO_STORE}
         return Response(made.content, media_type="text/csv; charset=utf-8", headers=headers)
 
     @router.post("/forget")

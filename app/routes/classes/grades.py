@@ -20,9 +20,9 @@ from app.classroom.session import ClassSession
 from app.context import Context
 from app.errors import RequestError, as_sentence, message_of
 from app.grading.formats.canvas import GradebookError
-from app.grading.formats.dashboard import REPORTS, TOTALS, TOTALS_CSV, Graded, Wanted
+from app.grading.formats.dashboard import REPORTS, TOTALS, TOTALS_CSV, Graded, GradeRequest
 from app.grading.formats.exports import ExportError
-from app.routes.classes.requests import FRESH, LARGEST_TABLE, Asking, Body
+from app.routes.classes.requests import MAX_TABLE_BYTES, NO_STORE, Body, ClassAuth
 
 MAX_POINTS: Final = 10_000
 ENDINGS: Final = {
@@ -53,9 +53,9 @@ class Grading(Body):
     gradebook: str | None = None
 
     @property
-    def wanted(self) -> Wanted:
+    def wanted(self) -> GradeRequest:
         """The request as grading options."""
-        return Wanted(self.form, True, self.lesson, self.points.model_dump(exclude_none=True), self.gradebook)
+        return GradeRequest(self.form, True, self.lesson, self.points.model_dump(exclude_none=True), self.gradebook)
 
 
 async def answer(
@@ -67,10 +67,10 @@ async def answer(
     except (ExportError, GradebookError) as error:
         raise RequestError("bad_grades", as_sentence(message_of(error)), where="form", status=422) from None
     if body.form == TOTALS:
-        return JSONResponse({**json.loads(made.content), "list": listed, "expires_at": expires_at}, headers=FRESH)
+        return JSONResponse({**json.loads(made.content), "list": listed, "expires_at": expires_at}, headers=NO_STORE)
     name = f"orbital-raft-{code}-with-names{ENDINGS[body.form]}"
     file = {"name": name, "content": b64encode(made.content).decode(), "notes": list(made.notes)}
-    return JSONResponse(file, headers=FRESH)
+    return JSONResponse(file, headers=NO_STORE)
 
 
 class Listing(Body):
@@ -88,12 +88,12 @@ class Identifying(Body):
 def grades_router(context: Context, classes: Classes) -> APIRouter:
     """Create the routes for grades and the class list."""
     router = APIRouter(prefix="/api/classes/{identity}")
-    asking = Asking(context, classes)
+    asking = ClassAuth(context, classes)
 
     @router.post("/grades")
     async def make(request: Request, identity: str) -> JSONResponse:
         """Grade all students, and return the totals or a file."""
-        body = await asking.body(request, Grading, LARGEST_TABLE)
+        body = await asking.body(request, Grading, MAX_TABLE_BYTES)
         session = asking.session(request, identity, *PRESENTING, may_be_over=True)
         making = grades(session, context.signer, context.workers, context.library.history, body.wanted)
         return await answer(making, body, session.state.code, _list_document(session), classes.expires_at(session))
@@ -102,17 +102,17 @@ def grades_router(context: Context, classes: Classes) -> APIRouter:
     async def retention(request: Request, identity: str) -> JSONResponse:
         """Return when the class and its grades will be deleted."""
         session = asking.session(request, identity, *PRESENTING, may_be_over=True)
-        return JSONResponse({"expires_at": classes.expires_at(session)}, headers=FRESH)
+        return JSONResponse({"expires_at": classes.expires_at(session)}, headers=NO_STORE)
 
     @router.put("/list")
     async def keep_list(request: Request, identity: str) -> JSONResponse:
         """Replace the class list."""
-        body = await asking.body(request, Listing, LARGEST_TABLE)
+        body = await asking.body(request, Listing, MAX_TABLE_BYTES)
         session = asking.session(request, identity, *PRESENTING, may_be_over=True)
         people = read_class_list(body.text)
         async with session.lock:
             await session.log.write("listed", people=[asdict(person) for person in people])
-        return JSONResponse(_list_document(session), headers=FRESH)
+        return JSONResponse(_list_document(session), headers=NO_STORE)
 
     @router.put("/members/{other}/entry")
     async def identify(request: Request, identity: str, other: str) -> JSONResponse:
@@ -122,7 +122,7 @@ def grades_router(context: Context, classes: Classes) -> APIRouter:
         found = member_of(session, other)
         async with session.lock:
             await session.log.write("identified", member=found.id, entry=body.entry)
-        return JSONResponse(_list_document(session), headers=FRESH)
+        return JSONResponse(_list_document(session), headers=NO_STORE)
 
     return router
 

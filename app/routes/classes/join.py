@@ -20,9 +20,9 @@ from app.context import Context
 from app.errors import RequestError
 from app.http.rate_limits import address_of
 from app.routes.classes.requests import (
-    FRESH,
-    LARGEST_TABLE,
-    Asking,
+    MAX_TABLE_BYTES,
+    NO_STORE,
+    ClassAuth,
     Code,
     Joining,
     Key,
@@ -41,12 +41,12 @@ MAX_LISTS: Final = 10
 def instructor_router(context: Context, classes: Classes) -> APIRouter:
     """Create the routes for instructor sign-in."""
     router = APIRouter()
-    asking = Asking(context, classes)
+    asking = ClassAuth(context, classes)
 
     @router.get("/api/instructor")
     async def instructor(request: Request) -> JSONResponse:
         """Return whether the client is signed in as the instructor."""
-        return JSONResponse({"known": asking.is_instructor(request)}, headers=FRESH)
+        return JSONResponse({"known": asking.is_instructor(request)}, headers=NO_STORE)
 
     @router.post("/api/instructor")
     async def show_key(request: Request) -> JSONResponse:
@@ -71,12 +71,12 @@ def instructor_router(context: Context, classes: Classes) -> APIRouter:
 def opening_router(context: Context, classes: Classes) -> APIRouter:
     """Create the routes for creating and listing classes."""
     router = APIRouter()
-    asking = Asking(context, classes)
+    asking = ClassAuth(context, classes)
 
     @router.post("/api/classes")
     async def open_class(request: Request) -> JSONResponse:
         """Create a class and its presenter's room."""
-        body = await asking.body(request, Opening, LARGEST_TABLE)
+        body = await asking.body(request, Opening, MAX_TABLE_BYTES)
         asking.check_instructor(request)
         read_title(body.title)
         read_name(body.name)
@@ -104,7 +104,7 @@ def opening_router(context: Context, classes: Classes) -> APIRouter:
             }
             for session in classes.sessions
         ]
-        return JSONResponse(sorted(known, key=lambda each: each["opened"], reverse=True), headers=FRESH)
+        return JSONResponse(sorted(known, key=lambda each: each["opened"], reverse=True), headers=NO_STORE)
 
     @router.get("/api/lists")
     async def class_lists(request: Request) -> JSONResponse:
@@ -117,7 +117,7 @@ def opening_router(context: Context, classes: Classes) -> APIRouter:
             text = as_table(people)
             if text and len(known) < MAX_LISTS:
                 known.setdefault(text, {"title": title, "students": len(people), "text": text})
-        return JSONResponse(list(known.values()), headers=FRESH)
+        return JSONResponse(list(known.values()), headers=NO_STORE)
 
     @router.post("/api/classes/{identity}/owner")
     async def own_again(request: Request, identity: str) -> JSONResponse:
@@ -146,7 +146,7 @@ def opening_router(context: Context, classes: Classes) -> APIRouter:
 def joining_router(context: Context, classes: Classes) -> APIRouter:
     """Create the routes for joining a class."""
     router = APIRouter()
-    asking = Asking(context, classes)
+    asking = ClassAuth(context, classes)
 
     @router.post("/api/classes/look")
     async def look(request: Request) -> JSONResponse:
@@ -203,7 +203,7 @@ def _welcome(request: Request, classes: Classes, joined: Joined) -> JSONResponse
         "renamed": joined.renamed,
         "seat": session.seat(member, session.state.round.room).model_dump(),
     }
-    answer = JSONResponse(document, 201 if joined.is_new else 200, headers=FRESH)
+    answer = JSONResponse(document, 201 if joined.is_new else 200, headers=NO_STORE)
     give(request, answer, cookie_of(session.state.id), *classes.token(session, member))
     return answer
 

@@ -24,9 +24,9 @@ from app.texts import Errors
 from app.wire.classroom import Role
 
 MAX_BODY_BYTES: Final = 16_384
-LARGEST_TABLE: Final = 4 * 1024 * 1024
+MAX_TABLE_BYTES: Final = 4 * 1024 * 1024
 """The size limit in bytes for a request with a class list or an exported gradebook."""
-FRESH: Final = {"Cache-Control": "no-store"}
+NO_STORE: Final = {"Cache-Control": "no-store"}
 
 
 class Body(BaseModel):
@@ -159,7 +159,7 @@ class RoleRequest(Body):
 B = TypeVar("B", bound=Body)
 
 
-class Asking:
+class ClassAuth:
     """Body parsing and authorization for class requests. Failures raise RequestError."""
 
     def __init__(self, context: Context, classes: Classes) -> None:

@@ -22,11 +22,11 @@ from app.routes.connections import (
     ROOM_OVER,
     TRY_LATER,
     UNKNOWN_ROOM,
-    denial_of,
     error_frame,
+    handshake_error,
     last_word,
     received,
-    until_one_ends,
+    run_duplex,
 )
 from app.texts import Errors, Legal
 from app.wire import PROTOCOL
@@ -44,7 +44,7 @@ def class_socket_router(context: Context, classes: Classes) -> APIRouter:
 
     @router.websocket("/ws/classes/{identity}")
     async def connect(websocket: WebSocket, identity: str) -> None:
-        denial = denial_of(websocket, settings)
+        denial = handshake_error(websocket, settings)
         if denial is not None:
             metrics.errors.labels(denial.code).inc()
             await websocket.send_denial_response(JSONResponse(denial.document(), denial.status))
@@ -84,7 +84,7 @@ async def _serve(websocket: WebSocket, session: ClassSession, watcher: Watcher, 
     """Exchange frames until either side closes the connection."""
     reading = _read(websocket, session, watcher, context)
     sending = watcher.run(websocket.send_text, context.settings.stall_seconds)
-    if await until_one_ends(reading, sending) and watcher.is_over:
+    if await run_duplex(reading, sending) and watcher.is_over:
         with contextlib.suppress(WebSocketDisconnect):
             await websocket.close(ROOM_OVER)
 

@@ -13,7 +13,7 @@ from app.classroom.class_list import list_document, read_class_list
 from app.classroom.names import read_title
 from app.context import Context
 from app.errors import RequestError
-from app.grading.formats.dashboard import Wanted
+from app.grading.formats.dashboard import GradeRequest
 from app.grading.package import grade_package
 from app.grading.people import Person
 from app.homework.documents import results_document, task_document
@@ -21,15 +21,15 @@ from app.homework.gradebook import assignments_of, grades, recordings_zip
 from app.homework.study import Study
 from app.homework.task import Task
 from app.routes.classes.grades import Grading, Identifying, Listing, answer
-from app.routes.classes.requests import FRESH, LARGEST_TABLE, Linked, Nothing
-from app.routes.homework.requests import AskingStudents, Changing, Setting
+from app.routes.classes.requests import MAX_TABLE_BYTES, NO_STORE, Linked, Nothing
+from app.routes.homework.requests import Changing, HomeworkAuth, Setting
 from app.texts import Errors
 
 
 def setting_router(context: Context) -> APIRouter:
     """Create the routes for listing and creating homework."""
     router = APIRouter(prefix="/api/homework")
-    asking, studies = AskingStudents(context), context.studies
+    asking, studies = HomeworkAuth(context), context.studies
 
     @router.get("")
     async def everything(request: Request) -> JSONResponse:
@@ -44,12 +44,12 @@ def setting_router(context: Context) -> APIRouter:
             }
             for study in studies.all
         ]
-        return JSONResponse(known, headers=FRESH)
+        return JSONResponse(known, headers=NO_STORE)
 
     @router.post("")
     async def set_homework(request: Request) -> JSONResponse:
         """Create a homework assignment."""
-        body = await asking.body(request, Setting, LARGEST_TABLE)
+        body = await asking.body(request, Setting, MAX_TABLE_BYTES)
         asking.check_instructor(request)
         fields = body.model_dump(exclude={"students"})
         fields["scenarios"] = _scenarios(context, body)
@@ -62,7 +62,7 @@ def setting_router(context: Context) -> APIRouter:
 def results_router(context: Context) -> APIRouter:
     """Create the routes for managing one assignment."""
     router = APIRouter(prefix="/api/homework/{identity}")
-    asking, studies = AskingStudents(context), context.studies
+    asking, studies = HomeworkAuth(context), context.studies
 
     @router.get("/results")
     async def results(request: Request, identity: str) -> JSONResponse:
@@ -99,7 +99,7 @@ def results_router(context: Context) -> APIRouter:
     @router.post("/grades")
     async def make(request: Request, identity: str) -> JSONResponse:
         """Grade the submissions, and return the totals or a file."""
-        body = await asking.body(request, Grading, LARGEST_TABLE)
+        body = await asking.body(request, Grading, MAX_TABLE_BYTES)
         study = asking.overseen(request, identity)
         making = grades(study, context.signer, context.workers, body.wanted)
         return await answer(making, body, study.task.code, _list_document(study.task), studies.expires_at(study))
@@ -107,11 +107,11 @@ def results_router(context: Context) -> APIRouter:
     @router.put("/list")
     async def keep_list(request: Request, identity: str) -> JSONResponse:
         """Replace the class list."""
-        body = await asking.body(request, Listing, LARGEST_TABLE)
+        body = await asking.body(request, Listing, MAX_TABLE_BYTES)
         study = asking.overseen(request, identity)
         people = read_class_list(body.text)
         await study.log.write("listed", people=[asdict(person) for person in people])
-        return JSONResponse(_list_document(study.task), headers=FRESH)
+        return JSONResponse(_list_document(study.task), headers=NO_STORE)
 
     @router.get("/handed-in")
     async def handed_in(request: Request, identity: str) -> Response:
@@ -130,7 +130,7 @@ def results_router(context: Context) -> APIRouter:
         asking.check_instructor(request)
         study = studies.find(identity)
         task = study.task
-        assigned = assignments_of(study, Wanted(points=task.points))
+        assigned = assignments_of(study, GradeRequest(points=task.points))
         package = grade_package(assigned[task.lesson], context.signer.key, _roster(task))
         return _zip(package, f"homework-{task.code}-autograder")
 
@@ -140,7 +140,7 @@ def results_router(context: Context) -> APIRouter:
 def students_router(context: Context) -> APIRouter:
     """Create the routes for managing one student."""
     router = APIRouter(prefix="/api/homework/{identity}/members/{member}")
-    asking, studies = AskingStudents(context), context.studies
+    asking, studies = HomeworkAuth(context), context.studies
 
     @router.put("/entry")
     async def identify(request: Request, identity: str, member: str) -> JSONResponse:
@@ -148,7 +148,7 @@ def students_router(context: Context) -> APIRouter:
         body = await asking.body(request, Identifying)
         study = asking.overseen(request, identity)
         await study.log.write("identified", member=study.find(member).id, entry=body.entry)
-        return JSONResponse(_list_document(study.task), headers=FRESH)
+        return JSONResponse(_list_document(study.task), headers=NO_STORE)
 
     @router.post("/link")
     async def link(request: Request, identity: str, member: str) -> JSONResponse:
@@ -156,7 +156,7 @@ def students_router(context: Context) -> APIRouter:
         await asking.body(request, Nothing)
         study = asking.overseen(request, identity)
         token, _ = studies.token(study, study.find(member))
-        return JSONResponse({"token": token}, headers=FRESH)
+        return JSONResponse({"token": token}, headers=NO_STORE)
 
     @router.post("/forget")
     async def forget(request: Request, identity: str, member: str) -> JSONResponse:
@@ -172,7 +172,7 @@ def students_router(context: Context) -> APIRouter:
 def drawing_router(context: Context) -> APIRouter:
     """Create the QR code route."""
     router = APIRouter()
-    asking = AskingStudents(context)
+    asking = HomeworkAuth(context)
 
     @router.post("/api/qr")
     async def draw(request: Request) -> JSONResponse:
@@ -187,7 +187,7 @@ def drawing_router(context: Context) -> APIRouter:
 
 def _results(context: Context, study: Study, status: int = 200) -> JSONResponse:
     document = results_document(study, study.catalogue, context.studies.expires_at(study))
-    return JSONResponse(document, status, headers=FRESH)
+    return JSONResponse(document, status, headers=NO_STORE)
 
 
 def _scenarios(context: Context, body: Setting) -> list[str]:
@@ -220,7 +220,7 @@ def _list_document(task: Task) -> dict[str, Any]:
 
 
 def _zip(content: bytes, name: str) -> Response:
-    headers = {"Content-Disposition": f'attachment; filename="{name}.zip"', **FRESH}
+    headers = {"Content-Disposition": f'attachment; filename="{name}.zip"', **NO_STORE}
     return Response(content, media_type="application/zip", headers=headers)
 
 

@@ -14,7 +14,7 @@ from app.errors import RequestError
 from app.grading.sources import MAX_BYTES
 from app.homework.study import Study
 from app.homework.task import LATEST, Asks, Student
-from app.routes.classes.requests import Asking, Body
+from app.routes.classes.requests import Body, ClassAuth
 from app.texts import Errors
 
 MAX_FILE_BYTES: Final = MAX_BYTES
@@ -75,7 +75,7 @@ def cookie_of(homework: str) -> str:
     return f"orbital-homework-{homework}"
 
 
-class AskingStudents(Asking):
+class HomeworkAuth(ClassAuth):
     """Body parsing and authorization for homework requests."""
 
     def __init__(self, context: Context) -> None:

@@ -22,8 +22,8 @@ from app.homework.task import Student
 from app.http.rate_limits import address_of
 from app.live.opening import OpenRoomRequest, open_room
 from app.live.room import Room
-from app.routes.classes.requests import FRESH, Code, Nothing
-from app.routes.homework.requests import MAX_FILE_BYTES, AskingStudents, Beginning, File, Link, Opening, cookie_of
+from app.routes.classes.requests import NO_STORE, Code, Nothing
+from app.routes.homework.requests import MAX_FILE_BYTES, Beginning, File, HomeworkAuth, Link, Opening, cookie_of
 from app.texts import Errors, Legal, Parts
 from raft_core.text import TextError, text_of
 from raft_core.trace.read import TraceError, read_header, read_trace
@@ -32,10 +32,10 @@ from raft_core.trace.read import TraceError, read_header, read_trace
 def beginning_router(context: Context) -> APIRouter:
     """Create the routes that need only the homework code or a personal link."""
     router = APIRouter(prefix="/api/homework")
-    asking, studies = AskingStudents(context), context.studies
+    asking, studies = HomeworkAuth(context), context.studies
 
     def welcome(request: Request, study: Study, student: Student, status: int) -> JSONResponse:
-        answer = JSONResponse(own_document(study, student, study.catalogue), status, headers=FRESH)
+        answer = JSONResponse(own_document(study, student, study.catalogue), status, headers=NO_STORE)
         asking.remember(request, answer, study, student)
         return answer
 
@@ -50,7 +50,7 @@ def beginning_router(context: Context) -> APIRouter:
         names = [task.identity_of(person) for person in task.class_list] if task.asks == "name" else []
         free = [name for name in names if task.taken_by(name) is None]
         you = student.identity if student is not None else None
-        return JSONResponse({**task_document(task, study.catalogue), "names": free, "you": you}, headers=FRESH)
+        return JSONResponse({**task_document(task, study.catalogue), "names": free, "you": you}, headers=NO_STORE)
 
     @router.post("/begin")
     async def begin(request: Request) -> JSONResponse:
@@ -78,20 +78,20 @@ def beginning_router(context: Context) -> APIRouter:
 def taking_router(context: Context) -> APIRouter:
     """Create the routes for students who have started the assignment."""
     router = APIRouter(prefix="/api/homework/{identity}")
-    asking, studies = AskingStudents(context), context.studies
+    asking, studies = HomeworkAuth(context), context.studies
 
     @router.get("")
     async def whole(request: Request, identity: str) -> JSONResponse:
         """Return the assignment and the student's progress."""
         study, student = asking.student(request, identity)
-        return JSONResponse(own_document(study, student, study.catalogue), headers=FRESH)
+        return JSONResponse(own_document(study, student, study.catalogue), headers=NO_STORE)
 
     @router.get("/link")
     async def link(request: Request, identity: str) -> JSONResponse:
         """Return the token for the student's personal link."""
         study, student = asking.student(request, identity)
         token, _ = studies.token(study, student)
-        return JSONResponse({"token": token}, headers=FRESH)
+        return JSONResponse({"token": token}, headers=NO_STORE)
 
     @router.post("/room")
     async def enter(request: Request, identity: str) -> JSONResponse:
@@ -108,7 +108,7 @@ def taking_router(context: Context) -> APIRouter:
             return await open_room(wanted, study.catalogue, context.settings, context.metrics, context.workers, words)
 
         seat = await study.seat_of(student, body.scenario, body.anew, new_room)
-        return JSONResponse({"seat": seat.model_dump()}, headers=FRESH)
+        return JSONResponse({"seat": seat.model_dump()}, headers=NO_STORE)
 
     @router.post("/hand-in")
     async def hand_in(request: Request, identity: str) -> JSONResponse:
@@ -117,7 +117,7 @@ def taking_router(context: Context) -> APIRouter:
         study, student = asking.student(request, identity)
         _check_open(study)
         await study.hand_in(student)
-        return JSONResponse(own_document(study, student, study.catalogue), headers=FRESH)
+        return JSONResponse(own_document(study, student, study.catalogue), headers=NO_STORE)
 
     @router.post("/files")
     async def hand_in_file(request: Request, identity: str) -> JSONResponse:
@@ -133,14 +133,14 @@ def taking_router(context: Context) -> APIRouter:
             _check_trace(trace, study, student, context.signer.key)
             await asyncio.to_thread(_check_complete, trace)
         await study.hand_in_files(student, traces)
-        return JSONResponse(own_document(study, student, study.catalogue), headers=FRESH)
+        return JSONResponse(own_document(study, student, study.catalogue), headers=NO_STORE)
 
     @router.get("/traces")
     async def traces(request: Request, identity: str) -> Response:
         """Download the student's work as signed traces, for submission elsewhere."""
         study, student = asking.student(request, identity)
         recordings = [(each.name, each.text) for each in await study.recordings(student)]
-        headers = {"Content-Disposition": f'attachment; filename="homework-{study.task.code}.zip"', **FRESH}
+        headers = {"Content-Disposition": f'attachment; filename="homework-{study.task.code}.zip"', **NO_STORE}
         return Response(recordings_zip({"": recordings}), media_type="application/zip", headers=headers)
 
     @router.post("/forget")

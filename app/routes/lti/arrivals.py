@@ -22,7 +22,7 @@ from app.homework.study import Study
 from app.homework.task import DAY_S, Student
 from app.lti.content import Content, content_of
 from app.lti.launch import Launch
-from app.routes.classes.requests import FRESH, Moving, lesson_ids, new_room
+from app.routes.classes.requests import NO_STORE, Moving, lesson_ids, new_room
 from app.routes.homework.requests import cookie_of as homework_cookie
 from app.routes.lti.requests import HomeworkDeletedError
 from app.texts import Launches
@@ -48,7 +48,7 @@ class Arrival:
 
     def lead(self, request: Request, root_path: str) -> Response:
         """Redirect to the page, setting cookies that also work inside a frame."""
-        answer = RedirectResponse(root_path + self.path, SEE_OTHER, FRESH)
+        answer = RedirectResponse(root_path + self.path, SEE_OTHER, NO_STORE)
         for each in self.passes:
             give(request, answer, each.cookie, each.token, each.seconds, in_frames=True)
         return answer

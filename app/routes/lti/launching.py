@@ -21,7 +21,7 @@ from app.lti.launch import Launch, read_launch
 from app.lti.login import LOGIN_S, Begun, read_note, refused
 from app.lti.platforms import Platform, origin_of
 from app.lti.sealed import seal
-from app.routes.classes.requests import FRESH
+from app.routes.classes.requests import NO_STORE
 from app.routes.lti.arrivals import SEE_OTHER, LaunchResolver, arrival_of
 from app.routes.lti.choosing import choosing_page
 from app.routes.lti.requests import fresh_page, home_of, read_form, tell
@@ -40,8 +40,8 @@ def launching_router(context: Context) -> APIRouter:
     async def own_keys() -> JSONResponse:
         """Return the lab's public keys as a JSON Web Key Set."""
         if not tool.platforms.all:
-            return JSONResponse({"keys": []}, headers=FRESH)
-        return JSONResponse(await to_thread(tool.own_keys.public), headers=FRESH)
+            return JSONResponse({"keys": []}, headers=NO_STORE)
+        return JSONResponse(await to_thread(tool.own_keys.public), headers=NO_STORE)
 
     @router.api_route("/login", methods=["GET", "POST"])
     async def login(request: Request) -> Response:
@@ -51,7 +51,7 @@ def launching_router(context: Context) -> APIRouter:
         except RequestError as error:
             return tell(context, request, error)
         begun = leaving.begun
-        answer: Response = RedirectResponse(leaving.url, SEE_OTHER, FRESH)
+        answer: Response = RedirectResponse(leaving.url, SEE_OTHER, NO_STORE)
         if begun.storage:
             kept = {"key": begun.cookie, "secret": leaving.secret, "frame": begun.storage}
             answer = fresh_page(
@@ -84,7 +84,7 @@ def launching_router(context: Context) -> APIRouter:
         page = await context.courses.report(homework, member, signature)
         # The page declares its own policy for its inline scripts and styles.
         policy = "frame-ancestors 'none'"
-        return HTMLResponse(page, headers={**FRESH, POLICY_HEADER: policy})
+        return HTMLResponse(page, headers={**NO_STORE, POLICY_HEADER: policy})
 
     @router.post("/enter")
     async def enter(request: Request) -> Response:

@@ -12,7 +12,7 @@ from app.context import Context
 from app.errors import RequestError
 from app.http.own_pages import check_type
 from app.http.request_body import read_body
-from app.routes.classes.requests import FRESH
+from app.routes.classes.requests import NO_STORE
 from app.texts import Launches
 
 MAX_FORM_BYTES: Final = 256 * 1024
@@ -61,5 +61,5 @@ def tell(context: Context, request: Request, error: RequestError) -> HTMLRespons
 def fresh_page(context: Context, request: Request, template: str, **values: Any) -> HTMLResponse:  # noqa: ANN401 - template values
     """Render a page that must not be cached, because it may contain secrets."""
     page = context.templates.page(template, context.words(request), **values)
-    page.headers.update(FRESH)
+    page.headers.update(NO_STORE)
     return page

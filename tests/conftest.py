@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import logging
 import os
 import sys
+from collections.abc import Iterator
 from functools import cache
 from importlib import import_module
 from pathlib import Path
@@ -13,6 +15,7 @@ import pytest
 from app import main, workers
 from app.lessons import library
 from app.memory import tune_garbage_collector
+from app.monitoring.logging_json import JsonFormatter
 from tests import worker_pools
 from tools import browser
 from tools.environment import ROOT
@@ -72,6 +75,16 @@ def pytest_xdist_auto_num_workers(config: pytest.Config) -> int:
     """
     processors = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
     return 0 if config.option.usepdb else min(processors + 1, MAX_WORKERS)
+
+
+@pytest.fixture(autouse=True)
+def _restore_logging() -> Iterator[None]:
+    """Undo the logging set-up of `serve`, whose handler writes to a stream that closes with the test."""
+    root = logging.getLogger()
+    level = root.level
+    yield
+    root.setLevel(level)
+    root.handlers = [handler for handler in root.handlers if not isinstance(handler.formatter, JsonFormatter)]
 
 
 @pytest.fixture(scope="session")

@@ -25,6 +25,7 @@ from websockets.typing import Subprotocol
 from app.wire import PROTOCOL
 from tests.app.killed_class import PATIENCE_S, Class
 from tests.app.line import Line
+from tests.app.waiting import wait_until
 from tests.lessons.samples import KINDS
 
 KILLS: Final = 6
@@ -191,6 +192,10 @@ def live_and_die(
             learner.start()
         everybody = [*learners, *course.begin(life)]
         sleep(dice.uniform(0.05, MAX_LIFE_S))
+        if life == KILLS - 1:
+            # On a slow machine, every earlier kill may have come before the class did anything.
+            wait_until(lambda: any(each.acts for each in course.students))
+            wait_until(lambda: any(each.ballots for each in course.students))
         server.kill()
         for each in everybody:
             each.join(timeout=PATIENCE_S)

@@ -2,7 +2,7 @@
 
 For each scenario, it checks that the solution meets every goal and that waiting meets none. Each question must be
 asked, must not have a visible answer, and must be decided as the author states. Texts must be short enough to read
-while the cluster runs, and every source must exist.
+while the cluster runs, their claims must be true, and every source must exist.
 """
 
 from __future__ import annotations
@@ -14,9 +14,10 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Final
 
+from app.lesson_tools.claims import ClaimChecker, misquoted_claims
 from app.lesson_tools.proof import prove
 from app.lesson_tools.recordings import unused_recordings, wrong_recordings
-from app.lesson_tools.rehearsal import can_be_rehearsed, rehearse
+from app.lesson_tools.rehearsal import can_be_rehearsed, false_claims, rehearse
 from app.lesson_tools.trial import IDLE_US, Trial, do_nothing, solution_place, solve
 from app.lesson_tools.wording import style_warnings, wording, wording_of
 from app.lessons.error import ScriptError
@@ -90,8 +91,11 @@ def check_scenario(scenario: Scenario, lesson: Lesson) -> Report:
     report = Report(scenario, warnings=[*style_warnings(scenario), *unused_recordings(scenario)])
     report.problems.extend(wording(scenario, lesson.works))
     report.problems.extend(wrong_recordings(scenario))
+    report.problems.extend(misquoted_claims(scenario))
+    # Learners see the run that the actions produce. The solution stands in for it if the text has no actions.
+    claims = None if can_be_rehearsed(scenario) else ClaimChecker(scenario)
     try:
-        trial = solve(scenario)
+        trial = solve(scenario, claims=claims)
     except ScriptError as error:
         report.problems.append(str(error))
         return report
@@ -101,6 +105,10 @@ def check_scenario(scenario: Scenario, lesson: Lesson) -> Report:
         (report.problems if problem else report.facts).append(f"question {question.id}{problem or fact}")
     _idle(scenario, trial, report)
     _as_written(report)
+    if claims is not None:
+        report.problems += false_claims(trial, claims)
+    if not report.problems and (count := sum(len(step.claims) for step in scenario.steps)):
+        report.facts.append(f"{_many(count, 'claim')}: true when shown")
     return report
 
 

@@ -7,15 +7,17 @@ tasks that only work with fast reactions.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from random import Random
 from typing import Final
 
-from app.lesson_tools.trial import Trial, beginning, fork, right
+from app.lesson_tools.claims import ClaimChecker
+from app.lesson_tools.trial import Trial, beginning, fork, right, try_design
 from app.lessons.acts import Act, NoSuchServerError, filled_now, is_no_op
 from app.lessons.conditions import predicate
 from app.lessons.model import Scenario, Step
+from app.lessons.question import Design
 from raft_core.script import View, parse_directive
 from raft_core.sim.intervention import Intervention, Refusal
 
@@ -52,6 +54,7 @@ class _Learner:
                     raise _Stuck(f"step {step.id}: '{act.text}' {stuck}") from None
             if self.runs:
                 self.advance(MAX_WAIT_US, partial(self.is_past, at))
+            self.read()
             missing = [goal.id for goal in step.goals if goal.required and not self.trial.progress.mark(goal.id).met]
             if missing:
                 raise _Stuck(f"step {step.id}: following its text does not meet {', '.join(missing)}")
@@ -69,8 +72,14 @@ class _Learner:
         """Return whether a step is complete."""
         return self.trial.progress.step > step
 
+    def read(self) -> None:
+        """Verify the claims of the texts that are on the screen."""
+        if self.trial.claims is not None:
+            self.trial.claims.observe(self.trial.progress, self.view, is_paused=True)
+
     def pause_to_read(self, step: Step) -> None:
         """Pause for a random time, during which a running cluster continues."""
+        self.read()
         real_s = self.chance.uniform(MIN_PAUSE_S, MAX_PAUSE_S)
         if self.runs:
             self.waited = True
@@ -82,7 +91,7 @@ class _Learner:
             self.position, self.runs = self.trial.progress.began[step], False
             return
         if self.position is not None and act.lines:
-            self.trial = fork(self.trial, self.position)
+            self.trial = replace(fork(self.trial, self.position), claims=self.trial.claims, plays_actions=True)
         self.position = None
         for line in act.lines:
             action = parse_directive(self.now(line))
@@ -136,13 +145,23 @@ def can_be_rehearsed(scenario: Scenario) -> bool:
     return all(step.acts for step in scenario.steps if any(goal.required for goal in step.goals))
 
 
+def false_claims(trial: Trial, claims: ClaimChecker) -> list[str]:
+    """Return the false claims of a finished trial, including those about designs that it did not choose."""
+    for at, choice in claims.unread_designs:
+        question = trial.progress.scenario.steps[at].question
+        if isinstance(question, Design) and trial.progress.asked(question.id) is not None:
+            try_design(trial, question, choice, claims)
+    return claims.problems
+
+
 def rehearse(scenario: Scenario, seeds: int = SEEDS, ahead_us: int = 0) -> Iterator[str]:
     """Yield the problems of learners who follow the text exactly, each with different pauses.
 
-    `ahead_us` is how long the cluster runs before they start.
+    `ahead_us` is how long the cluster runs before they start. Claims are verified only if that is 0.
     """
     for seed in range(1, seeds + 1):
-        trial = beginning(scenario)
+        claims = ClaimChecker(scenario)
+        trial = replace(beginning(scenario), claims=None if ahead_us else claims, plays_actions=True)
         trial.observe("", right)
         learner = _Learner(trial, Random(seed))  # noqa: S311 - not used for security
         learner.advance(ahead_us, lambda: False)
@@ -150,6 +169,9 @@ def rehearse(scenario: Scenario, seeds: int = SEEDS, ahead_us: int = 0) -> Itera
             learner.take(scenario)
         except _Stuck as stuck:
             yield f"{stuck} (learner {seed} of {seeds})"
+            return
+        if not ahead_us and (false := false_claims(learner.trial, claims)):
+            yield from false
             return
         if not learner.waited:
             return  # the cluster was paused during all reading, so every seed gives the same run

@@ -6,6 +6,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Final
 
+from app.lesson_tools.claims import ClaimChecker
 from app.lessons.designing import apply_design
 from app.lessons.error import Place, ScriptError
 from app.lessons.judging import Moment
@@ -44,7 +45,10 @@ class Asked:
 
 @dataclass(slots=True)
 class Trial:
-    """A run and its lesson progress. `began` maps each started step to its first position."""
+    """A run and its lesson progress. `began` maps each started step to its first position.
+
+    `claims` verifies the texts during the run. If `plays_actions` is set, the caller tells it about pauses.
+    """
 
     session: Session
     branch: Branch
@@ -52,6 +56,8 @@ class Trial:
     outcome: Outcome | None = None
     asked: dict[str, Asked] = field(default_factory=dict)
     began: dict[int, int] = field(default_factory=lambda: {0: 0})
+    claims: ClaimChecker | None = None
+    plays_actions: bool = False
 
     def observe(self, refused_by: str, choose: Chooser) -> None:
         """Update the lesson's progress and answer its questions. A chosen design takes effect immediately."""
@@ -69,6 +75,8 @@ class Trial:
                 known.held_when_decided = showing
         for began in changes.began:
             self.began[began] = position
+        if self.claims is not None:
+            self.claims.observe(self.progress, view, not self.plays_actions or self.progress.held is not None)
         if self.progress.held is not None:
             self.answer(self.progress.held, choose(self.progress.held), choose)
 
@@ -81,13 +89,13 @@ class Trial:
                 self.observe("", choose)
 
 
-def solve(scenario: Scenario, choose: Chooser = right) -> Trial:
+def solve(scenario: Scenario, choose: Chooser = right, claims: ClaimChecker | None = None) -> Trial:
     """Run a scenario's solution. Raises ScriptError if the solution is not a valid script."""
     trials: list[Trial] = []
 
     def observe(session: Session, refused_by: str) -> None:
         if not trials:
-            trials.append(Trial(session, session.main, Progress(scenario)))
+            trials.append(Trial(session, session.main, Progress(scenario), claims=claims))
         trials[0].observe(refused_by, choose)
 
     outcome = run(solution_script(scenario), observe=observe)
@@ -116,12 +124,13 @@ def do_nothing(scenario: Scenario, since: Trial | None = None, position: int = 0
     return trial
 
 
-def try_design(trial: Trial, question: Design, choice: str) -> Trial:
+def try_design(trial: Trial, question: Design, choice: str, claims: ClaimChecker | None = None) -> Trial:
     """Choose a design at the position where a trial asked for one, and run only its fault."""
     known = trial.progress.asked(question.id)
     if known is None:
         raise ValueError(f"question {question.id} was not asked")
     twig = fork(trial, known.position)
+    twig.claims = claims
     twig.answer(question, choice, skip)
 
     def decided(_: Step) -> bool:

@@ -43,6 +43,17 @@ class Goal:
 
 
 @dataclass(slots=True, frozen=True)
+class Claim:
+    """A statement of fact. `says` quotes a text of the step, and the predicate `holds` must be true when it appears.
+
+    Only `lessons check` uses claims.
+    """
+
+    says: str
+    holds: str
+
+
+@dataclass(slots=True, frozen=True)
 class Step:
     """One page of a scenario, with its text, goals and question.
 
@@ -67,6 +78,7 @@ class Step:
     pace: float = 1.0
     shows: tuple[str, ...] = ()
     begins_us: int | None = None
+    claims: tuple[Claim, ...] = ()
 
 
 @dataclass(slots=True, frozen=True)

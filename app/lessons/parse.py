@@ -26,14 +26,15 @@ from app.lessons.containers import (
     text_of,
 )
 from app.lessons.error import LessonError, Place, shown, unknown_word
-from app.lessons.model import MODES, Goal, Mode, Scenario, Step
+from app.lessons.model import MODES, Claim, Goal, Mode, Scenario, Step
 from app.lessons.parse_question import KINDS, parse_question
+from app.lessons.question import Question
 from app.lessons.render import ACT, acts_in, html_of, plain
 from app.lessons.translation import Document
 from raft_core.units import parse_duration
 
 IN_SCENARIO: Final = ("step", "notes")
-IN_STEP: Final = ("task", *KINDS, "goal", "hint", "reveal", "notes")
+IN_STEP: Final = ("task", *KINDS, "goal", "hint", "reveal", "claim", "notes")
 
 SCENARIO_KEYS: Final = ("id", "title", "summary", "minutes", "outcomes", "teaches", "names", "program")
 STEP_FIELDS: Final = ("title", "source", "remember", "pace", "shows", "begins")
@@ -43,6 +44,7 @@ SLOWEST: Final = 0.1
 FASTEST: Final = 20.0
 _PACE: Final = re.compile(r"\d{1,2}(?:\.\d{1,2})?")
 GOAL_FIELDS: Final = (*MODES, "after", "remember", "points", "optional", "missed", "late")
+CLAIM_FIELDS: Final = ("says", "holds")
 
 
 @dataclass(slots=True, frozen=True)
@@ -102,6 +104,7 @@ def _step(block: Block, at: int, outer: Scope) -> Step:
         raise LessonError(questions[1].place, f"a second {questions[1].kind}", "one question a step")
     if not any(isinstance(part, Prose) or part.kind == "task" for part in block.parts):
         raise LessonError(block.place, "a step without text", "a few sentences for the learner")
+    question = parse_question(questions[0], at, scope) if questions else None
     return Step(
         block.name,
         required(block, "title").value,
@@ -109,7 +112,7 @@ def _step(block: Block, at: int, outer: Scope) -> Step:
         "\n".join(filter(None, map(_narrative_text, block.parts))),
         sources_of(block),
         tuple(goals),
-        parse_question(questions[0], at, scope) if questions else None,
+        question,
         tuple(html_of(inner.prose) for inner in block.blocks if inner.kind == "hint"),
         html_of_all(block, "reveal"),
         html_of_all(block, "notes"),
@@ -118,7 +121,18 @@ def _step(block: Block, at: int, outer: Scope) -> Step:
         _pace(block),
         _shows(block),
         _begins(block),
+        tuple(_claim(inner, scope, question) for inner in block.blocks if inner.kind == "claim"),
     )
+
+
+def _claim(block: Block, scope: Scope, question: Question | None) -> Claim:
+    allow_fields(block, CLAIM_FIELDS)
+    allow_blocks(block, (), "a claim")
+    if block.prose:
+        raise LessonError(block.place, "a claim with text", "only says: and holds:")
+    if question is not None:
+        scope = scope.inside((*question.remember, *question.outcome))
+    return Claim(" ".join(plain(required(block, "says").value).split()), scope.predicate(required(block, "holds")))
 
 
 def _acts(block: Block, scope: Scope) -> tuple[Act, ...]:

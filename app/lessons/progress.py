@@ -146,7 +146,10 @@ class Progress:
     @property
     def remembered(self) -> Values:
         """The current step's remembered values, for use in its actions."""
-        step = min(self._marks.step, len(self.scenario.steps) - 1)
+        return self.remembered_in(min(self._marks.step, len(self.scenario.steps) - 1))
+
+    def remembered_in(self, step: int) -> Values:
+        """Return the values that a step remembered when it began."""
         return self._marks.values[step] or {}
 
     @property

@@ -13,6 +13,7 @@ from app.lessons.model import BrokenLesson, Catalogue, Goal, Lesson, Scenario, S
 from app.lessons.progress import Progress
 from app.lessons.question import Design, Number, Order, Pick, Prediction, Question
 from app.lessons.render import plain
+from app.lessons.views import introduced_parts, needed_views
 from app.lessons.words import explained
 
 _REASONS_SHOWN: Final = 10
@@ -84,18 +85,21 @@ def _next(lesson: Lesson, scenario: Scenario) -> dict[str, str] | None:
 def _steps(steps: Sequence[Step]) -> list[dict[str, Any]]:
     """Serialize the steps, annotating each glossary term at its first occurrence."""
     texts = list(explained(text for step in steps for text in (step.html, step.reveal)))
-    told = zip(steps, texts[::2], texts[1::2], strict=True)
-    return [{**_step(step), "html": html, "reveal": reveal} for step, html, reveal in told]
+    told = zip(texts[::2], texts[1::2], strict=True)
+    return [{**_step(steps, at), "html": html, "reveal": reveal} for at, (html, reveal) in enumerate(told)]
 
 
-def _step(step: Step) -> dict[str, Any]:
+def _step(steps: Sequence[Step], at: int) -> dict[str, Any]:
+    step = steps[at]
     return {
         "id": step.id,
         "title": step.title,
         "html": step.html,
         "sources": list(step.sources),
         "pace": step.pace,
-        "shows": list(step.shows),
+        "shows": list(introduced_parts(steps, at)),
+        "views": list(needed_views(steps, at)),
+        "targets": list(step.targets),
         "begins_ms": step.begins_us // 1_000 if step.begins_us is not None else None,
         "goals": [goal.id for goal in step.goals],
         "question": step.question.id if step.question is not None else None,

@@ -59,8 +59,8 @@ class Step:
 
     `text` is the narrative and task as plain text. `notes` are for the presenter, and `reveal` is shown after the goals
     are met. `acts` are the actions in the narrative and task, which play at speed `pace`. `shows` lists the parts of
-    the lab that this step makes visible. The first action starts automatically after `begins_us`, unless the learner
-    starts it earlier.
+    the lab that this step introduces, `views` those that it needs, and `targets` what it points at. The first action
+    starts automatically after `begins_us`, unless the learner starts it earlier.
     """
 
     id: str
@@ -79,6 +79,8 @@ class Step:
     shows: tuple[str, ...] = ()
     begins_us: int | None = None
     claims: tuple[Claim, ...] = ()
+    views: tuple[str, ...] = ()
+    targets: tuple[str, ...] = ()
 
 
 @dataclass(slots=True, frozen=True)

@@ -25,12 +25,13 @@ from app.lessons.containers import (
     sources_of,
     text_of,
 )
-from app.lessons.error import LessonError, Place, shown, unknown_word
+from app.lessons.error import LessonError, Place, shown
 from app.lessons.model import MODES, Claim, Goal, Mode, Scenario, Step
 from app.lessons.parse_question import KINDS, parse_question
 from app.lessons.question import Question
 from app.lessons.render import ACT, acts_in, html_of, plain
 from app.lessons.translation import Document
+from app.lessons.views import parse_shows
 from raft_core.units import parse_duration
 
 IN_SCENARIO: Final = ("step", "notes")
@@ -38,8 +39,6 @@ IN_STEP: Final = ("task", *KINDS, "goal", "hint", "reveal", "claim", "notes")
 
 SCENARIO_KEYS: Final = ("id", "title", "summary", "minutes", "outcomes", "teaches", "names", "program")
 STEP_FIELDS: Final = ("title", "source", "remember", "pace", "shows", "begins")
-PARTS: Final = ("stage", "terms", "logs", "timeline", "clients", "inspector", "tools")
-"""The parts of the lab. A scenario that begins with `shows: stage` adds the others one by one."""
 SLOWEST: Final = 0.1
 FASTEST: Final = 20.0
 _PACE: Final = re.compile(r"\d{1,2}(?:\.\d{1,2})?")
@@ -105,6 +104,7 @@ def _step(block: Block, at: int, outer: Scope) -> Step:
     if not any(isinstance(part, Prose) or part.kind == "task" for part in block.parts):
         raise LessonError(block.place, "a step without text", "a few sentences for the learner")
     question = parse_question(questions[0], at, scope) if questions else None
+    shows = parse_shows(block.fields.get("shows"))
     return Step(
         block.name,
         required(block, "title").value,
@@ -119,9 +119,11 @@ def _step(block: Block, at: int, outer: Scope) -> Step:
         remember,
         _acts(block, scope),
         _pace(block),
-        _shows(block),
+        shows.parts,
         _begins(block),
         tuple(_claim(inner, scope, question) for inner in block.blocks if inner.kind == "claim"),
+        shows.views,
+        shows.targets,
     )
 
 
@@ -166,15 +168,6 @@ def _pace(block: Block) -> float:
     if not _PACE.fullmatch(field.value) or not SLOWEST <= float(field.value) <= FASTEST:
         raise LessonError(field.place, shown(field.value), f"a number from {SLOWEST} to {FASTEST:g}, such as 0.5")
     return float(field.value)
-
-
-def _shows(block: Block) -> tuple[str, ...]:
-    field = block.fields.get("shows")
-    parts = tuple(field.value.split()) if field is not None else ()
-    for part in parts:
-        if field is not None and part not in PARTS:
-            raise unknown_word(field.place, part, PARTS, "part of the lab")
-    return parts
 
 
 def _begins(block: Block) -> int | None:

@@ -14,6 +14,7 @@ from app.errors import RequestError
 from app.http.forwarded import path_of
 from app.lessons.citations import DISSERTATION, PAPER
 from app.lessons.document import catalogue_document
+from app.lessons.views import folded_panels, introduced_parts, needed_views
 from app.lessons.words import words
 from app.security import HEADERS
 from app.texts import Errors, Legal, Pages, Parts
@@ -36,12 +37,11 @@ def pages_router(context: Context) -> APIRouter:
     @router.get("/lab")
     async def lab(request: Request) -> HTMLResponse:
         """Render the lab. Its JavaScript creates the room."""
-        shown = _first_parts(context, request.query_params)
         return context.templates.page(
             "lab.html",
             context.words(request),
             authoring=context.settings.authoring,
-            shown=shown,
+            layout=_first_layout(context, request.query_params),
         )
 
     @router.get("/words")
@@ -60,14 +60,16 @@ def pages_router(context: Context) -> APIRouter:
     return router
 
 
-def _first_parts(context: Context, query: Mapping[str, str]) -> str:
-    """Return the lab parts that a scenario's first step shows, or an empty string to show all of them."""
+def _first_layout(context: Context, query: Mapping[str, str]) -> dict[str, str]:
+    """Return the body's attributes for a scenario's first step, so that the page does not move when it arrives."""
     try:
         lesson = context.catalogue.lesson(query.get("lesson", ""))
         scenario = lesson.scenario(query["scenario"]) if query.get("scenario") else lesson.scenarios[0]
     except KeyError:
-        return ""
-    return " ".join(scenario.steps[0].shows)
+        return {}
+    layout = {"data-folded": " ".join(folded_panels(needed_views(scenario.steps, 0)))}
+    parts = introduced_parts(scenario.steps, 0)
+    return {**layout, "data-shown": " ".join(parts)} if parts else layout
 
 
 def add_error_handlers(app: FastAPI, context: Context) -> None:

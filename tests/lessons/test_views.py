@@ -1,0 +1,74 @@
+"""A step says which views it needs and what it points at."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+
+from app.lessons.acts import Act
+from app.lessons.blocks import Field
+from app.lessons.error import Place, ScriptError
+from app.lessons.model import Step
+from app.lessons.question import Pick
+from app.lessons.views import Shows, folded_panels, introduced_parts, needed_views, parse_shows
+
+PLACE = Place("scenario.md", 3, 8)
+
+
+def step(shows: str = "") -> Step:
+    parsed = parse_shows(Field(shows, PLACE))
+    blank = Step("a", "A", "", "", (), (), None, (), "", "", ())
+    return replace(blank, shows=parsed.parts, views=parsed.views, targets=parsed.targets)
+
+
+@pytest.mark.parametrize(
+    ("text", "parsed"),
+    [
+        ("stage terms", Shows(parts=("stage", "terms"))),
+        ("only logs state", Shows(views=("logs", "state"))),
+        ("at S1-S2 leader", Shows(targets=("S1-S2", "leader"))),
+        ("tools only stage at S1:4..7 all:2", Shows(("tools",), ("stage",), ("S1:4..7", "all:2"))),
+    ],
+)
+def test_each_clause_is_optional(text: str, parsed: Shows) -> None:
+    assert parse_shows(Field(text, PLACE)) == parsed
+
+
+@pytest.mark.parametrize(
+    ("text", "says"),
+    [
+        ("metrics", "part of the lab"),
+        ("only log", "logs"),
+        ("only terms", "spacetime"),
+        ("only at S1", "without a view"),
+        ("only stage at", "without a target"),
+        ("at S1:x", "S1:4..7"),
+        ("at S1 only stage", "only"),
+    ],
+)
+def test_a_mistake_is_reported_with_what_is_allowed(text: str, says: str) -> None:
+    with pytest.raises(ScriptError, match=says):
+        parse_shows(Field(text, PLACE))
+
+
+def test_a_step_without_views_folds_the_inspector_and_the_timeline_unless_it_rewinds() -> None:
+    steps = [step(), replace(step(), acts=(Act("rewind", (), rewinds=True),))]
+    assert folded_panels(needed_views(steps, 0)) == ["actions", "timeline", "inspector"]
+    assert folded_panels(needed_views(steps, 1)) == ["actions", "inspector"]
+
+
+def test_parts_introduced_to_beginners_stay_open_until_a_step_names_its_views() -> None:
+    steps = [step("stage terms"), step("inspector"), step(), step("only logs metrics")]
+    assert [needed_views(steps, at) for at in (0, 2, 3)] == [("stage",), ("stage", "inspector"), ("logs", "metrics")]
+    assert introduced_parts(steps, 3) == ("logs", "inspector")
+
+
+def test_views_alone_do_not_make_a_scenario_one_for_beginners() -> None:
+    assert introduced_parts([step("only stage logs")], 0) == ()
+
+
+@pytest.mark.parametrize(("of", "views"), [("entries", ("logs", "why", "stage")), ("servers", ("stage", "why"))])
+def test_the_view_in_which_the_learner_picks_comes_first(of: str, views: tuple[str, ...]) -> None:
+    pick = Pick("q", 0, "Which?", "start", "S1", "", (), 1, (), (), "", "", of, (), "true", None)
+    assert needed_views([replace(step("only why stage"), question=pick)], 0) == views

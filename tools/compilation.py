@@ -32,6 +32,7 @@ LEFT_OUT: Final = (
     "observe/",
     "outside/",
     "phrase.py",
+    "practice/",
     "protocol/reasons.py",
     "script/start.py",
     "script/texts.py",

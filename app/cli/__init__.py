@@ -21,6 +21,7 @@ from app.cli import (
     lessons,
     lti,
     new,
+    practice,
     restore,
     run,
     serve,
@@ -32,6 +33,7 @@ from raft_core import ENGINE_VERSION
 COMMANDS: Final = (
     serve,
     run,
+    practice,
     verify,
     grade,
     grade_package,

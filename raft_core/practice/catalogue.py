@@ -1,0 +1,83 @@
+"""Discovery of the problem types, and generation of a problem from its key."""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from hashlib import sha256
+from importlib import import_module
+from pkgutil import iter_modules
+from types import MappingProxyType
+from typing import Final
+
+from raft_core.explore.seeded_random import SeededRandom
+from raft_core.phrase import Text, Texts
+from raft_core.practice import problems
+from raft_core.practice.problem import Misconception, Problem, ProblemType
+
+LEVELS: Final = (1, 2, 3)
+MAX_SEED: Final = 2**53 - 1
+"""The largest seed, which is the largest integer that JavaScript represents exactly."""
+MAX_DISCARDS: Final = 200
+
+
+class CatalogueTexts(Texts):
+    """Errors in the key of a problem."""
+
+    unknown_type = Text("there is no problem type {name}; the types are {types}")
+
+
+class UnknownTypeError(ValueError):
+    """An unknown name of a problem type. The message lists the known ones."""
+
+    def __init__(self, message: str) -> None:
+        super().__init__(message)
+        self.message = message
+
+
+def _discover() -> Iterator[ProblemType]:
+    for module in iter_modules(problems.__path__):
+        found = import_module(f"{problems.__name__}.{module.name}").TYPE
+        name = module.name.replace("_", "-")
+        if not isinstance(found, ProblemType) or found.name != name:
+            raise TypeError(f"{module.name} must define TYPE, a ProblemType named {name}")
+        yield found
+
+
+TYPES: Final[Mapping[str, ProblemType]] = MappingProxyType(
+    {each.name: each for each in sorted(_discover(), key=lambda each: (each.order, each.name))}
+)
+"""All problem types by name, in the order of the course."""
+
+MISCONCEPTIONS: Final[Mapping[str, Misconception]] = MappingProxyType(
+    {each.name: each for found in TYPES.values() for level in found.levels for each in level.misconceptions}
+)
+"""All misconceptions by name. Stored attempts refer to these names, so they must not change."""
+
+
+@dataclass(frozen=True)
+class ProblemKey:
+    """The values that determine a problem. Anyone who knows them can compute the answer."""
+
+    type: str
+    level: int
+    seed: int
+
+
+def find_type(name: str) -> ProblemType:
+    """Look up a problem type. Raises UnknownTypeError."""
+    if name not in TYPES:
+        raise UnknownTypeError(CatalogueTexts.unknown_type(name=repr(name), types=", ".join(TYPES)))
+    return TYPES[name]
+
+
+def pose(key: ProblemKey) -> Problem:
+    """Generate a problem. Raises UnknownTypeError, or ValueError for an unknown level."""
+    generate = find_type(key.type).generate
+    if key.level not in LEVELS:
+        raise ValueError(f"there is no level {key.level}; the levels are 1, 2 and 3")
+    # Hashing makes the problems of one seed unrelated across types and levels.
+    digest = sha256(f"{key.type} {key.level} {key.seed}".encode()).digest()
+    random = SeededRandom(int.from_bytes(digest[:7], "big"))
+    for _ in range(MAX_DISCARDS):
+        if (problem := generate(random, key.level)) is not None:
+            return problem
+    raise RuntimeError(f"no provable problem was found for {key}")

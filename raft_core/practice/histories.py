@@ -1,0 +1,159 @@
+"""Histories that leave a cluster with different logs.
+
+A generator searches among many histories, so they are planned on tuples of terms, which is fast. `replay` then runs the
+chosen one in the simulator, and fails unless it produces the same logs.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Final, TypeAlias
+
+from raft_core.configuration import Configuration
+from raft_core.explore.seeded_random import SeededRandom
+from raft_core.ids import NOBODY, ServerId, server_name
+from raft_core.log import Log
+from raft_core.machine import Machine
+from raft_core.node import Durable, Node
+from raft_core.practice.recorder import BY_HAND, PAUSE, Recorder, ScriptFailedError
+from raft_core.sim.setup import seeded_entry
+from raft_core.snapshot import Snapshot
+
+Logs: TypeAlias = tuple[tuple[int, ...], ...]
+"""The terms of the entries of S1, S2 and so on."""
+
+MAX_ENTRIES: Final = 8
+SETTINGS: Final = f"{BY_HAND} noop=off max_append_entries=1 max_inflight=1"
+"""With one entry per message and no no-op, as in Figure 2, a leader can stop after any entry."""
+
+
+@dataclass(frozen=True)
+class Leadership:
+    """One term: a leader is elected, appends entries, replicates part of its log, and crashes.
+
+    `replicated` maps each follower that it reaches to the last index that it sends there.
+    """
+
+    leader: ServerId
+    appended: int
+    replicated: Mapping[ServerId, int]
+
+    def apply(self, logs: Logs, term: int) -> Logs:
+        """Return the logs after this term."""
+        own = logs[self.leader - 1] + (term,) * self.appended
+        after = list(logs)
+        after[self.leader - 1] = own
+        for follower, index in self.replicated.items():
+            # A follower truncates its log only if there is a conflict (Figure 2, AppendEntries, rule 3).
+            if logs[follower - 1][:index] != own[:index]:
+                after[follower - 1] = own[:index]
+        return tuple(after)
+
+
+@dataclass(frozen=True)
+class History:
+    """The terms 1, 2 and so on of a cluster, and the logs that they leave."""
+
+    terms: tuple[Leadership, ...]
+    logs: Logs
+
+    @classmethod
+    def empty(cls, size: int) -> "History":
+        """Return the history of a new cluster."""
+        return cls((), ((),) * size)
+
+    def then(self, leadership: Leadership) -> "History":
+        """Return the history with one more term."""
+        return History((*self.terms, leadership), leadership.apply(self.logs, len(self.terms) + 1))
+
+
+def electable(logs: Logs) -> list[ServerId]:
+    """Return the servers whose logs are at least as up to date as those of a majority (5.4.1)."""
+    ends = [(log[-1] if log else 0, len(log)) for log in logs]
+    threshold = sorted(ends)[len(logs) // 2]
+    return [server for server, end in enumerate(ends, 1) if end >= threshold]
+
+
+def random_histories(
+    random: SeededRandom, size: int, terms: range, max_entries: int = MAX_ENTRIES
+) -> Iterator[History]:
+    """Yield an endless series of histories whose number of terms is in `terms`."""
+    while True:
+        history = History.empty(size)
+        reach = random.between(20, 60)
+        for term in range(1, terms.stop):
+            history = history.then(_random_leadership(random, history.logs, 85 if term == 1 else reach, max_entries))
+            if term in terms:
+                yield history
+
+
+def _random_leadership(random: SeededRandom, logs: Logs, reach: int, max_entries: int) -> Leadership:
+    """Plan a term in which the leader reaches each follower with a probability of `reach` percent."""
+    leader = random.pick(electable(logs))
+    length = len(logs[leader - 1])
+    appended = min(random.pick((0, 1, 1, 1, 2, 2, 3)), max_entries - length)
+    last = length + appended
+    followers = [server for server in range(1, len(logs) + 1) if server != leader and random.happens(reach)]
+    return Leadership(leader, appended, {each: max(0, last - random.pick((0, 0, 1, 1, 2))) for each in followers})
+
+
+def nodes_with(logs: Logs) -> list[Node]:
+    """Create followers with these logs and no vote, for evaluating rules without running a cluster."""
+    snapshot = Snapshot.of(Machine(), 0, 0, Configuration(tuple(range(1, len(logs) + 1)), (), ()))
+    term = max((log[-1] for log in logs if log), default=0)
+    nodes = []
+    for server, terms in enumerate(logs, 1):
+        log = Log()
+        for index, entry_term in enumerate(terms, 1):
+            log.append(seeded_entry(index, entry_term))
+        nodes.append(Node(server, Durable(term, NOBODY, log, snapshot)))
+    return nodes
+
+
+def replay(history: History) -> Recorder:
+    """Run a history in the simulator. Afterwards all servers are followers in one term, and no message is in flight."""
+    servers = range(1, len(history.logs) + 1)
+    run = Recorder(f"cluster {' '.join(map(server_name, servers))} {SETTINGS}")
+    for leadership in history.terms:
+        play_term(run, leadership)
+    if tuple(run.log(server) for server in servers) != history.logs or run.findings:
+        raise ScriptFailedError(f"the simulator does not confirm {history}:\n{run.script}")
+    return run
+
+
+def play_term(run: Recorder, leadership: Leadership, *, crash: bool = True) -> None:
+    """Run one term. With `crash`, the leader then restarts as a follower, and all messages are lost."""
+    leader = leadership.leader
+    name = server_name(leader)
+    if not hold_election(run, leader):
+        raise ScriptFailedError(f"{name} was not elected:\n{run.script}")
+    for _ in range(leadership.appended):
+        # A client waits for its response, so each write needs a new one.
+        client = len(run.world.clients) + 1
+        run.do(f"client c{client} put x {client} to={name}")
+    for follower, index in leadership.replicated.items():
+        replicate(run, leader, follower, index)
+    if crash:
+        run.do(PAUSE, f"crash {name}")
+        run.drop_messages()
+        run.do(f"restart {name}")
+
+
+def hold_election(run: Recorder, candidate: ServerId, voters: Sequence[ServerId] = ()) -> bool:
+    """Let a server time out and ask `voters`, or else all running servers. Return whether it becomes the leader."""
+    others = voters or [each.id for each in run.world.members() if each.up and each.id != candidate]
+    run.do(PAUSE, f"timeout {server_name(candidate)}", PAUSE)
+    for voter in others:
+        run.deliver(candidate, voter, "RequestVote")
+    run.do(PAUSE)
+    for voter in others:
+        run.deliver(voter, candidate, "RequestVoteReply")
+    return run.node(candidate).role_name == "leader"
+
+
+def replicate(run: Recorder, leader: ServerId, follower: ServerId, index: int) -> None:
+    """Exchange AppendEntries and replies until a follower has the leader's log up to `index`."""
+    wanted = run.log(leader)[:index]
+    while run.log(follower)[:index] != wanted:
+        run.do(PAUSE)
+        run.deliver(leader, follower, "AppendEntries")
+        run.deliver(follower, leader, "AppendEntriesReply")

@@ -1,0 +1,194 @@
+"""The student clicks every server that could win the next election (5.4.1)."""
+
+from itertools import islice
+from typing import Final
+
+from raft_core.explore.seeded_random import SeededRandom
+from raft_core.ids import ServerId, server_name, server_names, server_number
+from raft_core.messages import RequestVote
+from raft_core.node import Node
+from raft_core.phrase import Text, Texts
+from raft_core.practice.fields import Response, ServersField, as_names
+from raft_core.practice.histories import History, electable, hold_election, nodes_with, random_histories, replay
+from raft_core.practice.misconceptions.elections import (
+    COMPARES_LAST_TERMS,
+    COMPARES_LENGTHS,
+    HALF_IS_A_MAJORITY,
+    IGNORES_LOGS,
+    ONLY_THE_BEST_WINS,
+    ElectionMistakes,
+)
+from raft_core.practice.pictures import LogsPicture
+from raft_core.practice.problem import Demonstration, Level, Mark, Misconception, Problem, ProblemType, Verdict, select
+from raft_core.practice.recorder import PAUSE, ScriptFailedError
+from raft_core.rules import RAFT, Rules
+from raft_core.variant import rules_for
+
+
+class WhoCanWinTexts(Texts):
+    """The texts of `who-can-win`."""
+
+    title = Text("Who can win?")
+    summary = Text("Find every server that could become the next leader.")
+    level_1 = Text("Three servers: compare the last entries.")
+    level_2 = Text("Five servers: count the votes.")
+    level_3 = Text("Six or seven servers, after many changes of leader.")
+    question = Text(
+        "The leader has crashed and restarted, and all {count} servers are followers. "
+        "Which of them could win the next election?"
+    )
+    label = Text("Select every server that could win")
+    can_win = Text("can win: {votes} of {count} would vote for it")
+    cannot_win = Text("cannot win: only {votes} of {count} would vote for it")
+    rule = Text(
+        "A candidate needs {needed} of the {count} votes, including its own. "
+        "A server votes for it unless its own log has a later last term, or the same last term and more entries."
+    )
+    wins = Text("{server} can win: {voters} would vote for it, and it needs {needed} votes.")
+    loses = Text("{server} cannot win: only {voters} would vote for it, and it needs {needed} votes.")
+    refusal = Text("{voter} refuses {server}, because {reason}.")
+    watch_win = Text("Watch {server} win")
+    watch_loss = Text("Watch {server} lose")
+    caption = Text("{server} times out and asks every server for its vote.")
+    harm_caption = Text("These servers follow your rule. {server} wins, although it lacks a committed entry.")
+
+
+_COMMON: Final = (COMPARES_LENGTHS, COMPARES_LAST_TERMS, IGNORES_LOGS, ONLY_THE_BEST_WINS)
+_LEVELS: Final = (
+    Level(WhoCanWinTexts.level_1(), _COMMON),
+    Level(WhoCanWinTexts.level_2(), _COMMON),
+    Level(WhoCanWinTexts.level_3(), (*_COMMON, HALF_IS_A_MAJORITY)),
+)
+_SIZES: Final = ((3,), (5,), (6, 6, 6, 7))
+_TERMS: Final = (range(2, 5), range(3, 7), range(4, 9))
+_MAX_ENTRIES: Final = (5, 6, 8)
+_CANDIDATES: Final = 80
+_WRONG_RULES: Final = {each: rules_for((each.variant,)) for each in _LEVELS[2].misconceptions if each.variant}
+
+
+def _request(candidate: Node, voter: Node) -> RequestVote:
+    log = candidate.log
+    return RequestVote(candidate.id, voter.id, candidate.current_term + 1, log.last_index, log.last_term, False)
+
+
+def _voters(nodes: list[Node], candidate: Node, rules: Rules = RAFT) -> list[ServerId]:
+    return [voter.id for voter in nodes if rules.may_grant_vote.holds(voter, _request(candidate, voter))]
+
+
+def _winners(nodes: list[Node], misconception: Misconception | None = None) -> list[ServerId]:
+    """Return the servers that get enough votes under Raft's rules, or under a wrong rule."""
+    if misconception is ONLY_THE_BEST_WINS:
+        return [node.id for node in nodes if len(_voters(nodes, node)) == len(nodes)]
+    rules = RAFT if misconception is None else _WRONG_RULES[misconception]
+    needed = rules.quorum.pick(nodes[0], tuple(node.id for node in nodes))
+    return [node.id for node in nodes if len(_voters(nodes, node, rules)) >= needed]
+
+
+class WhoCanWin(Problem):
+    """The logs after a history, and the result of an election for each candidate."""
+
+    def __init__(self, history: History, level: Level) -> None:
+        self._misconceptions = level.misconceptions
+        self._nodes = nodes_with(history.logs)
+        self._run = replay(history)
+        # Asking every server is a candidate's best case, so one election each is a complete search.
+        self._elections = {node.id: self._run.fork() for node in self._nodes}
+        self._winners = [server for server, run in self._elections.items() if hold_election(run, server)]
+        if self._winners != _winners(self._nodes):
+            raise ScriptFailedError(f"the elections do not confirm the winners of {history.logs}")
+        for server, run in self._elections.items():
+            run.do(PAUSE, f"expect leader = {server_name(server) if server in self._winners else 'none'}")
+
+        self.question = WhoCanWinTexts.question(len(self._nodes))
+        self.picture = LogsPicture.of(history.logs)
+        names = tuple(node.name for node in self._nodes)
+        self.fields = (ServersField(label=WhoCanWinTexts.label(), options=names, minimum=1),)
+        self.solution = {"answer": [server_name(server) for server in self._winners]}
+
+    def respond_with(self, misconception: Misconception) -> Response:
+        return {"answer": [server_name(server) for server in _winners(self._nodes, misconception)]}
+
+    def is_correct(self, response: Response) -> bool:
+        return response == self.solution
+
+    def judge(self, response: Response) -> Verdict:
+        chosen = {server_number(name) for name in as_names(response["answer"])}
+        extra, missed = sorted(chosen.difference(self._winners)), sorted(set(self._winners) - chosen)
+        marks = tuple(self._mark(node) for node in self._nodes)
+        if not extra and not missed:
+            closest = min(self._winners, key=lambda server: len(_voters(self._nodes, self._nodes[server - 1])))
+            rule = WhoCanWinTexts.rule(needed=self._needed, count=len(self._nodes))
+            return Verdict(True, (rule, *self._explain(closest)), (self._show(closest),), marks=marks)
+        server = (extra or missed)[0]
+        misconception = self.diagnose(response, self._misconceptions)
+        demonstrations = (self._show(server), *self._show_harm(misconception, extra))
+        return Verdict(False, self._explain(server), demonstrations, misconception, marks)
+
+    @property
+    def _needed(self) -> int:
+        return len(self._nodes) // 2 + 1
+
+    def _mark(self, node: Node) -> Mark:
+        text = WhoCanWinTexts.can_win if node.id in self._winners else WhoCanWinTexts.cannot_win
+        return Mark(node.name, text(votes=len(_voters(self._nodes, node)), count=len(self._nodes)))
+
+    def _explain(self, server: ServerId) -> tuple[str, ...]:
+        """Count a candidate's votes. If it loses, add the rule's reason for the closest refusal."""
+        candidate = self._nodes[server - 1]
+        voters = _voters(self._nodes, candidate)
+        text = WhoCanWinTexts.wins if server in self._winners else WhoCanWinTexts.loses
+        count = text(server=candidate.name, voters=server_names(voters), needed=self._needed)
+        if server in self._winners:
+            return (count,)
+        refusing = [node for node in self._nodes if node.id not in voters]
+        voter = min(refusing, key=lambda node: (node.log.last_term, node.log.last_index))
+        reason = RAFT.may_grant_vote.explain(voter, _request(candidate, voter)).clauses[-1].says
+        return count, WhoCanWinTexts.refusal(voter=voter.name, server=candidate.name, reason=reason)
+
+    def _show(self, server: ServerId) -> Demonstration:
+        name = server_name(server)
+        title = WhoCanWinTexts.watch_win if server in self._winners else WhoCanWinTexts.watch_loss
+        return self._elections[server].demonstration(title(name), WhoCanWinTexts.caption(name), self._run.position)
+
+    def _show_harm(self, misconception: Misconception | None, extra: list[ServerId]) -> tuple[Demonstration, ...]:
+        """Elect a wrongly chosen server under the student's rule, if that loses a committed entry in these logs."""
+        if misconception is None or misconception.harm is None:
+            return ()
+        for server in extra:
+            run = self._run.fork()
+            run.do(f"set variant={misconception.variant}")
+            if hold_election(run, server) and run.attempt("expect violated.leader_completeness"):
+                run.do(PAUSE)
+                caption = WhoCanWinTexts.harm_caption(server_name(server))
+                return (run.demonstration(ElectionMistakes.watch_harm(), caption, self._run.position),)
+        return (misconception.harm,)
+
+
+def _generate(random: SeededRandom, number: int) -> Problem:
+    level, size = _LEVELS[number - 1], random.pick(_SIZES[number - 1])
+    # Each wrong rule is sometimes allowed to work, so that choosing the surprising answer is no strategy either.
+    exposed = [each for each in level.misconceptions if random.happens(75)]
+    if size % 2 and HALF_IS_A_MAJORITY in exposed:
+        exposed.remove(HALF_IS_A_MAJORITY)
+
+    def count_flaws(history: History) -> int:
+        nodes = nodes_with(history.logs)
+        answers = [electable(history.logs), *(_winners(nodes, each) for each in exposed)]
+        # A wrong rule must give a wrong answer. Preferably it is its own, so that the diagnosis is unambiguous.
+        return 3 * (answers.count(answers[0]) - 1) + len(answers) - len({tuple(answer) for answer in answers})
+
+    histories = random_histories(random, size, _TERMS[number - 1], _MAX_ENTRIES[number - 1])
+    varied = (history for history in histories if len(set(history.logs)) >= min(size, 4))
+    return WhoCanWin(select(islice(varied, _CANDIDATES), count_flaws), level)
+
+
+TYPE: Final = ProblemType(
+    name="who-can-win",
+    title=WhoCanWinTexts.title(),
+    summary=WhoCanWinTexts.summary(),
+    outcomes=(3,),
+    scenario="the-election-restriction",
+    order=20,
+    levels=_LEVELS,
+    generate=_generate,
+)

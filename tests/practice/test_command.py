@@ -1,0 +1,77 @@
+"""`orbital-raft practice`, whose JSON other programs rely on."""
+
+import json
+import os
+import subprocess
+import sys
+
+import pytest
+
+from app.cli import main
+from raft_core.practice import TYPES
+
+
+def printed(capsys, *arguments):
+    assert main(["practice", *arguments]) == 0
+    return capsys.readouterr().out
+
+
+def records(capsys, *arguments):
+    return [json.loads(line) for line in printed(capsys, *arguments, "--format", "json").splitlines()]
+
+
+def test_list_names_every_type(capsys):
+    assert [line.split()[0] for line in printed(capsys, "--list").splitlines()[1:]] == list(TYPES)
+
+
+def test_levels_are_mixed_by_default(capsys):
+    found = records(capsys, "who-can-win", "--seed", "10", "--count", "3")
+    assert [(record["seed"], record["level"]) for record in found] == [(10, 1), (11, 2), (12, 3)]
+
+
+def test_seed_and_level_of_a_record_reproduce_it(capsys):
+    record = records(capsys, "who-can-win", "--count", "2")[1]
+    assert records(capsys, "who-can-win", "--seed", str(record["seed"]), "--level", str(record["level"])) == [record]
+
+
+@pytest.mark.parametrize(("name", "kind"), [("who-can-win", list)])
+def test_log_problems_have_logs_and_a_plain_answer(capsys, name, kind):
+    for record in records(capsys, name, "--count", "6"):
+        assert list(record["logs"]) == [f"S{number}" for number in range(1, len(record["logs"]) + 1)]
+        assert type(record["answer"]) is kind
+
+
+@pytest.mark.slow
+def test_output_does_not_depend_on_the_process(capsys):
+    arguments = [*TYPES, "--count", "3", "--format", "json"]
+    program = "import sys, app.cli; sys.exit(app.cli.main())"
+    command = [sys.executable, "-c", program, "practice", *arguments]
+    other = subprocess.run(
+        command, capture_output=True, text=True, check=True, env={**os.environ, "PYTHONHASHSEED": "7"}
+    )
+    assert other.stdout == printed(capsys, *arguments)
+    for record in map(json.loads, other.stdout.splitlines()):
+        assert {"type", "seed", "level", "outcomes", "question", "answer"} <= record.keys()
+
+
+def test_text_has_the_answers_after_all_problems(capsys, tmp_path):
+    assert printed(capsys, "who-can-win", "--count", "2", "--out", str(tmp_path / "out.txt")) == ""
+    problems, answers = (tmp_path / "out.txt").read_text(encoding="utf-8").split("\nAnswers\n")
+    assert "2. Who can win?" in problems
+    assert "would vote for it" not in problems
+    assert "would vote for it" in " ".join(answers.split())
+
+
+@pytest.mark.parametrize(
+    ("arguments", "message"),
+    [
+        (["who-wins"], "there is no problem type 'who-wins'; the types are " + ", ".join(TYPES)),
+        ([], "name at least one problem type"),
+        (["who-can-win", "--count", "0"], "--count must be from 1"),
+        (["who-can-win", "--seed", "-1"], "--seed must be from 0"),
+        (["who-can-win", "--out", "missing/out.txt"], "there is no folder missing"),
+    ],
+)
+def test_bad_arguments_get_a_clear_error(capsys, arguments, message):
+    assert main(["practice", *arguments]) == 2
+    assert message in capsys.readouterr().err

@@ -38,9 +38,11 @@ class RequestError(Exception):
         self.headers: dict[str, str] = {} if retry_after_s is None else {"Retry-After": str(retry_after_s)}
 
     def spoken(self, words: Words) -> RequestError:
-        """Return a translated copy. Texts without a translation stay in English."""
+        """Return a translated copy. Field names and texts without a translation stay as they are."""
         twin = RequestError(self.code, words(self.says))
         twin.__dict__.update({**self.__dict__, "says": twin.says})
+        if isinstance(self.where, Phrase):
+            twin.where = words(self.where)
         if isinstance(self.legal, str):
             twin.legal = words(self.legal)
         elif self.legal is not None:
@@ -62,4 +64,4 @@ def as_sentence(says: str) -> str:
     if not says.endswith("."):
         says = Parts.sentence(says)
     capitalized = says[:1].upper() + says[1:]
-    return Phrase(capitalized, says.key, says.english, says.values) if isinstance(says, Phrase) else capitalized
+    return says.reworded(capitalized) if isinstance(says, Phrase) else capitalized

@@ -7,8 +7,8 @@ class Pages(Texts):
     """Page content and room titles."""
 
     nothing_here = Text("Nothing here")
-    # The title of an error page. English shows only the HTTP reason phrase, such as "Forbidden".
-    http_status = Text("{reason}")
+    # The title of an error page. English shows the HTTP reason phrase instead, such as "Forbidden".
+    http_status = Text("The request failed (HTTP {status})")
     something_went_wrong = Text("Something went wrong")
     room = Text("room {name}")
     script = Text("Script")
@@ -209,6 +209,9 @@ class Parts(Texts):
     """Fragments that are combined with the engine's texts or inserted into other texts."""
 
     sentence = Text("{clause}.")
+    lines = Text("{first}\n{rest}")
+    syntax_error = Text("syntax error")
+    system_error = Text("system error {code}")
     edge_only = Text("{directive} lets time pass, and time passes at the live edge only")
     does_not_hold = Text("{predicate} does not hold here")
     forked = Text("You changed what happens after {seconds} s. This new run is branch {name}, and the old run is kept.")
@@ -257,6 +260,8 @@ class Errors(Texts):
     body_incomplete = Text("The request body is incomplete.")
     harmless_variant = Text("{variant}: this is slower, but breaks nothing.")
     cluster_too_small = Text("This only does harm with {servers} or more servers.")
+    unknown_variant = Text("There is no variant {name}.")
+    script_cannot_start = Text("The cluster that this script describes cannot be started.")
     search_stopped = Text("The search stopped unexpectedly.")
     no_such_branch = Text("There is no branch {branch}.")
     class_over = Text("The class has ended.")
@@ -449,6 +454,47 @@ class Launches(Texts):
         " old work, ask the server's operator to restore a backup."
     )
     nothing_chosen = Text("Your instructor has not chosen yet what this link opens.")
+
+
+class PlatformProblems(Texts):
+    """Reasons why a request to a learning platform failed."""
+
+    unknown_site = Text("{origin} is no address of {name}; `sites` in its registration may name more")
+    bad_url = Text("an invalid or insecure URL")
+    no_response = Text("{host} did not answer: {reason}")
+    bad_status = Text("{host} answered {status}")
+    too_large = Text("{host} answered with more than {limit} bytes")
+    not_json = Text("{host} did not answer with JSON")
+    no_key_set = Text("the address of the platform's keys does not have a key set")
+    no_description = Text("it did not describe itself")
+    no_client = Text("it did not say how it calls the lab")
+    incomplete = Text("its description is not complete")
+
+
+class Locations(Texts):
+    """Positions in a text, for the `where` field of an error."""
+
+    line = Text("line {line}")
+    line_and_column = Text("line {line}, column {column}")
+    directive = Text("directive, column {column}")
+
+
+class FieldValues(Texts):
+    """Descriptions of the fields of browser frames, for the reference and the `legal` field of an error."""
+
+    request = Text("a number that the answer repeats")
+    position = Text("number of a step, 0 for the initial world")
+    directive = Text("a line of Raft script, such as cut S1-S2")
+    live_edge = Text("null is the live edge")
+    lesson_action = Text("such as crash {leader}; play until leaders = 1")
+    speed = Text("simulated seconds for each real one, 0.1 to 20")
+    count = Text("1 to 10000")
+    name = Text("1 to 60 characters")
+    server = Text("a server's name; null is the one that acted")
+    question = Text("the id of the open question")
+    choice = Text("an option, a server, S1:4, ids with commas, a number, null")
+    variant = Text("a name of /api/rules, such as forgets_vote")
+    seed = Text("seed of the schedules; another seed finds another break")
 
 
 class Legal(Texts):

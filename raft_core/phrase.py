@@ -38,6 +38,13 @@ class Phrase(str):
         phrase.key, phrase.english, phrase.values = key, english, values
         return phrase
 
+    def reworded(self, text: str) -> "Phrase":
+        """Return a phrase that reads `text` in English and is translated like this one.
+
+        This keeps the exact message of a library or the operating system, which no catalogue can contain.
+        """
+        return Phrase(text, self.key, self.english, self.values)
+
     def document(self) -> dict[str, object]:
         """Return the key and values, which a browser needs to translate the phrase."""
         return {"key": self.key, "values": {name: _value_document(value) for name, value in self.values.items()}}

@@ -42,6 +42,7 @@ LEFT_OUT: Final = (
     "telling/",
     "text.py",
     "trace/read.py",
+    "trace/texts.py",
     "units.py",
     "variant/",
 )

@@ -20,6 +20,7 @@ from app.grading.people import Person
 from app.grading.results import Result
 from app.grading.sheet import Book, book_of
 from app.grading.sources import take_inventory
+from app.grading.texts import Grades
 from app.grading.work import grade_all
 from app.lessons import Lesson
 from app.lessons.history import LessonHistory
@@ -88,7 +89,7 @@ def _assignment(taught: Mapping[str, Lesson], history: LessonHistory, wanted: Gr
 
 def _lost(job: Job) -> Result:
     lesson, scenario = job.round.lesson or "", job.round.scenario or ""
-    reason = "the server cannot open the room that it was recorded in"
+    reason = Grades.room_lost()
     return Result("", "unreadable", reason, None, lesson, scenario, job.round.title, job.member.pseudonym, job.room)
 
 

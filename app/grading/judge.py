@@ -14,7 +14,9 @@ from app.grading.lesson_replay import TooLongError
 from app.grading.matching import best_replay, possible_versions
 from app.grading.results import ClusterAction, Result, Status
 from app.grading.signature import SAYS, Signature, check_signature
+from app.grading.texts import Grades
 from app.grading.verdicts import answers_of, claims_of, goals_of
+from raft_core.phrase import Phrases
 from raft_core.text import TextError, text_of
 from raft_core.trace.read import Trace, TraceError, read_header, read_trace
 from raft_core.trace.verify import Verification
@@ -40,48 +42,46 @@ class Grader:
         try:
             text = text_of(content)
         except TextError as error:
-            return Result(file, "unreadable", str(error))
+            return Result(file, "unreadable", error.message)
         # Editors add byte-order marks and change line endings, so verify the signature on the normalized text.
         content = text.encode()
         try:
             trace = read_trace(text)
         except TraceError as error:
-            return _unreadable(file, content, str(error))
+            return _unreadable(file, content, error.message)
         return self._grade(trace, _header(file, trace, check_signature(content, self.key)))
 
     def _grade(self, trace: Trace, result: Result) -> Result:
         lesson = trace.header.lesson.partition("/")[0]
         if self.only is not None and lesson != self.only:
-            made_in = f"belongs to the lesson {lesson!r}" if lesson else "does not belong to a lesson"
-            return replace(result, status="not_graded", reason=f"the trace {made_in}; only {self.only!r} is graded")
+            made_in = Grades.other_lesson(repr(lesson)) if lesson else Grades.no_lesson()
+            reason = _joined(made_in, Grades.only_one_lesson(repr(self.only)))
+            return replace(result, status="not_graded", reason=reason)
         assignment = self.assignments.get(lesson)
         if assignment is None:
-            there = ", ".join(self.assignments) or "none"
-            reason = "the trace does not belong to a lesson"
-            if lesson:
-                reason = f"there is no lesson {lesson!r}; lessons are {there}"
+            there = ", ".join(self.assignments) or Phrases.none()
+            reason = Grades.unknown_lesson(lesson=repr(lesson), lessons=there) if lesson else Grades.no_lesson()
             return replace(result, status="not_graded", reason=reason)
         revisions = _revisions_for(trace, assignment)
         found = [(each, scenario) for each in revisions if (scenario := each.scenario(result.scenario)) is not None]
         if not found:
             ids = ", ".join(scenario.id for scenario in revisions[0].scenarios)
-            reason = f"there is no scenario {result.scenario!r} that counts; {lesson} has {ids}"
+            reason = Grades.unknown_scenario(scenario=repr(result.scenario), lesson=lesson, scenarios=ids)
             return replace(result, status="not_graded", reason=reason)
         result = replace(result, title=found[0][1].title)
         is_foreign = trace.header.revision not in ("", revisions[0].revision.id)
-        foreign = f"it was recorded with another revision of the lesson ({trace.header.revision})"
+        foreign = Grades.other_revision(trace.header.revision)
         versions = possible_versions(trace, (scenario for _, scenario in found))
         if not versions:
-            reason = "it starts with a different cluster than the scenario"
-            reason = f"{foreign}, and {reason}" if is_foreign else f"{reason}, or the scenario has changed since"
+            reason = Grades.other_revision_and_cluster(foreign) if is_foreign else Grades.other_cluster()
             return replace(result, status="not_verified", reason=reason, position=0)
         if trace.end["position"] > MAX_POSITIONS:
-            reason = f"it has {trace.end['position']:,} events; at most {MAX_POSITIONS:,} are replayed"
+            reason = Grades.too_many_events(events=f"{trace.end['position']:,}", limit=f"{MAX_POSITIONS:,}")
             return replace(result, status="not_verified", reason=reason)
         try:
             replay, verification = best_replay(trace, versions, self.detailed)
         except TooLongError as error:
-            return replace(result, status="not_verified", reason=str(error))
+            return replace(result, status="not_verified", reason=error.args[0])
         scenario = replay.progress.scenario
         revision = next(each.revision.id for each, version in found if version is scenario)
         claims = claims_of(scenario, trace, replay) if verification.identical else ()
@@ -89,11 +89,10 @@ class Grader:
         status: Status = "not_verified" if reason else "verified"
         if verification.identical and reason and (kept := assignment.rubric.unsigned) is not None:
             status = "not_signed"
-            reason = f"it was recorded on another server, or its text was changed; it counts {kept:g} percent"
+            reason = Grades.counts_partly(f"{kept:g}")
         if claims and is_foreign:
             # The claims may be true under the rules that the student saw, so they are no sign of forgery.
-            note = f"{foreign}; under revision {revision} some of its goals or answers do not count"
-            claims, reason = (), f"{reason}; {note}" if reason else note
+            claims, reason = (), _joined(reason, _joined(foreign, Grades.counts_less_now(revision)))
         return replace(
             result,
             status=status,
@@ -122,10 +121,15 @@ def _revisions_for(trace: Trace, assignment: Assignment) -> list[Assignment]:
 
 def _rejection_reason(verification: Verification, signature: Signature) -> str:
     """Return the reason why a trace is not verified, or an empty string if it is."""
-    reasons = [SAYS[signature]] if signature in ("wrong", "missing") else []
-    if not verification.identical:
-        reasons.append(f"the replay differs at position {verification.position}: {verification.says}")
-    return "; ".join(reasons)
+    reason = SAYS[signature] if signature in ("wrong", "missing") else ""
+    if verification.position is None:
+        return reason
+    return _joined(reason, Grades.replay_differs(position=verification.position, reason=verification.says))
+
+
+def _joined(first: str, second: str) -> str:
+    """Join two reasons, of which the first may be empty, keeping them translatable."""
+    return Grades.both(first=first, second=second) if first else second
 
 
 def _header(file: str, trace: Trace, signature: Signature) -> Result:

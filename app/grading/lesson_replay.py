@@ -9,6 +9,7 @@ from typing import Final
 from app.explain.sentences import Steps, headline
 from app.grading.copies import TimedActs
 from app.grading.results import LeaderPeriod
+from app.grading.texts import Grades
 from app.lessons.answers import AnswerRefused, Answers
 from app.lessons.model import Scenario
 from app.lessons.progress import Progress
@@ -65,7 +66,7 @@ class LessonReplay:
         position, time_us = world.position, world.time_us
         self._step = step
         if position % CLOCK_CHECK_INTERVAL == 0 and monotonic() > self._deadline:
-            raise TooLongError(f"replaying it took more than {REPLAY_TIMEOUT_S:.0f} s, so it was stopped")
+            raise TooLongError(Grades.too_slow(round(REPLAY_TIMEOUT_S)))
         if not self.progress.is_over:
             self._observe(world, checks, step)
         if self._detailed and (step is None or step.interesting):

@@ -10,6 +10,7 @@ from app.grading.assignment import Assignment
 from app.grading.combine import Combined, combine
 from app.grading.copies import MIN_TIMED_ACTS
 from app.grading.results import Result
+from app.grading.texts import Grades
 from app.lessons.model import Scenario
 
 
@@ -167,6 +168,6 @@ def book_of(
             sorted_in.setdefault((student, lesson), []).append(result)
     order: Sequence[tuple[str, str]] = sorted(sorted_in)
     sheets = [sheet_of(student, assignments[lesson], sorted_in[student, lesson]) for student, lesson in order]
-    reason = "it is the run that the class was shown"
+    reason = Grades.presented()
     loose += [(result.participant, replace(result, status="not_graded", reason=reason)) for result in presented]
     return Book(tuple(sheets), tuple(loose), tuple(dict.fromkeys(notes)))

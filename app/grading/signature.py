@@ -8,14 +8,16 @@ import json
 from pathlib import Path
 from typing import Final, Literal
 
+from app.grading.texts import Grades
+
 KEY_BYTES: Final = 32
 KEY_FILE: Final = "signing.key"
 
 Signature = Literal["valid", "wrong", "missing", "unchecked", "none"]
 SAYS: Final[dict[Signature, str]] = {
     "valid": "signed by this server",
-    "wrong": "the signature does not match: the trace was changed, or comes from another server",
-    "missing": "the trace is not signed, so it is not as the lab saved it",
+    "wrong": Grades.wrong_signature(),
+    "missing": Grades.no_signature(),
     "none": "this is not a trace, so it has no signature",
     "unchecked": "the signature was not checked: no key was given",
 }

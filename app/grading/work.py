@@ -12,6 +12,7 @@ from typing import Final
 from app.grading.judge import Grader
 from app.grading.results import Result
 from app.grading.sources import Source, SourceError
+from app.grading.texts import Grades
 from app.memory import tune_garbage_collector
 
 FEW: Final = 6
@@ -74,5 +75,5 @@ def grade_one(grader: Grader, source: Source) -> Result:
     except SourceError as error:
         return Result(source.name, "unreadable", str(error))
     except Exception as fault:  # noqa: BLE001 - reported in the result, so other students are still graded
-        reason = f"Orbital Raft failed on it ({type(fault).__name__}: {fault}); please report this"
+        reason = Grades.fault(f"{type(fault).__name__}: {fault}")
         return Result(source.name, "not_graded", reason)

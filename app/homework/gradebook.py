@@ -18,6 +18,7 @@ from app.grading.naming import PSEUDONYM, Naming
 from app.grading.people import Person, plain
 from app.grading.results import Result
 from app.grading.sheet import book_of
+from app.grading.texts import Grades
 from app.homework.inbox import Recording
 from app.homework.study import Study
 from app.homework.task import Student
@@ -25,7 +26,7 @@ from app.security import Signer
 from app.texts import Errors
 from app.workers import Workers
 
-NOT_COLLECTED: Final = "the server could not open its room or its lesson, so only what was handed in earlier counts"
+NOT_COLLECTED: Final = Grades.not_collected()
 
 
 @dataclass(slots=True, frozen=True)
@@ -117,8 +118,8 @@ def _own(result: Result, recording: Recording, identity: str) -> Result:
     if result.status != "verified" or plain(result.participant) == plain(identity):
         return result
     if result.participant and not PSEUDONYM.fullmatch(result.participant):
-        return replace(result, status="not_verified", reason=f"{result.participant} recorded it")
-    return replace(result, status="not_signed", reason="it does not say who recorded it")
+        return replace(result, status="not_verified", reason=Grades.recorded_by(result.participant))
+    return replace(result, status="not_signed", reason=Grades.anonymous())
 
 
 def recordings_zip(recordings: Mapping[str, Sequence[tuple[str, str]]]) -> bytes:

@@ -2,13 +2,32 @@
 
 from __future__ import annotations
 
+from raft_core.phrase import Text, Texts
 from raft_core.script.error import Place, ScriptError, shown, unknown_word
 
-__all__ = ["LessonError", "Place", "ScriptError", "shown", "unknown_word", "within"]
+__all__ = ["LessonError", "LessonProblems", "Place", "ScriptError", "reason_of", "shown", "unknown_word", "within"]
+
+
+class LessonProblems(Texts):
+    """Reasons why a lesson cannot be opened."""
+
+    invalid = Text("{place}: the lesson has an error here; `orbital-raft lessons check` gives the details")
+    no_scenario = Text("{lesson}: no scenario; a folder such as 01-an-election with {file} makes one")
 
 
 class LessonError(ScriptError):
     """An error in a lesson's own syntax. Errors in its scripts and predicates are plain ScriptErrors."""
+
+
+def reason_of(error: ScriptError) -> str:
+    """Return a translatable message for an error in a lesson's files.
+
+    The lesson syntax is documented and diagnosed in English, so other languages give the location and the command that
+    prints the details. Errors in Raft scripts are translated in full.
+    """
+    if error.file.endswith(".raft") and not isinstance(error, LessonError):
+        return error.message
+    return LessonProblems.invalid(str(error.place)).reworded(str(error))
 
 
 def within(error: ScriptError, place: Place) -> ScriptError:

@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from app.lessons.blocks import outline
-from app.lessons.error import LessonError, Place, ScriptError, shown
+from app.lessons.error import LessonError, LessonProblems, Place, ScriptError, reason_of, shown
 from app.lessons.files import FOLDER, LessonFiles, numbered
 from app.lessons.front_matter import FrontMatter, split
 from app.lessons.model import BrokenLesson, Catalogue, Lesson, Onward, Scenario, TranslationReport
@@ -131,22 +131,22 @@ def read_lesson(files: LessonFiles) -> Lesson | BrokenLesson:
         document.front.allow(*LESSON_KEYS)
         _check_id(document.front, slug)
     except ScriptError as error:
-        reasons.append(str(error))
+        reasons.append(reason_of(error))
     scenarios: list[Scenario] = []
     for place in files.scenario_folders():
         try:
             scenarios.append(_scenario(place, files, document, len(scenarios) + 1))
         except ScriptError as error:
-            reasons.append(str(error))
+            reasons.append(reason_of(error))
     if not scenarios and not reasons:
-        reasons.append(f"{folder.name}: no scenario; a folder such as 01-an-election with {SCENARIO_FILE} makes one")
+        reasons.append(LessonProblems.no_scenario(lesson=folder.name, file=SCENARIO_FILE))
     if document is not None and not reasons:
         try:
             lesson = _translated(_lesson(document, number, slug, tuple(scenarios), folder), document, files)
             identity = revision_id(slug, {each.id: each.fingerprint for each in scenarios}, lesson.rubric)
             return with_translations(lesson, revision=Revision(identity, (), files.modified_s), files=files.texts)
         except ScriptError as error:
-            reasons.append(str(error))
+            reasons.append(reason_of(error))
     return BrokenLesson(slug, number, title, tuple(reasons), folder)
 
 

@@ -17,7 +17,7 @@ from app.live.read_only import check_writable
 from app.live.room import Room
 from app.live.viewer import Viewer
 from app.persistence.notes import ANSWERED, NAMED
-from app.texts import Errors, Legal, Parts
+from app.texts import Errors, Legal, Locations, Parts
 from app.wire.browser import (
     Act,
     Answer,
@@ -300,7 +300,7 @@ def _parse(line: str) -> Action:
     try:
         return parse_directive(line)
     except ScriptError as error:
-        where = f"directive, column {error.column}"
+        where = Locations.directive(error.column)
         found, problem = error.found, error.problem
         says = Errors.unexpected_because(found=found, problem=problem) if problem else Errors.unexpected(found)
         raise RequestError("bad_directive", says, where=where, legal=error.legal) from None

@@ -35,7 +35,8 @@ def plan_for(room: Room, name: str, seed: int) -> Plan:
     try:
         variant = find(name)
     except ValueError as error:
-        raise RequestError("unknown_variant", str(error), where="variant", legal=Legal.name_of_rules()) from None
+        says = Errors.unknown_variant(repr(name)).reworded(str(error))
+        raise RequestError("unknown_variant", says, where="variant", legal=Legal.name_of_rules()) from None
     if not variant.violates:
         says = Errors.harmless_variant(variant.title)
         raise RequestError("harmless", says, where="variant", legal=Legal.harmful_variant())

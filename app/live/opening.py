@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import secrets
 from dataclasses import dataclass, replace
+from errno import errorcode
+from functools import reduce
 from typing import Final
 
 from pydantic import BaseModel, ConfigDict, Field
@@ -19,7 +21,7 @@ from app.live.room import Room
 from app.monitoring.metrics import Metrics
 from app.own_raft.live import GuestProgram
 from app.settings import Settings
-from app.texts import Errors, Legal, Pages
+from app.texts import Errors, Legal, Pages, Parts
 from app.workers import Workers
 from raft_core.phrase import Phrases
 from raft_core.script import ScriptError, parse
@@ -73,7 +75,8 @@ class _Builder:
         try:
             processes = self.guest.processes()
         except OSError as error:
-            says = Errors.program_cannot_start(name=self.guest.name, reason=error.strerror or str(error))
+            reason = Parts.system_error(errorcode.get(error.errno or 0, "?")).reworded(error.strerror or str(error))
+            says = Errors.program_cannot_start(name=self.guest.name, reason=reason)
             raise RequestError("played", says, where="--program", status=409) from None
         name = self.guest.name
         return Room(scenario, self.settings, self.metrics, name, None, self.workers, self.words, processes)
@@ -132,7 +135,8 @@ def _from_lesson(name: str, chosen: str | None, builder: _Builder) -> Room:
     catalogue = builder.catalogue
     for broken in catalogue.broken:
         if broken.id == name:
-            says = Errors.lesson_broken(name=name, reasons="\n".join(broken.reasons))
+            reasons = reduce(lambda first, rest: Parts.lines(first=first, rest=rest), broken.reasons)
+            says = Errors.lesson_broken(name=name, reasons=reasons)
             raise RequestError("broken_lesson", says, where="lesson", legal=_lessons(catalogue), status=422)
     try:
         lesson = catalogue.lesson(name)
@@ -158,7 +162,8 @@ async def _from_script(text: str, edition: int, builder: _Builder) -> Room:
         where = str(error.place)
         raise RequestError("bad_script", error.message, where=where, legal=error.legal, status=422) from None
     except ValueError as error:
-        raise RequestError("bad_script", str(error), where="script", status=422) from None
+        says = Errors.script_cannot_start().reworded(str(error))
+        raise RequestError("bad_script", says, where="script", status=422) from None
     async with room.writing():
         for action in script.doings:
             await run_directive(room, room.branch, action)

@@ -13,7 +13,7 @@ from app.grading.matching import best_version
 from app.lessons import Scenario
 from app.lessons.recorded import RecordedAnswers
 from app.live.room import Room
-from app.texts import Errors, Legal
+from app.texts import Errors, Legal, Locations
 from app.wire.server import Replay
 from raft_core.trace.read import Trace, TraceError, read_trace
 from raft_core.trace.record import Declined
@@ -31,7 +31,7 @@ def read(text: str) -> Trace:
     except TraceError as error:
         says = Errors.not_a_trace(line=error.line, reason=error.says)
         raise RequestError(
-            "bad_trace", says, where=f"line {error.line}", legal=Legal.trace_file(), status=422
+            "bad_trace", says, where=Locations.line(error.line), legal=Legal.trace_file(), status=422
         ) from None
 
 
@@ -61,7 +61,7 @@ async def replay(room: Room, trace: Trace, verification: Verification) -> None:
             room.tell_question(question)
     room.replay = Replay(
         verified=verification.identical,
-        says=verification.says,
+        says=room.words(verification.says),
         position=verification.position,
         steps=room.branch.last_position,
         interventions=len(trace.records),

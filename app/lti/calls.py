@@ -13,6 +13,7 @@ from typing import Any, Final
 from urllib.parse import urlsplit
 
 from app.lti.platforms import Platform, origin_of
+from app.texts import Parts, PlatformProblems
 from raft_core import ENGINE_VERSION
 
 PATIENCE_S: Final = 15.0
@@ -53,7 +54,7 @@ async def ask(
 
 def _ask(platform: Platform, method: str, url: str, body: bytes | None, headers: Mapping[str, str]) -> Answer:
     if not platform.has(url):
-        says = f"{_origin(url)} is no address of {platform.name}; `sites` in its registration may name more"
+        says = PlatformProblems.unknown_site(origin=_origin(url), name=platform.name)
         raise PlatformError(says, refusal="unknown_site")
     parts = urlsplit(url)
     host = parts.hostname or ""
@@ -69,19 +70,21 @@ def _ask(platform: Platform, method: str, url: str, body: bytes | None, headers:
             content = answer.read(LARGEST_ANSWER + 1)
     except (OSError, HTTPException, ValueError) as error:
         reason = str(error) if isinstance(error, OSError) else ""
-        raise PlatformError(f"{host} did not answer: {reason or type(error).__name__}") from None
+        cause = Parts.system_error(type(error).__name__).reworded(reason or type(error).__name__)
+        raise PlatformError(PlatformProblems.no_response(host=host, reason=cause)) from None
     finally:
         connection.close()
     if not 200 <= answer.status < 300:
         # No redirect is followed: it could lead anywhere.
-        says = f"{host} answered {answer.status} {responses.get(answer.status, '')}".rstrip()
+        says = PlatformProblems.bad_status(host=host, status=answer.status)
+        says = says.reworded(f"{says} {responses.get(answer.status, '')}".rstrip())
         raise PlatformError(says, answer.status, _refusal(answer.status, content))
     if len(content) > LARGEST_ANSWER:
-        raise PlatformError(f"{host} answered with more than {LARGEST_ANSWER:,} bytes", answer.status)
+        raise PlatformError(PlatformProblems.too_large(host=host, limit=f"{LARGEST_ANSWER:,}"), answer.status)
     try:
         document = json.loads(content) if content.strip() else None
     except ValueError:
-        raise PlatformError(f"{host} did not answer with JSON", answer.status) from None
+        raise PlatformError(PlatformProblems.not_json(host), answer.status) from None
     return Answer(document, {name.lower(): value for name, value in answer.getheaders()})
 
 
@@ -97,7 +100,7 @@ def _origin(url: str) -> str:
     try:
         return origin_of(url)
     except ValueError:
-        return "an invalid or insecure URL"
+        return PlatformProblems.bad_url()
 
 
 @cache

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Final
 
 from app.lti.calls import PlatformError, ask
 from app.lti.platforms import Platform
+from app.texts import PlatformProblems
 
 if TYPE_CHECKING:
     import jwt
@@ -60,7 +61,7 @@ def keys_in(document: object) -> dict[str, jwt.PyJWK]:
 
     listed = document.get("keys") if isinstance(document, dict) else None
     if not isinstance(listed, list):
-        raise PlatformError("the address of the platform's keys does not have a key set")
+        raise PlatformError(PlatformProblems.no_key_set())
     keys = {}
     for each in listed:
         if isinstance(each, dict) and each.get("kty") in SIGNS and each.get("use", "sig") == "sig":

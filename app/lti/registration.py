@@ -11,6 +11,7 @@ from typing import Any, Final
 
 from pydantic import ValidationError
 
+from app.errors import message_of
 from app.lti.calls import PlatformError, ask
 from app.lti.known_platforms import platform_of
 from app.lti.login import read_note, refused
@@ -18,7 +19,7 @@ from app.lti.platforms import ANY, Platform, origin_of
 from app.lti.scopes import SCOPES
 from app.lti.sealed import seal
 from app.security import Signer
-from app.texts import Launches
+from app.texts import Launches, PlatformProblems
 
 PURPOSE: Final = "registration"
 INVITED_S: Final = 7 * 86_400
@@ -53,12 +54,12 @@ async def register(guest: Platform, address: str, token: str, home: str) -> Plat
     try:
         told = (await ask(guest, "GET", address, None, headers)).document
         if not isinstance(told, dict):
-            raise PlatformError("it did not describe itself")
+            raise PlatformError(PlatformProblems.no_description())
         body = json.dumps(tool_document(home, _family(told))).encode()
         kind = {**headers, "Content-Type": "application/json"}
         made = (await ask(guest, "POST", str(told.get("registration_endpoint")), body, kind)).document
         if not isinstance(made, dict):
-            raise PlatformError("it did not say how it calls the lab")
+            raise PlatformError(PlatformProblems.no_client())
         found = Platform(
             name=guest.name,
             issuer=str(told.get("issuer", "")),
@@ -71,7 +72,7 @@ async def register(guest: Platform, address: str, token: str, home: str) -> Plat
             audience=_audience(told),
         )
     except (PlatformError, ValidationError) as error:
-        reason = str(error) if isinstance(error, PlatformError) else "its description is not complete"
+        reason = message_of(error) if isinstance(error, PlatformError) else PlatformProblems.incomplete()
         raise refused("not_registered", Launches.not_registered(name=guest.name, reason=reason), 502) from None
     if not all(guest.has(url) for url in (found.issuer, found.login_url, found.token_url, found.keys_url)):
         raise refused("not_registered", Launches.registers_another(guest.name))

@@ -6,7 +6,7 @@ from typing import Any, Final
 
 import jwt
 
-from app.errors import RequestError
+from app.errors import RequestError, message_of
 from app.lti.calls import PlatformError
 from app.lti.key_sets import KeySets
 from app.lti.login import refused
@@ -32,7 +32,7 @@ async def signed_claims(token: str, platform: Platform, keys: KeySets) -> dict[s
         )
         return claims
     except PlatformError as error:
-        raise refused("platform_silent", Launches.platform_silent(reason=str(error)), 502) from None
+        raise refused("platform_silent", Launches.platform_silent(reason=message_of(error)), 502) from None
     except jwt.PyJWTError as error:
         raise _of_token(error, platform) from None
 

@@ -138,7 +138,9 @@ def _lines(session: RenderedSession, origin: Origin, files: Sequence[SavedFile])
     about = {
         "type": "recorded",
         "source": origin.source,
-        "difference": {"position": difference.position, "says": difference.says} if difference is not None else None,
+        "difference": {"position": difference.position, "says": session.words(difference.says)}
+        if difference is not None
+        else None,
         "recorded_s": origin.recorded,
         "exported_s": origin.exported,
         "engine": ENGINE_VERSION,

@@ -22,6 +22,7 @@ from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch
 from raft_core.trace.digest import Digest
 from raft_core.trace.replay import ReplayError, replay
+from raft_core.trace.texts import Differences
 
 CACHED_WORLDS: Final = 600
 """The number of recent worlds that a branch caches without gaps: enough for the steps of one frame."""
@@ -136,7 +137,7 @@ def _compare(recorded: list[Step], again: list[Step]) -> Difference | None:
     for one, other in zip_longest(recorded, again):
         if one is None or other is None or _digest(one) != _digest(other):
             position = (one or other).position
-            return Difference(position, "the step went otherwise when it was taken again")
+            return Difference(position, Differences.other_step())
     return None
 
 

@@ -24,6 +24,7 @@ from app.live.room import Room
 from app.offline.imported_log import page_of_played
 from app.offline.rooms import RoomPages
 from app.texts import Errors, Legal
+from app.wire.validation import invalid_field
 from raft_core import ENGINE_VERSION
 from raft_core.export.forms import FORMS
 from raft_core.outside.transcript import log_of
@@ -209,7 +210,7 @@ async def _parse_body(request: Request) -> OpenRoomRequest:
         bodies = Legal.room_bodies(
             empty="{}", lesson='{"lesson": "..", "scenario": ".."}', script='{"script": ".."}', trace='{"trace": ".."}'
         )
-        raise RequestError("bad_body", f"{where}: {found['msg']}.", where=where, legal=bodies, status=422) from None
+        raise RequestError("bad_body", invalid_field(where, found), where=where, legal=bodies, status=422) from None
 
 
 def _branch(context: Context, room_id: str, key: str, branch: str | None) -> tuple[Room, Branch]:

@@ -6,6 +6,8 @@ from collections.abc import Mapping
 from http import HTTPStatus
 
 from fastapi import APIRouter, FastAPI, Request, Response
+from fastapi.exception_handlers import request_validation_exception_handler
+from fastapi.exceptions import RequestValidationError
 from starlette.exceptions import HTTPException
 from starlette.responses import HTMLResponse, JSONResponse
 
@@ -18,6 +20,7 @@ from app.lessons.views import folded_panels, introduced_parts, needed_views
 from app.lessons.words import words
 from app.security import HEADERS
 from app.texts import Errors, Legal, Pages, Parts
+from app.wire.validation import problem_of
 
 API_PREFIXES = ("/api/", "/schema/", "/ws/", "/static/", "/healthz", "/metrics")
 
@@ -72,6 +75,11 @@ def _first_layout(context: Context, query: Mapping[str, str]) -> dict[str, str]:
     return {**layout, "data-shown": " ".join(parts)} if parts else layout
 
 
+def _status_title(status: int) -> str:
+    """Return the title of an error page, which in English is the HTTP reason phrase."""
+    return Pages.http_status(status).reworded(HTTPStatus(status).phrase)
+
+
 def add_error_handlers(app: FastAPI, context: Context) -> None:
     """Install the error handlers, which respond with JSON to API clients and with HTML to browsers."""
 
@@ -89,7 +97,7 @@ def add_error_handlers(app: FastAPI, context: Context) -> None:
         if not isinstance(error, RequestError):
             raise error
         context.metrics.errors.labels(error.code).inc()
-        return respond(request, error, error.status, Pages.http_status(HTTPStatus(error.status).phrase))
+        return respond(request, error, error.status, _status_title(error.status))
 
     async def on_http_error(request: Request, error: Exception) -> Response:
         status = error.status_code if isinstance(error, HTTPException) else 404
@@ -98,8 +106,15 @@ def add_error_handlers(app: FastAPI, context: Context) -> None:
             legal = Legal.lessons_or_sandbox(home=f"{base}/", lab=f"{base}/lab")
             told = RequestError("not_found", Errors.nothing_at(request.url.path), where="path", legal=legal)
             return respond(request, told, status, Pages.nothing_here())
-        phrase = Pages.http_status(HTTPStatus(status).phrase)
+        phrase = _status_title(status)
         return respond(request, RequestError(phrase.lower().replace(" ", "_"), Parts.sentence(phrase)), status, phrase)
+
+    async def on_invalid_parameter(request: Request, error: Exception) -> Response:
+        if not isinstance(error, RequestValidationError):
+            raise error
+        words = context.words(request)
+        translated = [{**found, "msg": words(problem_of(found))} for found in error.errors()]
+        return await request_validation_exception_handler(request, RequestValidationError(translated))
 
     async def on_server_error(request: Request, error: Exception) -> Response:
         says = Errors.fault()
@@ -109,4 +124,5 @@ def add_error_handlers(app: FastAPI, context: Context) -> None:
 
     app.add_exception_handler(RequestError, on_request_error)
     app.add_exception_handler(HTTPException, on_http_error)
+    app.add_exception_handler(RequestValidationError, on_invalid_parameter)
     app.add_exception_handler(Exception, on_server_error)

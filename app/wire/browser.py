@@ -8,15 +8,16 @@ import orjson
 from pydantic import BaseModel, ConfigDict, Field, TypeAdapter, ValidationError
 
 from app.errors import RequestError
-from app.texts import Errors, Legal
+from app.texts import Errors, FieldValues, Legal, Locations, Parts
+from app.wire.validation import invalid_field
 
 MIN_SPEED: Final = 0.1
 MAX_SPEED: Final = 20.0
 MAX_COUNT: Final = 10_000
 
-Request = Annotated[int, Field(ge=0, le=2**53, description="a number that the answer repeats")]
+Request = Annotated[int, Field(ge=0, le=2**53, description=FieldValues.request())]
 BranchId = Annotated[str, Field(min_length=1, max_length=16, description="main, A, B, ...")]
-Position = Annotated[int, Field(ge=0, description="number of a step, 0 for the initial world")]
+Position = Annotated[int, Field(ge=0, description=FieldValues.position())]
 
 
 class BrowserFrame(BaseModel):
@@ -30,9 +31,9 @@ class Intervene(BrowserFrame):
 
     type: Literal["intervene"]
     request: Request
-    directive: str = Field(min_length=1, max_length=2_000, description="a line of Raft script, such as cut S1-S2")
+    directive: str = Field(min_length=1, max_length=2_000, description=FieldValues.directive())
     branch: BranchId
-    position: Position | None = Field(description="null is the live edge")
+    position: Position | None = Field(description=FieldValues.live_edge())
 
 
 class Act(BrowserFrame):
@@ -40,17 +41,17 @@ class Act(BrowserFrame):
 
     type: Literal["act"]
     request: Request
-    text: str = Field(min_length=1, max_length=2_000, description="such as crash {leader}; play until leaders = 1")
-    speed: float = Field(ge=MIN_SPEED, le=MAX_SPEED, description="simulated seconds for each real one, 0.1 to 20")
+    text: str = Field(min_length=1, max_length=2_000, description=FieldValues.lesson_action("{leader}"))
+    speed: float = Field(ge=MIN_SPEED, le=MAX_SPEED, description=FieldValues.speed())
     branch: BranchId
-    position: Position | None = Field(description="null is the live edge")
+    position: Position | None = Field(description=FieldValues.live_edge())
 
 
 class Play(BrowserFrame):
     """Run simulated time at the live edge of the active branch."""
 
     type: Literal["play"]
-    speed: float = Field(ge=MIN_SPEED, le=MAX_SPEED, description="simulated seconds for each real one, 0.1 to 20")
+    speed: float = Field(ge=MIN_SPEED, le=MAX_SPEED, description=FieldValues.speed())
 
 
 class Pause(BrowserFrame):
@@ -64,7 +65,7 @@ class StepOn(BrowserFrame):
 
     type: Literal["step"]
     request: Request
-    count: int = Field(ge=1, le=MAX_COUNT, description="1 to 10000")
+    count: int = Field(ge=1, le=MAX_COUNT, description=FieldValues.count())
 
 
 class NextInteresting(BrowserFrame):
@@ -95,7 +96,7 @@ class RenameBranch(BrowserFrame):
 
     type: Literal["rename_branch"]
     branch: BranchId
-    name: str = Field(min_length=1, max_length=60, description="1 to 60 characters")
+    name: str = Field(min_length=1, max_length=60, description=FieldValues.name())
 
 
 class Seek(BrowserFrame):
@@ -122,7 +123,7 @@ class Explain(BrowserFrame):
     request: Request
     branch: BranchId
     position: Position
-    server: str | None = Field(None, pattern=r"^S[1-9]$", description="a server's name; null is the one that acted")
+    server: str | None = Field(None, pattern=r"^S[1-9]$", description=FieldValues.server())
 
 
 class Answer(BrowserFrame):
@@ -130,8 +131,8 @@ class Answer(BrowserFrame):
 
     type: Literal["answer"]
     request: Request
-    question: str = Field(min_length=1, max_length=200, description="the id of the open question")
-    choice: str | None = Field(max_length=400, description="an option, a server, S1:4, ids with commas, a number, null")
+    question: str = Field(min_length=1, max_length=200, description=FieldValues.question())
+    choice: str | None = Field(max_length=400, description=FieldValues.choice())
 
 
 class FindBreak(BrowserFrame):
@@ -139,8 +140,8 @@ class FindBreak(BrowserFrame):
 
     type: Literal["find_break"]
     request: Request
-    variant: str = Field(min_length=1, max_length=60, description="a name of /api/rules, such as forgets_vote")
-    seed: int = Field(1, ge=1, le=2**31, description="seed of the schedules; another seed finds another break")
+    variant: str = Field(min_length=1, max_length=60, description=FieldValues.variant())
+    seed: int = Field(1, ge=1, le=2**31, description=FieldValues.seed())
 
 
 class CancelSearch(BrowserFrame):
@@ -193,10 +194,9 @@ def read_frame(text: str | bytes, max_bytes: int) -> AnyBrowserFrame:
     try:
         document: Any = orjson.loads(text)
     except orjson.JSONDecodeError as error:
-        where = f"line {error.lineno}, column {error.colno}"
-        raise RequestError(
-            "not_json", Errors.frame_not_json(error.msg), where=where, legal=Legal.json_object()
-        ) from None
+        where = Locations.line_and_column(line=error.lineno, column=error.colno)
+        says = Errors.frame_not_json(Parts.syntax_error().reworded(error.msg))
+        raise RequestError("not_json", says, where=where, legal=Legal.json_object()) from None
     if not isinstance(document, dict):
         raise RequestError("not_an_object", Errors.frame_not_an_object(), legal=Legal.object_with_type())
     request = document.get("request")
@@ -224,4 +224,4 @@ def _field_error(kind: str, error: ValidationError, request: int | None) -> Requ
     elif path and path[0] in fields:
         legal = fields[path[0]].description
     where = ".".join([kind, *path])
-    return RequestError("bad_field", f"{where}: {found['msg']}.", where=where, legal=legal, request=request)
+    return RequestError("bad_field", invalid_field(where, found), where=where, legal=legal, request=request)

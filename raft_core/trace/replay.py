@@ -7,6 +7,7 @@ from raft_core.session import Session
 from raft_core.sim.intervention import Refusal
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch, Recorded
+from raft_core.trace.texts import Differences
 
 
 class ReplayError(ValueError):
@@ -35,7 +36,7 @@ def replay(
             continue
         done = session.intervene(branch, record.intervention, record.who)
         if isinstance(done, Refusal):
-            raise ReplayError(record.position, f"{record.directive!r} is refused: {done.says}")
+            raise ReplayError(record.position, Differences.refused(directive=repr(record.directive), reason=done.says))
         yield done
     yield from _advance(session, branch, position, time_us)
 
@@ -45,7 +46,7 @@ def _advance(session: Session, branch: Branch, position: int, time_us: int) -> I
     while branch.last_position < position:
         step = session.advance(branch, time_us)
         if step is None:
-            raise ReplayError(branch.last_position + 1, f"nothing more happens by {time_us} us")
+            raise ReplayError(branch.last_position + 1, Differences.nothing_due(time_us))
         yield step
     branch.now_us = max(branch.now_us, time_us)
 

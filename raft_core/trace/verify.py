@@ -18,6 +18,7 @@ from raft_core.trace.document import finding_document
 from raft_core.trace.events import event_document
 from raft_core.trace.read import Trace
 from raft_core.trace.record import Declined
+from raft_core.trace.texts import Differences
 
 Observer = Callable[[World, Checks, Step | None], None]
 """A callback for the initial world, with no step, and for the world after each step."""
@@ -80,11 +81,11 @@ class _Replay:
         for record in trace.records:
             self._advance_to(record.position - 1, record.time_us)
             if record.position != self.world.position + 1:
-                raise _DifferenceError(self.world.position + 1, f"the intervention claims position {record.position}")
+                raise _DifferenceError(self.world.position + 1, Differences.wrong_position(record.position))
             self._intervene(record, end["position"])
             check = trace.checks.get(self.world.position) if record.intervention is not None else None
             if check is not None and check != self.digest.short():
-                raise _DifferenceError(self.world.position, f"{record.directive!r} had another effect")
+                raise _DifferenceError(self.world.position, Differences.other_effect(repr(record.directive)))
         self._advance_to(end["position"], end["time_us"])
         self._compare_end()
 
@@ -93,18 +94,20 @@ class _Replay:
         while world.position < position:
             due = world.next_us()
             if due == NEVER or due > time_us:
-                says = f"nothing more happens by {time_us} us, but the trace goes on to position {position}"
+                says = Differences.ends_early(time_us=time_us, position=position)
                 raise _DifferenceError(world.position + 1, says)
             self._take(happen(world))
         if world.time_us > time_us:
             raise _DifferenceError(
-                max(1, world.position), f"the trace says {time_us} us, the replay is at {world.time_us} us"
+                max(1, world.position), Differences.other_time(recorded_us=time_us, time_us=world.time_us)
             )
 
     def _intervene(self, record: Recorded, last_position: int) -> None:
         world = self.world
         if (due := self._skipped(record.time_us)) is not None:
-            raise _DifferenceError(world.position + 1, f"something was due at {due} us, before {record.directive!r}")
+            raise _DifferenceError(
+                world.position + 1, Differences.due_before(time_us=due, directive=repr(record.directive))
+            )
         if record.intervention is None:
             now_us = record.time_us
             if record.count is not None:
@@ -115,7 +118,9 @@ class _Replay:
             return
         done = perform(world, record.intervention, record.time_us, record.who)
         if isinstance(done, Refusal):
-            raise _DifferenceError(world.position + 1, f"{record.directive!r} is refused: {done.says}")
+            raise _DifferenceError(
+                world.position + 1, Differences.refused(directive=repr(record.directive), reason=done.says)
+            )
         self._take(done)
 
     def _skipped(self, time_us: int) -> int | None:
@@ -144,7 +149,10 @@ class _Replay:
             asked = parse_directive(declined.directive)
             refusal = asked.refusal(world) if isinstance(asked, Intervention) else None
             if refusal is None or refusal.rule != declined.rule:
-                raise _DifferenceError(world.position, f"{declined.directive!r} is not refused by {declined.rule!r}")
+                raise _DifferenceError(
+                    world.position,
+                    Differences.not_refused(directive=repr(declined.directive), rule=repr(declined.rule)),
+                )
             if self.refuse is not None:
                 self.refuse(world, self.checks, declined)
 
@@ -152,20 +160,18 @@ class _Replay:
         for event in step.events:
             line = next(self._events, None)
             if line is None or line["position"] != step.position or line["event"] != event_document(event):
-                raise _DifferenceError(
-                    step.position, f"the trace tells of other events; here it was {event_document(event)}"
-                )
+                raise _DifferenceError(step.position, Differences.other_events(str(event_document(event))))
 
     def _compare_end(self) -> None:
         world, end = self.world, self.trace.end
         if (due := self._skipped(end["time_us"])) is not None:
-            raise _DifferenceError(world.position + 1, f"something was due at {due} us, before the end")
+            raise _DifferenceError(world.position + 1, Differences.due_before_end(due))
         if end["digest"] != self.digest.hexdigest():
-            raise _DifferenceError(world.position, "the digest of all events differs")
+            raise _DifferenceError(world.position, Differences.other_digest())
         if _facts(end["findings"]) != _facts([finding_document(finding) for finding in self.checks.findings]):
-            raise _DifferenceError(world.position, "the findings differ")
+            raise _DifferenceError(world.position, Differences.other_findings())
         if self._declined:
-            raise _DifferenceError(world.position, f"{self._declined[0].directive!r} was not refused in its place")
+            raise _DifferenceError(world.position, Differences.refused_elsewhere(repr(self._declined[0].directive)))
 
 
 def _facts(findings: list[Any]) -> list[Any]:

@@ -2,24 +2,33 @@
 
 from __future__ import annotations
 
+import json
 import pickle
 import re
+from pathlib import Path
 
 import pytest
 
 from app.data import data_folder
 from app.errors import RequestError, as_sentence, message_of
+from app.grading.compile import assignment_of
+from app.grading.formats.telling import result_says
+from app.grading.judge import Grader
 from app.languages import Languages
 from app.lessons import AnswerRefused
 from app.lessons.answers import check_choice
+from app.main import create_app, routers
+from app.wire.browser import BROWSER_FRAMES, read_frame
 from raft_core.script import ScriptError, parse
 from raft_core.text import TextError, text_of
 from raft_core.trace.read import TraceError, read_trace
-from tests.app.browser import Browser
-from tests.app.conftest import MakeSettings
+from tests.app.browser import Browser, opened
+from tests.app.classmates import presenter, student
+from tests.app.conftest import MakeSettings, Serve
 from tests.app.watching import ask, timed
 from tests.app.why_rooms import REFUSAL, played
-from tests.lessons.samples import kind
+from tests.course import course
+from tests.lessons.samples import kind, write_lesson
 
 CHINESE = Languages(data_folder("templates") / "words").words("zh-CN")
 HEADERS = {"accept-language": "zh-CN"}
@@ -51,13 +60,24 @@ BAD_LINES = [
     "server S1 log=2,1",
     "server S1 log=1 commit=2",
 ]
+BAD_VALUES = [None, True, -1, 0.5, 2**60, "", "?", "x" * 3_000, [], {}]
 
 
 def assert_chinese(says: str, legal: str | list[str] | None = None) -> None:
     assert re.search("[一-鿿]", says), says
     assert not re.search("[.?。\uff1f]。", says), says
-    without_input = re.sub("'[^']*'", "", f"{says}\n{legal or ''}")
+    assert_no_english(f"{says}\n{legal or ''}")
+
+
+def assert_no_english(text: str) -> None:
+    without_input = re.sub("'[^']*'|`[^`]*`", "", text)
     assert not re.search(r"\b[A-Za-z]+ [a-z]{2,}\b", without_input.replace("S1 S2", "")), without_input
+
+
+def assert_chinese_error(error: dict) -> None:
+    assert_chinese(error["says"], error["legal"])
+    assert_no_english(error["where"] or "")
+    assert not re.search(r"\b(line|column) \d", error["where"] or "")
 
 
 def test_bad_scripts_are_explained_in_chinese(client: Browser) -> None:
@@ -96,7 +116,7 @@ def test_endless_settle_is_explained_in_chinese(make_settings: MakeSettings, mon
 def test_bad_traces_are_explained_in_chinese(client: Browser, trace: str) -> None:
     error = client.post("/api/rooms", json={"trace": trace}, headers=HEADERS).json()
     assert error["code"] == "bad_trace"
-    assert_chinese(error["says"])
+    assert_chinese_error(error)
 
 
 @pytest.mark.parametrize(("read", "content"), [(parse, "cluster S0"), (read_trace, "hello"), (text_of, b"%PDF-")])
@@ -114,3 +134,108 @@ def test_refused_answers_are_explained_in_chinese(scenario: str) -> None:
     with pytest.raises(AnswerRefused) as raised:
         check_choice(question, "?", [])
     assert_chinese(CHINESE(as_sentence(message_of(raised.value))))
+
+
+@pytest.mark.slow
+def test_every_route_rejects_bad_requests_in_chinese(serve: Serve) -> None:
+    served = serve()
+    owner = presenter(served)
+    codes = set()
+    for route in (route for router in routers(served.context) for route in router.routes):
+        # Imported logs have their own tests, and the others would end the class.
+        if not hasattr(route, "methods") or re.search("/imports|/(end|forget)$", route.path):
+            continue
+        path = re.sub("{.*?}", "1", route.path.replace("{identity}", owner.course["class"]))
+        for method in {*route.methods - {"DELETE"}, "PATCH"}:
+            for body in ("{", "[]", '{"colour": 1}', '{"name": 1, "text": 1, "form": 1}')[
+                : 1 if method == "GET" else 4
+            ]:
+                headers = {**HEADERS, "content-type": "application/json"}
+                response = owner.client.request(method, path, content=body, headers=headers)
+                if response.is_error and "json" in response.headers.get("content-type", ""):
+                    assert_chinese_error(response.json())
+                    codes.add(response.json()["code"])
+                elif response.is_error:
+                    assert_chinese(re.sub("(?s)<(script|svg).*?</\\1>|<.*?>", "\n", response.text))
+    assert codes >= {"bad_body", "method_not_allowed", "unknown_room", "unknown_homework"}
+    (invalid,) = owner.client.get(f"{owner.path}/gradebook?names=perhaps", headers=HEADERS).json()["detail"]
+    assert (invalid["loc"], invalid["msg"]) == (["query", "names"], "必须是 true 或 false")
+
+
+def bad_frames() -> list[str]:
+    """Return frames that are not JSON, have no type, or have one invalid field."""
+    frames = ["{", "[]", "{}", '{"type": "x"}']
+    for model in BROWSER_FRAMES:
+        (name,) = model.model_fields["type"].annotation.__args__
+        usual = {"request": 1, "branch": "main", "position": None, "speed": 1, "count": 1, "choice": None}
+        valid = {field: usual.get(field, "?") for field, info in model.model_fields.items() if info.is_required()}
+        for field in model.model_fields.keys() - {"type"}:
+            # The unknown field makes the frame invalid even if the value is allowed.
+            frames += [json.dumps({**valid, "type": name, field: value, "colour": 1}) for value in BAD_VALUES]
+    return frames
+
+
+@pytest.mark.slow
+def test_bad_frames_are_explained_in_chinese(serve: Serve) -> None:
+    served = serve()
+    owner = presenter(served)
+    owner.client.cookies.set("language", "zh-CN")
+    for frame in bad_frames():
+        with pytest.raises(RequestError) as raised:
+            read_frame(frame, 10_000)
+        assert_chinese_error(raised.value.spoken(CHINESE).document())
+    room, watching = owner.enter(), owner.watch()
+    for line, frame in [
+        (room, "{"),
+        (room, '{"type": "play", "request": 1}'),
+        (room, '{"type": "intervene", "request": 1, "branch": "main", "directive": "crush", "position": null}'),
+        (room, '{"type": "search", "request": 1, "variant": "x"}'),
+        (watching, "{"),
+        (watching, '{"type": "view"}'),
+    ]:
+        line.socket.send(frame)
+        assert_chinese_error(line.until("error"))
+
+
+def test_english_errors_keep_the_details_of_pydantic(client: Browser) -> None:
+    error = client.post("/api/rooms", json={"lesson": 1}).json()
+    assert error["says"] == "body.lesson: Input should be a valid string."
+
+
+@pytest.mark.parametrize("file", ["lesson.md", "01-first/scenario.md", "01-first/setup.raft"])
+def test_broken_lessons_are_explained_in_chinese(make_settings: MakeSettings, tmp_path: Path, file: str) -> None:
+    write_lesson(tmp_path / "lessons")
+    (broken,) = (tmp_path / "lessons").glob(f"*/{file}")
+    broken.write_text("nonsense")
+    client = Browser(create_app(make_settings(lessons_dir=tmp_path / "lessons", replace_course=True)))
+    error = client.post("/api/rooms", json={"lesson": "small"}, headers=HEADERS).json()
+    assert f"{file}:1:1" in error["says"]
+    assert_chinese_error(error)
+    assert "found 'nonsense'" in client.post("/api/rooms", json={"lesson": "small"}).json()["says"].lower()
+
+
+def test_reasons_for_rejecting_a_trace_are_translated(client: Browser) -> None:
+    seat = opened(client, lesson="the-raft-algorithm")
+    trace = client.get(f"/api/rooms/{seat['room']}/trace?key={seat['control']}").text
+    forged = re.sub('"digest": ?"....', '"digest":"0000', trace)
+    grader = Grader({"the-raft-algorithm": assignment_of(course().lesson("the-raft-algorithm"))}, key=bytes(32))
+    for text in (
+        "hello",
+        trace,
+        forged,
+        trace.replace("the-raft-algorithm/", "x/"),
+        trace.replace("/an-election", "/x"),
+        trace.replace("the-raft-algorithm/an-election", ""),
+    ):
+        assert_chinese(CHINESE(result_says(grader.grade("a.trace.jsonl", text.encode()))))
+
+
+@pytest.mark.slow
+def test_export_warnings_are_translated(serve: Serve) -> None:
+    owner = presenter(serve())
+    student(owner, "王伟")
+    body = {"form": "canvas-csv", "gradebook": "Student,ID\nAda,1\n"}
+    notes = owner.client.post(f"{owner.path}/grades", json=body, headers=HEADERS).json()["notes"]
+    assert len(notes) == 2
+    for note in notes:
+        assert_chinese(note)

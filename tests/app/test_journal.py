@@ -9,7 +9,6 @@ import subprocess
 import sys
 from collections.abc import Callable, Coroutine, Iterator
 from pathlib import Path
-from time import monotonic
 from typing import Any
 
 import pytest
@@ -341,7 +340,11 @@ def test_unserializable_record_does_not_affect_other_writes(open_journal: Open) 
     assert journal.read("room:a") == [record("room:a", 0)]
 
 
-def test_reader_does_not_block_writes_and_wal_is_truncated_afterwards(open_journal: Open) -> None:
+def test_reader_does_not_block_writes_and_wal_is_truncated_afterwards(
+    open_journal: Open, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    # A write that waited for the reader would now never finish, because the reader closes only afterwards.
+    monkeypatch.setattr("app.journal.store.BUSY_S", 86_400.0)
     journal = open_journal()
     fill(journal, "room:a", 20)
     log = journal.path.with_name(f"{FILE}-wal")
@@ -352,10 +355,10 @@ def test_reader_does_not_block_writes_and_wal_is_truncated_afterwards(open_journ
     async def forget() -> None:
         await journal.forget("room:a")
 
-    began = monotonic()
     timed(forget())
     write(journal, record("room:b", 0))
-    assert monotonic() - began < 5
+    assert reader.in_transaction
+    assert journal.streams("room:") == ["room:b"]
     assert log.stat().st_size > 0
     reader.close()
     wait_until(lambda: log.stat().st_size == 0)

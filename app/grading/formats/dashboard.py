@@ -7,8 +7,10 @@ import json
 import zipfile
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import cache
 from typing import Any, Final
 
+from app.data import data_folder
 from app.grading.assignment import Assignment
 from app.grading.compile import assignment_of
 from app.grading.formats.exports import export
@@ -20,6 +22,8 @@ from app.grading.people import Person
 from app.grading.results import Result
 from app.grading.rubric import read_rubric
 from app.grading.sheet import Book, Sheet
+from app.grading.texts import Grades
+from app.languages import ENGLISH_TAG, Languages, Words
 from app.lessons import Lesson
 
 TOTALS: Final = "totals"
@@ -32,7 +36,7 @@ class GradeRequest:
     """The options of a grade export request.
 
     `points` overrides keys of the rubric. `lesson` is required if there are several. `gradebook` is a Canvas export to
-    fill in.
+    fill in. `language` is that of the problems and warnings; files are always in English.
     """
 
     form: str = "csv"
@@ -40,6 +44,7 @@ class GradeRequest:
     lesson: str | None = None
     points: Mapping[str, Any] = field(default_factory=dict)
     gradebook: str | None = None
+    language: str = ENGLISH_TAG
 
 
 @dataclass(slots=True, frozen=True)
@@ -73,17 +78,24 @@ def with_empty_sheets(book: Book, assigned: Mapping[str, Assignment], students: 
 
 def write(book: Book, naming: Naming, wanted: GradeRequest) -> Graded:
     """Export the grades in the requested format. Raises ExportError and GradebookError."""
+    words = _languages().words(wanted.language)
     if wanted.form == TOTALS:
-        return Graded(json.dumps(_totals(book, naming)).encode())
+        return Graded(json.dumps(_totals(book, naming, words)).encode())
     if wanted.form == TOTALS_CSV:
         return Graded(_totals_csv(book, naming).encode())
     if wanted.form == REPORTS:
         return Graded(_zipped(files_of("html", book, naming)))
     exported = export(wanted.form, book, naming, None, wanted.gradebook)
-    return Graded(exported.text.encode(), exported.notes)
+    return Graded(exported.text.encode(), tuple(map(words, exported.notes)))
 
 
-def _totals(book: Book, naming: Naming) -> dict[str, Any]:
+@cache
+def _languages() -> Languages:
+    """Load the catalogues. Grading runs in a worker process, which cannot receive the server's."""
+    return Languages(data_folder("templates") / "words")
+
+
+def _totals(book: Book, naming: Naming, words: Words) -> dict[str, Any]:
     assignments = {sheet.assignment.lesson: sheet.assignment for sheet in book.sheets}
     return {
         "lessons": [
@@ -98,18 +110,18 @@ def _totals(book: Book, naming: Naming) -> dict[str, Any]:
                 "possible": number(sheet.possible),
                 "id": naming.person(sheet.student).id if naming.with_names else "",
                 "listed": naming.person(sheet.student).has_identifier,
-                "problems": [_problem(result) for result in sheet.results if result.reason],
+                "problems": [words(_problem(result)) for result in sheet.results if result.reason],
             }
             for sheet in book.sheets
         ],
         "same_runs": [[naming.shown(student) for student in students] for students in book.twins],
-        "notes": revision_notes(book),
+        "notes": [words(note) for note in revision_notes(book)],
     }
 
 
 def _problem(result: Result) -> str:
     """Explain why a run does not count in full."""
-    return f"{result.title or result.scenario or result.file}: {result_says(result)}"
+    return Grades.of_scenario(title=result.title or result.scenario or result.file, says=result_says(result))
 
 
 def _totals_csv(book: Book, naming: Naming) -> str:

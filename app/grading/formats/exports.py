@@ -14,6 +14,7 @@ from app.grading.formats.telling import revision_notes
 from app.grading.formats.xapi import statements
 from app.grading.naming import Naming
 from app.grading.sheet import Book
+from app.grading.texts import Grades
 from app.texts import Parts
 
 SINGLE_LESSON_FORMATS: Final = ("canvas-csv", "moodle-csv")
@@ -64,25 +65,24 @@ def export(form: str, book: Book, naming: Naming, title: str | None = None, grad
 
 def _filled(gradebook: str, book: Book, naming: Naming, title: str | None) -> Export:
     filled = fill_in(gradebook, book, naming, title)
-    says = "is not in the gradebook, or shares a name with another student; a roster can say who it is"
-    notes = [f"{student} {says}" for student in filled.missing]
+    notes = [Grades.not_in_gradebook(student) for student in filled.missing]
     if filled.new_column:
-        nearest = f"; did you mean {filled.nearest!r}?" if filled.nearest else ""
-        notes.append(f"the gradebook has no assignment {filled.new_column!r}, so Canvas will create it{nearest}")
+        note = Grades.new_column(repr(filled.new_column))
+        notes.append(
+            Grades.both(first=note, second=Grades.did_you_mean(repr(filled.nearest))) if filled.nearest else note
+        )
     return Export(filled.text, (*notes, *revision_notes(book)))
 
 
 def _canvas_notes(book: Book, naming: Naming) -> list[str]:
-    says = "shares a name with another student and has no identifier, so is left out; use a gradebook or a roster"
-    return [f"{naming.shown(student)} {says}" for student in nameless(book, naming)]
+    return [Grades.namesake(naming.shown(student)) for student in nameless(book, naming)]
 
 
 def _moodle_notes(book: Book, naming: Naming) -> list[str]:
     unknown = [sheet.student for sheet in book.sheets if not is_in_moodle(naming.person(sheet.student))]
     if book.sheets and len(unknown) == len(book.sheets):
         raise ExportError(Parts.unknown_to_moodle())
-    says = "has no username, ID number or e-mail address in the roster, so is left out"
-    notes = [f"{naming.shown(student)} {says}" for student in unknown]
+    notes: list[str] = [Grades.not_in_moodle(naming.shown(student)) for student in unknown]
     if moodle_scale(book) != 1:
-        notes.append(f"Moodle takes at most {MOODLE_MAX_POINTS} points, so grades are out of {MOODLE_MAX_POINTS}")
+        notes.append(Grades.moodle_maximum(MOODLE_MAX_POINTS))
     return notes

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from typing import Final
 
-from app.grading.results import SAYS_STATUS, AnswerResult, GoalResult, Result
+from app.grading.results import AnswerResult, GoalResult, Result
 from app.grading.sheet import Book
+from app.grading.texts import Grades
 
 SAYS_STATE: Final = {
     "right": "right",
@@ -14,6 +15,12 @@ SAYS_STATE: Final = {
     "undecided": "not decided by the end",
     "not_answered": "not answered",
     "not_asked": "not asked",
+}
+_STATUS_TEXTS: Final = {
+    "not_signed": Grades.not_signed,
+    "not_verified": Grades.not_verified,
+    "unreadable": Grades.unreadable,
+    "not_graded": Grades.not_graded,
 }
 
 
@@ -67,13 +74,12 @@ def answer_says(answer: AnswerResult) -> str:
 
 def result_says(result: Result) -> str:
     """Describe a trace's verification status."""
-    if result.status == "verified":
-        return (
-            f"{result.reason[:1].upper()}{result.reason[1:]}."
-            if result.reason
-            else f"Verified: {result.steps:,} events were replayed, and all of them match."
-        )
-    return f"{SAYS_STATUS[result.status].capitalize()}: {result.reason}."
+    reason = result.reason
+    if result.status != "verified":
+        return _STATUS_TEXTS[result.status](reason)
+    if not reason:
+        return Grades.verified(f"{result.steps:,}")
+    return Grades.remark(reason).reworded(f"{reason[:1].upper()}{reason[1:]}.")
 
 
 def revision_notes(book: Book) -> list[str]:
@@ -82,7 +88,7 @@ def revision_notes(book: Book) -> list[str]:
     for sheet in book.sheets:
         totals.setdefault(sheet.assignment.lesson, set()).add(number(sheet.possible))
     return [
-        f"Students worked on different revisions of {lesson}, with {min(found)} to {max(found)} possible points."
+        Grades.revisions_differ(lesson=lesson, lowest=str(min(found)), highest=str(max(found)))
         for lesson, found in totals.items()
         if len(found) > 1
     ]

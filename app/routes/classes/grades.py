@@ -22,6 +22,7 @@ from app.errors import RequestError, as_sentence, message_of
 from app.grading.formats.canvas import GradebookError
 from app.grading.formats.dashboard import REPORTS, TOTALS, TOTALS_CSV, Graded, GradeRequest
 from app.grading.formats.exports import ExportError
+from app.languages import Words
 from app.routes.classes.requests import MAX_TABLE_BYTES, NO_STORE, Body, ClassAuth
 
 MAX_POINTS: Final = 10_000
@@ -52,10 +53,10 @@ class Grading(Body):
     points: Points = Points()
     gradebook: str | None = None
 
-    @property
-    def wanted(self) -> GradeRequest:
-        """The request as grading options."""
-        return GradeRequest(self.form, True, self.lesson, self.points.model_dump(exclude_none=True), self.gradebook)
+    def options(self, words: Words) -> GradeRequest:
+        """Return the grading options, with warnings in the language of `words`."""
+        points = self.points.model_dump(exclude_none=True)
+        return GradeRequest(self.form, True, self.lesson, points, self.gradebook, words.tag)
 
 
 async def answer(
@@ -95,7 +96,8 @@ def grades_router(context: Context, classes: Classes) -> APIRouter:
         """Grade all students, and return the totals or a file."""
         body = await asking.body(request, Grading, MAX_TABLE_BYTES)
         session = asking.session(request, identity, *PRESENTING, may_be_over=True)
-        making = grades(session, context.signer, context.workers, context.library.history, body.wanted)
+        options = body.options(context.words(request))
+        making = grades(session, context.signer, context.workers, context.library.history, options)
         return await answer(making, body, session.state.code, _list_document(session), classes.expires_at(session))
 
     @router.get("/retention")

@@ -22,6 +22,7 @@ from app.live.opening import OpenRoomRequest, open_room
 from app.live.room import Room
 from app.texts import Errors
 from app.wire.classroom import Role
+from app.wire.validation import invalid_field
 
 MAX_BODY_BYTES: Final = 16_384
 MAX_TABLE_BYTES: Final = 4 * 1024 * 1024
@@ -178,7 +179,7 @@ class ClassAuth:
             where = ".".join(["body", *map(str, found["loc"])])
             legal_fields = list(kind.model_fields)
             raise RequestError(
-                "bad_body", f"{where}: {found['msg']}.", where=where, legal=legal_fields, status=422
+                "bad_body", invalid_field(where, found), where=where, legal=legal_fields, status=422
             ) from None
 
     def check_origin(self, request: Request) -> None:

@@ -31,6 +31,7 @@ from app.routes.connections import (
 from app.texts import Errors, Legal
 from app.wire import PROTOCOL
 from app.wire.classroom import Show, View
+from app.wire.validation import invalid_field
 
 SHOW: Final[TypeAdapter[Show]] = TypeAdapter(Show)
 MAX_CONNECTIONS: Final = 6
@@ -115,7 +116,7 @@ def show(session: ClassSession, watcher: Watcher, text: str | bytes) -> None:
     except ValidationError as error:
         found = error.errors(include_url=False)[0]
         where = ".".join(["view", *map(str, found["loc"])])
-        says = f"{where}: {found['msg']}."
+        says = invalid_field(where, found)
         raise RequestError("bad_field", says, where=where, legal=list(Show.model_fields)) from None
     session.view = View.model_validate(frame.model_dump(exclude={"type"}))
     session.subscribers.show()

@@ -101,7 +101,7 @@ def results_router(context: Context) -> APIRouter:
         """Grade the submissions, and return the totals or a file."""
         body = await asking.body(request, Grading, MAX_TABLE_BYTES)
         study = asking.overseen(request, identity)
-        making = grades(study, context.signer, context.workers, body.wanted)
+        making = grades(study, context.signer, context.workers, body.options(context.words(request)))
         return await answer(making, body, study.task.code, _list_document(study.task), studies.expires_at(study))
 
     @router.put("/list")

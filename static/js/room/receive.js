@@ -215,7 +215,9 @@ function error(lab, frame) {
     lab.uiState.ending = { says: frame.says, script: frame.script ?? null };
     return;
   }
-  lab.notify({ says: frame.says, rule: [frame.where, legalWords(frame.legal)].filter(Boolean).join(" ") });
+  // For other errors, `where` is the name of a field in the frame, which means nothing to the user.
+  const where = frame.code === "bad_directive" ? frame.where : null;
+  lab.notify({ says: frame.says, rule: [where, legalWords(frame.legal)].filter(Boolean).join(" ") });
 }
 
 /**

@@ -3,14 +3,14 @@
 from typing import Final
 
 from raft_core.phrase import Text, Texts
-from raft_core.practice.problem import Demonstration, Misconception
-from raft_core.practice.recorder import BY_HAND, PAUSE
+from raft_core.practice.misconceptions.harm import harm
+from raft_core.practice.problem import Misconception
+from raft_core.practice.recorder import BY_HAND
 
 
 class ElectionMistakes(Texts):
     """The titles, corrections and captions of the misconceptions about elections."""
 
-    watch_harm = Text("Watch that rule do harm")
     length_title = Text("The longer log is more up to date")
     length_feedback = Text("You compared the lengths of the logs. Raft compares the last terms first (§5.4.1).")
     length_harm = Text(
@@ -37,11 +37,21 @@ class ElectionMistakes(Texts):
     half_harm = Text(
         "These servers take half for a majority. S1 and S3 each get two votes of four, and both lead term 1."
     )
-
-
-def _harm(caption: str, setup: str, *moves: str) -> Demonstration:
-    script = "".join(f"{PAUSE}\n{move}\n" for move in moves)
-    return Demonstration(ElectionMistakes.watch_harm(), caption, f"{setup}\n{script}")
+    twice_title = Text("A server can vote for several candidates in one term")
+    twice_feedback = Text("You let a server vote for a second candidate. It has one vote in each term (§5.2).")
+    twice_harm = Text("These servers vote more than once. S3 votes for S1 and for S2, and both lead term 1.")
+    old_vote_title = Text("A vote of an earlier term still counts")
+    old_vote_feedback = Text(
+        "You let a vote of an earlier term stand. A server that sees a later term adopts it and clears votedFor (§5.1)."
+    )
+    old_vote_harm = Text("These servers keep their votes. They voted for S1, which is down, so S2 cannot be elected.")
+    repeat_title = Text("A server refuses a repeated request")
+    repeat_feedback = Text(
+        "You refused a candidate that already has the vote. A repeated request gets the same reply (Figure 2)."
+    )
+    repeat_harm = Text("S2 votes for S1, but the reply is lost. S2 refuses the repeated request, and S1 does not win.")
+    stale_title = Text("The term of a request does not matter")
+    stale_feedback = Text("You granted a request of an earlier term. A server refuses every such request (§5.1).")
 
 
 COMPARES_LENGTHS: Final = Misconception(
@@ -50,7 +60,7 @@ COMPARES_LENGTHS: Final = Misconception(
     feedback=ElectionMistakes.length_feedback(),
     scenario="the-election-restriction",
     variant="compares_log_length_only",
-    harm=_harm(
+    harm=harm(
         ElectionMistakes.length_harm(),
         f"cluster S1 S2 S3 {BY_HAND} variant=compares_log_length_only\n"
         "server S1 term=2 log=1,1,1\nserver S2 term=2 log=2 commit=1\nserver S3 term=2 log=2",
@@ -67,7 +77,7 @@ COMPARES_LAST_TERMS: Final = Misconception(
     feedback=ElectionMistakes.last_term_feedback(),
     scenario="the-election-restriction",
     variant="compares_last_term_only",
-    harm=_harm(
+    harm=harm(
         ElectionMistakes.last_term_harm(),
         f"cluster S1 S2 S3 {BY_HAND} variant=compares_last_term_only\n"
         "server S1 log=1,1 commit=2\nserver S2 log=1,1 commit=1\nserver S3 log=1 commit=1",
@@ -84,7 +94,7 @@ IGNORES_LOGS: Final = Misconception(
     feedback=ElectionMistakes.any_log_feedback(),
     scenario="the-election-restriction",
     variant="votes_for_any_log",
-    harm=_harm(
+    harm=harm(
         ElectionMistakes.any_log_harm(),
         f"cluster S1 S2 S3 {BY_HAND} variant=votes_for_any_log\n"
         "server S1 log=1 commit=1\nserver S2 log=1\nserver S3 term=1",
@@ -108,7 +118,7 @@ HALF_IS_A_MAJORITY: Final = Misconception(
     feedback=ElectionMistakes.half_feedback(),
     scenario="what-another-server-buys",
     variant="half_is_enough",
-    harm=_harm(
+    harm=harm(
         ElectionMistakes.half_harm(),
         f"cluster S1 S2 S3 S4 {BY_HAND} variant=half_is_enough",
         "partition S1 S2 | S3 S4",
@@ -116,4 +126,63 @@ HALF_IS_A_MAJORITY: Final = Misconception(
         "deliver S1>S2; deliver S3>S4",
         "deliver S2>S1; deliver S4>S3; expect violated.election_safety",
     ),
+)
+
+VOTES_TWICE: Final = Misconception(
+    name="votes-twice",
+    title=ElectionMistakes.twice_title(),
+    feedback=ElectionMistakes.twice_feedback(),
+    scenario="split-votes",
+    variant="votes_twice",
+    harm=harm(
+        ElectionMistakes.twice_harm(),
+        f"cluster S1 S2 S3 {BY_HAND} variant=votes_twice",
+        "timeout S1; timeout S2",
+        "deliver S1>S3",
+        "deliver S2>S3",
+        "deliver S3>S1; deliver S3>S2; expect violated.election_safety",
+    ),
+)
+
+KEEPS_OLD_VOTE: Final = Misconception(
+    name="keeps-old-vote",
+    title=ElectionMistakes.old_vote_title(),
+    feedback=ElectionMistakes.old_vote_feedback(),
+    scenario="an-election",
+    variant="keeps_vote_in_new_term",
+    harm=harm(
+        ElectionMistakes.old_vote_harm(),
+        f"cluster S1 S2 S3 {BY_HAND} variant=keeps_vote_in_new_term\n"
+        "server S1 term=1 voted_for=S1 down\nserver S2 term=1 voted_for=S1\nserver S3 term=1 voted_for=S1",
+        "timeout S2",
+        "deliver S2>S3",
+        "deliver S3>S2",
+        "timeout S2",
+        "deliver S2>S3",
+        "deliver S3>S2; expect leader = none and S3.term = 3 and S3.voted_for = S1",
+    ),
+)
+
+REFUSES_REPEATED_REQUEST: Final = Misconception(
+    name="refuses-repeated-request",
+    title=ElectionMistakes.repeat_title(),
+    feedback=ElectionMistakes.repeat_feedback(),
+    scenario="an-election",
+    variant="refuses_repeated_request",
+    harm=harm(
+        ElectionMistakes.repeat_harm(),
+        f"cluster S1 S2 S3 {BY_HAND} variant=refuses_repeated_request\nserver S3 down",
+        "timeout S1; duplicate S1>S2",
+        "deliver S1>S2",
+        "drop S2>S1",
+        "deliver S1>S2",
+        "deliver S2>S1; expect S2.voted_for = S1 and S1.role = candidate",
+    ),
+)
+
+GRANTS_OLD_TERM: Final = Misconception(
+    name="grants-old-term",
+    title=ElectionMistakes.stale_title(),
+    feedback=ElectionMistakes.stale_feedback(),
+    scenario="an-election",
 )

@@ -16,8 +16,8 @@ from raft_core.practice.misconceptions.elections import (
     HALF_IS_A_MAJORITY,
     IGNORES_LOGS,
     ONLY_THE_BEST_WINS,
-    ElectionMistakes,
 )
+from raft_core.practice.misconceptions.harm import HarmTexts
 from raft_core.practice.pictures import LogsPicture
 from raft_core.practice.problem import Demonstration, Level, Mark, Misconception, Problem, ProblemType, Verdict, select
 from raft_core.practice.recorder import PAUSE, ScriptFailedError
@@ -160,7 +160,7 @@ class WhoCanWin(Problem):
             if hold_election(run, server) and run.attempt("expect violated.leader_completeness"):
                 run.do(PAUSE)
                 caption = WhoCanWinTexts.harm_caption(server_name(server))
-                return (run.demonstration(ElectionMistakes.watch_harm(), caption, self._run.position),)
+                return (run.demonstration(HarmTexts.watch(), caption, self._run.position),)
         return (misconception.harm,)
 
 

@@ -19,6 +19,7 @@ from raft_core.sim.intervention import (
     CutLink,
     DelayMessage,
     DeliverMessage,
+    DeliverNewestMessage,
     DropMessage,
     DuplicateMessage,
     ExpireElectionTimer,
@@ -153,8 +154,11 @@ def _only_option(words: Arguments, key: str) -> Word:
     return words.options((key,))[key]
 
 
-def _messages(words: Arguments) -> tuple[ServerId, ServerId, str, bool]:
-    """Parse a message selector: the direction, the type ("" for any), and whether it selects all matches."""
+def _messages(words: Arguments, *keywords: str) -> tuple[ServerId, ServerId, str, bool]:
+    """Parse a message selector: the direction, the type ("" for any), and whether it selects all matches.
+
+    One of `keywords` may follow, and is left for the caller.
+    """
     source, target = read.direction(words.take(read.DIRECTION))
     kind = ""
     word = words.peek()
@@ -162,8 +166,8 @@ def _messages(words: Arguments) -> tuple[ServerId, ServerId, str, bool]:
         kind = words.take("").raw
     every = words.take_bare("all")
     word = words.peek()
-    if word is not None and word.raw[:1].isalpha() and not kind and not every:
-        raise unknown_word(word.place, word.raw, [*MESSAGE_TYPES, "all"], WordKinds.message_type())
+    if word is not None and word.raw[:1].isalpha() and not kind and not every and word.raw not in keywords:
+        raise unknown_word(word.place, word.raw, [*MESSAGE_TYPES, "all", *keywords], WordKinds.message_type())
     return source, target, kind, every
 
 
@@ -171,6 +175,13 @@ def _on_messages(
     kind: Callable[[ServerId, ServerId, str, bool], Intervention],
 ) -> Callable[[Arguments], Intervention]:
     return lambda words: kind(*_messages(words))
+
+
+def _deliver(words: Arguments) -> Intervention:
+    source, target, kind, every = _messages(words, "newest")
+    if not every and words.take_bare("newest"):
+        return DeliverNewestMessage(source, target, kind)
+    return DeliverMessage(source, target, kind, every)
 
 
 def _delay(words: Arguments) -> Intervention:
@@ -233,7 +244,7 @@ FORMS: Final = (
     Form("clock", "S1 rate=1.5", _clock),
     Form("timeout", "S1", lambda words: ExpireElectionTimer(_server(words))),
     Form("heartbeat", "S1", lambda words: ExpireHeartbeatTimer(_server(words))),
-    Form("deliver", "S1>S2 [TYPE] [all]", _on_messages(DeliverMessage)),
+    Form("deliver", "S1>S2 [TYPE] [all]", _deliver),
     Form("drop", "S1>S2 [TYPE] [all]", _on_messages(DropMessage)),
     Form("duplicate", "S1>S2 [TYPE] [all]", _on_messages(DuplicateMessage)),
     Form("delay", "S1>S2 [TYPE] [all] 200ms", _delay),

@@ -42,6 +42,7 @@ from raft_core.sim.intervention import (
     CutLink,
     DelayMessage,
     DeliverMessage,
+    DeliverNewestMessage,
     DropMessage,
     DuplicateMessage,
     ExpireElectionTimer,
@@ -111,6 +112,7 @@ def interventions() -> st.SearchStrategy[Intervention]:
             lambda kind: st.builds(kind, st.just(pair[0]), st.just(pair[1]), kinds, st.booleans())
         )
     )
+    on_message |= pairs.flatmap(lambda pair: st.builds(DeliverNewestMessage, st.just(pair[0]), st.just(pair[1]), kinds))
     delays = pairs.flatmap(
         lambda pair: st.builds(DelayMessage, st.just(pair[0]), st.just(pair[1]), kinds, st.booleans(), durations)
     )

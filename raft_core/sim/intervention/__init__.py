@@ -18,7 +18,13 @@ from raft_core.sim.intervention.membership import (
     reconfigure,
     remove,
 )
-from raft_core.sim.intervention.messages import DelayMessage, DeliverMessage, DropMessage, DuplicateMessage
+from raft_core.sim.intervention.messages import (
+    DelayMessage,
+    DeliverMessage,
+    DeliverNewestMessage,
+    DropMessage,
+    DuplicateMessage,
+)
 from raft_core.sim.intervention.servers import (
     ChangeClock,
     Crash,
@@ -42,6 +48,7 @@ __all__ = [
     "CutLink",
     "DelayMessage",
     "DeliverMessage",
+    "DeliverNewestMessage",
     "DropMessage",
     "DuplicateMessage",
     "ExpireElectionTimer",

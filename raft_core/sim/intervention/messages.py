@@ -64,6 +64,17 @@ class DeliverMessage(_OnMessage):
         return cause
 
 
+class DeliverNewestMessage(DeliverMessage):
+    """Deliver the newest matching message immediately, so that it overtakes the older ones."""
+
+    @property
+    def directive(self) -> str:
+        return f"deliver {self.which} newest"
+
+    def matching(self, world: World) -> list[Flight]:
+        return DeliverMessage(self.source, self.target, self.type_name, True).matching(world)[-1:]
+
+
 class DropMessage(_OnMessage):
     """Drop a message."""
 

@@ -18,8 +18,10 @@ from raft_core.practice.recorder import BY_HAND, PAUSE, Recorder, ScriptFailedEr
 from raft_core.sim.setup import seeded_entry
 from raft_core.snapshot import Snapshot
 
-Logs: TypeAlias = tuple[tuple[int, ...], ...]
-"""The terms of the entries of S1, S2 and so on."""
+Terms: TypeAlias = tuple[int, ...]
+"""One log, as the terms of its entries."""
+Logs: TypeAlias = tuple[Terms, ...]
+"""The logs of S1, S2 and so on."""
 
 MAX_ENTRIES: Final = 8
 SETTINGS: Final = f"{BY_HAND} noop=off max_append_entries=1 max_inflight=1"
@@ -66,9 +68,22 @@ class History:
         return History((*self.terms, leadership), leadership.apply(self.logs, len(self.terms) + 1))
 
 
+def log_end(log: Terms) -> tuple[int, int]:
+    """Return the term and index of the last entry. Of two logs, the one with the greater end is more up to date."""
+    return log[-1] if log else 0, len(log)
+
+
+def common_length(one: Terms, other: Terms) -> int:
+    """Return the length of the longest prefix that two logs share."""
+    length, limit = 0, min(len(one), len(other))
+    while length < limit and one[length] == other[length]:
+        length += 1
+    return length
+
+
 def electable(logs: Logs) -> list[ServerId]:
     """Return the servers whose logs are at least as up to date as those of a majority (5.4.1)."""
-    ends = [(log[-1] if log else 0, len(log)) for log in logs]
+    ends = [log_end(log) for log in logs]
     threshold = sorted(ends)[len(logs) // 2]
     return [server for server, end in enumerate(ends, 1) if end >= threshold]
 
@@ -109,10 +124,14 @@ def nodes_with(logs: Logs) -> list[Node]:
     return nodes
 
 
-def replay(history: History) -> Recorder:
-    """Run a history in the simulator. Afterwards all servers are followers in one term, and no message is in flight."""
+def replay(history: History, learners: Sequence[ServerId] = ()) -> Recorder:
+    """Run a history in the simulator. Afterwards all voters are followers in one term, and no message is in flight.
+
+    `learners` are additional servers, which no leader has reached yet.
+    """
     servers = range(1, len(history.logs) + 1)
-    run = Recorder(f"cluster {' '.join(map(server_name, servers))} {SETTINGS}")
+    members = [*map(server_name, servers), *([f"learners={','.join(map(server_name, learners))}"] if learners else [])]
+    run = Recorder(f"cluster {' '.join(members)} {SETTINGS}")
     for leadership in history.terms:
         play_term(run, leadership)
     if tuple(run.log(server) for server in servers) != history.logs or run.findings:
@@ -126,12 +145,8 @@ def play_term(run: Recorder, leadership: Leadership, *, crash: bool = True) -> N
     name = server_name(leader)
     if not hold_election(run, leader):
         raise ScriptFailedError(f"{name} was not elected:\n{run.script}")
-    for _ in range(leadership.appended):
-        # A client waits for its response, so each write needs a new one.
-        client = len(run.world.clients) + 1
-        run.do(f"client c{client} put x {client} to={name}")
-    for follower, index in leadership.replicated.items():
-        replicate(run, leader, follower, index)
+    append_entries(run, leader, leadership.appended)
+    replicate_together(run, leader, leadership.replicated)
     if crash:
         run.do(PAUSE, f"crash {name}")
         run.drop_messages()
@@ -139,8 +154,9 @@ def play_term(run: Recorder, leadership: Leadership, *, crash: bool = True) -> N
 
 
 def hold_election(run: Recorder, candidate: ServerId, voters: Sequence[ServerId] = ()) -> bool:
-    """Let a server time out and ask `voters`, or else all running servers. Return whether it becomes the leader."""
-    others = voters or [each.id for each in run.world.members() if each.up and each.id != candidate]
+    """Let a server time out and ask `voters`, or else all running voters. Return whether it becomes the leader."""
+    electors = run.node(candidate).configuration.electors
+    others = voters or [each for each in electors if each != candidate and run.world.server(each).up]
     run.do(PAUSE, f"timeout {server_name(candidate)}", PAUSE)
     for voter in others:
         run.deliver(candidate, voter, "RequestVote")
@@ -150,10 +166,29 @@ def hold_election(run: Recorder, candidate: ServerId, voters: Sequence[ServerId]
     return run.node(candidate).role_name == "leader"
 
 
+def append_entries(run: Recorder, leader: ServerId, count: int) -> None:
+    """Let clients send `count` writes to the leader."""
+    for _ in range(count):
+        # A client waits for its response, so each write needs a new one.
+        client = len(run.world.clients) + 1
+        run.do(f"client c{client} put x {client} to={server_name(leader)}")
+
+
 def replicate(run: Recorder, leader: ServerId, follower: ServerId, index: int) -> None:
     """Exchange AppendEntries and replies until a follower has the leader's log up to `index`."""
-    wanted = run.log(leader)[:index]
-    while run.log(follower)[:index] != wanted:
-        run.do(PAUSE)
+    replicate_together(run, leader, {follower: index})
+
+
+def replicate_together(run: Recorder, leader: ServerId, indices: Mapping[ServerId, int]) -> None:
+    """Replicate to several followers at the same time, each up to its own index."""
+    log = run.log(leader)
+    while behind := [follower for follower, index in indices.items() if run.log(follower)[:index] != log[:index]]:
+        exchange(run, leader, behind)
+
+
+def exchange(run: Recorder, leader: ServerId, followers: Sequence[ServerId]) -> None:
+    """Deliver one AppendEntries to each of the followers, and their replies."""
+    run.do(PAUSE)
+    for follower in followers:
         run.deliver(leader, follower, "AppendEntries")
         run.deliver(follower, leader, "AppendEntriesReply")

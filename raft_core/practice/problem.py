@@ -1,7 +1,7 @@
 """The interface of a problem type: what it generates, and how it judges a response."""
 
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Hashable, Iterable, Sequence
 from dataclasses import dataclass
 from typing import TypeVar
 
@@ -162,3 +162,11 @@ def select(candidates: Iterable[T], count_flaws: Callable[[T], int]) -> T:
     if best is None:
         raise ValueError("there are no candidates")
     return best[1]
+
+
+def count_ambiguities(right: Hashable, wrong: Sequence[Hashable]) -> int:
+    """Score the answers of wrong rules for `select`.
+
+    A wrong rule must give a wrong answer. Preferably it is its own, so that the diagnosis is unambiguous.
+    """
+    return 3 * wrong.count(right) + 1 + len(wrong) - len({right, *wrong})

@@ -19,7 +19,17 @@ from raft_core.practice.misconceptions.elections import (
 )
 from raft_core.practice.misconceptions.harm import HarmTexts
 from raft_core.practice.pictures import LogsPicture
-from raft_core.practice.problem import Demonstration, Level, Mark, Misconception, Problem, ProblemType, Verdict, select
+from raft_core.practice.problem import (
+    Demonstration,
+    Level,
+    Mark,
+    Misconception,
+    Problem,
+    ProblemType,
+    Verdict,
+    count_ambiguities,
+    select,
+)
 from raft_core.practice.recorder import PAUSE, ScriptFailedError
 from raft_core.rules import RAFT, Rules
 from raft_core.variant import rules_for
@@ -173,9 +183,7 @@ def _generate(random: SeededRandom, number: int) -> Problem:
 
     def count_flaws(history: History) -> int:
         nodes = nodes_with(history.logs)
-        answers = [electable(history.logs), *(_winners(nodes, each) for each in exposed)]
-        # A wrong rule must give a wrong answer. Preferably it is its own, so that the diagnosis is unambiguous.
-        return 3 * (answers.count(answers[0]) - 1) + len(answers) - len({tuple(answer) for answer in answers})
+        return count_ambiguities(tuple(electable(history.logs)), [tuple(_winners(nodes, each)) for each in exposed])
 
     histories = random_histories(random, size, _TERMS[number - 1], _MAX_ENTRIES[number - 1])
     varied = (history for history in histories if len(set(history.logs)) >= min(size, 4))

@@ -21,6 +21,7 @@ from raft_core.practice.catalogue import (
     UnknownTypeError,
     find_type,
     pose,
+    with_topic,
 )
 from raft_core.practice.fields import MalformedResponseError, Response
 from raft_core.practice.problem import Demonstration, Misconception, Problem, ProblemType, Verdict, solve, submit
@@ -43,4 +44,5 @@ __all__ = [
     "pose",
     "solve",
     "submit",
+    "with_topic",
 ]

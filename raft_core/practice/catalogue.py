@@ -1,7 +1,7 @@
 """Discovery of the problem types, and generation of a problem from its key."""
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from hashlib import sha256
 from importlib import import_module
 from pkgutil import iter_modules
@@ -74,10 +74,26 @@ def pose(key: ProblemKey) -> Problem:
     generate = find_type(key.type).generate
     if key.level not in LEVELS:
         raise ValueError(f"there is no level {key.level}; the levels are 1, 2 and 3")
-    # Hashing makes the problems of one seed unrelated across types and levels.
-    digest = sha256(f"{key.type} {key.level} {key.seed}".encode()).digest()
-    random = SeededRandom(int.from_bytes(digest[:7], "big"))
+    random = _random(key)
     for _ in range(MAX_DISCARDS):
         if (problem := generate(random, key.level)) is not None:
             return problem
     raise RuntimeError(f"no provable problem was found for {key}")
+
+
+def with_topic(key: ProblemKey, topic: str) -> ProblemKey:
+    """Return the first key from this one on whose problem is about `topic`. Raises ValueError for an unknown topic."""
+    topics = find_type(key.type).levels[key.level - 1].topics
+    if topic not in topics:
+        raise ValueError(
+            f"level {key.level} of {key.type} has no topic {topic!r}; it has {', '.join(topics) or 'none'}"
+        )
+    while _random(key).pick(topics) != topic:
+        key = replace(key, seed=(key.seed + 1) % (MAX_SEED + 1))
+    return key
+
+
+def _random(key: ProblemKey) -> SeededRandom:
+    # Hashing makes the problems of one seed unrelated across types and levels.
+    digest = sha256(f"{key.type} {key.level} {key.seed}".encode()).digest()
+    return SeededRandom(int.from_bytes(digest[:7], "big"))

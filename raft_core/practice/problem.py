@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import TypeVar
 
 from raft_core.explore.seeded_random import SeededRandom
+from raft_core.practice.documents import Json
 from raft_core.practice.fields import Field, Response, parse_response
 from raft_core.practice.pictures import Picture
 
@@ -92,6 +93,10 @@ class Problem(ABC):
         """Return only whether a response is correct. Override this if a whole verdict is expensive."""
         return self.judge(response).correct
 
+    def preview(self, response: Response) -> Json:
+        """Return what a student may know about an unfinished response without submitting it, if anything."""
+        return None
+
     def diagnose(self, response: Response, misconceptions: Iterable[Misconception]) -> Misconception | None:
         """Return the first misconception that leads to exactly this wrong response."""
         return next((each for each in misconceptions if self.respond_with(each) == response), None)
@@ -102,12 +107,14 @@ class Level:
     """One level of a type, and the misconceptions that its problems are chosen to expose.
 
     It is mastered with `needed` correct answers among the last `window`. Raise both where guessing would get there.
+    `topics` names the kinds of problem that the level mixes. The generator's first draw must pick one of them.
     """
 
     summary: str
     misconceptions: tuple[Misconception, ...]
     needed: int = 4
     window: int = 5
+    topics: tuple[str, ...] = ()
 
     def is_mastered(self, results: Sequence[bool]) -> bool:
         """Return whether the results, oldest first, met the rule at any time. Later mistakes do not undo mastery."""

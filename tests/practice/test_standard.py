@@ -10,7 +10,7 @@ import json
 import pickle
 from collections import Counter
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from importlib import import_module
 from statistics import mean
 
@@ -48,6 +48,7 @@ class Case:
     key: ProblemKey
     parts: list[Problem]
     verdicts: list[Verdict]
+    mistaken: dict = field(default_factory=dict)
 
     @classmethod
     def of(cls, key):
@@ -74,13 +75,18 @@ class Case:
     def accepts_copy(self, solutions):
         return self.accepts(lambda _, number: json.loads(solutions)[number])
 
+    def wrong_response(self, misconception):
+        """Return the first part that a student with a misconception gets wrong, with the response, or None."""
+        if misconception not in self.mistaken:
+            given = (
+                (part, parse_response(part.fields, as_sent(part.respond_with(misconception)))) for part in self.parts
+            )
+            self.mistaken[misconception] = next((pair for pair in given if not pair[0].is_correct(pair[1])), None)
+        return self.mistaken[misconception]
+
     def first_mistake(self, misconception):
-        """Return the verdict on the first wrong response of a student with a misconception, or None."""
-        for part in self.parts:
-            response = parse_response(part.fields, as_sent(part.respond_with(misconception)))
-            if not part.is_correct(response):
-                return part.judge(response)
-        return None
+        wrong = self.wrong_response(misconception)
+        return wrong and wrong[0].judge(wrong[1])
 
 
 def as_sent(response):
@@ -130,9 +136,7 @@ def check_solutions_are_right(cases):
         for part, verdict in zip(case.parts, case.verdicts, strict=True):
             assert verdict.correct, case.key
             check_verdict(verdict)
-            assert all(
-                field.describe(part.solution[field.name]) for field in part.fields if field.name in part.solution
-            )
+            assert all(each.describe(part.solution[each.name]) for each in part.fields if each.name in part.solution)
 
 
 def check_demonstrations_replay(cases):
@@ -186,7 +190,7 @@ def check_misconceptions_fail_and_are_named(cases):
         assert level.misconceptions
         own = [case for case in cases if case.key.level == number]
         for misconception in level.misconceptions:
-            score = mean(case.accepts(lambda part, _, rule=misconception: part.respond_with(rule)) for case in own)
+            score = mean(case.wrong_response(misconception) is None for case in own)
             print(f"level {number}: {misconception.name} {score:.0%}")
             assert score <= 0.6, (number, misconception.name)
             verdicts = filter(None, (case.first_mistake(misconception) for case in own[:12]))

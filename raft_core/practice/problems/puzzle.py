@@ -1,0 +1,181 @@
+"""The student reaches a goal in the lab with a limited number of moves."""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
+from typing import Final
+
+from raft_core.explore.seeded_random import SeededRandom
+from raft_core.phrase import Phrase, Text, Texts, listed
+from raft_core.practice.documents import Json
+from raft_core.practice.fields import Response, as_names
+from raft_core.practice.misconceptions.elections import IGNORES_LOGS
+from raft_core.practice.problem import Demonstration, Level, Misconception, Problem, ProblemType, Verdict
+from raft_core.practice.puzzles.delays import fewest_delays
+from raft_core.practice.puzzles.form import MovesField, PuzzlePicture
+from raft_core.practice.puzzles.puzzle import Play, Puzzle, referee
+from raft_core.practice.puzzles.shortest import shortest_solution
+from raft_core.practice.puzzles.situations import SITUATIONS
+from raft_core.script import parse, parse_directive, run
+from raft_core.sim.intervention import Intervention
+from raft_core.sim.world import World
+
+
+class PuzzleTexts(Texts):
+    """The texts of `puzzle`."""
+
+    title = Text("Puzzle")
+    summary = Text("Reach a goal in the lab with a limited number of moves.")
+    level_1 = Text("Decide who leads.")
+    level_2 = Text("Make a write disappear, or rescue a shrinking cluster.")
+    level_3 = Text("Be the adversary: stall elections, and exploit a bug.")
+    label = Text("You have {limit:move|moves}. The allowed moves are: {moves}.")
+    cut = Text("cut a link")
+    heal = Text("heal a link")
+    timeout = Text("make a server time out")
+    heartbeat = Text("make a leader send heartbeats")
+    crash = Text("crash a server")
+    restart = Text("restart a server")
+    remove = Text("remove a server from the cluster")
+    drop = Text("drop a message")
+    delay = Text("delay a message")
+    above_par = Text("You solved it in {moves:move|moves}. It can be done in {par}.")
+    at_par = Text("You solved it in {moves:move|moves}, which is par.")
+    below_par = Text("You solved it in {moves:move|moves}, which beats the par of {par}.")
+    not_allowed = Text("This puzzle does not allow the move “{move}”.")
+    too_many = Text("You reached the goal with {moves:move|moves}, but only {limit} are allowed.")
+    not_reached = Text("Your run ends before the goal is reached.")
+    lost = Text("An election succeeded in your run.")
+    one_solution = Text("One solution is: {moves}.")
+    watch_solution = Text("Watch a solution in {par:move|moves}")
+
+
+_MOVES: Final[Mapping[str, Phrase]] = {
+    "cut": PuzzleTexts.cut(),
+    "heal": PuzzleTexts.heal(),
+    "timeout": PuzzleTexts.timeout(),
+    "heartbeat": PuzzleTexts.heartbeat(),
+    "crash": PuzzleTexts.crash(),
+    "restart": PuzzleTexts.restart(),
+    "remove": PuzzleTexts.remove(),
+    "drop": PuzzleTexts.drop(),
+    "delay": PuzzleTexts.delay(),
+}
+_LEVELS: Final = (
+    Level(PuzzleTexts.level_1(), (IGNORES_LOGS,), topics=("two-leaders", "elect-the-straggler")),
+    Level(PuzzleTexts.level_2(), (IGNORES_LOGS,), topics=("lose-a-write", "drop-a-write", "shrink")),
+    Level(PuzzleTexts.level_3(), (IGNORES_LOGS,), topics=("three-leaders", "forgotten-vote", "stall")),
+)
+_MIN_PAR: Final = (2, 2, 3)
+_SPARE_MOVES: Final = 1
+_DRAWS: Final = 100
+
+
+def _start(puzzle: Puzzle) -> World:
+    outcome = run(parse(puzzle.setup))
+    return outcome.session.world(outcome.branch)
+
+
+def _search(puzzle: Puzzle, start: World) -> list[str] | None:
+    return (fewest_delays if "delay" in puzzle.verbs else shortest_solution)(puzzle, start)
+
+
+def _count_moves(lines: list[str]) -> int:
+    return sum(isinstance(parse_directive(line), Intervention) for line in lines)
+
+
+class PuzzleProblem(Problem):
+    """A puzzle with its shortest known solution. Any run that reaches the goal within the limit is correct."""
+
+    def __init__(self, puzzle: Puzzle, start: World, solution: list[str]) -> None:
+        self._puzzle, self._start, self._solution = puzzle, start, solution
+        par = _count_moves(solution)
+        limit = par + _SPARE_MOVES
+        self._field = MovesField(
+            label=PuzzleTexts.label(limit=limit, moves=listed([_MOVES[verb] for verb in puzzle.verbs])),
+            servers=tuple(server.node.name for server in start.members()),
+            verbs=puzzle.verbs,
+            par=par,
+            limit=limit,
+        )
+        self.question = puzzle.goal
+        self.picture = PuzzlePicture.of(puzzle.setup, start)
+        self.fields = (self._field,)
+        self.solution = {"answer": solution}
+
+    def respond_with(self, misconception: Misconception) -> Response:
+        imagined = self._imagine(misconception)
+        return {"answer": _search(imagined, _start(imagined)) or self._solution}
+
+    def preview(self, response: Response) -> Json:
+        play = referee(self._puzzle, self._start.position, as_names(response["answer"]))
+        return {"moves": len(play.moves), "solved": play.is_solved, "lost": play.is_lost}
+
+    def is_correct(self, response: Response) -> bool:
+        return self._objection(self._finish(self._puzzle, self._start, response)) is None
+
+    def judge(self, response: Response) -> Verdict:
+        play, par = self._finish(self._puzzle, self._start, response), self._field.par
+        script = self._puzzle.setup + "".join(f"{line}\n" for line in self._solution) + f"expect {self._puzzle.claim}\n"
+        shown = (Demonstration(PuzzleTexts.watch_solution(par), self._puzzle.idea, script, self._start.position),)
+        if (objection := self._objection(play)) is None:
+            count = len(play.moves)
+            text = (
+                PuzzleTexts.at_par if count == par else PuzzleTexts.above_par if count > par else PuzzleTexts.below_par
+            )
+            return Verdict(True, (text(moves=count, par=par), self._puzzle.idea), shown)
+        explanation = objection, PuzzleTexts.one_solution(self._field.describe(self._solution)), self._puzzle.idea
+        misconception = None if play.is_solved else self.diagnose(response, [IGNORES_LOGS])
+        return Verdict(False, explanation, shown, misconception)
+
+    def diagnose(self, response: Response, misconceptions: Iterable[Misconception]) -> Misconception | None:
+        """Return the first misconception under whose rule the student's moves would have worked."""
+        for misconception in misconceptions:
+            imagined = self._imagine(misconception)
+            if self._objection(self._finish(imagined, _start(imagined), response)) is None:
+                return misconception
+        return None
+
+    def _imagine(self, misconception: Misconception) -> Puzzle:
+        """Return the puzzle with servers that follow a wrong rule."""
+        variants = ",".join([*self._start.settings.variant, misconception.variant])
+        return replace(self._puzzle, setup=f"{self._puzzle.setup}set variant={variants}\n")
+
+    def _finish(self, puzzle: Puzzle, start: World, response: Response) -> Play:
+        """Replay a response. Messages that are still in flight arrive, unless delaying them is the point."""
+        rest = [] if "delay" in puzzle.verbs else ["settle"]
+        return referee(puzzle, start.position, as_names(response["answer"]) + rest)
+
+    def _objection(self, play: Play) -> str | None:
+        """Return the reason why a run is not a solution, or None if it is one."""
+        for move in play.moves:
+            if not self._puzzle.allows(move):
+                return PuzzleTexts.not_allowed(move.directive)
+        if not play.is_solved:
+            return PuzzleTexts.lost() if play.is_lost else PuzzleTexts.not_reached()
+        if len(play.moves) > self._field.limit:
+            return PuzzleTexts.too_many(moves=len(play.moves), limit=self._field.limit)
+        return None
+
+
+def _generate(random: SeededRandom, number: int) -> Problem | None:
+    draw = SITUATIONS[random.pick(_LEVELS[number - 1].topics)]
+    for _ in range(_DRAWS):
+        if (puzzle := draw(random)) is None:
+            continue
+        start = _start(puzzle)
+        solution = _search(puzzle, start)
+        if solution is not None and _count_moves(solution) >= _MIN_PAR[number - 1]:
+            return PuzzleProblem(puzzle, start, solution)
+    return None
+
+
+TYPE: Final = ProblemType(
+    name="puzzle",
+    title=PuzzleTexts.title(),
+    summary=PuzzleTexts.summary(),
+    outcomes=(1, 3, 6),
+    scenario="a-leader-that-does-not-know",
+    order=140,
+    levels=_LEVELS,
+    generate=_generate,
+)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from starlette.requests import HTTPConnection
 
@@ -17,6 +17,7 @@ from app.lti.course import Courses
 from app.lti.tool import Tool
 from app.monitoring.metrics import Metrics
 from app.own_raft.live import GuestProgram
+from app.practice.service import Practice
 from app.security import Signer
 from app.settings import Settings
 from app.templates import Templates
@@ -45,6 +46,7 @@ class Context:
     lti: Tool
     courses: Courses
     guest: GuestProgram | None = None
+    practice: Practice = field(default_factory=Practice)
 
     def words(self, connection: HTTPConnection) -> Words:
         """Return the request's language: the user's choice, or else the browser's preference."""

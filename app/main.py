@@ -42,6 +42,7 @@ from app.routes.homework.pages import homework_pages_router
 from app.routes.log_imports import imports_router
 from app.routes.lti import choosing, launching, registering
 from app.routes.pages import add_error_handlers, pages_router
+from app.routes.practice import practice_pages_router, practice_router
 from app.routes.recordings import recordings_router
 from app.routes.reference import reference_router
 from app.routes.room_socket import socket_router
@@ -166,6 +167,7 @@ async def housekeeping(context: Context) -> AsyncIterator[None]:
     context.classes.close_all()
     context.rooms.close_all()
     context.workers.close()
+    context.practice.close()
     context.journal.close()
 
 
@@ -176,6 +178,7 @@ def routers(context: Context) -> Iterator[APIRouter]:
     yield downloads_router(context)
     yield imports_router(context)
     yield recordings_router(context)
+    yield practice_router(context)
     if context.settings.authoring:
         yield authoring_router(context)
     for router in (*join.ROUTERS, *control.ROUTERS, *exports.ROUTERS, *grades.ROUTERS, class_socket_router):
@@ -187,6 +190,7 @@ def routers(context: Context) -> Iterator[APIRouter]:
     yield registering.registering_router(context)
     yield socket_router(context)
     yield pages_router(context)
+    yield practice_pages_router(context)
     yield class_pages_router(context)
     yield homework_pages_router(context)
     yield reference_router(context)

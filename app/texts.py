@@ -18,6 +18,7 @@ class Pages(Texts):
     needs_javascript = Text("The lab needs JavaScript to show a running cluster.")
     main = Text("Main")
     lessons = Text("Lessons")
+    practice = Text("Practice")
     sandbox = Text("Sandbox")
     change_theme = Text("Change theme")
     one_cluster = Text("One cluster for the whole class.")

@@ -12,10 +12,11 @@ const SCRIPTS = new URL("../../static/js/", import.meta.url);
  */
 const LAYERS = [
   ["live.js", "offline/", "home.js", "report.js", "theme.js"],
-  ["class/dashboard/", "class/student/", "class/join/", "homework/", "lti/"],
+  ["class/dashboard/", "class/student/", "class/join/", "homework/", "lti/", "practice/page/"],
   ["class/"],
   ["course/"],
   ["main.js"],
+  ["practice/"],
   ["views/", "room/"],
   ["input/"],
   ["state/"],

@@ -1,0 +1,92 @@
+"""The work of the practice service, which runs in worker processes. Arguments and results are picklable."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from functools import lru_cache
+from time import process_time
+from typing import Final
+
+from app.practice.documents import Document, part_document, verdict_document
+from raft_core.phrase import Text, Texts
+from raft_core.practice import MalformedResponseError, Misconception, Problem, ProblemKey, Response, pose
+from raft_core.practice.catalogue import MISCONCEPTIONS
+from raft_core.practice.fields import parse_response
+
+CACHED_PROBLEMS: Final = 64
+"""Problems per worker. Each holds its runs of the simulator. One that is not cached is generated again."""
+SEARCH_S: Final = 0.3
+"""The processor time after which the search for a problem that exposes a misconception stops."""
+
+_pose: Final = lru_cache(maxsize=CACHED_PROBLEMS)(pose)
+
+
+class AnswerTexts(Texts):
+    """The reasons for refusing a list of answers."""
+
+    no_answers = Text("there must be at least one answer")
+    no_such_part = Text("the problem ended after part {part}")
+
+
+class ProblemChangedError(Exception):
+    """A problem that is no longer generated as it was posed, because its generator has changed."""
+
+
+@dataclass(frozen=True)
+class Answer:
+    """An unvalidated response to one part of a problem, with the digest of the part that the student saw."""
+
+    digest: str
+    response: object
+
+
+@dataclass(frozen=True)
+class JudgedPart:
+    """One part of a problem as it was posed, with the student's response and the verdict on it."""
+
+    part: Document
+    response: Response
+    verdict: Document
+
+
+def warm_up() -> None:
+    """Do nothing. A worker imports the generators in order to call this."""
+
+
+def pose_first_part(key: ProblemKey) -> Document:
+    """Generate a problem, and return its first part."""
+    return part_document(_pose(key))
+
+
+def judge_answers(key: ProblemKey, answers: Sequence[Answer]) -> list[JudgedPart]:
+    """Judge the answers to a problem's parts in turn. Raises ProblemChangedError or MalformedResponseError."""
+    if not answers:
+        raise MalformedResponseError(AnswerTexts.no_answers())
+    judged: list[JudgedPart] = []
+    part: Problem | None = _pose(key)
+    for answer in answers:
+        if part is None:
+            raise MalformedResponseError(AnswerTexts.no_such_part(len(judged)))
+        shown = part_document(part)
+        if shown["digest"] != answer.digest:
+            raise ProblemChangedError
+        response = parse_response(part.fields, answer.response)
+        verdict = part.judge(response)
+        judged.append(JudgedPart(shown, response, verdict_document(part, verdict)))
+        part = verdict.next_part
+    return judged
+
+
+def find_exposing(keys: Sequence[ProblemKey], misconception: str) -> ProblemKey:
+    """Return the first key whose problem the misconception gets wrong, or the last that there was time to try."""
+    deadline = process_time() + SEARCH_S
+    for key in keys:
+        if _exposes(_pose(key), MISCONCEPTIONS[misconception]) or process_time() > deadline:
+            return key
+    return keys[-1]
+
+
+def _exposes(part: Problem, misconception: Misconception) -> bool:
+    verdict = part.judge(part.respond_with(misconception))
+    return not verdict.correct or (verdict.next_part is not None and _exposes(verdict.next_part, misconception))

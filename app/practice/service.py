@@ -1,0 +1,132 @@
+"""The service that poses and judges problems without blocking the event loop."""
+
+from __future__ import annotations
+
+import secrets
+from collections.abc import Callable, Sequence
+from concurrent.futures import BrokenExecutor
+from http import HTTPStatus
+from typing import Final, TypeVar, TypeVarTuple, Unpack
+
+from app.errors import RequestError, as_sentence
+from app.practice import jobs
+from app.practice.documents import Document
+from app.practice.jobs import Answer, JudgedPart, ProblemChangedError
+from app.practice.texts import PracticeErrors
+from app.workers import Workers
+from raft_core.practice import (
+    LEVELS,
+    MAX_SEED,
+    TYPES,
+    MalformedResponseError,
+    ProblemKey,
+    ProblemType,
+    UnknownTypeError,
+    find_type,
+)
+
+T = TypeVar("T")
+Ts = TypeVarTuple("Ts")
+
+MAX_WORKERS: Final = 4
+MAX_PENDING: Final = 600
+"""The number of jobs that may wait or run: two for each student of a full class."""
+RETRY_S: Final = 5
+RANDOM_SEEDS: Final = 10**9
+"""The number of seeds that `draw` chooses from. It keeps links short."""
+SEARCHED_SEEDS: Final = 12
+
+
+def check_type_name(name: str) -> ProblemType:
+    """Look up a problem type. Raises RequestError, which lists the known types."""
+    try:
+        return find_type(name)
+    except UnknownTypeError:
+        says = PracticeErrors.unknown_type(repr(name[:80]))
+        raise RequestError("unknown_type", says, where="type", legal=list(TYPES), status=404) from None
+
+
+def check_key(key: ProblemKey) -> None:
+    """Raise RequestError unless the key names a problem."""
+    check_type_name(key.type)
+    if key.level not in LEVELS:
+        raise RequestError("bad_level", PracticeErrors.bad_level(), where="level", legal=[*map(str, LEVELS)])
+    if not 0 <= key.seed <= MAX_SEED:
+        raise RequestError("bad_seed", PracticeErrors.bad_seed(MAX_SEED), where="seed")
+
+
+class Practice:
+    """Poses and judges problems. It stores nothing, because a key determines its problem.
+
+    It has its own worker processes, so that students do not wait behind a long search of the explorer. All methods
+    raise RequestError for bad input, and if the workers are overloaded.
+    """
+
+    def __init__(self, max_pending: int = MAX_PENDING) -> None:
+        self._max_pending = max_pending
+        self._pending = 0
+        self._workers = _create_workers()
+        self._warm = False
+
+    def warm_up(self) -> None:
+        """Start a worker in the background, so that the first problem does not wait for it."""
+        if not self._warm:
+            self._warm = True
+            self._workers.submit(jobs.warm_up).add_done_callback(lambda job: job.cancelled() or job.exception())
+
+    async def draw(self, type_name: str, level: int, misconception: str | None = None) -> ProblemKey:
+        """Choose a random problem. With a misconception of that level, prefer one that it gets wrong."""
+        keys = [ProblemKey(type_name, level, secrets.randbelow(RANDOM_SEEDS)) for _ in range(SEARCHED_SEEDS)]
+        check_key(keys[0])
+        # A browser may remember a misconception that this version does not have.
+        if misconception not in (each.name for each in TYPES[type_name].levels[level - 1].misconceptions):
+            return keys[0]
+        return await self._run(jobs.find_exposing, keys, str(misconception))
+
+    async def pose(self, key: ProblemKey) -> Document:
+        """Return a problem's type, level, title and first part. The document omits the seed, which may be secret."""
+        check_key(key)
+        part = await self._run(jobs.pose_first_part, key)
+        return {"type": key.type, "level": key.level, "title": TYPES[key.type].title} | part
+
+    async def judge(self, key: ProblemKey, answers: Sequence[Answer]) -> list[JudgedPart]:
+        """Judge the answers to a problem's parts so far. An answer that is refused must not count as an attempt."""
+        check_key(key)
+        try:
+            return await self._run(jobs.judge_answers, key, answers)
+        except MalformedResponseError as error:
+            raise RequestError("malformed_answer", as_sentence(error.message), where="answers", status=422) from None
+        except ProblemChangedError:
+            raise RequestError("problem_changed", PracticeErrors.changed(), where="digest", status=409) from None
+
+    def close(self) -> None:
+        """Stop the workers."""
+        self._workers.close()
+
+    async def _run(self, job: Callable[[Unpack[Ts]], T], *args: *Ts) -> T:
+        if self._pending >= self._max_pending:
+            raise _unavailable()
+        self._pending += 1
+        try:
+            # A worker that dies fails every pending job. Jobs have no effects, so each gets a second try.
+            for _ in range(2):
+                workers = self._workers
+                try:
+                    return await workers.submit(job, *args)
+                except BrokenExecutor:
+                    if workers is self._workers:
+                        self._workers = _create_workers()
+                        workers.close()
+            raise _unavailable()
+        finally:
+            self._pending -= 1
+
+
+def _create_workers() -> Workers:
+    workers = Workers()
+    workers.count = min(workers.count, MAX_WORKERS)
+    return workers
+
+
+def _unavailable() -> RequestError:
+    return RequestError("busy", PracticeErrors.busy(), status=HTTPStatus.SERVICE_UNAVAILABLE, retry_after_s=RETRY_S)

@@ -1,0 +1,35 @@
+"""The texts of the practice service."""
+
+from raft_core.phrase import Text, Texts
+
+
+class PracticeErrors(Texts):
+    """The reasons for refusing a request."""
+
+    unknown_type = Text("There is no problem type {name}.")
+    bad_level = Text("The level must be 1, 2 or 3.")
+    bad_seed = Text("The seed must be a whole number from 0 to {highest}.")
+    changed = Text(
+        "The server was updated, and this problem has changed since you opened it. Your answer does not count."
+    )
+    busy = Text("The server is busy with other problems. Try again in a few seconds.")
+    too_many = Text("Too many practice requests came from your address. Try again in {seconds:second|seconds}.")
+    rate = Text("at most {count} requests a minute")
+    foreign_origin = Text("A page from {origin} cannot submit answers here.")
+
+
+class Outcomes(Texts):
+    """The six outcomes of docs/course.md, addressed to the student."""
+
+    title_1 = Text("Explain why consensus is needed")
+    summary_1 = Text("Why linearizable operations and automatic elections need it, and what no algorithm can promise.")
+    title_2 = Text("Trace a write")
+    summary_2 = Text("From the client to the state machine, with every disk and every quorum on the way.")
+    title_3 = Text("Apply the election restriction")
+    summary_3 = Text("Who may become leader, and why safety depends on it.")
+    title_4 = Text("Diagnose a cluster")
+    summary_4 = Text("Find a fault from leader stability, commit latency, elections and snapshots.")
+    title_5 = Text("Choose a way to read")
+    summary_5 = Text("Read-index or lease, and what each assumes about clocks.")
+    title_6 = Text("Reason about partitions")
+    summary_6 = Text("Which side continues, which entries survive, and why odd sizes are preferred.")

@@ -1,0 +1,134 @@
+// One practice problem, mounted in any element. It knows neither the page around it nor how answers reach the server.
+// It needs the style sheets in templates/problem_sheets.html, and the page's icons.
+
+import { el, icon } from "../page/elements.js";
+import { problem as words } from "../words/en_practice.js";
+import { canDraw, createForm } from "./form.js";
+import { drawVerdict } from "./verdict.js";
+
+/** @import { Answer, Demonstration, Part, Response, Result, Verdict } from "./types.js" */
+
+/**
+ * @typedef {object} Options
+ * @property {(answers: Answer[]) => Promise<Verdict|null>} [submit] send the answers to all parts so far, and return the verdict on the
+ *   last. Null means that the verdict comes later, through `reveal`. If it throws, the error's message is shown and the student can try
+ *   again. Without `submit`, the problem is read-only.
+ * @property {Result[]} [results] the parts that were already judged
+ * @property {(results: Result[]) => void} [onVerdict] called after each new verdict
+ * @property {(demonstration: Demonstration) => void} [showMe] open a demonstration
+ * @property {() => Node|null} [footer] create what follows the last verdict, such as a button for the next problem
+ */
+
+/**
+ * Replace the content of `element` with a problem. One part is shown at a time.
+ * @param {HTMLElement} element
+ * @param {Part} problem
+ * @param {Options} [options]
+ */
+export function mountProblem(element, problem, { submit, results: earlier = [], onVerdict, showMe, footer } = {}) {
+  const results = [...earlier];
+  const root = el("div", { class: "problem" });
+  let position = Math.max(0, results.length - 1);
+  /** The response that waits for its verdict. @type {Response|null} */
+  let sent = null;
+  /** @type {ReturnType<typeof createForm>|null} */
+  let form = null;
+  let destroyed = false;
+
+  const partAt = (/** @type {number} */ index) => /** @type {Part} */ (index === 0 ? problem : results[index - 1].verdict.next_part);
+  const find = (/** @type {string} */ selector) => /** @type {HTMLElement|null} */ (root.querySelector(selector));
+
+  function render() {
+    const part = partAt(position);
+    const result = results.at(position);
+    form?.destroy();
+    form = null;
+    if (!canDraw(part)) return root.replaceChildren(el("p", { class: "problem-error", role: "alert" }, words.unknownKind));
+    const error = el("p", { class: "problem-error", role: "alert" });
+    const disabled = !submit || result !== undefined || sent !== null;
+    const onChange = () => error.replaceChildren();
+    form = createForm(part, { response: result?.response ?? sent, verdict: result?.verdict ?? null, disabled, onChange });
+    const hasParts = position > 0 || result?.verdict.next_part;
+    root.dataset.state = result ? "judged" : disabled ? "read-only" : "open";
+    root.replaceChildren(el(
+      "div",
+      { class: "problem-part" },
+      el("p", { class: "problem-question", tabindex: -1 }, hasParts && el("span", { class: "chip" }, words.part(position + 1)), part.question),
+      form.node,
+      result && drawVerdict(result, showMe),
+      sent && el("p", { class: "problem-sent", tabindex: -1 }, icon("check"), words.sent),
+      el("div", { class: "problem-actions" }, ...(result ? [nextStep(result.verdict)] : disabled ? [] : [checkButton(error), error])),
+    ));
+  }
+
+  /** @param {Verdict} verdict */
+  function nextStep(verdict) {
+    if (!verdict.next_part) return footer?.();
+    const click = () => {
+      position++;
+      render();
+      focus();
+    };
+    return el("button", { class: "btn primary", type: "button", "data-does": "next-part", on: { click } }, words.nextPart, icon("chevr"));
+  }
+
+  /** @param {HTMLElement} error */
+  function checkButton(error) {
+    const button = el("button", { class: "btn primary", type: "button", "data-does": "check", on: { click } }, words.check);
+    async function click() {
+      if (!form || !submit || button.ariaDisabled) return;
+      const missing = form.missing();
+      error.textContent = missing ? words.incomplete(missing.label) : "";
+      if (missing) return form.focus(missing);
+      // A disabled button would lose the focus.
+      button.ariaDisabled = "true";
+      button.textContent = words.checking;
+      try {
+        await send(submit, form.response());
+      } catch (failure) {
+        error.textContent = failure instanceof Error ? failure.message : String(failure);
+        button.ariaDisabled = null;
+        button.textContent = words.check;
+      }
+    }
+    return button;
+  }
+
+  /** @param {NonNullable<Options["submit"]>} submit @param {Response} response */
+  async function send(submit, response) {
+    const responses = [...results.map((result) => result.response ?? result.verdict.solution), response];
+    const verdict = await submit(responses.map((each, index) => ({ digest: partAt(index).digest, response: each })));
+    if (destroyed || results.length >= responses.length) return;
+    sent = response;
+    if (verdict) reveal(verdict);
+    else render();
+    focus();
+  }
+
+  /** Show the verdict on the open part. If no answer was sent, show the solution. @param {Verdict} verdict */
+  function reveal(verdict) {
+    position = results.push({ response: sent, verdict }) - 1;
+    sent = null;
+    onVerdict?.([...results]);
+    render();
+  }
+
+  /** Move the focus to the verdict, or else to the question, so that a screen reader reads it. */
+  function focus() {
+    const target = find(".problem-verdict, .problem-sent") ?? find(".problem-question");
+    target?.focus({ preventScroll: true });
+    target?.scrollIntoView({ block: "nearest" });
+  }
+
+  render();
+  element.replaceChildren(root);
+  return {
+    reveal,
+    focus,
+    destroy() {
+      destroyed = true;
+      form?.destroy();
+      root.remove();
+    },
+  };
+}

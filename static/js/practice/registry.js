@@ -1,0 +1,31 @@
+// The widgets and pictures of problems, by the `kind` of their Python class.
+
+import { createChoice } from "./fields/choice.js";
+import { createEntry } from "./fields/entry.js";
+import { createIndex } from "./fields/index.js";
+import { createServers } from "./fields/servers.js";
+import { drawLogs } from "./pictures/logs.js";
+
+/**
+ * To add a widget, write `fields/KIND.js` with a `CreateWidget` function (see types.js; `fields/choice.js` is the shortest), and list it
+ * here. A widget is created for one state: the part is drawn again when its verdict arrives. Use native controls where possible, and
+ * `outcomeOf` and `outcomeTag` of `fields/outcome.js` to compare with the solution.
+ *
+ * Texts go in `words/en_*.js`, and a style sheet of its own in templates/problem_sheets.html. A problem may be as narrow as 280 px on any
+ * screen, so use `@container problem` instead of `@media`. tests/browser/practice.py opens a given problem in a browser.
+ * @type {Record<string, import("./types.js").CreateWidget>}
+ */
+export const WIDGETS = {
+  choice: createChoice,
+  entry: createEntry,
+  index: createIndex,
+  servers: createServers,
+};
+
+/**
+ * To add a picture, write `pictures/KIND.js` with a `DrawPicture` function, and list it here. It may draw another picture inside itself.
+ * @type {Record<string, import("./types.js").DrawPicture>}
+ */
+export const PICTURES = {
+  logs: drawLogs,
+};

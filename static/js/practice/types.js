@@ -1,0 +1,71 @@
+// The documents of app/practice/documents.py, and the interfaces of pictures and widgets.
+
+/**
+ * A field of raft_core/practice/fields.py. Each kind adds its own properties.
+ * @typedef {{kind: string, name: string, label: string, only_if: [string, unknown]|null}} Field
+ */
+
+/** @typedef {{kind: string}} Picture a picture of raft_core/practice/pictures.py */
+/** @typedef {Record<string, any>} Response a student's values, by field name */
+
+/**
+ * A problem, or one part of it, as it is shown before the verdict.
+ * @typedef {{question: string, picture: Picture, fields: Field[], digest: string}} Part
+ */
+
+/** @typedef {{digest: string, response: Response}} Answer */
+/** @typedef {{server: string, says: string, index: number|null}} Mark */
+/** @typedef {{title: string, caption: string, script: string, start: number}} Demonstration */
+
+/**
+ * @typedef {object} Verdict
+ * @property {boolean} correct
+ * @property {string[]} explanation
+ * @property {{name: string, title: string, feedback: string}|null} misconception
+ * @property {Response} solution
+ * @property {Record<string, string>} solution_text the solution in words, by field name
+ * @property {Mark[]} marks
+ * @property {Picture|null} picture replaces the part's picture
+ * @property {Demonstration[]} demonstrations
+ * @property {Part|null} next_part
+ * @property {{lesson: string, id: string, title: string}|null} [scenario] the scenario that teaches the rule
+ */
+
+/** @typedef {{response: Response|null, verdict: Verdict}} Result a judged part. An answer key has no response. */
+
+/**
+ * A drawn picture. The optional properties are places for the controls of widgets that are answered in the picture.
+ * @typedef {object} PictureView
+ * @property {HTMLElement} node
+ * @property {Map<string, HTMLElement>} [servers] for each server, the element that gets its checkbox. A click anywhere in the nearest
+ *   positioned ancestor toggles it.
+ * @property {Map<string, HTMLElement[]>} [entries] for each server, the positioned elements of its entries
+ * @property {{node: HTMLElement, count: number}} [columns] an empty element that covers `count` equal columns, for indices 1 and up
+ * @property {() => void} [destroy]
+ */
+
+/** @typedef {(picture: any, context: {marks: Mark[], verdict: Verdict|null}) => PictureView} DrawPicture */
+
+/**
+ * @typedef {object} WidgetContext
+ * @property {string} id a prefix for element IDs and radio names that is unique in the page
+ * @property {PictureView} picture
+ * @property {any} value the value to show, or undefined if there is none yet
+ * @property {boolean} disabled the value cannot be changed: after the verdict, on the projector and in print
+ * @property {any} solution the right value, to show beside the student's. It is undefined before the verdict. If the student was
+ *   right, it is their own value, because a judge may accept several.
+ * @property {Verdict|null} verdict
+ * @property {(value: any) => void} change report a new value, or undefined while it is incomplete. A widget whose initial state is a
+ *   valid answer calls this when it is created.
+ */
+
+/**
+ * @typedef {object} Widget
+ * @property {HTMLElement} node shown below the field's label
+ * @property {() => void} [focus] focus the control, if it is not the first one in `node`
+ * @property {() => void} [destroy] remove whatever the widget added outside `node`
+ */
+
+/** @typedef {(field: any, context: WidgetContext) => Widget} CreateWidget */
+
+export {};

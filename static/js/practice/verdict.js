@@ -1,0 +1,40 @@
+// The verdict on one part of a problem.
+
+import { at } from "../page/base.js";
+import { el, icon } from "../page/elements.js";
+import { problem as words } from "../words/en_practice.js";
+
+/** @import { Demonstration, Result, Verdict } from "./types.js" */
+
+/**
+ * @param {Result} result
+ * @param {((demonstration: Demonstration) => void)|undefined} showMe without it, there are no buttons for demonstrations
+ */
+export function drawVerdict({ response, verdict }, showMe) {
+  const { correct, misconception, explanation, demonstrations } = verdict;
+  const look = !response ? "solution" : correct ? "correct" : "wrong";
+  const buttons = showMe ? demonstrations.map((each) => showMeButton(each, showMe)) : [];
+  return el(
+    "div",
+    { class: "problem-verdict", "data-verdict": look, role: "group", "aria-label": words[look], tabindex: -1 },
+    el("p", { class: "verdict-title" }, icon(look === "wrong" ? "cross" : "check"), words[look]),
+    misconception && el("p", { class: "verdict-feedback" }, misconception.feedback),
+    look !== "correct" && el("p", { class: "verdict-solution" }, words.answerIs(Object.values(verdict.solution_text).join("; "))),
+    ...explanation.map((sentence) => el("p", {}, sentence)),
+    buttons.length > 0 && el("div", { class: "verdict-shows" }, el("b", {}, words.showMe), ...buttons),
+    look === "wrong" && scenarioLink(verdict),
+  );
+}
+
+/** @param {Demonstration} demonstration @param {(demonstration: Demonstration) => void} showMe */
+function showMeButton(demonstration, showMe) {
+  const on = { click: () => showMe(demonstration) };
+  return el("button", { class: "btn", type: "button", "data-does": "show-me", on }, icon("play"), demonstration.title);
+}
+
+/** @param {Verdict} verdict */
+function scenarioLink({ scenario }) {
+  if (!scenario) return null;
+  const href = at(`/lab?${new URLSearchParams({ lesson: scenario.lesson, scenario: scenario.id })}`);
+  return el("p", {}, el("a", { class: "verdict-review", href }, words.review(scenario.title)));
+}

@@ -1,0 +1,89 @@
+"""A driver for the page of a practice problem."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from playwright.sync_api import Locator, Page, expect
+
+from raft_core.practice import ProblemKey, Response, pose
+from raft_core.practice.fields import Field
+
+
+class ProblemPage:
+    """One problem in a browser. `part` is the same problem in Python, so a test knows the solution.
+
+    problem = ProblemPage(page, server.url, "who-can-win", level=2, seed=7)
+    problem.fill(problem.part.solution)
+    assert problem.check() == "correct"
+
+    For another kind of field, operate its widget inside `problem.field(name)`, or add a function to `FILLERS`.
+    """
+
+    def __init__(self, page: Page, url: str, type_name: str, level: int = 1, seed: int = 1) -> None:
+        self.page = page
+        self.part = pose(ProblemKey(type_name, level, seed))
+        self.root = page.locator(".problem")
+        self.picture = self.root.locator(".problem-picture")
+        self.verdict = self.root.locator(".problem-verdict")
+        page.goto(f"{url}/practice/{type_name}?level={level}&seed={seed}")
+        expect(self.root).to_have_attribute("data-state", "open")
+
+    def field(self, name: str = "answer") -> Locator:
+        """Return the element that contains a field's label and widget."""
+        return self.root.locator(f'[data-field="{name}"]')
+
+    def fill(self, response: Response) -> None:
+        """Enter a response with the mouse."""
+        for field in self.part.fields:
+            if field.name in response:
+                FILLERS[field.kind](self, field, response[field.name])
+
+    def check(self) -> str:
+        """Submit the answer, and return "correct" or "wrong"."""
+        self.root.locator("[data-does=check]").click()
+        expect(self.verdict).to_be_visible()
+        return self.verdict.get_attribute("data-verdict")
+
+    def next_part(self, response: Response | None = None) -> None:
+        """Continue after a correct response, which by default is the solution."""
+        self.part = self.part.judge(response or self.part.solution).next_part
+        self.root.locator("[data-does=next-part]").click()
+        expect(self.root).to_have_attribute("data-state", "open")
+
+    def show_me(self, number: int = 0) -> None:
+        """Open one of the verdict's demonstrations in the lab."""
+        self.verdict.locator("[data-does=show-me]").nth(number).click()
+        self.page.wait_for_url("**/lab*")
+
+
+def _fill_servers(problem: ProblemPage, field: Field, names) -> None:
+    listed = problem.field(field.name)
+    place = listed if listed.locator("input").count() else problem.picture
+    for name in field.options:
+        place.locator(f'input[value="{name}"]').set_checked(name in names)
+
+
+def _fill_index(problem: ProblemPage, field: Field, index) -> None:
+    if problem.field(field.name).locator("input").count():
+        problem.field(field.name).get_by_label(str(index), exact=True).check()
+        return
+    problem.picture.locator(".index-track").scroll_into_view_if_needed()
+    first = problem.picture.locator(".logs-head .logs-slot").first.bounding_box()
+    problem.page.mouse.click(first["x"] + (index - 0.15) * first["width"], first["y"] + first["height"] / 2)
+
+
+def _fill_entry(problem: ProblemPage, _: Field, entry) -> None:
+    problem.picture.locator(f'[data-server="{entry["server"]}"] .entry-pick input').nth(entry["index"] - 1).check()
+
+
+def _fill_choice(problem: ProblemPage, field: Field, value) -> None:
+    problem.field(field.name).locator("input").nth([each.value for each in field.options].index(value)).check()
+
+
+FILLERS: dict[str, Callable[[ProblemPage, Field, object], None]] = {
+    "choice": _fill_choice,
+    "entry": _fill_entry,
+    "index": _fill_index,
+    "servers": _fill_servers,
+}

@@ -125,7 +125,13 @@ TIMERS: Final = {
 
 def reason(step: Step, server: ServerId | None, decisions: list[Verdict]) -> Reason | None:
     """Return the decision that explains the headline of a step, or of one server's part in it, if there is one."""
-    event = about(step, server)
+    return reason_for(step, about(step, server), decisions, server)
+
+
+def reason_for(
+    step: Step, event: happened.Event | None, decisions: list[Verdict], server: ServerId | None = None
+) -> Reason | None:
+    """Return the decision that explains one of a step's events, or the step's cause if `event` is None."""
     if event is not None:
         actor = getattr(event, "server", server)
         of = decisions if actor is None else _by(actor, decisions)

@@ -10,6 +10,7 @@ from raft_core.ids import ServerId, server_name, server_names
 from raft_core.messages import AppendEntries, Message
 from raft_core.phrase import Phrase, Text, Texts, span
 from raft_core.sim.step import BY_CLIENT, BY_INTERVENTION, BY_TIMER, BY_WRITE, START, Step
+from raft_core.sim.world import World
 from raft_core.telling.table import WEIGHT, tell
 from raft_core.telling.texts import Links
 from raft_core.telling.values import is_heartbeat, message_name, opening
@@ -32,6 +33,8 @@ class Steps(Texts):
     timer = Text("{server}'s {timer} timer ran out.")
     written = Text("{server}'s disk write completed.")
     client_waited = Text("{client} waited too long for an answer.")
+    may_still_happen = Text("The write may still take effect.")
+    stale = Text("The value is stale: {key} had a newer value before the read began.")
 
 
 class Timers(Texts):
@@ -68,10 +71,24 @@ def headline(step: Step, server: ServerId | None = None) -> str:
     if links is not None:
         return links
     event = about(step, server)
+    return event_sentence(step, event) if event is not None else _sending(step, server) or cause_sentence(step)
+
+
+def event_sentence(step: Step, event: Event) -> str:
+    """Describe one of a step's events."""
     if isinstance(event, happened.CommitAdvanced) and not _is_request(step):
         return Steps.committed(server=server_name(event.server), indices=span(event.old + 1, event.new))
-    told = tell(event) if event is not None else _sending(step, server)
-    return told or cause_sentence(step)
+    return tell(event) or cause_sentence(step)
+
+
+def client_note(world: World, event: Event) -> Phrase | None:
+    """Return a warning if an event completes a stale read, or a write whose outcome is unknown."""
+    if not isinstance(event, happened.ClientCompleted):
+        return None
+    operation = world.clients[event.client].recent[0]
+    if operation.is_stale:
+        return Steps.stale(operation.command.key)
+    return Steps.may_still_happen() if event.outcome == "timeout" and operation.command.op != "get" else None
 
 
 def _is_request(step: Step) -> bool:

@@ -6,13 +6,14 @@ from dataclasses import dataclass, field
 from typing import Final
 
 from app.errors import RequestError
+from app.explain.arrival import check_requests
 from app.explain.deciding import Reason, reason
 from app.explain.rulebook import source_words
-from app.explain.sentences import Steps, about, cause_sentence, headline
+from app.explain.sentences import Steps, about, cause_sentence, client_note, headline
 from app.languages import ENGLISH, Words
 from app.texts import Errors
-from app.wire.server import ChainLink, Clause, Compared, Decided, Played, Verdict, Why
-from raft_core.event import MessageDelivered, VoteGranted, VoteRefused
+from app.wire.server import Arrival, ChainLink, Clause, Compared, Played, Verdict, Why
+from raft_core.event import MessageDelivered
 from raft_core.explain import ClauseVerdict
 from raft_core.explain import Verdict as RuleVerdict
 from raft_core.ids import NOBODY, ServerId, server_name, server_number
@@ -24,7 +25,6 @@ from raft_core.sim.server import FULL, Server
 from raft_core.sim.step import BY_INTERVENTION, BY_WRITE, CAUSE_KINDS, Step
 from raft_core.sim.timeline import Branch
 from raft_core.sim.world import World
-from raft_core.telling.table import tell
 from raft_core.telling.texts import Events
 from raft_core.telling.values import opening
 
@@ -70,6 +70,7 @@ def explain(
     step = session.timeline.step(branch, position)
     number = _number(world, server) if server is not None else None
     told = account(world, step, number, session.timeline.explain(branch, position), t)
+    checks = check_requests(world, number) if number is not None else {}
     return Why(
         request=request,
         branch=branch.id,
@@ -82,6 +83,7 @@ def explain(
         verdicts=told.verdicts,
         chain=_chain(session, branch, step, t),
         played=_played(session, branch, step, number, t),
+        arrivals=[Arrival(message=message, verdict=verdict_document(check, t)) for message, check in checks.items()],
     )
 
 
@@ -104,7 +106,7 @@ def _played(session: Session, branch: Branch, step: Step | None, number: ServerI
         compared=[Compared(what=row.what, yours=row.yours, reference=row.reference) for row in compared.rows]
         if compared is not None
         else [],
-        verdicts=[_verdict(verdict, t) for verdict in compared.verdicts] if compared is not None else [],
+        verdicts=[verdict_document(verdict, t) for verdict in compared.verdicts] if compared is not None else [],
     )
 
 
@@ -121,29 +123,14 @@ def account(
     verdicts = _unique([verdict for verdict in decisions if server is None or verdict.server in ("", server)])
     why = reason(step, number, decisions)
     head = t(headline(step, number))
+    notes = "".join(f" {t(note)}" for event in step.events if (note := client_note(world, event)))
     return Account(
         server or (server_name(step.cause.server) if step.cause.server else None),
         head,
-        _text(step, why, head, t) + _stopped_disk(world, verdicts, t),
+        _text(step, why, head, t) + notes + _stopped_disk(world, verdicts, t),
         source_words(why.verdict.source, t) if why is not None else None,
-        [_verdict(verdict, t) for verdict in verdicts],
+        [verdict_document(verdict, t) for verdict in verdicts],
     )
-
-
-def decided(session: Session, branch: Branch, position: int, t: Words = ENGLISH) -> Decided:
-    """Describe the step that settled a lesson question, with the deciding rule and its operands."""
-    step = session.timeline.step(branch, position)
-    if step is None:
-        return Decided(branch=branch.id, position=position, headline=t(Steps.begins()), verdict=None)
-    why = reason(step, None, session.timeline.explain(branch, position))
-    shown = _verdict(why.verdict, t) if why is not None else None
-    head = says = headline(step)
-    # A server can step down and vote in the same step. Mention the vote too, as the question may be about it.
-    for event in step.events:
-        vote = tell(event) if isinstance(event, VoteGranted | VoteRefused) else None
-        if vote is not None and vote != head:
-            says = Reasons.then(first=says, second=vote)
-    return Decided(branch=branch.id, position=position, headline=t(says), verdict=shown)
 
 
 def _number(world: World, server: str) -> ServerId:
@@ -231,7 +218,8 @@ def cite(section: str, t: Words = ENGLISH) -> str:
     return source_words(section.replace("diss. ", "dissertation "), t)
 
 
-def _verdict(verdict: RuleVerdict, t: Words) -> Verdict:
+def verdict_document(verdict: RuleVerdict, t: Words) -> Verdict:
+    """Translate a rule's decision for a frame."""
     clauses = [_clause(clause, t) for clause in verdict.clauses]
     return Verdict(
         rule=verdict.rule, title=t(verdict.title), holds=verdict.holds, value=verdict.value or None, clauses=clauses

@@ -6,10 +6,11 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
 from app.errors import RequestError, as_sentence, message_of
-from app.explain.why import decided
+from app.explain.evidence import evidence, refusal_evidence
 from app.languages import ENGLISH, Words
 from app.lessons import AnswerRefused, Answers, Changes, Design, Lesson, Progress, Question, Scenario
 from app.lessons.answers import Answer
+from app.lessons.deciding_condition import deciding_condition
 from app.lessons.designing import WHO, apply_design, plan_of, rest_of
 from app.lessons.document import asked_questions, feedback, goals_document, lesson_document, question_document
 from app.lessons.question import FALLS
@@ -67,7 +68,9 @@ class Guide:
             if answer is not None and answer.decided_at == world.position:
                 self._decided_on[_key(question, branch)] = branch.id
             if answer is not None and answer.decided_at == world.position and not _ran_out_of_time(answer):
-                self._decided[_key(question, branch)] = decided(session, branch, world.position, self._words)
+                found = refusal_evidence(session, branch, refused, self._words) if refused else None
+                found = found or evidence(session, branch, world.position, deciding_condition(answer), self._words)
+                self._decided[_key(question, branch)] = found
         if refused and changes:
             declined = Declined(world.position, branch.now_us, refused, refused_by, "learner")
             self._declined[branch.id] = (*self._declined[branch.id], declined)

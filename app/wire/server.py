@@ -248,8 +248,18 @@ class Played(Document):
     verdicts: list[Verdict]
 
 
+class Arrival(Document):
+    """The consistency check of an AppendEntries in flight, as if it arrived now."""
+
+    message: int
+    verdict: Verdict
+
+
 class Why(ServerFrame):
-    """The explanation of a step, or of why a server did nothing. `played` is set if a student's program decided."""
+    """The explanation of a step, or of why a server did nothing. `played` is set if a student's program decided.
+
+    If the request named a server, `arrivals` has the requests that are on their way to it.
+    """
 
     type: Literal["why"] = "why"
     request: int
@@ -263,6 +273,7 @@ class Why(ServerFrame):
     verdicts: list[Verdict]
     chain: list[ChainLink]
     played: Played | None = None
+    arrivals: list[Arrival] | None = None
 
 
 class Goal(Document):
@@ -308,12 +319,16 @@ class Option(Document):
 
 
 class Decided(Document):
-    """The step that decided a question: what happened, and the rule behind it with its numbers."""
+    """The step that decided a question: what happened, and the rule behind it with its numbers.
+
+    `is_event` is false if a refused action decided it. That is no step, and `position` is the step before it.
+    """
 
     branch: str
     position: int
     headline: str
     verdict: Verdict | None
+    is_event: bool = True
 
 
 class Question(ServerFrame):

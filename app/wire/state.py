@@ -90,6 +90,13 @@ class Configuration(Document):
     learners: list[ServerName]
 
 
+class Quorum(Document):
+    """A group of servers, and how many of them must agree under the rules of this run."""
+
+    voters: list[ServerName]
+    needed: int
+
+
 class Entry(Document):
     """One log entry."""
 
@@ -197,7 +204,11 @@ class WaitingReply(Document):
 
 
 class Server(Document):
-    """One server: the state of Figure 2, and its disk, clock and process."""
+    """One server: the state of Figure 2, and its disk, clock and process.
+
+    `quorums` has one group, or the old and then the new voters during joint consensus. A leader counts its own log up
+    to `own_match_index`. No number of copies commits its next `blocked_entries` uncommitted entries (5.4.2).
+    """
 
     up: bool
     paused: bool
@@ -213,6 +224,9 @@ class Server(Document):
     commit_index: int
     last_applied: int
     configuration: Configuration
+    quorums: list[Quorum]
+    own_match_index: int
+    blocked_entries: int
     kv: dict[str, str]
     progress: dict[ServerName, Progress]
     votes: Votes
@@ -287,7 +301,7 @@ class Message(MessageRef):
 
 
 class Operation(Document):
-    """One operation of a client, with its outcome if it has ended."""
+    """One operation of a client, with its outcome if it has ended. A `stale` read returned a replaced value."""
 
     serial: int
     op: Literal["put", "append", "delete", "cas", "get"]
@@ -304,6 +318,7 @@ class Operation(Document):
     server: ServerName | None
     redirects: int
     retries: int
+    stale: bool
 
 
 class Client(Document):

@@ -19,6 +19,7 @@ from app.wire.state import (
     Message,
     MessageRef,
     Progress,
+    Quorum,
     Range,
     Read,
     Receiving,
@@ -81,6 +82,9 @@ class ServerChange(Document):
     commit_index: int = OPTIONAL
     last_applied: int = OPTIONAL
     configuration: Configuration = OPTIONAL
+    quorums: list[Quorum] = OPTIONAL
+    own_match_index: int = OPTIONAL
+    blocked_entries: int = OPTIONAL
     kv: dict[str, str] = OPTIONAL
     progress: dict[ServerName, Progress] = OPTIONAL
     votes: Votes = OPTIONAL

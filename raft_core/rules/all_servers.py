@@ -142,7 +142,7 @@ APPLIES_UNTIL: Final = Choice[Node, None, int](
 
 APPLIES_NEXT: Final = Choice[Node, int, int](
     "applies_next",
-    "With which entry does {node.name} go on?",
+    "Which entry does {node.name} apply next?",
     "Rules for all servers, Figure 2",
     ("node", "until"),
     "5.3",

@@ -49,7 +49,7 @@ ANSWERS_OLD_LEADER: Final = Judgement[Node, AppendEntries](
         Clause(
             "always",
             "5.1",
-            "Must a leader of an older term learn that it is one?",
+            "Must an outdated leader learn of the newer term?",
             lambda node, request: True,
             "{node.name} is in term {node.current_term} and says so",
             "{node.name} stays silent",
@@ -152,7 +152,7 @@ MERGED_LOG: Final = Choice[Node, AppendEntries, Merge](
 
 ACKNOWLEDGED_INDEX: Final = Choice[Node, AppendEntries, int](
     "acknowledged_index",
-    "Up to where does {node.name} vouch for its log?",
+    "Which index does {node.name} acknowledge?",
     "AppendEntries, Figure 2",
     ("node", "request"),
     "5.3",

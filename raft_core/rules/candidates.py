@@ -78,7 +78,7 @@ COUNTS_OWN_VOTE: Final = Judgement[Node, Candidate](
         Clause(
             "once",
             "5.2",
-            "Is it not counted yet?",
+            "Is this the first time that it is counted?",
             lambda node, candidate: node.id not in candidate.votes,
             "votes so far: {node.voters_so_far}",
             "votes so far: {node.voters_so_far}",
@@ -129,7 +129,7 @@ COUNTS_VOTE: Final = Judgement[Node, RequestVoteReply](
         Clause(
             "once",
             "5.2",
-            "Is it not counted yet?",
+            "Is this the first time that it is counted?",
             lambda node, reply: isinstance(node.role, Candidate) and reply.source not in node.role.votes,
             "votes so far: {node.voters_so_far}",
             "votes so far: {node.voters_so_far}; the same voter does not count twice",

@@ -100,7 +100,7 @@ MAY_TRANSFER: Final = Judgement[Node, Target](
 
 GIVES_TRANSFER_UP: Final = Judgement[Node, Waiting](
     "gives_transfer_up",
-    "Does {node.name} give the transfer up?",
+    "Does {node.name} abort the transfer?",
     "dissertation 3.10",
     ("node", "waiting"),
     (
@@ -124,7 +124,7 @@ OBEYS_TIMEOUT_NOW: Final = Judgement[Node, TimeoutNow](
         Clause(
             "same_term",
             "5.1",
-            "Is the order of this term?",
+            "Is the TimeoutNow from the current term?",
             lambda node, request: request.term == node.current_term,
             "{request.term} = {node.current_term}",
             "{request.term} ≠ {node.current_term}",

@@ -38,7 +38,7 @@ class Refused(NamedTuple):
 
 ACCEPTS_COMMAND: Final = Judgement[Node, Command](
     "accepts_command",
-    "Does {node.name} take the command?",
+    "Does {node.name} accept the command?",
     "Rules for leaders, Figure 2",
     ("node", "command"),
     (
@@ -93,7 +93,7 @@ def _is_from_stranger(node: Node, reply: AppendEntriesReply) -> bool:
 
 COUNTS_AS_MATCH: Final = Judgement[Node, AppendEntriesReply](
     "counts_as_match",
-    "Does {node.name} take the answer for a match?",
+    "Does {node.name} count this reply towards matchIndex?",
     "Rules for leaders, Figure 2",
     ("node", "reply"),
     (
@@ -117,7 +117,7 @@ COUNTS_AS_MATCH: Final = Judgement[Node, AppendEntriesReply](
         Clause(
             "same_term",
             "5.1",
-            "Is the answer of this term?",
+            "Is the reply from the current term?",
             lambda node, reply: reply.term == node.current_term,
             "{reply.term} = {node.current_term}",
             "{reply.term} ≠ {node.current_term}: it speaks of a log that may be gone",
@@ -150,7 +150,7 @@ MATCH_DENIED: Final = (
 
 HEEDS_REFUSAL: Final = Judgement[Node, Refused](
     "heeds_refusal",
-    "Does {node.name} go back in the log for {refused.follower}?",
+    "Does {node.name} lower nextIndex for {refused.follower}?",
     "Rules for leaders, Figure 2",
     ("node", "refused"),
     (
@@ -191,7 +191,7 @@ MATCH_INDEX_IN_OFFICE: Final = Choice[Node, ServerId, int](
 
 HEARTBEAT_AFTER: Final = Choice[Node, ServerId, int](
     "heartbeat_after",
-    "After which index does a heartbeat ask while the window is full?",
+    "Which prevLogIndex does a heartbeat use while the window is full?",
     "Rules for leaders, Figure 2",
     ("node", "peer"),
     "5.3",
@@ -230,7 +230,7 @@ LOG_IN_OFFICE: Final = Choice[Node, None, int](
 
 OUTCOME_WITHOUT_OFFICE: Final = Choice[Node, Command, str](
     "outcome_without_office",
-    "What does {node.name} tell a client that waits while it stops leading?",
+    "What does {node.name} tell a waiting client when it steps down?",
     "Client interaction",
     ("node", "command"),
     "8",
@@ -261,7 +261,7 @@ MATCH_INDEX_WHEN_SENT: Final = Choice[Node, AppendEntries, int](
 
 OWN_MATCH_INDEX: Final = Choice[Node, None, int](
     "own_match_index",
-    "How far does {node.name} count itself?",
+    "Up to which index does {node.name} count its own log?",
     "dissertation 10.2.1",
     ("node", "_"),
     "diss. 10.2.1",
@@ -271,7 +271,7 @@ OWN_MATCH_INDEX: Final = Choice[Node, None, int](
 
 NEXT_INDEX_AFTER_SUCCESS: Final = Choice[Node, AppendEntriesReply, int](
     "next_index_after_success",
-    "From where does {node.name} go on?",
+    "Which entry does {node.name} send next?",
     "Rules for leaders, Figure 2",
     ("node", "reply"),
     "5.3",
@@ -281,7 +281,7 @@ NEXT_INDEX_AFTER_SUCCESS: Final = Choice[Node, AppendEntriesReply, int](
 
 NEXT_INDEX_AFTER_CONFLICT: Final = Choice[Node, AppendEntriesReply, int](
     "next_index_after_conflict",
-    "From where does {node.name} try again?",
+    "From which index does {node.name} retry?",
     "Rules for leaders, Figure 2",
     ("node", "reply"),
     "5.3",
@@ -317,7 +317,7 @@ MAY_COMMIT: Final = Judgement[Node, Tally](
         Clause(
             "own_term",
             "5.4.2",
-            "Is the entry of the leader's own term?",
+            "Is the entry from the leader's current term?",
             lambda node, tally: node.log.term_at(tally.subject) == node.current_term,
             "it is of term {node.current_term}",
             "it is of a term before {node.current_term}: it commits together with the first entry of this term",

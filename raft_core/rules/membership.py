@@ -145,7 +145,7 @@ MAY_CHANGE_MEMBERSHIP: Final = Judgement[Node, Change](
         Clause(
             "none_pending",
             "diss. 4.1",
-            "Is the change before it finished?",
+            "Is the previous change finished?",
             lambda node, change: node.configuration_index <= node.commit_index and not node.configuration.is_joint,
             "the configuration of index {node.configuration_index} is committed",
             "the configuration of index {node.configuration_index} is still pending ({node.configuration.words}); "

@@ -52,7 +52,7 @@ def _leads(node: Node, approach: Approach, _: bool) -> bool:
 
 HEARS_CANDIDATE: Final = Judgement[Node, Approach](
     "hears_candidate",
-    "Does {node.name} look at the request for a vote?",
+    "Does {node.name} consider the vote request?",
     "dissertation 4.2.3",
     ("node", "approach"),
     (
@@ -115,7 +115,7 @@ MAY_GRANT_PRE_VOTE: Final = Judgement[Node, Approach](
         Clause(
             "up_to_date",
             "5.4.1",
-            "Is the log of the other at least as up to date?",
+            "Is the candidate's log at least as up to date?",
             lambda node, approach: is_up_to_date(node, approach.request),
             "its last entry is (term {approach.request.last_log_term}, index {approach.request.last_log_index}), "
             "{node.name}'s is (term {node.log.last_term}, index {node.log.last_index})",
@@ -134,7 +134,7 @@ COUNTS_PRE_VOTE: Final = Judgement[Node, PreVoteReply](
         Clause(
             "pre_candidate",
             "diss. 9.6",
-            "Is it still only asking?",
+            "Is it still a pre-candidate?",
             lambda node, reply: isinstance(node.role, PreCandidate),
             "{node.name} is a pre-candidate",
             "{node.name} is {node.role_words}: a promise to vote is not a vote",
@@ -164,7 +164,7 @@ COUNTS_PRE_VOTE: Final = Judgement[Node, PreVoteReply](
         Clause(
             "once",
             "5.2",
-            "Is it not counted yet?",
+            "Is this the first time that it is counted?",
             lambda node, reply: reply.source not in node.votes,
             "counted so far: {node.voters_so_far}",
             "counted so far: {node.voters_so_far}; the same server does not count twice",

@@ -105,7 +105,7 @@ COUNTS_FOR_READ: Final = Judgement[Node, Acknowledgement](
         Clause(
             "after_read",
             "diss. 6.4",
-            "Is it to a heartbeat sent after the read came?",
+            "Does it answer a heartbeat sent after the read arrived?",
             lambda node, acknowledgement: acknowledgement.round >= acknowledgement.read.round,
             "round {acknowledgement.round} ≥ {acknowledgement.read.round}",
             "round {acknowledgement.round} < {acknowledgement.read.round}: another leader may have been elected since",
@@ -115,7 +115,7 @@ COUNTS_FOR_READ: Final = Judgement[Node, Acknowledgement](
 
 CONFIRMS_READ: Final = Judgement[Node, Tally](
     "confirms_read",
-    "Is {node.name} known to lead still?",
+    "Has {node.name} confirmed that it is still the leader?",
     "dissertation 6.4",
     ("node", "tally"),
     (
@@ -149,7 +149,7 @@ MAY_SERVE_READ: Final = Judgement[Node, FollowerRead](
 
 FOLLOWER_READ_INDEX: Final = Choice[Node, Command, int](
     "follower_read_index",
-    "How far does {node.name} have to be to answer?",
+    "Which index must {node.name} apply before it answers?",
     "dissertation 6.4",
     ("node", "command"),
     "diss. 6.4",
@@ -188,7 +188,7 @@ HOLDS_LEASE: Final = Judgement[Node, Lease](
         Clause(
             "not_handed_over",
             "diss. 6.4.1",
-            "Has it not offered leadership to another?",
+            "Has it started no leadership transfer in this term?",
             lambda node, lease: not isinstance(node.role, Leader) or not node.role.leases_void,
             "no transfer was begun in term {node.current_term}",
             "a transfer was begun in term {node.current_term}: the other may be elected without waiting",
@@ -196,7 +196,7 @@ HOLDS_LEASE: Final = Judgement[Node, Lease](
         Clause(
             "unexpired",
             "diss. 6.4.1",
-            "Can no other leader exist yet?",
+            "Is the lease still valid by its own clock?",
             lambda node, lease: lease.now_us < lease.until_us,
             "{lease.left}",
             "{lease.left}",

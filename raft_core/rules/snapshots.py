@@ -60,7 +60,7 @@ NEEDS_SNAPSHOT: Final = Judgement[Node, int](
         Clause(
             "discarded",
             "7",
-            "Is the entry before the next one discarded?",
+            "Has the entry before nextIndex been discarded?",
             lambda node, prev: prev < node.log.base_index,
             "prevLogIndex would be {prev}, and the log begins after {node.log.base_index}",
             "prevLogIndex {prev} is still known; the log begins after {node.log.base_index}",
@@ -101,14 +101,14 @@ ACCEPTS_CHUNK: Final = Judgement[Node, InstallSnapshot](
 
 INSTALLS_SNAPSHOT: Final = Judgement[Node, InstallSnapshot](
     "installs_snapshot",
-    "Does {node.name} take the snapshot over?",
+    "Does {node.name} install the snapshot?",
     "InstallSnapshot, Figure 13",
     ("node", "request"),
     (
         Clause(
             "ahead",
             "7",
-            "Does it tell anything new?",
+            "Does it contain anything new?",
             lambda node, request: request.last_included_index > node.commit_index,
             "it reaches to {request.last_included_index}, commitIndex is {node.commit_index}",
             "it reaches to {request.last_included_index}, and commitIndex is {node.commit_index}: to install it would "

@@ -12,7 +12,8 @@ class Operation:
     """One client operation, from invocation to completion.
 
     `outcome` is "pending", "ok", "refused" (not executed) or "timeout" (unknown). `asked` lists the servers tried since
-    the last backoff. `attempt` numbers the requests, so that stale timers can be ignored.
+    the last backoff. `attempt` numbers the requests, so that stale timers can be ignored. For a read, `newest` is the
+    highest applied index and the key's value there when the read began, and `is_stale` marks an outdated result.
     """
 
     __slots__ = (
@@ -23,6 +24,8 @@ class Operation:
         "completed_at_us",
         "index",
         "invoked_at_us",
+        "is_stale",
+        "newest",
         "outcome",
         "read",
         "redirects",
@@ -47,6 +50,8 @@ class Operation:
         self.attempt = 0
         self.attempt_at_position = 0
         self.asked: tuple[ServerId, ...] = ()
+        self.newest: tuple[int, Result] = (0, None)
+        self.is_stale = False
 
     def copy(self) -> "Operation":
         twin = Operation(self.command, self.read, self.to, self.invoked_at_us)
@@ -60,6 +65,8 @@ class Operation:
         twin.attempt = self.attempt
         twin.attempt_at_position = self.attempt_at_position
         twin.asked = self.asked
+        twin.newest = self.newest
+        twin.is_stale = self.is_stale
         return twin
 
 

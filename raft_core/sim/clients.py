@@ -8,6 +8,7 @@ from raft_core.protocol.reads import ReadRequest, on_read
 from raft_core.reaction import Answer
 from raft_core.sim.client import Client, Operation
 from raft_core.sim.server import Server
+from raft_core.sim.staleness import is_stale, newest_committed
 from raft_core.sim.world import CLIENT, World
 
 PAUSE_DIVISOR = 10
@@ -18,6 +19,8 @@ def invoke(world: World, client: Client, operation: Operation) -> None:
     """Send an operation to its fixed target, or else to the cached leader, or else to the first server that is up."""
     client.operation = operation
     command = operation.command
+    if command.op == "get":
+        operation.newest = newest_committed(world, command.key)
     world.events.append(ClientInvoked(client.name, command.serial_number, command.words))
     target = operation.to or client.leader or _first_up(world)
     if target == NOBODY:
@@ -63,6 +66,9 @@ def _receive(world: World, client: Client, operation: Operation, answer: Answer)
     if answer.outcome == "ok":
         client.leader = client.leader if operation.read == "local" else answer.server
         operation.index = answer.index
+        # An external program does not say which index its answer reflects.
+        if operation.command.op == "get" and world.external is None:
+            operation.is_stale = is_stale(world, operation, answer.result, world.server(answer.server).node)
         _complete(world, client, operation, "ok", answer.result, answer.server)
     elif answer.server != operation.server:
         return

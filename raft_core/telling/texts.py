@@ -48,7 +48,7 @@ class Events(Texts):
     knows_no_leader = Text("{server} could not redirect {client}: it knows no leader.")
     answered = Text("{client} got its answer from {server}.")
     refused = Text("{server} refused {client}'s operation. It was not executed.")
-    gave_up = Text("{client} gave up waiting. A write that it asked for may still happen.")
+    gave_up = Text("{client} gave up waiting for an answer.")
     read_registered = Text(
         "{server} will answer {client}'s read at index {index} or later, once round {round} confirms that it "
         "still leads."

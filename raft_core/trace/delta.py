@@ -7,6 +7,7 @@ from raft_core.check import Finding
 from raft_core.ids import SERVER_NAMES
 from raft_core.log import Log
 from raft_core.role import NEVER, Leader
+from raft_core.rules import Rules
 from raft_core.sim.server import Flight, Server
 from raft_core.sim.world import MESSAGE, World
 from raft_core.trace.document import (
@@ -24,6 +25,7 @@ from raft_core.trace.document import (
     writes_document,
 )
 from raft_core.trace.parts import Document, entries_document
+from raft_core.trace.quorums import blocked_entries, own_match_index
 
 _NUMBER: Final = attrgetter("number")
 
@@ -72,16 +74,17 @@ class DeltaWriter:
 
     def _servers(self, before: World, after: World) -> Document:
         changes: Document = {}
+        same_rules = before.rules is after.rules
         for new in after.servers:
-            if new is None or new is before.servers[new.id]:
+            if new is None or (same_rules and new is before.servers[new.id]):
                 continue
             old, known = before.servers[new.id], self._fields.get(new.id)
             if old is None or known is None:
                 self._fields[new.id] = server_fields(new, after)
                 changes[SERVER_NAMES[new.id]] = server_document(new, after)
                 continue
-            if _only_replicates(old, new, after) and known["lease_until_us"] is None:
-                fields = _replication_fields(old, new, known)
+            if same_rules and _only_replicates(old, new, after) and known["lease_until_us"] is None:
+                fields = _replication_fields(old, new, known, after.rules)
             else:
                 fields = server_fields(new, after)
             change: Document = {}
@@ -142,7 +145,7 @@ def _only_replicates(old: Server, new: Server, world: World) -> bool:
     )
 
 
-def _replication_fields(old: Server, new: Server, known: Document) -> Document:
+def _replication_fields(old: Server, new: Server, known: Document, rules: Rules) -> Document:
     """Return the server fields that heartbeats and entries can change. `known` has the fields of `old`."""
     was, node = old.node, new.node
     heard_at_us = node.leader_heard_at_us
@@ -163,6 +166,9 @@ def _replication_fields(old: Server, new: Server, known: Document) -> Document:
             name, is_same = SERVER_NAMES[peer], was.role.progress.get(peer) is progress
             peers[name] = known["progress"][name] if is_same else progress_document(new, progress)
         fields["progress"] = peers
+        fields["own_match_index"] = own_match_index(node, rules)
+        if node.log is not was.log or node.commit_index != was.commit_index:
+            fields["blocked_entries"] = blocked_entries(node, rules)
     return fields
 
 

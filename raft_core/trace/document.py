@@ -21,6 +21,7 @@ from raft_core.sim.settings import SETTING_KINDS, Settings
 from raft_core.sim.world import World
 from raft_core.trace.extensions import extension_fields, transfer_progress
 from raft_core.trace.parts import Document, configuration_document, entries_document, rpc_fields
+from raft_core.trace.quorums import blocked_entries, own_match_index, quorums_document
 
 STATE_FORMAT: Final = "orbital-raft-state"
 STATE_VERSION: Final = 1
@@ -89,6 +90,9 @@ def server_fields(server: Server, world: World) -> Document:
         "commit_index": node.commit_index,
         "last_applied": node.last_applied,
         "configuration": configuration_document(node.configuration),
+        "quorums": quorums_document(node, world.rules),
+        "own_match_index": own_match_index(node, world.rules),
+        "blocked_entries": blocked_entries(node, world.rules),
         "progress": {SERVER_NAMES[peer]: progress_document(server, progress) for peer, progress in peers.items()},
         "votes": {
             "granted": [SERVER_NAMES[voter] for voter in votes],
@@ -251,6 +255,7 @@ def operation_document(operation: Operation) -> Document:
         "server": name_or_none(operation.server),
         "redirects": operation.redirects,
         "retries": operation.retries,
+        "stale": operation.is_stale,
     }
 
 

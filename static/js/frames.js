@@ -213,7 +213,16 @@
  */
 
 /**
+ * The consistency check of an AppendEntries in flight, as if it arrived now.
+ * @typedef {object} Arrival
+ * @property {number} message
+ * @property {Verdict} verdict
+ */
+
+/**
  * The explanation of a step, or of why a server did nothing. `played` is set if a student's program decided.
+ *
+ * If the request named a server, `arrivals` has the requests that are on their way to it.
  * @typedef {object} Why
  * @property {number} request
  * @property {string} branch
@@ -226,6 +235,7 @@
  * @property {Verdict[]} verdicts
  * @property {ChainLink[]} chain
  * @property {Played|null} [played]
+ * @property {Arrival[]|null} arrivals
  * @property {boolean} [bare] the verdicts are omitted, as for most events of a long recording
  */
 
@@ -270,11 +280,14 @@
 
 /**
  * The step that decided a question: what happened, and the rule behind it with its numbers.
+ *
+ * `is_event` is false if a refused action decided it. That is no step, and `position` is the step before it.
  * @typedef {object} Decided
  * @property {string} branch
  * @property {number} position
  * @property {string} headline
  * @property {Verdict|null} verdict
+ * @property {boolean} is_event
  */
 
 /**

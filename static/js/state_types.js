@@ -71,6 +71,13 @@
  */
 
 /**
+ * A group of servers, and how many of them must agree under the rules of this run.
+ * @typedef {object} Quorum
+ * @property {string[]} voters
+ * @property {number} needed
+ */
+
+/**
  * One log entry.
  * @typedef {object} Entry
  * @property {number} index
@@ -176,6 +183,9 @@
 
 /**
  * One server: the state of Figure 2, and its disk, clock and process.
+ *
+ * `quorums` has one group, or the old and then the new voters during joint consensus. A leader counts its own log up
+ * to `own_match_index`. No number of copies commits its next `blocked_entries` uncommitted entries (5.4.2).
  * @typedef {object} Server
  * @property {boolean} up
  * @property {boolean} paused
@@ -191,6 +201,9 @@
  * @property {number} commit_index
  * @property {number} last_applied
  * @property {Configuration} configuration
+ * @property {Quorum[]} quorums
+ * @property {number} own_match_index
+ * @property {number} blocked_entries
  * @property {{[key: string]: string}} kv
  * @property {{[key: string]: Progress}} progress
  * @property {Votes} votes
@@ -266,7 +279,7 @@
  */
 
 /**
- * One operation of a client, with its outcome if it has ended.
+ * One operation of a client, with its outcome if it has ended. A `stale` read returned a replaced value.
  * @typedef {object} Operation
  * @property {number} serial
  * @property {"put"|"append"|"delete"|"cas"|"get"} op
@@ -283,6 +296,7 @@
  * @property {string|null} server
  * @property {number} redirects
  * @property {number} retries
+ * @property {boolean} stale
  */
 
 /**
@@ -418,6 +432,9 @@
  * @property {number} [commit_index]
  * @property {number} [last_applied]
  * @property {Configuration} [configuration]
+ * @property {Quorum[]} [quorums]
+ * @property {number} [own_match_index]
+ * @property {number} [blocked_entries]
  * @property {{[key: string]: string}} [kv]
  * @property {{[key: string]: Progress}} [progress]
  * @property {Votes} [votes]

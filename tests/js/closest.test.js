@@ -14,7 +14,7 @@ const entry = (/** @type {number} */ index, /** @type {number} */ term) => ({ in
  */
 const origin = (own) =>
   /** @type {State} */ (/** @type {any} */ ({
-    servers: Object.fromEntries(ids.map((id) => [id, { log: { entries: own[id] ?? [entry(1, 1), entry(2, 1)] }, commit_index: 2, configuration: { voters: ids } }])),
+    servers: Object.fromEntries(ids.map((id) => [id, { log: { entries: own[id] ?? [entry(1, 1), entry(2, 1)] }, commit_index: 2, quorums: [{ voters: ids, needed: 3 }] }])),
   }));
 
 /** @param {number} position @param {Event[]} events @param {object} [servers] @returns {Step} */

@@ -103,7 +103,7 @@ Deno.test("a deposed leader is listed after the new one, even if that has no ope
 
 Deno.test("a joint configuration needs both majorities", () => {
   const state = structuredClone(electionStory().states[2]);
-  state.servers.S5.configuration = { voters: ["S1", "S2", "S5"], outgoing_voters: ["S3", "S4", "S5"], learners: [] };
+  state.servers.S5.quorums = [{ voters: ["S3", "S4", "S5"], needed: 2 }, { voters: ["S1", "S2", "S5"], needed: 2 }];
   const [{ circles, decided }] = questionsOf(state);
   assert.deepEqual(circles.map(({ needed }) => needed), [2, 2]);
   assert.equal(decided, false);

@@ -95,6 +95,7 @@ const operation = (fields) => ({
   server: "S5",
   redirects: 0,
   retries: 0,
+  stale: false,
   ...fields,
 });
 

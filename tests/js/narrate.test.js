@@ -32,7 +32,7 @@ const TOLD = [
     "a vote that is counted",
     [{ kind: "VoteCounted", server: "S5", voter: "S1", term: 5, granted: true, votes: 2, needed: 3 }],
     {},
-    ["S5 got S1's vote. 2 of 3."],
+    ["S5 got S1's vote. That is 2 of the 3 needed."],
   ],
   [
     "a refusal",
@@ -98,7 +98,7 @@ Deno.test("the most important event comes first, and minor events are omitted", 
 Deno.test("describe summarizes the whole cluster", () => {
   const { states } = electionStory();
   assert.equal(describe(states[0]), "Term 0. Nobody leads.");
-  assert.equal(describe(states[2]), "Term 1. S5 is a candidate with 1 of 3 votes. Nobody leads. 4 messages are in flight.");
+  assert.equal(describe(states[2]), "Term 1. S5 is a candidate (votes: 1 of 5, need 3). Nobody leads. 4 messages are in flight.");
   const end = { ...structuredClone(states[states.length - 1]), messages: [] };
   end.servers.S1.up = false;
   end.servers.S3.paused = true;
@@ -106,7 +106,7 @@ Deno.test("describe summarizes the whole cluster", () => {
   end.links = end.links.map((link) => (link.from === "S4" || link.to === "S4" ? { ...link, up: false } : link));
   assert.equal(
     describe(end),
-    "Term 2. S2 is a candidate with 0 of 3 votes. S5 still leads term 1. S1 is down. S3 is paused. S4 is cut off.",
+    "Term 2. S2 is a candidate (votes: 0 of 5, need 3). S5 still leads term 1. S1 is down. S3 is paused. S4 is cut off.",
   );
   end.violations = [{ ...end.violations[0], says: "two leaders" }];
   assert.ok(describe(end).startsWith("Safety is broken. Term 2."));

@@ -62,11 +62,6 @@ Deno.test("citations distinguish the paper from the dissertation", () => {
   assert.match(words.why.citeTitle("raft-dev 2015"), /correction of his dissertation/);
 });
 
-Deno.test("the next commit is described by its replicas and what is missing", () => {
-  assert.equal(words.state.moreMatches(51, ["S2", "S3"], 1), "Entry 51 is on S2 and S3. One more match commits it.");
-  assert.equal(words.state.oldTerm(51, 2, 3), "Entry 51 is on a majority, but of term 2. It commits together with the first entry of term 3.");
-});
-
 Deno.test("a percentile is always one of the samples", () => {
   assert.equal(percentile([], .5), null);
   assert.deepEqual([percentile([5, 1, 9], .5), percentile([5, 1, 9], .99)], [5, 9]);

@@ -309,10 +309,8 @@ function messageMenu(id, state, recorded) {
   const way = `${message.from}>${message.to} ${message.type}`;
   const why = notTheOldest(message, state);
   const byHand = state.settings.network === "manual";
-  /** @type {Selection} */
-  const sending = { kind: "event", id: String(message.sent_at_position), position: message.sent_at_position };
   /** @type {Item[]} */
-  const looks = [{ icon: "eye", says: words.inspect, key: "Enter", action: { type: "select", selection: sending } }];
+  const looks = [{ icon: "eye", says: words.inspect, key: "Enter", action: { type: "select", selection: { kind: "message", id } } }];
   /** @type {Item[]} */
   const moves = [
     { icon: "stepf", says: words.deliver, key: "D", script: `deliver ${way}`, why: byHand ? why : words.byHandOnly },

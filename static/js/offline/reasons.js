@@ -84,6 +84,7 @@ export class Reasons {
       chain: this.#chain(branch, position),
       bare: said.verdicts === undefined,
       played: said.played ?? null,
+      arrivals: null,
     };
   }
 }

@@ -3,6 +3,8 @@
 /** @import { Server, State } from "../state_types.js" */
 
 import { groupsOf } from "./links.js";
+import { election } from "./quorum.js";
+import { describeTally } from "./quorum_sentences.js";
 import { list, narrate as words } from "../words/en.js";
 
 /** @param {State} state @returns {(says: (id: string, server: Server) => string|false) => string[]} */
@@ -18,9 +20,7 @@ function cutOff(state) {
 export function describe(state) {
   const each = ofEach(state);
   const term = Math.max(...Object.values(state.servers).map((server) => server.term));
-  const candidates = each((id, { up, role, votes, configuration }) =>
-    up && role === "candidate" && words.isCandidate(id, votes.granted.length, Math.floor(configuration.voters.length / 2) + 1)
-  );
+  const candidates = each((id, { up, role }) => up && role === "candidate" && words.isCandidate(id, describeTally(election(state, id).circles)));
   const leaders = each((id, server) =>
     server.up && server.role === "leader" && (server.term < term ? words.stillLeads(id, server.term) : words.isLeader(id, server.commit_index))
   );

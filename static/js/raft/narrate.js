@@ -32,6 +32,23 @@ function whyRefused(voter, candidate, term, { step, state, previous }) {
 }
 
 /**
+ * Explain a refused AppendEntries: its term is outdated, or the entry before its entries does not match.
+ * @param {{server: string, prev_log_index: number, prev_log_term: number}} event
+ * @param {Context} context
+ */
+function whyRejected({ server, prev_log_index, prev_log_term }, { step, state }) {
+  const term = state?.servers[server]?.term ?? 0;
+  return term > (step.cause.message?.term ?? term) ? words.laterTerm(server, term) : words.noSuchEntry(server, prev_log_index, prev_log_term);
+}
+
+/** Return a warning if a client's last operation was a stale read, or a write that timed out. @param {string} client @param {State|null} state */
+function clientNote(client, state) {
+  const operation = state?.clients[client]?.recent[0];
+  if (operation?.stale) return words.stale(operation.key);
+  return operation?.outcome === "timeout" && operation.op !== "get" ? words.mayStillHappen : "";
+}
+
+/**
  * Return the term of a range of a server's entries, or null if they have different terms.
  * @param {State|null} state
  * @param {string} id
@@ -87,14 +104,15 @@ const formatters = {
   VoteGranted: fromTemplate("events.voted"),
   VoteRefused: (event, context) =>
     words.and(say("events.refused_vote", event), event.says ?? whyRefused(event.server, event.candidate, event.term, context)),
-  VoteCounted: (event) => {
+  VoteCounted: (event, { state }) => {
     if (!event.granted) return say("events.refusal_arrived", event);
     const counted = say(event.voter === event.server ? "events.has_own_vote" : "events.got_vote", event);
-    return words.and(counted, event.votes > event.needed ? "" : words.tally(event.votes, event.needed));
+    // One count would misstate a joint configuration, which needs two majorities.
+    const isJoint = (state?.servers[event.server]?.quorums.length ?? 1) > 1;
+    return words.and(counted, isJoint || event.votes > event.needed ? "" : words.tally(event.votes, event.needed));
   },
   EntriesAppended: (event) => say("events.appended", { ...event, indices: span(event.first_index, event.last_index) }),
-  EntriesRejected: (event) =>
-    words.and(say("events.refused_entries", event), event.says ?? words.noSuchEntry(event.server, event.prev_log_index, event.prev_log_term)),
+  EntriesRejected: (event, context) => words.and(say("events.refused_entries", event), event.says ?? whyRejected(event, context)),
   EntriesTruncated: ({ server, first_index, last_index }, { previous }) =>
     words.truncated(server, first_index, last_index, termOf(previous, server, first_index, last_index)),
   CommitAdvanced: ({ server, old, new: commit }, { state }) =>
@@ -110,7 +128,7 @@ const formatters = {
   ClientInvoked: fromTemplate("events.asked"),
   ClientRedirected: (event) => say(event.leader ? "events.redirected" : "events.knows_no_leader", event),
   ClientRetried: fromTemplate("events.asked_again"),
-  ClientCompleted: (event) => say(ENDED[/** @type {keyof ENDED} */ (event.outcome)], event),
+  ClientCompleted: (event, { state }) => words.and(say(ENDED[/** @type {keyof ENDED} */ (event.outcome)], event), clientNote(event.client, state)),
   ServerCrashed: (event) => say(event.lost_entries ? "events.crashed_and_lost" : "events.crashed", event),
   ServerRestarted: fromTemplate("events.restarted"),
   ServerPaused: fromTemplate("events.paused"),

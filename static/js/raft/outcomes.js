@@ -2,13 +2,15 @@
 
 /** @import { Operation, State, Step } from "../state_types.js" */
 
+import { holding } from "./quorum.js";
+import { describeTally } from "./quorum_sentences.js";
 import { client as words } from "../words/en.js";
 
 /**
  * @typedef {object} Outcome
  * @property {string} key
  * @property {string} client
- * @property {"okk"|"gone"|"disputed"|"pend"|"unk"|"redirected"|"differs"|"read"|"refusal"} kind
+ * @property {"okk"|"gone"|"disputed"|"pend"|"unk"|"redirected"|"differs"|"read"|"stale"|"refusal"} kind
  * @property {string} what such as "x=1", or "x is 1" for a read
  * @property {string} note
  * @property {Operation} operation
@@ -24,19 +26,14 @@ function what({ op, key, value, result, outcome }) {
 }
 
 /**
- * Describe how many voters have an operation's entry, and how many are needed.
+ * Describe how many voters have confirmed an operation's entry to the leader, and how many are needed.
  * @param {Operation} operation
  * @param {State} state
  */
 function replicaNote({ index, server }, state) {
   const holder = server ? state.servers[server] : undefined;
-  const entry = holder?.log.entries.find((one) => one.index === index);
-  if (!holder || !entry) return "";
-  const { voters } = holder.configuration;
-  const holders = voters.filter((id) =>
-    state.servers[id]?.log.entries.some((one) => one.index === entry.index && one.term === entry.term)
-  );
-  return words.on(holders.length, Math.floor(voters.length / 2) + 1);
+  if (!server || index === null || !holder?.up || holder.role !== "leader") return "";
+  return words.on(describeTally(holding(state, server, index).circles));
 }
 
 /** @param {Operation} operation @param {State} state @returns {string} */
@@ -82,6 +79,7 @@ function classify(client, operation, state) {
   if (op === "cas" && result === false) return { kind: "differs", note: words.wasNot(expected ?? words.noValue) };
   if (op === "get") {
     const mode = read ? words.modes[read] : "";
+    if (operation.stale) return { kind: "stale", note: [words.stale, mode].filter(Boolean).join(", ") };
     return { kind: "read", note: [mode, took(operation)].filter(Boolean).join(", ") };
   }
   const loss = lossOf(client, operation, state);

@@ -1,8 +1,10 @@
 // Tallies for the decisions that need a majority: elections and commitment.
+// Who counts, how many are needed and which entries can commit come from the engine (`raft_core/trace/quorums.py`).
 
-/** @import { Server, State } from "../state_types.js" */
+/** @import { Quorum, Server, State } from "../state_types.js" */
 
 import { pairId, pairsOf } from "./links.js";
+import { leaderOf } from "./members.js";
 
 /**
  * @typedef {"yes"|"no"|"wait"|"cut"} Stand
@@ -17,10 +19,19 @@ import { pairId, pairsOf } from "./links.js";
  * @property {number} index
  * @property {Circle[]} circles one, or two while the configuration is joint: old, new
  * @property {boolean} decided
+ * @property {boolean} blocked whether no number of copies can commit the index (5.4.2)
  */
 
-/** @param {number} voters */
-export const majority = (voters) => Math.floor(voters / 2) + 1;
+/**
+ * Return the leader's quorums. Without a leader, return the largest, because a server that lost its disk has no voters.
+ * @param {State} state
+ * @returns {Quorum[]}
+ */
+export function quorumsOf(state) {
+  const size = (/** @type {Server} */ { quorums }) => quorums.flatMap(({ voters }) => voters).length;
+  const server = leaderOf(state)?.[1] ?? Object.values(state.servers).reduce((largest, one) => size(one) > size(largest) ? one : largest);
+  return server.quorums;
+}
 
 /**
  * Return whether server `b` is down, or the link between `a` and `b` is cut in either direction.
@@ -36,33 +47,32 @@ function isOutOfReach(state, a, b) {
 /**
  * @param {State} state
  * @param {string} asker
- * @param {(voter: string) => Stand} stand a voter's answer; "wait" becomes "cut" if the voter is unreachable
+ * @param {string[]} inFavour a variant may count a server twice
+ * @param {string[]} against
+ * @returns {Circle[]}
  */
-function circles(state, asker, stand) {
-  const { voters, outgoing_voters } = state.servers[asker].configuration;
-  const sets = outgoing_voters.length ? [outgoing_voters, voters] : [voters];
-  return sets.map((ids) => {
-    /** @type {Map<string, Stand>} */
-    const stands = new Map();
-    for (const id of ids) {
-      const answer = stand(id);
-      stands.set(id, answer === "wait" && id !== asker && isOutOfReach(state, asker, id) ? "cut" : answer);
-    }
-    const yes = [...stands.values()].filter((answer) => answer === "yes").length;
-    return { needed: majority(ids.length), yes, stands };
-  });
+function circles(state, asker, inFavour, against) {
+  /** @param {string} id @returns {Stand} */
+  const stand = (id) => inFavour.includes(id) ? "yes" : against.includes(id) ? "no" : id !== asker && isOutOfReach(state, asker, id) ? "cut" : "wait";
+  return state.servers[asker].quorums.map(({ voters, needed }) => ({
+    needed,
+    yes: inFavour.filter((id) => voters.includes(id)).length,
+    stands: new Map(voters.map((id) => [id, stand(id)])),
+  }));
 }
 
-/** @param {Circle[]} all */
-const isDecided = (all) => all.every(({ yes, needed }) => yes >= needed);
+/** Return the voters with a given answer, in any of the circles. @param {Circle[]} all @param {...Stand} answers */
+export function votersWho(all, ...answers) {
+  return [...new Set(all.flatMap(({ stands }) => [...stands].filter(([, stand]) => answers.includes(stand)).map(([id]) => id)))].sort();
+}
 
-/** @param {State} state @param {string} id @param {Server} server @returns {Question} */
-function election(state, id, server) {
-  const all = circles(state, id, (voter) =>
-    server.votes.granted.includes(voter) ? "yes" : server.votes.refused.includes(voter) ? "no" : "wait");
+/** Tally the votes of a candidate, or those that elected a leader. @param {State} state @param {string} id @returns {Question} */
+export function election(state, id) {
+  const { role, term, votes } = state.servers[id];
   // Pre-votes are requested for the next term.
-  const asks = server.role === "pre_candidate";
-  return { kind: asks ? "prevote" : "vote", asker: id, term: server.term + Number(asks), index: 0, circles: all, decided: isDecided(all) };
+  const asks = role === "pre_candidate";
+  const all = circles(state, id, votes.granted, votes.refused);
+  return { kind: asks ? "prevote" : "vote", asker: id, term: term + Number(asks), index: 0, circles: all, decided: role === "leader", blocked: false };
 }
 
 /**
@@ -73,28 +83,41 @@ const has = (server, index, term) => server !== undefined && (server.log.snapsho
 
 /**
  * Tally the servers that have an index, according to the leader.
- * @param {State} state @param {string} id @param {Server} leader @param {number} index @returns {Question}
+ * @param {State} state @param {string} id @param {number} index @returns {Question}
  */
-function holding(state, id, leader, index) {
-  const entry = leader.log.entries.find((one) => one.index === index);
-  const term = entry?.term ?? leader.term;
+export function holding(state, id, index) {
+  const leader = state.servers[id];
+  const term = leader.log.entries.findLast((one) => one.index === index)?.term ?? leader.term;
   const tells = Object.keys(leader.progress).length > 0;
-  const all = circles(state, id, (voter) => {
-    const match = voter === id ? leader.durable_index : leader.progress[voter]?.match_index ?? 0;
-    return match >= index || (!tells && voter !== id && has(state.servers[voter], index, term)) ? "yes" : "wait";
+  const holders = Object.keys(state.servers).filter((voter) => {
+    if (voter === id) return leader.own_match_index >= index;
+    return tells ? (leader.progress[voter]?.match_index ?? 0) >= index : has(state.servers[voter], index, term);
   });
-  return { kind: "index", asker: id, term, index, circles: all, decided: leader.commit_index >= index };
+  const decided = leader.commit_index >= index;
+  const blocked = !decided && index <= leader.commit_index + leader.blocked_entries;
+  return { kind: "index", asker: id, term, index, circles: circles(state, id, holders, []), decided, blocked };
 }
 
 /** @param {Server} server */
 const lastIndex = (server) => server.log.entries.at(-1)?.index ?? server.log.snapshot.index;
+
+/**
+ * Return a leader's tallies of its first uncommitted entry, and of the first entry that enough copies would commit. Each is null if
+ * there is no such entry.
+ * @param {State} state @param {string} id
+ */
+export function nextCommit(state, id) {
+  const leader = state.servers[id];
+  const tally = (/** @type {number} */ index) => index <= lastIndex(leader) ? holding(state, id, index) : null;
+  return { first: tally(leader.commit_index + 1), committable: tally(leader.commit_index + leader.blocked_entries + 1) };
+}
 
 /** Count the leaders and candidates, each of which has its own tally. @param {State} state */
 export const countingIn = (state) => Object.values(state.servers).filter(({ up, role }) => up && role !== "follower").length;
 
 /**
  * Return the open tallies, newest first, or the last decided one if none is open. Those of defeated candidates and deposed leaders come
- * last, so that they are not shown next to the winner.
+ * last, so that they are not shown next to the winner. A leader's joint tally comes first, so that an election elsewhere does not hide it.
  * @param {State} state
  * @returns {Question[]}
  */
@@ -103,16 +126,17 @@ export function questionsOf(state) {
   const candidates = up
     .filter(([, { role }]) => role === "candidate" || role === "pre_candidate")
     .sort(([, one], [, two]) => two.term - one.term)
-    .map(([id, server]) => election(state, id, server));
+    .map(([id]) => election(state, id));
   const leaders = up.filter(([, { role }]) => role === "leader").sort(([, one], [, two]) => two.term - one.term);
   const open = leaders
     .filter(([, leader]) => lastIndex(leader) > leader.commit_index)
-    .map(([id, leader]) => holding(state, id, leader, lastIndex(leader)));
-  const asked = [...candidates, ...open];
+    .map(([id, leader]) => holding(state, id, lastIndex(leader)));
+  const isJoint = (/** @type {Question} */ question) => question.circles.length > 1;
+  const asked = [...open.filter(isJoint), ...candidates, ...open.filter((question) => !isJoint(question))];
   if (leaders.length === 0) return asked;
   const [id, leader] = leaders[0];
   const isBeaten = (/** @type {Question} */ { kind, asker, term }) => kind === "index" ? state.servers[asker].term < leader.term : term <= leader.term;
   const current = asked.filter((question) => !isBeaten(question));
-  if (current.length === 0) current.push(leader.commit_index > 0 ? holding(state, id, leader, leader.commit_index) : election(state, id, leader));
+  if (current.length === 0) current.push(leader.commit_index > 0 ? holding(state, id, leader.commit_index) : election(state, id));
   return [...current, ...asked.filter(isBeaten)];
 }

@@ -52,7 +52,7 @@ function mark({ kind }) {
   if (kind === "okk" || kind === "read") return icon("check");
   if (kind === "pend") return el("i", { class: "spin" });
   if (kind === "redirected") return icon("transfer");
-  if (kind === "disputed") return icon("alert");
+  if (kind === "disputed" || kind === "stale") return icon("alert");
   if (kind === "refusal" || kind === "gone") return icon("cross");
   return el("b", {}, { unk: "?", differs: "≠" }[kind]);
 }

@@ -39,9 +39,29 @@ export const roles = {
   down: t("Down"),
 };
 
+export const quorum = {
+  majority: (/** @type {number} */ n, /** @type {number} */ majority) => t("{n:voter|voters}, majority {majority}", { n, majority }),
+  noMajority: (/** @type {number} */ n, /** @type {number} */ needed) => t("{n:voter|voters}, quorum {needed}", { n, needed }),
+  joint: (/** @type {number} */ oldNeeded, /** @type {number} */ oldVoters, /** @type {number} */ newNeeded, /** @type {number} */ newVoters) =>
+    t("Joint: {oldNeeded} of {oldVoters} old and {newNeeded} of {newVoters} new voters", { oldNeeded, oldVoters, newNeeded, newVoters }),
+  count: (/** @type {number} */ yes, /** @type {number} */ voters, /** @type {number} */ needed) => t("{yes} of {voters}, need {needed}", { yes, voters, needed }),
+  oldAndNew: (/** @type {string} */ first, /** @type {string} */ second) => t("old {first}; new {second}", { first, second }),
+  allCommitted: t("Everything in the log is committed."),
+  oldTerm: (/** @type {number} */ index, /** @type {number} */ term) =>
+    t("Entry {index} is from term {term}, so counting its copies cannot commit it.", { index: count(index), term }),
+  commitsWith: (/** @type {number} */ index) => t("It commits together with entry {index}.", { index: count(index) }),
+  waitsForTerm: (/** @type {number} */ term) => t("The log has no entry of term {term} yet.", { term }),
+  stuck: t("With the changed rule, no later entry can commit either."),
+  isOn: (/** @type {number} */ index, /** @type {string[]} */ holders) =>
+    holders.length > 0
+      ? t("Entry {index} is known to be on {holders}.", { index: count(index), holders: list(holders) })
+      : t("No voter has confirmed entry {index} yet.", { index: count(index) }),
+  moreCopies: (/** @type {number} */ missing) => missing === 1 ? t("One more copy commits it.") : t("{missing} more copies commit it.", { missing }),
+  needsBoth: (/** @type {string} */ tally) => t("It needs a majority of both groups of voters: {tally}.", { tally }),
+};
+
 export const stage = {
   label: (/** @type {number} */ n) => t("Cluster of {n:server|servers}", { n }),
-  voters: (/** @type {number} */ n, /** @type {number} */ majority) => t("{n:voter|voters}, majority {majority}", { n, majority }),
   preVote: (/** @type {boolean} */ on) => on ? t("PreVote on") : t("PreVote off"),
   checkQuorum: (/** @type {boolean} */ on) => on ? t("CheckQuorum on") : t("CheckQuorum off"),
   preVoteMeans: t("With PreVote, a server first asks whether it would get the votes. Only then does it begin a new term."),
@@ -75,11 +95,13 @@ export const stage = {
   alone: (/** @type {string} */ id) => t("Partition: {id} alone", { id }),
   parted: (/** @type {string[]} */ ids) => t("Partition: {ids}", { ids: enumeration(ids) }),
   hubVotes: (/** @type {number} */ term) => t("T{term} votes", { term }),
-  hubCounts: { vote: t("votes"), prevote: t("say yes"), index: t("copies") },
   hubPreVotes: t("pre-votes"),
   hubIndex: (/** @type {number} */ index) => t("index {index}", { index }),
-  hubOf: (/** @type {number} */ yes, /** @type {number} */ needed) => t("{yes} of {needed}", { yes, needed }),
-  hubMore: (/** @type {number} */ yes, /** @type {number} */ needed) => t("{yes}, and {needed} are enough", { yes, needed }),
+  hubOf: (/** @type {number} */ yes, /** @type {number} */ voters) => t("{yes} of {voters}", { yes, voters }),
+  hubNeed: (/** @type {number} */ needed) => t("need {needed}", { needed }),
+  hubOld: (/** @type {string} */ count) => t("old {count}", { count }),
+  hubNew: (/** @type {string} */ count) => t("new {count}", { count }),
+  hubBlocked: t("old term"),
   noLeader: t("no leader"),
   actionsOn: (/** @type {string} */ id) => t("Actions on {id}", { id }),
   allActions: (/** @type {string} */ id) => t("All actions on {id}", { id }),
@@ -216,7 +238,8 @@ export const client = {
   outcomes: t("Latest outcomes"),
   none: t("No requests yet"),
   index: (/** @type {number} */ index) => t("index {index}", { index }),
-  on: (/** @type {number} */ holders, /** @type {number} */ needed) => t("on {holders} of {needed}", { holders, needed }),
+  on: (/** @type {string} */ tally) => t("on {tally}", { tally }),
+  stale: t("stale"),
   asks: (/** @type {string} */ id) => t("waits for {id}", { id }),
   redirected: (/** @type {string} */ id) => t("redirected to {id}", { id }),
   refused: t("refused"),
@@ -272,7 +295,7 @@ export const banner = {
     }
   },
   limit: t("This run has reached its step limit. Go back and act in the past to continue from there."),
-  inVain: t("What this button waits for has not happened, so time stands still again. You can start this step again."),
+  inVain: t("The simulation has paused because the expected event did not happen. You can restart this step."),
 };
 
 export const toast = {
@@ -328,7 +351,9 @@ const capital = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 export const narrate = {
   and: (/** @type {string} */ one, /** @type {string} */ other) => (other ? t("{first} {second}.", { first: one, second: capital(joining.bare(other)) }) : one),
   timeout: (/** @type {string} */ id) => t("{id}'s election timer ran out.", { id }),
-  tally: (/** @type {number} */ votes, /** @type {number} */ needed) => t("{votes} of {needed}.", { votes, needed }),
+  tally: (/** @type {number} */ votes, /** @type {number} */ needed) => t("That is {votes} of the {needed} needed.", { votes, needed }),
+  mayStillHappen: t("The write may still take effect."),
+  stale: (/** @type {string} */ key) => t("The value is stale: {key} had a newer value before the read began.", { key }),
   laterTerm: (/** @type {string} */ id, /** @type {number} */ term) => t("{id} is in term {term} already.", { id, term }),
   votedFor: (/** @type {string} */ id, /** @type {string} */ other, /** @type {number} */ term) =>
     id === other ? t("{id} votes for itself in term {term}.", { id, term }) : t("{id} has voted for {other} in term {term}.", { id, other, term }),
@@ -362,7 +387,7 @@ export const narrate = {
   isDown: (/** @type {string} */ id) => t("{id} is down.", { id }),
   isLeader: (/** @type {string} */ id, /** @type {number} */ commit) => t("{id} leads, commit {commit}.", { id, commit }),
   stillLeads: (/** @type {string} */ id, /** @type {number} */ term) => t("{id} still leads term {term}.", { id, term }),
-  isCandidate: (/** @type {string} */ id, /** @type {number} */ votes, /** @type {number} */ needed) => t("{id} is a candidate with {votes} of {needed} votes.", { id, votes, needed }),
+  isCandidate: (/** @type {string} */ id, /** @type {string} */ tally) => t("{id} is a candidate (votes: {tally}).", { id, tally }),
   nobodyLeads: t("Nobody leads."),
   isPaused: (/** @type {string} */ id) => t("{id} is paused.", { id }),
   isCutOff: (/** @type {string} */ ids, /** @type {number} */ n) => (n === 1 ? t("{ids} is cut off.", { ids }) : t("{ids} are cut off from the rest.", { ids })),

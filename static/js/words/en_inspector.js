@@ -1,6 +1,6 @@
 // Interface text of the inspector's tabs.
 
-import { clauses, count, enumeration, lasting, list, roleName, seconds } from "./en.js";
+import { clauses, count, enumeration, lasting, roleName, seconds } from "./en.js";
 import { t, tc } from "./translate.js";
 
 /**
@@ -23,6 +23,7 @@ export const state = {
   resetOnElection: t("reset on election"),
   configuration: t("Configuration"),
   outgoing: t("outgoing"),
+  quorum: t("quorum"),
   initial: t("as set up"),
   ofSnapshot: (/** @type {number} */ index) => t("as of snapshot {index}", { index: count(index) }),
   latestAt: (/** @type {number} */ index) => t("latest in log, index {index}", { index: count(index) }),
@@ -44,34 +45,24 @@ export const state = {
   heldFor: (/** @type {number} */ write) => t("held for write {write}", { write }),
   votes: (/** @type {number} */ term) => t("Votes in term {term}", { term }),
   preVotes: (/** @type {number} */ term) => t("Pre-votes for term {term}", { term }),
-  votesOf: (/** @type {number} */ granted, /** @type {number} */ needed) => t("{granted} of {needed}", { granted, needed }),
   granted: t("granted"),
   refused: tc("state refused", "refused"),
   waiting: t("waiting"),
   never: (/** @type {number} */ term) => t("never in T{term}", { term }),
   ago: (/** @type {number} */ age_us) => tc("state ago", "{seconds} s", { seconds: seconds(age_us, 2) }),
-  allCommitted: t("Everything in the log is committed."),
-  moreMatches: (/** @type {number} */ index, /** @type {string[]} */ holders, /** @type {number} */ missing) =>
-    (holders.length > 0
-    ? t("Entry {index} is on {holders}. ", { index: count(index), holders: list(holders) })
-    : t("Entry {index} is on no disk yet. ", { index: count(index) })) +
-    (missing === 1 ? t("One more match commits it.") : t("{missing} more matches commit it.", { missing })),
-  enough: (/** @type {number} */ index, /** @type {string[]} */ holders) => t("Entry {index} is on {holders}, a majority.", { index: count(index), holders: list(holders) }),
-  oldTerm: (/** @type {number} */ index, /** @type {number} */ term, /** @type {number} */ own) =>
-    t("Entry {index} is on a majority, but of term {term}. It commits together with the first entry of term {own}.", { index: count(index), term, own }),
   practice: t("Under way"),
   snapshot: t("snapshot"),
   pairs: (/** @type {number} */ offset, /** @type {number} */ total) => t("{offset} of {total:pair|pairs} confirmed", { offset, total }),
   receivingFrom: (/** @type {string} */ id, /** @type {number} */ offset) => t("from {id}, {offset:pair|pairs} so far", { id, offset }),
   upTo: (/** @type {number} */ index, /** @type {number} */ term) => t("to index {index}, T{term}", { index: count(index), term }),
   lease: t("lease"),
-  leaseLeft: (/** @type {number} */ us) => (us > 0 ? tc("state leaseLeft", "{duration} left", { duration: lasting(Math.round(us / 1000) * 1000) }) : t("expired")),
+  leaseLeft: (/** @type {number} */ us) => (us > 0 ? tc("state leaseLeft", "{duration} left", { duration: lasting(Math.max(10_000, Math.round(us / 10_000) * 10_000)) }) : t("expired")),
   transfer: t("hands over to"),
-  ordered: t("told to stand"),
+  ordered: t("TimeoutNow sent"),
   catchingUp: t("is catching up"),
   readOf: (/** @type {string} */ client) => t("read of {client}", { client }),
   readIndex: (/** @type {number|null} */ index) => (index === null ? t("waits for its index") : t("index {index}", { index: count(index) })),
-  readRound: (/** @type {number|null} */ round) => (round === null ? "" : t("confirmed by round {round}", { round })),
+  readRound: (/** @type {number|null} */ round) => (round === null ? "" : t("needs heartbeat round {round}", { round })),
   forFollower: (/** @type {string} */ id) => tc("state forFollower", "for {id}", { id }),
   machine: (/** @type {number} */ keys) => t("State machine, {keys:key|keys}", { keys }),
   /**
@@ -96,7 +87,7 @@ export const why = {
   previous: t("Previous event"),
   next: t("Next event"),
   decided: (/** @type {string} */ server) => t("How {server} decided", { server }),
-  rules: t("What decided"),
+  rules: t("Rules applied"),
   led: t("What led here"),
   times: (/** @type {number} */ times) => `×${times}`,
   more: (/** @type {number} */ hidden) => t("{hidden:event|events} between", { hidden }),
@@ -122,8 +113,6 @@ export const why = {
   },
   asks: t("asks"),
   decides: t("decides"),
-  sends: t("sends"),
-  has: t("has"),
   olderThan: t(" is older than "),
   newerThan: t(" is newer than "),
   indexBreaksTies: (/** @type {number} */ theirs, /** @type {number} */ own) =>
@@ -131,12 +120,6 @@ export const why = {
   bothEnd: t("Both logs end in "),
   longerWins: (/** @type {number} */ theirs, /** @type {number} */ own) =>
     t(", so length decides: {theirs} {sign} {own}.", { theirs, sign: theirs >= own ? "≥" : "<", own }),
-  fromTheStart: t("The entries start at index 1, so nothing before them has to match."),
-  gap: (/** @type {string} */ server, /** @type {number} */ last, /** @type {number} */ prev) =>
-    t("{server}’s log ends at {last}, before index {prev}. The entries in between are missing.", { server, last, prev }),
-  sameBefore: (/** @type {number} */ index) => t("Index {index} is of ", { index }),
-  inBoth: t(" in both logs, so everything before it is the same too."),
-  differs: (/** @type {number} */ index) => t("At index {index} the request says ", { index }),
   played: {
     differs: t("Your program and the paper differ"),
     agrees: t("Your program and the paper agree"),
@@ -167,7 +150,7 @@ export const properties = {
   log_matching: [t("Log Matching"), t("Same index and term, same prefix")],
   leader_completeness: [t("Leader Completeness"), t("Committed entries reach later leaders")],
   state_machine_safety: [t("State Machine Safety"), t("No two servers apply different entries at an index")],
-  linearizability: [t("Linearizability"), t("Client history fits one order")],
+  linearizability: [t("Linearizability"), t("Client history fits one order, not counting local reads")],
   one_vote_per_term: [t("One vote per term"), t("One vote per server and term, even after a crash")],
   commit_backing: [t("Commit backing"), t("An entry is on a majority of disks when it is committed")],
   durability: [t("Durability"), t("What a server promised is on its disk")],
@@ -204,7 +187,7 @@ export const safety = {
   nothingNear: t("Nothing came close yet."),
   near: {
     vote: (/** @type {import("../views/inspector/closest_model.js").Call} */ { server, had, needed, index }) =>
-      t("{server} reached {had} of {needed} votes with a log that lacks committed entry {index}. The election restriction stopped it at", { server, had, needed, index: count(index) }),
+      t("{server} got {had} of the {needed} votes needed with a log that lacks committed entry {index}. The election restriction stopped it at", { server, had, needed, index: count(index) }),
     entry: (/** @type {import("../views/inspector/closest_model.js").Call} */ { server, had, needed, index, term }) =>
       t("Entry {index} of term {term} was on {had} of the {needed} servers that commit it, when {server} removed it at", { index: count(index), term, had, needed, server }),
   },

@@ -22,7 +22,7 @@ export const key = {
   logs: {
     writing: t("being written to disk"),
     stored: t("on disk. The server has not heard that it counts, or forgot that in a crash."),
-    committed: t("committed: a majority has it, so it counts"),
+    committed: t("committed: a majority has it and the leader has confirmed it, so it counts"),
     applied: t("applied: the server has carried it out, or skipped it as a repeated request"),
     conflict: t("differs from the leader's log, and will be replaced"),
     configuration: t("config: says who belongs to the cluster"),

@@ -17,6 +17,7 @@ export function select(lab, selection) {
   uiState.selection = selection;
   // Selecting a candidate also picks it as the answer to the open question.
   if (mayAnswer(uiState)) uiState.pick = pickedBy(pickingOf(openQuestion(uiState, playhead.branch), uiState.pick), selection) ?? uiState.pick;
+  if (selection?.kind === "message") uiState.tab = "why";
   if (selection?.kind !== "event") return;
   uiState.tab = "why";
   explain(lab, selection.position, null);

@@ -1,7 +1,7 @@
 // Finds the closest call of a run: how near it came to a safety violation that a rule prevented. It uses all logs at once, which no single
 // server could.
 
-/** @import { Event, State, Step } from "../../state_types.js" */
+/** @import { Event, Quorum, State, Step } from "../../state_types.js" */
 
 /**
  * @typedef {object} Call
@@ -23,7 +23,7 @@
  * @property {Map<string, Terms>} logs
  * @property {Map<string, number>} votes by candidate and term
  * @property {{index: number, term: number}} committed
- * @property {number} needed
+ * @property {Map<string, Quorum[]>} quorums by server
  * @property {Call[]} calls in time order; each is at least as close as the previous one
  */
 
@@ -31,10 +31,16 @@
 export function begin(origin) {
   const servers = Object.entries(origin?.servers ?? {});
   const logs = new Map(servers.map(([id, { log }]) => [id, new Map(log.entries.map(({ index, term }) => [index, term]))]));
-  const voters = Math.max(1, ...servers.map(([, { configuration }]) => configuration.voters.length));
+  const quorums = new Map(servers.map(([id, server]) => [id, server.quorums]));
   const commit = Math.max(0, ...servers.map(([, server]) => server.commit_index));
   const term = Math.max(0, ...[...logs.values()].map((log) => log.get(commit) ?? 0));
-  return { logs, votes: new Map(), committed: { index: commit, term }, needed: Math.floor(voters / 2) + 1, calls: [] };
+  return { logs, votes: new Map(), committed: { index: commit, term }, quorums, calls: [] };
+}
+
+/** Return a server's only quorum. During joint consensus, one number cannot say how close a call was. @param {Tracker} tracker @param {string} id */
+function soleQuorum({ quorums }, id) {
+  const all = quorums.get(id) ?? [];
+  return all.length === 1 ? all[0] : null;
 }
 
 /** Return the index and term of a log's last entry. @param {Terms|undefined} log */
@@ -61,21 +67,24 @@ const handlers = {
   VoteRefused: (tracker, step, { server, candidate, term }) => {
     const { logs, committed } = tracker;
     const candidateLast = lastOf(logs.get(candidate));
-    if (!isOlder(candidateLast, committed) || !isOlder(candidateLast, lastOf(logs.get(server)))) return;
+    const needed = soleQuorum(tracker, candidate)?.needed;
+    if (!needed || !isOlder(candidateLast, committed) || !isOlder(candidateLast, lastOf(logs.get(server)))) return;
     const had = tracker.votes.get(`${candidate} ${term}`) ?? 1;
-    recordCall(tracker, step, { kind: "vote", short: tracker.needed - had, server: candidate, had, needed: tracker.needed, index: committed.index, term: committed.term });
+    recordCall(tracker, step, { kind: "vote", short: needed - had, server: candidate, had, needed, index: committed.index, term: committed.term });
   },
   EntriesTruncated: (tracker, step, { server, first_index }) => {
     const term = tracker.logs.get(server)?.get(first_index) ?? 0;
-    const had = [...tracker.logs.values()].filter((log) => log.get(first_index) === term).length;
-    if (had >= tracker.needed || term === 0) return;
-    recordCall(tracker, step, { kind: "entry", short: tracker.needed - had, server, had, needed: tracker.needed, index: first_index, term });
+    const { voters, needed } = soleQuorum(tracker, server) ?? { voters: [], needed: 0 };
+    const had = voters.filter((id) => tracker.logs.get(id)?.get(first_index) === term).length;
+    if (had >= needed || term === 0) return;
+    recordCall(tracker, step, { kind: "entry", short: needed - had, server, had, needed, index: first_index, term });
   },
 };
 
 /** Apply a step's changes to the tracked logs and commit index. @param {Tracker} tracker @param {Step} step */
-function applyStep({ logs, committed }, { delta, events }) {
+function applyStep({ logs, quorums, committed }, { delta, events }) {
   for (const [id, change] of Object.entries(delta.servers ?? {})) {
+    if (change.quorums) quorums.set(id, change.quorums);
     const log = change.log;
     if (!log) continue;
     const own = logs.get(id) ?? new Map();

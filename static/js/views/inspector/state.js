@@ -75,7 +75,8 @@ export class StateTab {
     const previous = vm.previous?.servers[this.#server] ?? null;
     const shown = this.#shown;
     const same = shown.server === server && shown.previous === previous && shown.id === this.#server;
-    if (same && Math.abs(vm.time_us - shown.time_us) < REFRESH_US) return;
+    // While paused, show the exact time, as the stage does.
+    if (same && Math.abs(vm.time_us - shown.time_us) < (vm.rate ? REFRESH_US : 1)) return;
     const now_ms = performance.now();
     const mark = changeMarker(vm.state.servers);
     if (vm.rate && shown.id === this.#server && mark === this.#mark && now_ms - this.#drawn_ms < REFRESH_MS) return;
@@ -133,9 +134,9 @@ export class StateTab {
       persistentBox(server, previous),
       diskBox(server, vm.time_us),
       volatileBox(server, previous),
-      votesBox(server),
+      votesBox(state, this.#server),
       practiceBox(server, vm.time_us),
-      leaderBox(this.#server, server, previous, vm.time_us, state.settings.election_timeout[0]),
+      leaderBox(state, this.#server, previous, vm.time_us),
       configurationBox(server, previous),
     ];
     patch(this.#boxes, boxes.filter((box) => box !== null));

@@ -1,12 +1,14 @@
 // The boxes of the State tab. A value that the current event changed is marked with a bar, and its old value is struck through.
 
-import { count } from "../../words/en.js";
+import { count, stage } from "../../words/en.js";
 import { words } from "../../words/en_panels.js";
 import { el, termChip } from "../../page/elements.js";
-import { entryAt, lastIndex } from "../logs/model.js";
+import { election, votersWho } from "../../raft/quorum.js";
+import { describeNextCommit, describeTally } from "../../raft/quorum_sentences.js";
+import { lastIndex } from "../logs/model.js";
 
 /**
- * @import { Server } from "../../state_types.js"
+ * @import { Server, State } from "../../state_types.js"
  */
 
 /**
@@ -124,37 +126,34 @@ export function volatileBox(server, previous) {
 }
 
 /**
- * @param {Server} server
- */
-function majority(server) {
-  return Math.floor(server.configuration.voters.length / 2) + 1;
-}
-
-/**
  * Create the box for a candidate's votes.
- * @param {Server} server
+ * @param {State} state
+ * @param {string} id
  */
-export function votesBox(server) {
+export function votesBox(state, id) {
+  const server = state.servers[id];
   if (server.role !== "candidate" && server.role !== "pre_candidate") return null;
   const { granted, refused } = server.votes;
-  const waiting = server.configuration.voters.filter((id) => !granted.includes(id) && !refused.includes(id));
+  const { circles } = election(state, id);
+  const waiting = votersWho(circles, "wait", "cut");
   const names = (/** @type {string[]} */ ids) => ids.length > 0 ? ids.join(" ") : el("span", { class: "faint" }, words.state.none);
   return box(
     server.role === "pre_candidate" ? words.state.preVotes(server.term + 1) : words.state.votes(server.term),
-    words.state.votesOf(granted.length, majority(server)),
+    describeTally(circles),
     el("dl", {}, row(words.state.granted, names(granted)), row(words.state.refused, names(refused)), row(words.state.waiting, names(waiting))),
   );
 }
 
 /**
  * Create the box for a leader's view of each follower, and the progress of the next commit.
+ * @param {State} state
  * @param {string} id
- * @param {Server} server
  * @param {Server|null} previous
  * @param {number} time_us
- * @param {number} late_us the silence after which a follower is marked as late
  */
-export function leaderBox(id, server, previous, time_us, late_us) {
+export function leaderBox(state, id, previous, time_us) {
+  const server = state.servers[id];
+  const [late_us] = state.settings.election_timeout;
   // There is no progress to show in a single-server cluster or an imported log.
   if (server.role !== "leader" || Object.keys(server.progress).length === 0) return null;
   const rows = Object.entries(server.progress).map(([follower, progress]) => {
@@ -175,25 +174,8 @@ export function leaderBox(id, server, previous, time_us, late_us) {
     words.state.leaders,
     words.state.resetOnElection,
     el("table", { class: "peers" }, el("thead", {}, el("tr", {}, ...head)), el("tbody", {}, ...rows)),
-    el("p", { class: "sum" }, nextCommit(id, server)),
+    el("p", { class: "sum" }, describeNextCommit(state, id)),
   );
-}
-
-/**
- * Explain in one sentence why the next index is not committed yet.
- * @param {string} id
- * @param {Server} server
- */
-function nextCommit(id, server) {
-  const index = server.commit_index + 1;
-  const entry = entryAt(server, index);
-  if (!entry) return words.state.allCommitted;
-  const voters = new Set(server.configuration.voters);
-  const holders = Object.keys(server.progress).filter((follower) => voters.has(follower) && server.progress[follower].match_index >= index);
-  if (voters.has(id) && server.durable_index >= index) holders.unshift(id);
-  const missing = majority(server) - holders.length;
-  if (missing > 0) return words.state.moreMatches(index, holders, missing);
-  return entry.term < server.term ? words.state.oldTerm(index, entry.term, server.term) : words.state.enough(index, holders);
 }
 
 /**
@@ -216,6 +198,12 @@ export function practiceBox(server, time_us) {
   return rows.length > 0 ? box(words.state.practice, "", el("dl", {}, ...rows)) : null;
 }
 
+/** @param {Server} server */
+function quorumText({ quorums }) {
+  const [first, second] = quorums.map(({ needed, voters }) => voters.length > 0 ? stage.hubOf(needed, voters.length) : words.state.none);
+  return second ? `${stage.hubOld(first)}, ${stage.hubNew(second)}` : first;
+}
+
 /**
  * @param {Server} server
  * @param {Server|null} previous
@@ -229,7 +217,7 @@ export function configurationBox(server, previous) {
     row("voters", names(voters), was(voters, before?.voters, names)),
     outgoing_voters.length > 0 ? row(words.state.outgoing, names(outgoing_voters), was(outgoing_voters, before?.outgoing_voters, names)) : null,
     row("learners", learners.length > 0 ? names(learners) : el("span", { class: "faint" }, words.state.none), was(learners, before?.learners, names)),
-    row("majority", String(majority(server))),
+    row(words.state.quorum, quorumText(server)),
   ];
   return box(words.state.configuration, at === null ? (server.log.snapshot.index > 0 ? words.state.ofSnapshot(server.log.snapshot.index) : words.state.initial) : words.state.latestAt(at), el("dl", {}, ...rows));
 }

@@ -2,17 +2,19 @@
 
 import { joining } from "../../words/en.js";
 import { words } from "../../words/en_panels.js";
+import { message as messageWords } from "../../words/en_message.js";
 import { el, icon, setAttribute, svg, termClass } from "../../page/elements.js";
 import { stepAt } from "../fold.js";
-import { drawPicture } from "./why_picture.js";
+import { drawMessage } from "./message_card.js";
+import { drawPictures } from "./why_picture.js";
 import { drawPlayed } from "./why_played.js";
 import { decisions } from "./why_rules.js";
-import { ExplanationRequester } from "./why_target.js";
+import { ExplanationRequester, selectedMessage } from "./why_target.js";
 
 /**
  * @import { ChainLink, Why } from "../../frames.js"
  * @import { Send, ViewModel } from "../../view_types.js"
- * @import { Step } from "../../state_types.js"
+ * @import { Message, State, Step } from "../../state_types.js"
  */
 
 const CHAIN_SHOWN = 5;
@@ -25,6 +27,8 @@ export class WhyTab {
   #shown = null;
   /** The explanation whose long chain the user has expanded. @type {Why|null} */
   #unfolded = null;
+  /** What the selected message was drawn from, or empty if an explanation is shown. @type {unknown[]} */
+  #opened = [];
 
   /** @param {Send} send */
   constructor(send) {
@@ -37,9 +41,27 @@ export class WhyTab {
   update(vm) {
     this.#requester.update(vm);
     const why = vm.why?.branch === vm.branch ? vm.why : null;
-    if (why === this.#shown) return;
+    const message = selectedMessage(vm);
+    if (message && vm.state) return this.#open(message, vm.state, why?.position === vm.position ? why : null);
+    if (why === this.#shown && this.#opened.length === 0) return;
+    this.#opened = [];
     this.#shown = why;
     this.#draw(why, vm);
+  }
+
+  /** Show a message in flight. @param {Message} message @param {State} state @param {Why|null} why the explanation of this position */
+  #open(message, { servers }, why) {
+    const [sender, receiver] = [servers[message.from].log, servers[message.to].log];
+    const check = why?.arrivals?.find((arrival) => arrival.message === message.id)?.verdict ?? null;
+    const opened = [message, sender, receiver, check];
+    if (opened.every((part, i) => part === this.#opened[i])) return;
+    this.#opened = opened;
+    const sent = el("button", { class: "btn", type: "button", on: { click: () => this.#show(message.sent_at_position) } }, messageWords.whySent);
+    this.node.replaceChildren(
+      el("h2", { class: "why-t" }, messageWords.title(message.type, message.from, message.to)),
+      drawMessage(message, sender, receiver, check),
+      el("div", { class: "why-f" }, sent),
+    );
   }
 
   /** @param {number} position */
@@ -62,7 +84,7 @@ export class WhyTab {
       this.#header(why, vm),
       el("h2", { class: "why-t" }, joining.bare(why.headline)),
       emphasized("why-p", why.text),
-      ...present(drawPicture(why, step, vm)),
+      ...drawPictures(why, step, vm),
       ...present(why.bare ? el("p", { class: "why-bare muted" }, words.why.bare) : null),
       ...decisions(why.verdicts, why.server ? words.why.decided(why.server) : words.why.rules, why.source ?? ""),
       ...(why.played ? drawPlayed(why.played, vm.recorded?.imported?.program ?? "", step) : []),

@@ -1,33 +1,25 @@
-// The illustration of a decision, drawn with log cells: both log tails for a vote, or the request above the follower's log for an append.
+// The illustration of a decision, drawn with log cells: both log tails for a vote, and the message that arrived.
 
 import { words } from "../../words/en_panels.js";
-import { el, termChip, termClass } from "../../page/elements.js";
+import { termChip } from "../../page/elements.js";
 import { cellAt, lastIndex, termAt } from "../logs/model.js";
+import { COLUMNS, drawLogRows, plainCell } from "./log_rows.js";
+import { drawMessage } from "./message_card.js";
 
 /**
- * @import { Entry, Server, State, Step } from "../../state_types.js"
+ * @import { Step } from "../../state_types.js"
  * @import { Why } from "../../frames.js"
  * @import { ViewModel } from "../../view_types.js"
- */
-
-const COLUMNS = 5;
-
-/**
- * @typedef {object} Row
- * @property {string} server
- * @property {string} does
- * @property {(index: number) => HTMLElement|null} cell
  */
 
 /**
  * @param {Why} why
  * @param {Step|null} step
  * @param {ViewModel} vm
- * @returns {HTMLElement|null}
+ * @returns {HTMLElement[]}
  */
-export function drawPicture(why, step, vm) {
-  if (!step) return null;
-  return drawVote(why, step, vm) ?? drawAppend(why, step, vm);
+export function drawPictures(why, step, vm) {
+  return step ? [drawArrived(why, step, vm), drawVote(why, step, vm)].filter((picture) => picture !== null) : [];
 }
 
 /**
@@ -63,7 +55,7 @@ function drawVote(why, step, vm) {
     { server: decided.candidate, does: words.why.asks, cell: tail(vm, decided.candidate, theirs) },
     { server: decided.server, does: words.why.decides, cell: tail(vm, decided.server, own) },
   ];
-  return figure(last - COLUMNS + 1, rows, voteCaption(theirs, own));
+  return drawLogRows(last - COLUMNS + 1, rows, voteCaption(theirs, own));
 }
 
 /**
@@ -111,94 +103,15 @@ function voteCaption(theirs, own) {
 }
 
 /**
- * @param {number} term
- * @param {string} look
- */
-function plainCell(term, look) {
-  return el("span", { class: `cell ${look} ${termClass(term)}` }, el("b", { class: "num" }, term > 0 ? String(term) : ""));
-}
-
-/**
+ * Draw the message that a step delivered or dropped, with the logs as they were before the step.
  * @param {Why} why
  * @param {Step} step
  * @param {ViewModel} vm
  */
-function drawAppend(why, step, vm) {
-  if (why.position !== vm.position || step.cause.message?.type !== "AppendEntries") return null;
-  const before = vm.previous;
-  const message = before?.messages.find((each) => each.id === step.cause.message?.id);
-  const follower = before?.servers[step.cause.message.to];
-  const { prev_log_index, prev_log_term, entries } = message ?? {};
-  if (!message || !follower || prev_log_index === undefined || prev_log_term === undefined || !entries) return null;
-  if (entries.length === 0 && prev_log_index === 0) return null;
-  const first = Math.max(1, Math.min(prev_log_index, lastIndex(follower) === 0 ? prev_log_index : prev_log_index));
-  const rows = [
-    { server: message.from, does: words.why.sends, cell: request(prev_log_index, prev_log_term, entries) },
-    { server: message.to, does: words.why.has, cell: held(follower, prev_log_index) },
-  ];
-  const own = prev_log_index === 0 ? 0 : termAt(follower, prev_log_index);
-  return figure(first, rows, appendCaption(message, prev_log_index, prev_log_term, own, lastIndex(follower)));
-}
-
-/**
- * Return a renderer for a request's cells: the outlined previous entry, then the new entries.
- * @param {number} prevIndex
- * @param {number} prevTerm
- * @param {Entry[]} entries
- * @returns {(index: number) => HTMLElement|null}
- */
-function request(prevIndex, prevTerm, entries) {
-  return (index) => {
-    if (index === prevIndex) return plainCell(prevTerm, "stored lastc");
-    const entry = entries.find((each) => each.index === index);
-    return entry ? plainCell(entry.term, "stored") : null;
-  };
-}
-
-/**
- * @param {Server} follower
- * @param {number} prevIndex
- * @returns {(index: number) => HTMLElement|null}
- */
-function held(follower, prevIndex) {
-  return (index) => {
-    const cell = cellAt(follower, null, index);
-    if (!cell) return index <= follower.log.snapshot.index ? plainCell(0, "gone") : null;
-    const drawn = plainCell(cell.entry.term, cell.look.split(" ")[1]);
-    drawn.classList.toggle("lastc", index === prevIndex);
-    return drawn;
-  };
-}
-
-/**
- * @param {{from: string, to: string}} message
- * @param {number} prevIndex
- * @param {number} prevTerm
- * @param {number|null} own the follower's term at `prevIndex`, or null if it has no such entry
- * @param {number} last
- */
-function appendCaption(message, prevIndex, prevTerm, own, last) {
-  if (prevIndex === 0) return [words.why.fromTheStart];
-  if (own === null) return [words.why.gap(message.to, last, prevIndex)];
-  if (own === prevTerm) return [words.why.sameBefore(prevIndex), termChip(prevTerm), words.why.inBoth];
-  return [words.why.differs(prevIndex), termChip(prevTerm), words.why.against(message.to), termChip(own), "."];
-}
-
-/**
- * @param {number} first the index of the first column
- * @param {Row[]} rows
- * @param {(Node|string)[]} caption
- */
-function figure(first, rows, caption) {
-  const indices = Array.from({ length: COLUMNS }, (_, i) => first + i);
-  const head = el("div", { class: "cmprow hd" }, el("span", { class: "cmpl" }), ...indices.map((index) => el("span", { class: "num" }, String(index))));
-  const drawn = rows.map((row) =>
-    el(
-      "div",
-      { class: "cmprow" },
-      el("span", { class: "cmpl" }, el("b", {}, row.server), el("span", { class: "faint" }, row.does)),
-      ...indices.map((index) => row.cell(index) ?? el("span")),
-    )
-  );
-  return el("figure", { class: "cmp" }, el("div", { class: "tails", "aria-hidden": "true" }, head, ...drawn), el("figcaption", {}, ...caption));
+function drawArrived(why, step, vm) {
+  const before = why.position === vm.position ? vm.previous : null;
+  const id = (step.cause.message ?? step.events.find((event) => event.kind === "MessageDropped")?.message)?.id;
+  const message = before?.messages.find((each) => each.id === id);
+  if (!before || !message || (why.server !== null && why.server !== message.to && step.cause.message)) return null;
+  return drawMessage(message, before.servers[message.from].log, before.servers[message.to].log);
 }

@@ -12,6 +12,11 @@ const PROJECTOR_DWELL_MS = 4000;
 
 /** @typedef {{position: number, server: string|null}} Target */
 
+/** Return the selected message while it is in flight. @param {ViewModel} vm */
+export function selectedMessage({ selection, state }) {
+  return (selection?.kind === "message" && state?.messages.find((each) => String(each.id) === selection.id)) || null;
+}
+
 /**
  * Return the event to explain, or null if there is none. A selected log entry requests its own explanation.
  * @param {ViewModel} vm
@@ -27,8 +32,9 @@ export function targetOf(vm) {
     case "server":
       return { position: vm.position, server: selection.id };
     case "message": {
-      const message = vm.state?.messages.find((each) => String(each.id) === selection.id);
-      return message ? { position: message.sent_at_position, server: null } : null;
+      // The explanation for the receiver includes its check of the message.
+      const message = selectedMessage(vm);
+      if (message) return { position: vm.position, server: message.to };
     }
   }
   if (!vm.playing) return vm.position > 0 ? { position: vm.position, server: null } : null;

@@ -35,7 +35,7 @@ export function drawDecided({ decided }, send) {
     send?.({ type: "seek", position, evidence: true });
     send?.({ type: "select", selection: { kind: "event", id: String(position), position } });
   };
-  const link = send ? el("button", { type: "button", class: "evlink", on: { click: show } }, words.lesson.showEvent(position)) : null;
+  const link = send && decided.is_event !== false ? el("button", { type: "button", class: "evlink", on: { click: show } }, words.lesson.showEvent(position)) : null;
   return el("div", { class: "decided", role: "group", "aria-label": words.lesson.decided }, el("p", {}, joining.next(headline), link), verdict && drawRule(verdict));
 }
 

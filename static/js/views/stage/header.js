@@ -5,7 +5,8 @@
 
 import { anythingToHeal } from "../../raft/links.js";
 import { knownVariant, rulebook } from "../../raft/rulebook.js";
-import { majority } from "../../raft/quorum.js";
+import { quorumsOf } from "../../raft/quorum.js";
+import { describeQuorums } from "../../raft/quorum_sentences.js";
 import { stage as words } from "../../words/en.js";
 import { menus } from "../../words/en_actions.js";
 import { el, icon, setAttribute, svg } from "../../page/elements.js";
@@ -87,12 +88,11 @@ export function createHeader(root, send) {
       for (const acts of [plus, breakRuleButton, toolbar]) acts.hidden = Boolean(recorded);
       TOOLS.forEach(([name], i) => setAttribute(tools[i], "aria-pressed", String(name === (tool ?? "select"))));
       const { settings, links } = state;
-      // Take the maximum, because a server that lost its disk has an empty configuration.
-      const voters = Math.max(...Object.values(state.servers).map(({ configuration }) => configuration.voters.length));
+      const voters = describeQuorums(quorumsOf(state));
       const now = [settings, links, voters];
       if (now.every((one, i) => one === shown[i])) return;
       shown = now;
-      const said = [[words.voters(voters, majority(voters))]];
+      const said = [[voters]];
       // Logs imported from other implementations contain no settings.
       if (!recorded?.imported) said.push(...optionsOf(settings));
       facts.replaceChildren(...said.map(([text, means]) => el("li", { title: means ?? null }, text)));

@@ -6,6 +6,7 @@
 
 import { HUB, hubSegments } from "./layout.js";
 import { countingIn, questionsOf } from "../../raft/quorum.js";
+import { describeTally } from "../../raft/quorum_sentences.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { stage as words } from "../../words/en.js";
 import { setAttribute, svg, termClass } from "../../page/elements.js";
@@ -18,8 +19,9 @@ const MET = 46;
 const GAP = 3.5;
 /** The scale of a joint configuration's second ring, which surrounds the first. */
 const JOINT = 1.5;
-/** The minimum hub scale at which a phone shows a caption below the count. */
+/** The minimum hub scale for a caption below the count, and for another above it. */
 const MIN_CAPTION_SCALE = 0.65;
+const MIN_SUBJECT_SCALE = 0.9;
 
 /** @param {number} degrees @param {number} r */
 function point(degrees, r) {
@@ -56,27 +58,29 @@ function circleParts(circle, ring, scale) {
   });
 }
 
-/**
- * Format the progress towards a majority. Beyond a majority, show the total, which matches the number of ticks.
- * @param {Circle} circle @param {boolean} phone
- */
-function count({ yes, needed }, phone) {
-  // "3/3 copies" would suggest that every server has one.
-  if (yes > needed || (phone && yes === needed)) return `${yes} ✓`;
-  return phone ? `${yes}/${needed}` : words.hubOf(yes, needed);
-}
+/** @typedef {{text: string, look: "hubbig"|"hubsmall", y: number}} Line */
 
-/** @param {Question} question @param {Ring} ring @param {boolean} several whether several servers are collecting a quorum */
-function captions(question, ring, several) {
-  const phone = ring.size === "phone";
-  const [circle] = question.circles;
-  const of = count(circle, phone);
-  const big = question.circles.length > 1 ? question.circles.map(({ needed }) => needed).join(" + ") : of;
-  const small = { vote: words.hubVotes(question.term), prevote: words.hubPreVotes, index: words.hubIndex(question.index) }[question.kind];
-  const whose = words.hubFor(question.asker);
-  const spoken = (circle.yes > circle.needed ? words.hubMore : words.hubOf)(circle.yes, circle.needed);
-  const counted = ring.hub < MIN_CAPTION_SCALE ? "" : words.hubCounts[question.kind];
-  return { big, small: phone ? counted : several ? whose : small, label: `${small}${several ? ` ${whose}` : ""}: ${spoken}` };
+/**
+ * Return the lines of text: what is counted, how many of the voters agree, and how many are needed.
+ * @param {Question} question @param {Ring} ring @param {string} subject
+ * @returns {Line[]}
+ */
+function captions({ circles, blocked }, ring, subject) {
+  const short = (/** @type {Circle} */ { yes, stands }) => `${yes}/${stands.size}`;
+  const isSmall = ring.size === "phone" || ring.hub < MIN_SUBJECT_SCALE;
+  const [first, second] = circles;
+  const need = blocked ? words.hubBlocked : words.hubNeed(first.needed);
+  if (isSmall && second) {
+    const [above, below] = ring.size === "phone" ? [short(first), short(second)] : [words.hubOld(short(first)), words.hubNew(short(second))];
+    return [{ text: above, look: "hubsmall", y: -2 }, { text: below, look: "hubsmall", y: 9 }];
+  }
+  if (ring.hub < MIN_CAPTION_SCALE) return [{ text: short(first), look: "hubbig", y: 4.5 }];
+  if (isSmall) return [{ text: short(first), look: "hubbig", y: -0.5 }, { text: ring.size === "phone" || blocked ? need : subject, look: "hubsmall", y: 10.5 }];
+  return [
+    { text: subject, look: "hubsmall", y: -10 },
+    second ? { text: words.hubOld(short(first)), look: "hubsmall", y: 3 } : { text: words.hubOf(first.yes, first.stands.size), look: "hubbig", y: 5 },
+    { text: second ? words.hubNew(short(second)) : need, look: "hubsmall", y: second ? 15 : 17 },
+  ];
 }
 
 export class Hub {
@@ -127,7 +131,7 @@ export class Hub {
     if (!state || !ring) return;
     const questions = questionsOf(state);
     const question = questions[this.#turn % Math.max(1, questions.length)];
-    const circles = question?.circles.map(({ needed, stands }) => [needed, ...stands]);
+    const circles = question?.circles.map(({ needed, yes, stands }) => [needed, yes, ...stands]);
     const several = countingIn(state) > 1;
     const look = JSON.stringify([ring.width, ring.height, ring.cy, ring.hub, [...ring.spots.keys()], several, question && { ...question, circles }]);
     if (look === this.#drawn) return;
@@ -156,7 +160,9 @@ export class Hub {
 
   /** @param {Question} question @param {Ring} ring @param {boolean} several */
   #draw(question, ring, several) {
-    const { big, small, label } = captions(question, ring, several);
+    const subject = { vote: words.hubVotes(question.term), prevote: words.hubPreVotes, index: words.hubIndex(question.index) }[question.kind];
+    const whose = words.hubFor(question.asker);
+    const label = `${subject}${several ? ` ${whose}` : ""}: ${describeTally(question.circles)}${question.blocked ? `, ${words.hubBlocked}` : ""}`;
     const joint = question.circles.length > 1;
     const parts = svg("g", { transform: `scale(${ring.hub})` });
     question.circles.forEach((circle, i) => parts.append(...circleParts(circle, ring, joint && i > 0 ? JOINT : 1)));
@@ -167,11 +173,8 @@ export class Hub {
     }
     this.#asked = { key, met: question.decided };
     this.#art.replaceChildren(parts);
-    this.#write(
-      ring,
-      svg("text", { class: "hubbig", "aria-hidden": "true", y: !small ? 4.5 : ring.size === "phone" ? -0.5 : 2.2 }, big),
-      svg("text", { class: "hubsmall", "aria-hidden": "true", y: ring.size === "phone" ? 10.5 : 15.8 }, small),
-    );
+    const lines = captions(question, ring, several ? whose : subject);
+    this.#write(ring, ...lines.map(({ text, look, y }) => svg("text", { class: look, "aria-hidden": "true", y }, text)));
     setAttribute(this.#node, "class", `hub ${termClass(question.term)}`);
     setAttribute(this.#hit, "aria-label", label);
   }

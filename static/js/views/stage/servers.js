@@ -237,6 +237,7 @@ export class Servers {
       }
     }
     this.#shown = { state, ring, selected, names: vm.names, picks };
+    this.#countDownLeases(vm);
     const tenths = this.#tick(vm);
     const named = this.#labelled;
     // Catch up on label updates that were throttled during playback, even if nothing else changed.
@@ -267,6 +268,13 @@ export class Servers {
     setText(drawn.vote, form && form.lines > 0 ? tag.vote : "");
     setText(drawn.progress, form && form.lines > 1 ? tag.progress : "");
     drawn.server = server;
+  }
+
+  /** Update the time left on leases, which changes between steps too. @param {ViewModel} vm */
+  #countDownLeases(vm) {
+    for (const [id, { server, ring, vote }] of this.#all) {
+      if (server && server.lease_until_us !== null && ring?.spots.get(id)?.tag.form?.lines) setText(vote, tagOf(id, vm, server).vote);
+    }
   }
 
   /** Advance the timer arcs. @param {ViewModel} vm @returns {string} their progress in tenths, to detect stale labels */

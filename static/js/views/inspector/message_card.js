@@ -1,0 +1,125 @@
+// A message opened up: its fields under the paper's names and, for AppendEntries, the consistency check in both logs.
+// It needs no view model, so any page that loads inspector.css and logs.css can show it.
+
+import { message as words } from "../../words/en_message.js";
+import { el, icon } from "../../page/elements.js";
+import { drawLogRows, plainCell } from "./log_rows.js";
+import { ruleItem } from "./rule_item.js";
+
+/**
+ * @import { Entry, Log, Message } from "../../state_types.js"
+ * @import { Verdict } from "../../frames.js"
+ */
+
+/** @typedef {Omit<Message, "id"|"sent_at_us"|"deliver_at_us"|"sent_at_position">} Fields */
+
+/**
+ * The fields of each type after `term`, in the order of Figures 2 and 13. Those after "+" are not in the paper's figures.
+ * @type {Record<string, string>}
+ */
+const FIELDS = {
+  RequestVote: "candidateId lastLogIndex lastLogTerm + disrupts",
+  RequestVoteReply: "voteGranted",
+  PreVote: "candidateId lastLogIndex lastLogTerm",
+  PreVoteReply: "voteGranted",
+  AppendEntries: "leaderId prevLogIndex prevLogTerm entries leaderCommit + round",
+  AppendEntriesReply: "success + prevLogIndex matchIndex conflictTerm conflictIndex round",
+  InstallSnapshot: "leaderId lastIncludedIndex lastIncludedTerm offset data done + round",
+  InstallSnapshotReply: "+ lastIncludedIndex nextOffset installed round",
+  ReadIndex: "clientId serialNumber",
+  ReadIndexReply: "clientId serialNumber readIndex success",
+};
+
+/** @param {Entry[]} entries */
+const entriesText = (entries) => entries.length === 0 ? words.noEntries : words.entries(entries[0].index, entries[entries.length - 1].index);
+
+/** Format a field's value, or return null if the message lacks it, as one from an imported log may. @param {Fields} message @param {string} name */
+function valueOf(message, name) {
+  if (name === "leaderId" || name === "candidateId") return message.from;
+  if (name === "entries") return message.entries ? entriesText(message.entries) : null;
+  if (name === "data") return message.pairs ? words.pairs(message.pairs.length) : null;
+  const value = /** @type {Record<string, unknown>} */ (message)[name.replace(/[A-Z]/g, (capital) => `_${capital.toLowerCase()}`)];
+  return value === undefined ? null : String(value);
+}
+
+/**
+ * Return a message's fields as pairs of name and value: those of the paper, and those that the simulator adds.
+ * @param {Fields} message
+ * @returns {{paper: string[][], added: string[][]}}
+ */
+export function fieldsOf(message) {
+  const [paper, added = ""] = (FIELDS[message.type] ?? "").split("+");
+  const pairs = (/** @type {string} */ names) =>
+    names.split(" ").filter(Boolean).flatMap((name) => {
+      const value = valueOf(message, name);
+      return value === null ? [] : [[name, value]];
+    });
+  return { paper: [...pairs("term"), ...pairs(paper)], added: pairs(added) };
+}
+
+/** Return the term at an index, 0 if the snapshot covers it, or null if the log ends before it. @param {Log} log @param {number} index */
+function termIn({ snapshot, entries }, index) {
+  if (index <= snapshot.index) return index === snapshot.index ? snapshot.term : 0;
+  return entries.find((entry) => entry.index === index)?.term ?? null;
+}
+
+/** @param {Log} log @param {number} marked @returns {(index: number) => HTMLElement|null} */
+const cellsOf = (log, marked) => (index) => {
+  const term = termIn(log, index);
+  const mark = index === marked ? " lastc" : "";
+  if (term === null) return mark ? plainCell(0, `missing${mark}`) : null;
+  return plainCell(term, `${term === 0 ? "gone" : "stored"}${mark}`);
+};
+
+/** State what the receiver has at prevLogIndex. @param {string} id @param {Log} log @param {number} index @param {number} wanted */
+function caption(id, log, index, wanted) {
+  if (index === 0) return words.fromTheStart;
+  const term = termIn(log, index);
+  const has = term === null ? words.endsAt(id, log.entries.at(-1)?.index ?? log.snapshot.index) : term === 0 ? words.inSnapshot(id) : words.has(id, term);
+  return words.marked(index, wanted, has);
+}
+
+/** Draw the request between both logs, with prevLogIndex outlined. @param {Fields} message @param {Log} sender @param {Log} receiver */
+function drawLogs({ from, to, prev_log_index: index, prev_log_term: term, entries }, sender, receiver) {
+  if (index === undefined || term === undefined || !entries) return null;
+  const carried = (/** @type {number} */ at) => {
+    if (at === index) return plainCell(term, "missing lastc");
+    const entry = entries.find((each) => each.index === at);
+    return entry ? plainCell(entry.term, "stored") : null;
+  };
+  const rows = [
+    { server: from, does: words.sender, cell: cellsOf(sender, index) },
+    { server: "", does: words.request, cell: carried },
+    { server: to, does: words.receiver, cell: cellsOf(receiver, index) },
+  ];
+  return drawLogRows(Math.max(1, index - 1), rows, [caption(to, receiver, index, term)]);
+}
+
+/** @param {string} receiver @param {Verdict} check */
+function drawCheck(receiver, check) {
+  return el(
+    "div",
+    { class: "msgcheck" },
+    el("p", { class: check.holds ? "pass" : "fail" }, icon(check.holds ? "check" : "cross"), (check.holds ? words.wouldAccept : words.wouldRefuse)(receiver)),
+    el("ol", { class: "rules" }, ...check.clauses.map((clause) => ruleItem(clause, check))),
+  );
+}
+
+/**
+ * Draw a message.
+ * @param {Fields} message
+ * @param {Log} sender the sender's log
+ * @param {Log} receiver the receiver's log before the message arrives
+ * @param {Verdict|null} [check] the engine's verdict of `accepts_entries`, to show whether an AppendEntries would be accepted
+ */
+export function drawMessage(message, sender, receiver, check = null) {
+  const { paper, added } = fieldsOf(message);
+  return el(
+    "section",
+    { class: "msgcard", "aria-label": words.title(message.type, message.from, message.to) },
+    el("dl", {}, ...paper.map(([name, value]) => el("div", {}, el("dt", {}, name), el("dd", { class: "num" }, value)))),
+    message.type === "AppendEntries" ? drawLogs(message, sender, receiver) : null,
+    check && drawCheck(message.to, check),
+    added.length > 0 ? el("p", { class: "faint added" }, words.added(added.map((pair) => pair.join(" ")).join(", "))) : null,
+  );
+}

@@ -79,7 +79,7 @@ class Practice:
         keys = [ProblemKey(type_name, level, secrets.randbelow(RANDOM_SEEDS)) for _ in range(SEARCHED_SEEDS)]
         check_key(keys[0])
         # A browser may remember a misconception that this version does not have.
-        if misconception not in (each.name for each in TYPES[type_name].levels[level - 1].misconceptions):
+        if misconception not in (each.name for each in TYPES[type_name].levels[level - 1].recognised):
             return keys[0]
         return await self._run(jobs.find_exposing, keys, str(misconception))
 

@@ -48,7 +48,7 @@ TYPES: Final[Mapping[str, ProblemType]] = MappingProxyType(
 """All problem types by name, in the order of the course."""
 
 MISCONCEPTIONS: Final[Mapping[str, Misconception]] = MappingProxyType(
-    {each.name: each for found in TYPES.values() for level in found.levels for each in level.misconceptions}
+    {each.name: each for found in TYPES.values() for level in found.levels for each in level.recognised}
 )
 """All misconceptions by name. Stored attempts refer to these names, so they must not change."""
 

@@ -108,6 +108,7 @@ class Level:
 
     It is mastered with `needed` correct answers among the last `window`. Raise both where guessing would get there.
     `topics` names the kinds of problem that the level mixes. The generator's first draw must pick one of them.
+    `occasional` lists further misconceptions that the judge recognises, but that only some of the problems expose.
     """
 
     summary: str
@@ -115,6 +116,12 @@ class Level:
     needed: int = 4
     window: int = 5
     topics: tuple[str, ...] = ()
+    occasional: tuple[Misconception, ...] = ()
+
+    @property
+    def recognised(self) -> tuple[Misconception, ...]:
+        """All misconceptions that a verdict of this level can name."""
+        return (*self.misconceptions, *self.occasional)
 
     def is_mastered(self, results: Sequence[bool]) -> bool:
         """Return whether the results, oldest first, met the rule at any time. Later mistakes do not undo mastery."""

@@ -219,7 +219,7 @@ def test_misconception_does_harm(misconception):
 
 def test_misconceptions_have_unique_names_and_real_variants():
     for level in (level for each in TYPES.values() for level in each.levels):
-        for misconception in level.misconceptions:
+        for misconception in level.recognised:
             assert MISCONCEPTIONS[misconception.name] is misconception
             assert misconception.variant in {"", *VARIANTS}
 

@@ -51,6 +51,8 @@ time-critical.
 
 Compiled code raises TypeError for a wrongly typed value from a file, instead of our explanatory error.
 """
+UNRELATED: Final = "practice"
+"""A subpackage that the simulator does not import, so mypyc need not read it."""
 
 
 def compile_core(target: Path, optimization: str = "3", modules: tuple[str, ...] = ()) -> None:
@@ -103,7 +105,8 @@ def _build(command: build_ext) -> None:
 
 def _write_out(folder: Path, modules: tuple[str, ...] = ()) -> list[str]:
     """Write the sources for mypyc, and return the paths to compile."""
-    sources = {path.relative_to(ROOT): path.read_text(encoding="utf-8") for path in (ROOT / PACKAGE).rglob("*.py")}
+    paths = [path for path in (ROOT / PACKAGE).rglob("*.py") if not path.is_relative_to(ROOT / PACKAGE / UNRELATED)]
+    sources = {path.relative_to(ROOT): path.read_text(encoding="utf-8") for path in paths}
     chance = Path(native_chance.MODULE)
     sources[chance] = native_chance.in_machine_words(sources[chance])
     dataclasses = {name for source in sources.values() for name in dataclasses_in(source)}

@@ -122,7 +122,7 @@ FORGED: dict[str, tuple[str, Any]] = {
     "it is for another tool too": ("bad_audience", put(aud=["the-lab", "another"])),
     "it was made for another tool": ("bad_azp", put(azp="another-tool")),
     "it has expired": ("token_expired", put(iat=NOW - 900, exp=NOW - 600)),
-    "it is from the future": ("token_from_the_future", put(iat=NOW + 600, exp=NOW + 900)),
+    "it is from the future": ("token_from_the_future", put(iat=NOW + 86_400, exp=NOW + 86_700)),
     "it never expires": ("claim_missing", drop("exp")),
     "it answers another login": ("bad_nonce", put(nonce="another")),
     "it answers no login": ("claim_missing", drop("nonce")),

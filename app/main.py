@@ -85,7 +85,8 @@ def create_app(settings: Settings | None = None, guest: GuestProgram | None = No
     app.mount("/static", context.files, name="static")
     for router in routers(context):
         answer_heads(router)
-        app.include_router(router)
+        # `include_router` would analyse every endpoint a second time, only to apply options that we do not use.
+        app.router.routes.extend(router.routes)
     add_error_handlers(app, context)
     return app
 

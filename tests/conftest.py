@@ -13,6 +13,7 @@ from pathlib import Path
 import pytest
 
 from app import main, workers
+from app.assets.static_files import Files
 from app.lessons import library
 from app.memory import tune_garbage_collector
 from app.monitoring.logging_json import JsonFormatter
@@ -43,6 +44,19 @@ def load_lesson(folder: Path, above: Path) -> object:
 loading.load_lesson = library.load_lesson = load_lesson
 
 
+@cache
+def _cached_files(folder: Path, generated: frozenset[tuple[str, str]]) -> Files:
+    return Files(folder, dict(generated))
+
+
+def static_files(folder: Path, generated: dict[str, str]) -> Files:
+    """Share the built-in static files, and so their linked scripts, between applications."""
+    return (
+        _cached_files(folder, frozenset(generated.items())) if folder.is_relative_to(ROOT) else Files(folder, generated)
+    )
+
+
+main.Files = static_files
 workers.ProcessPoolExecutor = worker_pools.LentPool
 
 

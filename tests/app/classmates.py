@@ -152,7 +152,9 @@ def act(line: Line, directive: str, branch: str = "main", position: int | None =
 def end_of(who: Person, seat: dict[str, str], branch: str = "main") -> Frame:
     """Download and verify a room's trace, and return its end record."""
     answer = httpx.get(
-        f"{who.served.http}/api/rooms/{seat['room']}/trace", params={"key": seat["key"], "branch": branch}
+        f"{who.served.http}/api/rooms/{seat['room']}/trace",
+        params={"key": seat["key"], "branch": branch},
+        verify=NO_CERTIFICATES,
     )
     assert answer.status_code == 200, answer.text
     assert is_signed(answer.text, who.served.context.signer)

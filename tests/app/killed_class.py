@@ -15,7 +15,7 @@ from websockets.sync.client import connect
 from websockets.typing import Subprotocol
 
 from app.wire import PROTOCOL
-from tests.app.line import Line
+from tests.app.line import NO_CERTIFICATES, Line
 
 PATIENCE_S: Final = 120.0
 """A generous timeout, because servers start slowly on a busy machine."""
@@ -57,7 +57,9 @@ class Student(threading.Thread):
     def run(self) -> None:
         """Act until the server is killed."""
         try:
-            with httpx.Client(base_url=self.server.http, timeout=PATIENCE_S, cookies=self.told.cookies) as client:
+            with httpx.Client(
+                base_url=self.server.http, timeout=PATIENCE_S, cookies=self.told.cookies, verify=NO_CERTIFICATES
+            ) as client:
                 self.take_part(client)
         except (WebSocketException, OSError, EOFError, httpx.TransportError):
             pass
@@ -108,7 +110,7 @@ def check(server: Server, told: Told) -> None:
     """Assert that every action acknowledged to a student was saved."""
     if not told.course:
         return
-    with httpx.Client(base_url=server.http, timeout=PATIENCE_S, cookies=told.cookies) as client:
+    with httpx.Client(base_url=server.http, timeout=PATIENCE_S, cookies=told.cookies, verify=NO_CERTIFICATES) as client:
         whole = client.get(f"/api/classes/{told.course['class']}").json()
         assert whole["me"]["name"] == told.course["name"]
         ballots = {ballot["question"]: ballot["choice"] for ballot in whole["me"]["ballots"]}
@@ -129,7 +131,7 @@ class Class:
     def __init__(self, server: Server, instructor_key: str) -> None:
         self.server = server
         self.dice = random.Random(7)  # noqa: S311 - test data
-        self.owner = httpx.Client(base_url=server.http, timeout=PATIENCE_S)
+        self.owner = httpx.Client(base_url=server.http, timeout=PATIENCE_S, verify=NO_CERTIFICATES)
         self.owner.post("/api/instructor", json={"key": instructor_key})
         wish = {"title": "T", "name": "Ada", "lesson": "every-kind", "scenario": "pick-a-server"}
         self.course = self.owner.post("/api/classes", json=wish).json()

@@ -24,7 +24,7 @@ from websockets.typing import Subprotocol
 
 from app.wire import PROTOCOL
 from tests.app.killed_class import PATIENCE_S, Class
-from tests.app.line import Line
+from tests.app.line import NO_CERTIFICATES, Line
 from tests.app.waiting import wait_until
 from tests.lessons.samples import KINDS
 
@@ -77,7 +77,7 @@ class Server:
         until = monotonic() + PATIENCE_S
         while monotonic() < until:
             with suppress(httpx.TransportError):
-                if httpx.get(f"{self.http}/healthz", timeout=PATIENCE_S).status_code == 200:
+                if httpx.get(f"{self.http}/healthz", timeout=PATIENCE_S, verify=NO_CERTIFICATES).status_code == 200:
                     return
             sleep(0.05)
         raise AssertionError((self.folder / "log").read_text())
@@ -172,7 +172,9 @@ def check(server: Server, seat: dict[str, str], told: Told) -> None:
     key = {"key": seat["control"]}
     address = f"{server.http}/api/rooms/{seat['room']}"
     for branch in sorted({act[0] for act in told.acts} | told.branches | {"main"}):
-        answer = httpx.get(f"{address}/trace", params={**key, "branch": branch}, timeout=PATIENCE_S)
+        answer = httpx.get(
+            f"{address}/trace", params={**key, "branch": branch}, timeout=PATIENCE_S, verify=NO_CERTIFICATES
+        )
         assert answer.status_code == 200, answer.text
         lines = [orjson.loads(line) for line in answer.text.splitlines()]
         done = {(line["position"], line["directive"]) for line in lines if line["type"] == "intervention"}
@@ -215,7 +217,10 @@ def test_acknowledged_actions_survive_sigkill(server: Server) -> None:
     server.start()
     lesson = {"lesson": "every-kind", "scenario": "a-number"}
     wishes = [{}, lesson, {"script": "cluster S1 S2 S3 S4 S5 seed=3"}] * ROOMS
-    seats = [httpx.post(f"{server.http}/api/rooms", json=wish, timeout=PATIENCE_S).json() for wish in wishes[:ROOMS]]
+    seats = [
+        httpx.post(f"{server.http}/api/rooms", json=wish, timeout=PATIENCE_S, verify=NO_CERTIFICATES).json()
+        for wish in wishes[:ROOMS]
+    ]
     told = [Told() for _ in seats]
     key = (server.folder / "log").read_text().partition("The instructor key is ")[2].split()[0]
     with closing(Class(server, key)) as course:

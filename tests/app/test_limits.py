@@ -16,6 +16,7 @@ from app.bench.load.line import Line, Refused, room_path
 from app.http.rate_limits import FORGET_AT, ConnectionCounter, TokenBucket, address_of
 from app.main import create_app
 from tests.app.browser import Browser
+from tests.app.line import NO_CERTIFICATES
 from tests.app.waiting import ManualClock, wait_until
 
 if TYPE_CHECKING:
@@ -148,7 +149,12 @@ def test_chunked_body_is_rejected_at_the_size_limit(serve: StartServer) -> None:
             sent += 65_536
             yield b"x" * 65_536
 
-    answer = httpx.post(f"{served.http}/api/rooms", content=endless(), headers={"content-type": "application/json"})  # type: ignore[arg-type]
+    answer = httpx.post(
+        f"{served.http}/api/rooms",
+        content=endless(),
+        headers={"content-type": "application/json"},
+        verify=NO_CERTIFICATES,
+    )  # type: ignore[arg-type]
     assert answer.status_code == 413
     assert answer.json()["code"] == "too_large"
 
@@ -203,7 +209,10 @@ def test_head_timeout_does_not_close_active_connections(serve: StartServer, monk
     served = serve()
     seat = served.open_room()
     line = served.join(seat)
-    with httpx.Client(timeout=120) as client, socket.create_connection(("127.0.0.1", served.port)) as idle:
+    with (
+        httpx.Client(timeout=120, verify=NO_CERTIFICATES) as client,
+        socket.create_connection(("127.0.0.1", served.port)) as idle,
+    ):
         # Keep sending requests until a newer idle connection has timed out.
         wait_until(lambda: client.get(f"{served.http}/healthz").raise_for_status() and is_closed(idle))
     line.send(type="seek", request=1, branch="main", position=0)

@@ -14,7 +14,7 @@ from app.cli import main
 from app.journal.journal import FILE
 from app.journal.lock import FolderLock
 from app.server import serve as serve_for_ever
-from tests.app.line import Line, Served
+from tests.app.line import NO_CERTIFICATES, Line, Served
 
 if TYPE_CHECKING:
     from tests.app.conftest import MakeSettings, Serve
@@ -32,7 +32,9 @@ def acted(line: Line, *directives: str) -> int:
 
 
 def state(served: Served, seat: dict[str, str]) -> str:
-    return httpx.get(f"{served.http}/api/rooms/{seat['room']}/script?key={seat['control']}").text
+    return httpx.get(
+        f"{served.http}/api/rooms/{seat['room']}/script?key={seat['control']}", verify=NO_CERTIFICATES
+    ).text
 
 
 @pytest.fixture
@@ -88,18 +90,18 @@ def test_only_the_control_key_can_delete_a_room(serve: Serve) -> None:
     line.until("welcome")
     address = f"{served.http}/api/rooms/{seat['room']}"
     stranger = {"Origin": "http://evil.example"}
-    assert httpx.delete(f"{address}?key={seat['watch']}").status_code == 403
-    assert httpx.delete(f"{address}?key={seat['control']}", headers=stranger).status_code == 403
-    assert httpx.delete(f"{address}?key={seat['control']}").status_code == 204
+    assert httpx.delete(f"{address}?key={seat['watch']}", verify=NO_CERTIFICATES).status_code == 403
+    assert httpx.delete(f"{address}?key={seat['control']}", headers=stranger, verify=NO_CERTIFICATES).status_code == 403
+    assert httpx.delete(f"{address}?key={seat['control']}", verify=NO_CERTIFICATES).status_code == 204
     assert line.until("error")["code"] == "forgotten"
-    assert httpx.get(f"{address}?key={seat['control']}").status_code == 404
+    assert httpx.get(f"{address}?key={seat['control']}", verify=NO_CERTIFICATES).status_code == 404
     assert served.context.journal.streams("room:") == []
 
 
 def test_journal_metrics_are_exported(serve: Serve) -> None:
     served = serve()
     served.open_room()
-    figures = httpx.get(f"{served.http}/metrics").text
+    figures = httpx.get(f"{served.http}/metrics", verify=NO_CERTIFICATES).text
     assert "orbital_journal_lag_seconds_count 1.0" in figures
     assert "orbital_journal_waiting 0.0" in figures
     assert "orbital_journal_trouble 0.0" in figures
@@ -131,7 +133,7 @@ def test_server_starts_with_a_truncated_journal(
     served = serve()
     assert "The journal was damaged" in caplog.text
     addresses = [f"{served.http}/api/rooms/{seat['room']}?key={seat['control']}" for seat in seats]
-    found = [httpx.get(address, timeout=120).status_code for address in addresses]
+    found = [httpx.get(address, timeout=120, verify=NO_CERTIFICATES).status_code for address in addresses]
     assert found.count(200) > 10
     assert set(found) <= {200, 404}
     assert served.open_room()

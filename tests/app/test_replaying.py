@@ -14,6 +14,7 @@ from app.monitoring.metrics import Metrics
 from app.workers import Workers
 from raft_core.trace.record import Header, write_trace
 from tests.app.lesson_rooms import LESSON, lesson_room, opened, take_lesson
+from tests.app.line import NO_CERTIFICATES
 from tests.app.persistence import SCRIPT
 from tests.app.watching import encoded, news, timed
 from tests.course import course
@@ -124,7 +125,7 @@ def test_diverging_trace_is_shown_up_to_the_difference(
     ],
 )
 def test_invalid_trace_is_rejected(serve: Serve, text: str, status: int, code: str, says: str) -> None:
-    answer = httpx.post(f"{serve().http}/api/rooms", json={"trace": text})
+    answer = httpx.post(f"{serve().http}/api/rooms", json={"trace": text}, verify=NO_CERTIFICATES)
     assert answer.status_code == status
     assert answer.json()["code"] == code
     assert says in answer.json()["says"]
@@ -134,5 +135,5 @@ def test_trace_above_the_step_limit_is_rejected(make_settings: MakeSettings, ser
     async def made() -> str:
         return (await trace_of_a_script(make_settings()))[1]
 
-    answer = httpx.post(f"{serve(max_steps=10).http}/api/rooms", json={"trace": timed(made())})
+    answer = httpx.post(f"{serve(max_steps=10).http}/api/rooms", json={"trace": timed(made())}, verify=NO_CERTIFICATES)
     assert (answer.status_code, answer.json()["code"]) == (413, "too_large")

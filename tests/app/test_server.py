@@ -19,6 +19,7 @@ from app.http.local_network import addresses, best_first
 from app.monitoring.logging_json import JsonFormatter
 from app.server import address, has_screen, join_instructions, listen, serve
 from app.settings import Settings
+from tests.app.line import NO_CERTIFICATES
 
 if TYPE_CHECKING:
     from tests.app.conftest import MakeSettings
@@ -135,7 +136,7 @@ def test_room_keys_are_not_logged(serve: StartServer, caplog: pytest.LogCaptureF
     with caplog.at_level(logging.DEBUG, logger="orbital"):
         served = serve()
         seat = served.open_room()
-        httpx.get(f"{served.http}/api/rooms/{seat['room']}/script?key={seat['control']}")
+        httpx.get(f"{served.http}/api/rooms/{seat['room']}/script?key={seat['control']}", verify=NO_CERTIFICATES)
         served.join(seat).until("keyframe")
     written = [JsonFormatter().format(record) for record in caplog.records if record.name.startswith("orbital")]
     assert [line for line in written if f"/api/rooms/{seat['room']}/script" in line]

@@ -21,6 +21,7 @@ from app.bench.load.crowd import Crowd
 from app.bench.load.measures import CLUSTER, Presenter, stall
 from app.bench.server import Server
 from app.server import LabServer, configure, listen
+from tests.app.line import NO_CERTIFICATES
 from tests.app.waiting import TIMEOUT_S, VirtualTimeLoop, eventually, wait_until
 from tests.app.watching import room_of
 
@@ -97,7 +98,7 @@ def process(tmp_path):
 def port(process):
     """Return the server's port once it responds. It prints its URL before it installs its signal handlers."""
     number = int(process.stdout.readline().split()[4].rstrip("/").rsplit(":", 1)[1])
-    assert httpx.get(f"http://127.0.0.1:{number}/healthz", timeout=TIMEOUT_S).status_code == 200
+    assert httpx.get(f"http://127.0.0.1:{number}/healthz", timeout=TIMEOUT_S, verify=NO_CERTIFICATES).status_code == 200
     return number
 
 

@@ -8,6 +8,7 @@ import pytest
 from app.lti import course
 from tests.app.classmates import SCENARIO, act, vote
 from tests.app.conftest import Serve
+from tests.app.line import NO_CERTIFICATES
 from tests.lti.school import School
 from tests.lti.students import ELECTION, launch, until
 
@@ -36,9 +37,9 @@ def test_score_is_sent_automatically_and_updated_when_it_improves(
     # The link had no column in the gradebook, so the lab has added one.
     (column,) = school.columns.values()
     assert (column["resourceLinkId"], column["label"], column["scoreMaximum"]) == ("week-3", "Week 3", 15)
-    report = httpx.get(first["comment"], timeout=120)
+    report = httpx.get(first["comment"], timeout=120, verify=NO_CERTIFICATES)
     assert "Ada Lovelace" in report.text
-    assert httpx.get(first["comment"][:-1] + "x").status_code == 403
+    assert httpx.get(first["comment"][:-1] + "x", verify=NO_CERTIFICATES).status_code == 403
 
     school.is_down = True
     for server in ("S1", "S2", "S3"):

@@ -17,6 +17,7 @@ from app.settings import DAY_S
 from raft_core import ENGINE_VERSION
 from tests.app.classmates import SCENARIO, Person
 from tests.app.homework import work
+from tests.app.line import NO_CERTIFICATES
 from tests.app.waiting import wait_for_next_second, wait_until
 from tests.lti.launches import Browser, code_of
 from tests.lti.students import ELECTION, launch, until
@@ -139,10 +140,10 @@ def test_a_permanent_refusal_is_not_repeated_and_no_private_link_is_logged(serve
     school.refuses_scores_with = 0
     teacher.ask("POST", f"{api(served)}/scores", {})
     (sent,) = until(lambda: list(school.scores))
-    assert httpx.get(sent["comment"], timeout=120).status_code == 200
+    assert httpx.get(sent["comment"], timeout=120, verify=NO_CERTIFICATES).status_code == 200
     secret = sent["comment"].rpartition("/")[2]
     for path in ("lti/register", "imports"):
-        httpx.get(f"{served.http}/{path}/{secret}", timeout=120)
+        httpx.get(f"{served.http}/{path}/{secret}", timeout=120, verify=NO_CERTIFICATES)
     logged = [str(vars(record)) for record in caplog.records if record.name.startswith("orbital")]
     assert any("/lti/report/" in line for line in logged)
     assert not any(secret in line for line in logged)

@@ -173,13 +173,19 @@ def names() -> st.SearchStrategy[Name]:
 
 
 def comparisons() -> st.SearchStrategy[Predicate]:
-    def compare(left: Name) -> st.SearchStrategy[Predicate]:
-        # On the right-hand side, a dot distinguishes a name from a literal.
-        right = names().filter(lambda name: "." in name.text)
-        literals = st.builds(Literal, st.sampled_from(["true", "false"]) if left.is_boolean else st.none() | words)
-        return st.builds(Compares, st.just(left), st.sampled_from(OPERATORS), right | literals)
+    # On the right-hand side, a dot distinguishes a name from a literal.
+    dotted = names().filter(lambda name: "." in name.text)
+    # These are built once, because Hypothesis validates each new strategy.
+    booleans = dotted | st.builds(Literal, st.sampled_from(["true", "false"]))
+    others = dotted | st.builds(Literal, st.none() | words)
+    operators = st.sampled_from(OPERATORS)
 
-    return names().flatmap(compare) | st.builds(Stands, names().filter(lambda name: name.is_boolean))
+    @st.composite
+    def compare(draw: st.DrawFn, left: st.SearchStrategy[Name]) -> Predicate:
+        name = draw(left)
+        return Compares(name, draw(operators), draw(booleans if name.is_boolean else others))
+
+    return compare(names()) | st.builds(Stands, names().filter(lambda name: name.is_boolean))
 
 
 def predicates() -> st.SearchStrategy[Predicate]:

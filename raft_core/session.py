@@ -5,6 +5,7 @@ from typing import Final
 
 from raft_core.check import Checks, Finding
 from raft_core.edition import checks_of, rules_in
+from raft_core.metrics import Meter, Reading
 from raft_core.role import NEVER
 from raft_core.sim.intervention import Intervention, Refusal
 from raft_core.sim.players import Players
@@ -32,6 +33,7 @@ class Session:
     ) -> None:
         self.timeline = Timeline(scenario, rules_in(scenario.edition, variant), keep, players)
         checks = checks_of(self.timeline.start, scenario.edition)
+        checks.meter = Meter(self.timeline.start)
         self._checks = {MAIN: checks}
         self._checkpoints = {MAIN: {0: checks.copy()}}
         self._agendas = {MAIN: ScheduledInterventions()}
@@ -52,6 +54,11 @@ class Session:
     def findings(self, branch: Branch, position: int) -> list[Finding]:
         """Return the property violations found up to a position."""
         return [finding for finding in self._checks[branch.id].findings if finding.position <= position]
+
+    def readings(self, branch: Branch, first: int, last: int) -> list[Reading]:
+        """Return the readings of the metrics that were taken at the positions `first` to `last`."""
+        meter = self._checks[branch.id].meter
+        return meter.between(first, last) if meter is not None else []
 
     def advance(self, branch: Branch, until_us: int) -> Step | None:
         """Take the next step that is due by `until_us`. If there is none, move to that time and return None."""

@@ -17,7 +17,7 @@ from typing import Annotated, Any, Final, Literal, Union, get_args, get_origin, 
 
 from pydantic import BaseModel
 
-from app.wire import browser, classroom, homework, server, state, step
+from app.wire import browser, classroom, homework, metrics, server, state, step
 from app.wire.events import EVENT_MODELS
 from app.wire.fields import Shape
 from app.wire.schema import frame_type
@@ -25,7 +25,7 @@ from tools.environment import ROOT
 
 FOLDER: Final = ROOT / "static" / "js"
 SOURCES: Final[Mapping[str, Sequence[ModuleType]]] = {
-    "state_types.js": (state, step),
+    "state_types.js": (state, metrics, step),
     "frames.js": (server,),
     "class/frames.js": (classroom,),
     "homework/documents.js": (homework,),

@@ -32,6 +32,7 @@ class Steps(Texts):
     arrived = Text("{message} from {source} arrived at {target}.")
     timer = Text("{server}'s {timer} timer ran out.")
     written = Text("{server}'s disk write completed.")
+    background_write = Text("The next write of the background load was due.")
     client_waited = Text("{client} waited too long for an answer.")
     may_still_happen = Text("The write may still take effect.")
     stale = Text("The value is stale: {key} had a newer value before the read began.")
@@ -141,7 +142,7 @@ def cause_sentence(step: Step) -> str:
     if cause.kind == BY_WRITE:
         return Steps.written(server_name(cause.server))
     if cause.kind == BY_CLIENT:
-        return Steps.client_waited(cause.client)
+        return Steps.background_write() if cause.timer else Steps.client_waited(cause.client)
     return Steps.begins() if cause.kind == START else f"{cause.says}."
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass
 from time import monotonic
 from typing import Final
@@ -23,6 +24,7 @@ from raft_core.sim.world import World
 from raft_core.trace.read import Trace
 from raft_core.trace.record import Declined
 
+_METRIC: Final = re.compile(r"metrics\.\w", re.IGNORECASE)
 REPLAY_TIMEOUT_S: Final = 120.0
 """The time limit for replaying one trace. A trace from a room takes a fraction of a second."""
 CLOCK_CHECK_INTERVAL: Final = 1_024
@@ -48,6 +50,8 @@ class LessonReplay:
 
     def __init__(self, scenario: Scenario, trace: Trace, detailed: bool = False) -> None:
         self.progress: Final = Progress(scenario, Answers())
+        # Predicates occur in many fields of goals and questions. A match in a text only costs time.
+        self.needs_metrics: Final = _METRIC.search(repr(scenario.steps)) is not None
         self.given: Final = {answer.question: answer for answer in trace.answers}
         self.says: Final[dict[int, str]] = {0: Steps.begins()}
         self.refused_answers: Final[list[str]] = []

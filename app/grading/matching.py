@@ -35,7 +35,7 @@ def best_replay(
     tried: list[tuple[int, LessonReplay, Verification]] = []
     for version in versions:
         replay = LessonReplay(version, trace, detailed)
-        verification = verify(trace, replay, replay.refuse)
+        verification = verify(trace, replay, replay.refuse, with_metrics=replay.needs_metrics)
         mismatches = _mismatches(trace, replay) if len(versions) > 1 else 0
         tried.append((mismatches, replay, verification))
         if not mismatches:

@@ -12,6 +12,7 @@ from zlib import compress, decompress
 import orjson
 
 from raft_core.check import Finding
+from raft_core.metrics import reading_document
 from raft_core.role import NEVER
 from raft_core.session import Session
 from raft_core.sim.step import Step
@@ -230,6 +231,8 @@ class Stream:
             document = step_document(step)
             document["delta"] = self._writer.delta(world, found.get(position, []), verdicts.get(position))
             steps.append(document)
+        for reading in session.readings(branch, frame.first, frame.last):
+            steps[reading.position - frame.first]["metrics"] = reading_document(reading)
         return self._encode(steps, frame.reached_us, frame.quiet_us)
 
     def _encode(self, steps: list[Document], time_us: int, quiet_us: int | None = None) -> str:

@@ -20,6 +20,7 @@ from app.offline.render import Progress
 from app.wire.server import Branch, PaceNow, Played, RoomLimits, Welcome
 from raft_core import ENGINE_VERSION
 from raft_core.ids import MAX_SERVERS, SERVER_NAMES, SIMULATED
+from raft_core.metrics import Meter, reading_document
 from raft_core.observe.lines import json_object
 from raft_core.observe.observation import ObservedLog
 from raft_core.observe.observed import Observed, Seen
@@ -33,6 +34,8 @@ from raft_core.trace.events import step_document
 
 MAX_FRAME_STEPS: Final = 200
 REPORT_EVERY: Final = 100
+READINGS: Final = 50
+"""The number of readings of the metrics over a whole log, whose timing is unknown."""
 MAX_LINE_LENGTH: Final = 600
 MAX_NAME_LENGTH: Final = 14
 UNKNOWN: Final = "unknown"
@@ -104,11 +107,15 @@ def render_log(observed: Observed, title: str, progress: Progress | None = None)
     frames = [_welcome(observed, title), orjson.dumps(keyframe).decode()]
     rows: list[Row] = [{"headline": "The log begins.", "text": "", "verdicts": [], "led": None}]
     writer = DeltaWriter(start)
+    meter = Meter(start, max(1_000, observed.now_us // READINGS))
     is_played = any(_played(line.note) for line in observed.lines[:1])
     pending: list[dict[str, Any]] = []
     for seen in observed.play():
         document = step_document(seen.step)
         document["delta"] = writer.delta(seen.world, seen.found, None)
+        meter.fold(seen.world, seen.step)
+        for reading in meter.between(seen.step.position, seen.step.position):
+            document["metrics"] = reading_document(reading, with_baseline=False)
         pending.append(drawn.of(document))
         rows.append(_row(seen, is_played))
         if len(pending) == MAX_FRAME_STEPS or seen.step.position == steps:

@@ -112,7 +112,7 @@ def recording_of_trace(trace: Trace, title: str, lesson: tuple[Lesson, Scenario]
         if learner is not None:
             learner.observe(world, checks, None, declined.rule)
 
-    verification = verify(trace, observe, refuse)
+    verification = verify(trace, observe, refuse, with_metrics=learner is not None)
     difference: Difference | None = None
     if verification.position is not None:
         difference = Difference(verification.position, verification.says)

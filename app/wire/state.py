@@ -68,6 +68,7 @@ class Settings(Document):
     network: Literal["auto", "manual"]
     timers: Literal["auto", "manual"]
     variant: list[str]
+    load: int = OPTIONAL
 
 
 class Command(Document):

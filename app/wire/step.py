@@ -7,6 +7,7 @@ from typing import Literal, get_args
 from pydantic import ConfigDict, Field
 
 from app.wire.fields import OPTIONAL
+from app.wire.metrics import Reading
 from app.wire.state import (
     Client,
     Configuration,
@@ -122,7 +123,7 @@ class Delta(Document):
 
 
 class Step(Document):
-    """One step."""
+    """One step. The first step after each interval has a reading of the metrics."""
 
     position: int
     time_us: TimeUs
@@ -130,3 +131,4 @@ class Step(Document):
     cause: Cause
     events: list[Event]
     delta: Delta
+    metrics: Reading = OPTIONAL

@@ -29,6 +29,7 @@ from raft_core.configuration import Configuration
 from raft_core.event import Event, MessageSent
 from raft_core.machine import Machine
 from raft_core.messages import Message
+from raft_core.metrics import Meter
 from raft_core.sim.step import BY_INTERVENTION, Step
 from raft_core.sim.world import World
 
@@ -57,14 +58,26 @@ class Checks:
     Call `fold` once per step, in order, with the resulting world. It examines only what changed, so its cost does not
     depend on the length of the logs. `findings` has the first violation of each property per server or pair of servers.
     `replaced` maps corrected checkers to their versions in an earlier edition. Set `is_observed` for an imported log,
-    which has no data about disks or leases, to skip those checks.
+    which has no data about disks or leases, to skip those checks. If `meter` is set, it receives every step too. A
+    search leaves it unset, because it needs no metrics.
     """
 
-    __slots__ = ("_checkers", "_clients", "_fast_path", "_find", "_findings", "_history", "_liveness", "findings")
+    __slots__ = (
+        "_checkers",
+        "_clients",
+        "_fast_path",
+        "_find",
+        "_findings",
+        "_history",
+        "_liveness",
+        "findings",
+        "meter",
+    )
 
     def __init__(self, start: World, replaced: Mapping[type, type] = NOTHING, *, is_observed: bool = False) -> None:
         self._findings = Findings()
         self.findings = self._findings.all
+        self.meter: Meter | None = None
         self._history = SharedHistory.beginning(start)
         shared = self._history, self._findings
         self._clients = ClientHistory.beginning(start, *shared)
@@ -102,6 +115,7 @@ class Checks:
         twin = Checks.__new__(Checks)
         twin._findings = self._findings.copy()
         twin.findings = twin._findings.all
+        twin.meter = self.meter.copy() if self.meter is not None else None
         twin._history = self._history.copy()
         shared = twin._history, twin._findings
         twin._clients = self._clients.copy(*shared)
@@ -115,10 +129,11 @@ class Checks:
 
     def __getstate__(self) -> tuple[object, ...]:
         """Return the state to pickle. The dispatch table is rebuilt on load."""
-        return self._findings, self._history, self._clients, self._checkers, self._liveness, self._fast_path is not None
+        has_fast_path = self._fast_path is not None
+        return self._findings, self._history, self._clients, self._checkers, self._liveness, self.meter, has_fast_path
 
     def __setstate__(self, state: tuple[Any, ...]) -> None:
-        self._findings, self._history, self._clients, self._checkers, self._liveness, has_fast_path = state
+        self._findings, self._history, self._clients, self._checkers, self._liveness, self.meter, has_fast_path = state
         self.findings = self._findings.all
         self._fast_path = FastPath(self._history, self._checkers) if has_fast_path else None
         self._find = self._table().get
@@ -135,6 +150,8 @@ class Checks:
                 if is_routine is None or found or not is_routine(world, seen):
                     for watch in watches:
                         watch(world, seen)
+        if self.meter is not None:
+            self.meter.fold(world, step)
         liveness = self._liveness
         if world.time_us >= liveness.look_at_us or liveness.is_disturbed or step.cause.kind == BY_INTERVENTION:
             liveness.fold(world, step)

@@ -6,7 +6,7 @@ from raft_core.script import arguments as read
 from raft_core.script.error import ScriptError, reason, shown
 from raft_core.script.texts import Expected
 from raft_core.script.words import Word
-from raft_core.sim.settings import SETTING_KINDS, Settings, changed, format_setting
+from raft_core.sim.settings import MAX_LOAD, SETTING_KINDS, Settings, changed, format_setting
 from raft_core.variant import VARIANTS, find
 
 SETTABLE: Final = tuple(key for key in SETTING_KINDS if key != "seed")
@@ -20,6 +20,7 @@ _LEGAL: Final[dict[str, str]] = {
     "percent": read.PERCENT,
     "count": _COUNT,
     "off|count": Expected.off_or(_COUNT),
+    "off|rate": Expected.off_or(Expected.whole_number(lowest=1, highest=MAX_LOAD)),
     "count0": Expected.whole_number(lowest=0, highest="10,000"),
     "seed": Expected.whole_number(lowest=0, highest="9,223,372,036,854,775,807"),
 }

@@ -40,6 +40,7 @@ class Settings:
     network: str = "auto"
     timers: str = "auto"
     variant: tuple[str, ...] = ()
+    load: int = 0
 
     @property
     def options(self) -> Options:
@@ -106,10 +107,20 @@ SETTING_KINDS: Final = {
     "network": "auto|manual",
     "timers": "auto|manual",
     "variant": "names",
+    "load": "off|rate",
 }
 """The value type of each key of the `cluster` line, in formatting order."""
 
-_LIMITS: Final = {"seed": (0, 2**63 - 1), "count": (1, 10_000), "off|count": (1, 10_000), "count0": (0, 10_000)}
+MAX_LOAD: Final = 100
+"""The highest background load, in writes per second."""
+
+_LIMITS: Final = {
+    "seed": (0, 2**63 - 1),
+    "count": (1, 10_000),
+    "off|count": (1, 10_000),
+    "count0": (0, 10_000),
+    "off|rate": (1, MAX_LOAD),
+}
 """The minimum and maximum of each integer value type."""
 
 CLIENT_TIMEOUT_US: Final = {"lan": 500_000, "classroom": 5_000_000, "wan": 500_000}
@@ -142,7 +153,7 @@ def parse_setting(key: str, text: str) -> "int | bool | str | Range | tuple[str,
         return parse_percent(text)
     if kind == "names":
         return () if text == "none" else tuple(text.split(","))
-    if kind == "off|count" and text == "off":
+    if kind.startswith("off|") and text == "off":
         return 0
     if kind in _LIMITS:
         lowest, highest = _LIMITS[kind]
@@ -167,7 +178,7 @@ def format_setting(settings: Settings, key: str) -> str:
         return format_percent(value)
     if kind == "names":
         return ",".join(value) or "none"
-    if kind == "off|count" and not value:
+    if kind.startswith("off|") and not value:
         return "off"
     return {True: "on", False: "off"}[value] if isinstance(value, bool) else str(value)
 

@@ -7,6 +7,7 @@ from raft_core.log import COMMAND, Entry, Log
 from raft_core.machine import Command, Machine
 from raft_core.node import Durable, Node
 from raft_core.sim.intervention.clients import add_client
+from raft_core.sim.load import restart_load
 from raft_core.sim.players import Players
 from raft_core.sim.server import Server
 from raft_core.sim.settings import Scenario, ServerStart
@@ -35,6 +36,7 @@ def initial_world(scenario: Scenario, rules_for: RulesFor, players: Players | No
     for server in configuration.members:
         if world.server(server).up:
             world.react(server, on_start, None)
+    restart_load(world)
     return world
 
 

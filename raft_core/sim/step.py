@@ -13,8 +13,9 @@ from raft_core.protocol.leadership import on_heartbeat_timer, on_leader_timer
 from raft_core.protocol.pre_votes import on_election_by_hand, on_election_timer
 from raft_core.role import LEADER, NEVER, Leader
 from raft_core.sim.clients import deliver_answers, on_client_timer
+from raft_core.sim.load import on_load_timer
 from raft_core.sim.server import Flight, Server
-from raft_core.sim.world import CLIENT, MESSAGE, TIMER, WRITE, Happening, World
+from raft_core.sim.world import CLIENT, LOAD, MESSAGE, TIMER, WRITE, Happening, World
 
 CAUSE_KINDS: Final = ("start", "message", "timer", "write", "client", "intervention")
 START: Final = 0
@@ -38,6 +39,7 @@ class Cause:
     """The cause of a step. `position` is the step that sent the message, started the timer or issued the write.
 
     `number` identifies the message or write. `timer` is "election", "heartbeat", "check-quorum" or "transfer".
+    A client's step has the timer "load" if it is a write of the background load.
     `settled_from_us` is the time from which `settle` froze the timers, or NEVER.
     """
 
@@ -65,7 +67,7 @@ class Cause:
         if self.kind == BY_WRITE:
             return f"write {self.number} of {name} became durable"
         if self.kind == BY_CLIENT:
-            return f"{self.client} waited long enough"
+            return "the next background write was due" if self.timer else f"{self.client} waited long enough"
         return self.directive or "the beginning"
 
     @property
@@ -146,6 +148,9 @@ def _carry_out(world: World, happening: Happening) -> Step:
         pending = world.clients[name].pending
         cause = Cause(BY_CLIENT, NOBODY, pending.attempt_at_position if pending else 0, client=name)
         on_client_timer(world, name)
+    elif kind == LOAD:
+        cause = Cause(BY_CLIENT, NOBODY, 0, timer="load")
+        on_load_timer(world)
     else:
         raise TypeError(f"unknown happening of kind {kind}")
     return finish(world, cause)

@@ -37,6 +37,7 @@ WRITE: Final = 0
 MESSAGE: Final = 1
 CLIENT: Final = 2
 TIMER: Final = 3
+LOAD: Final = 4
 
 RulesFor: TypeAlias = Callable[[tuple[str, ...]], Rules]
 """A function that returns the rules for a tuple of variant names, or raises ValueError for an unknown name."""

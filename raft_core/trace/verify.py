@@ -7,6 +7,7 @@ from typing import Any
 
 from raft_core.check import Checks
 from raft_core.edition import checks_of, first_world
+from raft_core.metrics import Meter
 from raft_core.role import NEVER
 from raft_core.script import parse_directive
 from raft_core.sim.intervention import Intervention, Refusal, perform
@@ -49,9 +50,14 @@ class _DifferenceError(Exception):
         self.says = says
 
 
-def verify(trace: Trace, observe: Observer | None = None, refuse: Refuser | None = None) -> Verification:
-    """Replay a trace and compare the result with what it records."""
-    replay = _Replay(trace, observe, refuse)
+def verify(
+    trace: Trace, observe: Observer | None = None, refuse: Refuser | None = None, *, with_metrics: bool = False
+) -> Verification:
+    """Replay a trace and compare the result with what it records.
+
+    Set `with_metrics` if the observer evaluates predicates about metrics. It slows the replay down.
+    """
+    replay = _Replay(trace, observe, refuse, with_metrics)
     try:
         replay.run()
     except _DifferenceError as difference:
@@ -62,12 +68,13 @@ def verify(trace: Trace, observe: Observer | None = None, refuse: Refuser | None
 class _Replay:
     """A replay that changes one world in place and collects no explanations."""
 
-    def __init__(self, trace: Trace, observe: Observer | None, refuse: Refuser | None) -> None:
+    def __init__(self, trace: Trace, observe: Observer | None, refuse: Refuser | None, with_metrics: bool) -> None:
         self.trace = trace
         self.observe = observe
         self.refuse = refuse
         self.world = first_world(trace.scenario)
         self.checks = checks_of(self.world, trace.scenario.edition)
+        self.checks.meter = Meter(self.world) if with_metrics else None
         self.digest = Digest()
         self._events = iter(trace.events)
         self._declined = deque(trace.declined)

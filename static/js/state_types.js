@@ -1,4 +1,4 @@
-// Generated from app/wire/state.py and app/wire/step.py by `make frame-types`. Do not edit.
+// Generated from app/wire/state.py and app/wire/metrics.py and app/wire/step.py by `make frame-types`. Do not edit.
 
 /** @typedef {"follower"|"pre_candidate"|"candidate"|"leader"} Role */
 
@@ -48,6 +48,7 @@
  * @property {"auto"|"manual"} network
  * @property {"auto"|"manual"} timers
  * @property {string[]} variant
+ * @property {number} [load]
  */
 
 /**
@@ -337,6 +338,50 @@
  */
 
 /**
+ * The metrics of the whole cluster. A latency is null if nothing was committed.
+ * @typedef {object} ClusterMetrics
+ * @property {number} led_percent
+ * @property {number} new_leaders
+ * @property {number} elections
+ * @property {number} commits
+ * @property {number|null} commit_p50_ms
+ * @property {number|null} commit_p99_ms
+ * @property {number} snapshots
+ */
+
+/**
+ * The metrics of one server. A value is null if there was nothing to measure.
+ * @typedef {object} ServerMetrics
+ * @property {"follower"|"pre_candidate"|"candidate"|"leader"|"down"} role
+ * @property {number} term
+ * @property {number} elections
+ * @property {number} lag
+ * @property {number|null} fsync_ms
+ * @property {number|null} round_trip_ms
+ * @property {number|null} lost_in_percent
+ * @property {number|null} lost_out_percent
+ * @property {number} snapshots
+ * @property {number} snapshots_installed
+ */
+
+/**
+ * The metrics of a healthy cluster under the same load, and of one of its followers.
+ * @typedef {object} Baseline
+ * @property {ClusterMetrics} cluster
+ * @property {ServerMetrics} server
+ */
+
+/**
+ * The metrics for the `window_us` before `time_us`. An imported log has no baseline.
+ * @typedef {object} Reading
+ * @property {number} time_us
+ * @property {number} window_us
+ * @property {ClusterMetrics} cluster
+ * @property {{[key: string]: ServerMetrics}} servers
+ * @property {Baseline|null} healthy
+ */
+
+/**
  * The cause of a step. `position` is the step that sent the message, armed the timer or issued the write.
  * @typedef {object} Cause
  * @property {"message"|"timer"|"write"|"client"|"intervention"|"start"} kind
@@ -472,7 +517,7 @@
  */
 
 /**
- * One step.
+ * One step. The first step after each interval has a reading of the metrics.
  * @typedef {object} Step
  * @property {number} position
  * @property {number} time_us
@@ -480,6 +525,7 @@
  * @property {Cause} cause
  * @property {Event[]} events
  * @property {Delta} delta
+ * @property {Reading} [metrics]
  */
 
 export {};

@@ -1,7 +1,6 @@
 // The models behind the inspector and the lesson panel.
 
 import assert from "node:assert/strict";
-import { emptyMetrics, histogram, latency, percentile, stability, takeMetrics } from "../../static/js/views/inspector/metric_model.js";
 import { serverOf } from "../../static/js/views/inspector/state.js";
 import { ExplanationRequester, targetOf } from "../../static/js/views/inspector/why_target.js";
 import { partOf } from "../../static/js/views/lesson/goals.js";
@@ -10,7 +9,6 @@ import { sampleMoment, sampleSteps, sampleWhy } from "./fixtures/sample_moment.j
 
 /** @import { Goal } from "../../static/js/frames.js" */
 /** @import { Action, ViewModel } from "../../static/js/view_types.js" */
-/** @import { Step } from "../../static/js/state_types.js" */
 
 /** @param {Partial<ViewModel>} changes */
 const moment = (changes) => ({ ...sampleMoment(), ...changes });
@@ -60,37 +58,6 @@ Deno.test("citations distinguish the paper from the dissertation", () => {
   assert.equal(words.why.citeTitle("Figure 2"), "Figure 2 of the Raft paper, extended version");
   assert.equal(words.why.citeTitle("diss. 10.2.1"), "Section 10.2.1 of Ongaro’s dissertation");
   assert.match(words.why.citeTitle("raft-dev 2015"), /correction of his dissertation/);
-});
-
-Deno.test("a percentile is always one of the samples", () => {
-  assert.equal(percentile([], .5), null);
-  assert.deepEqual([percentile([5, 1, 9], .5), percentile([5, 1, 9], .99)], [5, 9]);
-});
-
-Deno.test("commit latency is measured from the leader's append to the first commit", () => {
-  const metrics = emptyMetrics();
-  for (const step of sampleSteps()) takeMetrics(metrics, step);
-  const told = latency(metrics.commits, 38_266_000, 4);
-  assert.deepEqual(metrics.commits.map((commit) => commit.latency_us), [7_194_000, 500_000]);
-  assert.deepEqual([told.p50, told.p99], [500_000, 7_194_000]);
-  assert.equal(latency(metrics.commits, 1_000_000, 4).p50, null, "not before it happened");
-});
-
-Deno.test("stability measures the time with a leader, up to the playhead", () => {
-  const metrics = emptyMetrics();
-  for (const step of sampleSteps()) takeMetrics(metrics, step);
-  const { bands, led_us } = stability(metrics.lanes.slices, 20_000_000);
-  assert.deepEqual(bands.map((band) => [band.server, band.to_us]), [["S1", 12_000_000], ["S5", 20_000_000]]);
-  assert.equal(led_us, 18_000_000);
-  assert.deepEqual(histogram(metrics.lanes.candidacies, 38_266_000, 4), [1, 1, 1, 3]);
-});
-
-Deno.test("taken and installed snapshots are counted separately", () => {
-  const metrics = emptyMetrics();
-  const event = (/** @type {object} */ event) => /** @type {Step} */ (/** @type {unknown} */ ({ position: 1, time_us: 7, events: [event], delta: {} }));
-  takeMetrics(metrics, event({ kind: "SnapshotTaken", server: "S1", index: 5, term: 3 }));
-  takeMetrics(metrics, event({ kind: "SnapshotInstalled", server: "S3", leader: "S1", index: 5, term: 3, kept: false }));
-  assert.deepEqual(metrics.snapshots.map(({ server, installed }) => [server, installed]), [["S1", false], ["S3", true]]);
 });
 
 Deno.test("a goal's progress is parsed from its text", () => {

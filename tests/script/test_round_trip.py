@@ -246,6 +246,7 @@ def scenarios(draw: st.DrawFn) -> Scenario:
                 "leader_stickiness": st.booleans(),
                 "snapshot_every": st.integers(0, 10_000),
                 "snapshot_trailing": st.integers(0, 10_000),
+                "load": st.integers(0, 100),
                 "snapshot_chunk": st.integers(1, 10_000),
                 "clock_drift_bound": percents,
                 "max_inflight": st.integers(1, 10_000),

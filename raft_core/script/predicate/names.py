@@ -7,6 +7,7 @@ from typing import Final, Generic, TypeAlias, TypeVar
 from raft_core.check import PROPERTIES
 from raft_core.ids import NOBODY, SERVER_NAMES, SIMULATED, ServerId, server_number
 from raft_core.machine import Result
+from raft_core.metrics import CLUSTER_METRICS, SERVER_METRICS
 from raft_core.role import Leader, Progress
 from raft_core.script.predicate.view import View, converged, leader, leaders
 from raft_core.sim.client import Client
@@ -93,6 +94,16 @@ def _result(client: Client) -> Result:
     return client.operation.result if client.operation is not None else None
 
 
+def _metric(view: View, name: str, server: ServerId = NOBODY) -> int | None:
+    """Return a metric of the cluster or of a server from the latest reading, or None if there is none."""
+    reading = view.checks.meter.latest if view.checks.meter is not None else None
+    if reading is None:
+        return None
+    metrics = reading.servers.get(server) if server != NOBODY else reading.cluster
+    value: int | None = getattr(metrics, name) if metrics is not None else None
+    return value
+
+
 SERVER_FIELDS: Final[dict[str, Field[Server]]] = {
     "role": Field("follower, pre_candidate, candidate or leader", lambda server: server.node.role_name),
     "up": Field("whether it runs, stalled or not", lambda server: server.up, is_boolean=True),
@@ -121,6 +132,16 @@ SERVER_TABLES: Final[dict[str, ClusterContext[Server]]] = {
     ),
 }
 
+SERVER_HISTORY_TABLES: Final[dict[str, ClusterContext[tuple[View, ServerId]]]] = {
+    "metrics": ClusterContext(
+        "METRIC",
+        f"one of its metrics over the recent window: {', '.join(SERVER_METRICS)}",
+        lambda subject, name: _metric(subject[0], name, subject[1]),
+        SERVER_METRICS,
+    ),
+}
+"""The fields of a server that depend on the run so far, and not only on its state."""
+
 CLIENT_FIELDS: Final[dict[str, Field[Client]]] = {
     "last": Field("ok, refused, pending or timeout", _outcome),
     "value": Field("what its last operation returned", _result),
@@ -142,6 +163,9 @@ CLUSTER_FIELDS: Final[dict[str, Field[View]]] = {
 CLUSTER_TABLES: Final[dict[str, ClusterContext[View]]] = {
     "committed": ClusterContext(
         "KEY", "a key's value, committed anywhere", lambda view, key: view.checks.committed_machine.read(key)
+    ),
+    "metrics": ClusterContext(
+        "METRIC", f"a metric over the recent window: {', '.join(CLUSTER_METRICS)}", _metric, CLUSTER_METRICS
     ),
     "violated": ClusterContext(
         "PROPERTY",
@@ -207,6 +231,8 @@ class Name:
         if server is None:
             return None
         if self.argument is not None:
+            if self.field in SERVER_HISTORY_TABLES:
+                return SERVER_HISTORY_TABLES[self.field].read((view, server.id), self.argument)
             return SERVER_TABLES[self.field].read(server, self.argument)
         return SERVER_FIELDS[self.field].read(server)
 

@@ -11,6 +11,7 @@ from raft_core.script.predicate.names import (
     CLUSTER_FIELDS,
     CLUSTER_TABLES,
     SERVER_FIELDS,
+    SERVER_HISTORY_TABLES,
     SERVER_TABLES,
     Name,
 )
@@ -22,7 +23,11 @@ MAX_DEPTH: Final = 32
 CLIENT: Final = re.compile(r"c[1-9][0-9]{0,5}")
 _SYMBOL: Final = re.compile(r"!=|<=|>=|[=<>()]")
 _CONNECTIVES: Final = frozenset({"and", "or", "not"})
-_SERVER_WORDS: Final = (*SERVER_FIELDS, *[f"{name}.{table.argument}" for name, table in SERVER_TABLES.items()])
+_SERVER_WORDS: Final = (
+    *SERVER_FIELDS,
+    *[f"{name}.{table.argument}" for name, table in SERVER_TABLES.items()],
+    *[f"{name}.{table.argument}" for name, table in SERVER_HISTORY_TABLES.items()],
+)
 _CLUSTER_WORDS: Final = (*CLUSTER_FIELDS, *[f"{name}.{table.argument}" for name, table in CLUSTER_TABLES.items()])
 NAMES: Final = (
     *_CLUSTER_WORDS,
@@ -235,7 +240,7 @@ def _field(token: _Token, owner: str, text: str) -> Name:
 
 def _arguments(owner: str, field: str) -> tuple[str, ...] | None:
     if owner:
-        server_table = SERVER_TABLES.get(field)
+        server_table = SERVER_TABLES.get(field) or SERVER_HISTORY_TABLES.get(field)
         return server_table.legal if server_table is not None else None
     table = CLUSTER_TABLES.get(field)
     return table.legal if table is not None else None

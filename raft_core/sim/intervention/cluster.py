@@ -7,6 +7,7 @@ from raft_core.reaction import Reaction
 from raft_core.role import LEADER, NEVER
 from raft_core.sim.intervention.base import Intervention, Refusal
 from raft_core.sim.intervention.texts import Refused
+from raft_core.sim.load import restart_load
 from raft_core.sim.settings import changed, format_setting
 from raft_core.sim.starting import start_timers
 from raft_core.sim.world import World
@@ -32,6 +33,8 @@ class SetSetting(Intervention):
         world.change_settings(changed(before, self.pairs))
         for key, _ in self.pairs:
             world.events.append(SettingChanged(key, format_setting(world.settings, key)))
+        if before.load != world.settings.load:
+            restart_load(world)
         if before.network != world.settings.network:
             world.switch_network()
         if before.timers != world.settings.timers:

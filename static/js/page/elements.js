@@ -119,7 +119,7 @@ export function termChip(term) {
 
 /**
  * Create the glyph for a server's role: a circle, diamond or square, dashed if the server is down.
- * @param {import("../state_types.js").Server} server
+ * @param {Pick<import("../state_types.js").Server, "up"|"role"|"term">} server
  */
 export function roleGlyph(server) {
   const role = server.up ? server.role : "down";

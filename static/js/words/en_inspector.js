@@ -201,25 +201,6 @@ export const safety = {
     open > 0 ? t("{done:operation|operations}, {open} open", { done, open }) : t("{done:operation|operations}", { done }),
 };
 
-export const metrics = {
-  asTable: t("Show as table"),
-  stability: t("Leader stability"),
-  short: (/** @type {number} */ time_us) => seconds(time_us, 1),
-  ofLed: (/** @type {number} */ time_us) => t("of {seconds} s led", { seconds: seconds(time_us, 1) }),
-  stabilityHead: [t("Term"), t("Leader"), t("From"), tc("metrics stabilityHead", "To")],
-  latency: t("Commit latency"),
-  length: (/** @type {number} */ length_us) => lasting(length_us >= 1e5 ? Math.round(length_us / 1e4) * 1e4 : Math.round(length_us / 100) * 100),
-  noCommits: t("No commits yet"),
-  latencyHead: [t("From"), t("Commits"), "p50", "p99"],
-  elections: t("Elections per minute"),
-  soMany: (/** @type {number} */ total) => t("{total} in all", { total: count(total) }),
-  electionsHead: [t("Time"), t("Candidate"), t("Term")],
-  snapshots: t("Snapshots per minute"),
-  ofThemInstalled: (/** @type {number} */ total, /** @type {number} */ installed) => t("{total} in all, {installed} sent", { total: count(total), installed: count(installed) }),
-  snapshotsHead: [t("Time"), t("Server"), t("Up to index"), ""],
-  snapshotKind: (/** @type {boolean} */ installed) => (installed ? t("installed") : t("taken")),
-};
-
 export const compare = {
   waits: t("Nothing has happened on one of the two branches yet."),
   forked: (/** @type {number} */ us) => t("The branches split at {seconds} s", { seconds: seconds(us) }),

@@ -1,7 +1,7 @@
 // Text of the logs, the timeline and the lesson panel. `words` also includes the inspector's text.
 
 import { count, enumeration, roleName, seconds } from "./en.js";
-import { compare, metrics, safety, state, why } from "./en_inspector.js";
+import { compare, safety, state, why } from "./en_inspector.js";
 import { t, tc } from "./translate.js";
 
 /**
@@ -334,4 +334,4 @@ const lesson = {
   },
 };
 
-export const words = { logs, time, tabs, compare, state, why, safety, metrics, lesson };
+export const words = { logs, time, tabs, compare, state, why, safety, lesson };

@@ -54,7 +54,7 @@ class Inspector {
    */
   constructor(root, send) {
     this.send = send;
-    this.#panels = { compare: new LazyCompareTab(send), state: new StateTab(send), why: new WhyTab(send), safety: new SafetyTab(send), metrics: new MetricsTab() };
+    this.#panels = { compare: new LazyCompareTab(send), state: new StateTab(send), why: new WhyTab(send), safety: new SafetyTab(send), metrics: new MetricsTab(send) };
     const bar = el("div", { class: "tabs", role: "tablist", "aria-label": words.tabs.label, on: { keydown: (event) => this.#onKey(event) } }, ...this.#tabs);
     for (const tab of this.#tabs) {
       tab.addEventListener("click", () => send({ type: "tab", tab: /** @type {Tab} */ (tab.dataset.tab) }));

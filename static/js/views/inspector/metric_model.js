@@ -1,121 +1,96 @@
-// The data of the Metrics tab, built incrementally from the steps.
+// The readings that the server has sent, and the geometry of their charts. No metric is computed here.
 
 import { countUpTo } from "../fold.js";
-import { emptyLanes, takeStep } from "../timeline/lane_model.js";
 
 /**
- * @import { Step } from "../../state_types.js"
- * @import { Lanes, Slice } from "../timeline/lane_model.js"
+ * @import { Reading, Step } from "../../state_types.js"
  */
 
 /**
- * @typedef {{time_us: number, latency_us: number}} Commit
+ * @typedef {object} History
+ * @property {{position: number, reading: Reading}[]} readings
+ * @property {{position: number, time_us: number}[]} changes the interventions, except client requests
  *
- * @typedef {{time_us: number, server: string, index: number, installed: boolean}} Snapshot
- *
- * @typedef {object} Metrics
- * @property {Lanes} lanes
- * @property {Map<number, number>} appended the time at which a leader appended each uncommitted index
- * @property {Commit[]} commits
- * @property {number} committed
- * @property {Snapshot[]} snapshots both those taken locally and those installed from a leader
+ * @typedef {{from_us: number, to_us: number}} Span the times at the left and right edges of a chart
+ * @typedef {{time_us: number, value: number|null}} Point
  */
 
-/** @returns {Metrics} */
-export function emptyMetrics() {
-  return { lanes: emptyLanes(new Set()), appended: new Map(), commits: [], committed: 0, snapshots: [] };
+/** The size of every chart's view box. */
+export const SIZE = 100;
+const MIN_WINDOWS = 2;
+const MAX_WINDOWS = 5;
+/** The most readings that `MAX_WINDOWS` can contain. */
+const MAX_READINGS = 64;
+
+/** @returns {History} */
+export const emptyHistory = () => ({ readings: [], changes: [] });
+
+/** @param {History} history @param {Step} step */
+export function takeStep(history, { position, time_us, cause, metrics }) {
+  if (metrics) history.readings.push({ position, reading: metrics });
+  if (cause.kind === "intervention" && !cause.directive?.startsWith("client ")) history.changes.push({ position, time_us });
 }
 
 /**
- * @param {Metrics} metrics
- * @param {Step} step
+ * Return the readings that the charts show at a position, and the times of the changes since the first of them.
+ * @param {History} history
+ * @param {number} position
  */
-export function takeMetrics(metrics, step) {
-  takeStep(metrics.lanes, step);
-  for (const event of step.events) {
-    if (event.kind === "EntriesAppended" && metrics.lanes.leading.has(event.server)) {
-      for (let index = event.first_index; index <= event.last_index; index++) metrics.appended.set(index, step.time_us);
-    } else if (event.kind === "CommitAdvanced" && event.new > metrics.committed) {
-      for (let index = metrics.committed + 1; index <= event.new; index++) {
-        const since = metrics.appended.get(index);
-        metrics.appended.delete(index);
-        if (since !== undefined) metrics.commits.push({ time_us: step.time_us, latency_us: step.time_us - since });
-      }
-      metrics.committed = event.new;
-    } else if (event.kind === "SnapshotTaken" || event.kind === "SnapshotInstalled") {
-      metrics.snapshots.push({ time_us: step.time_us, server: event.server, index: event.index, installed: event.kind === "SnapshotInstalled" });
-    }
+export function recentAt(history, position) {
+  const end = countUpTo(history.readings, position, (each) => each.position);
+  const all = history.readings.slice(Math.max(0, end - MAX_READINGS), end).map((each) => each.reading);
+  const last = all.at(-1);
+  const from_us = last ? last.time_us - MAX_WINDOWS * last.window_us : 0;
+  const changes = history.changes.slice(countUpTo(history.changes, from_us, (each) => each.time_us), countUpTo(history.changes, position, (each) => each.position));
+  return { readings: all.filter((reading) => reading.time_us >= from_us), changes_us: [...new Set(changes.map((each) => each.time_us))] };
+}
+
+/** Return the time span of the charts. @param {Reading[]} readings at least one @returns {Span} */
+export function spanOf(readings) {
+  const [first, last] = [readings[0], readings[readings.length - 1]];
+  return { from_us: first.time_us, to_us: Math.max(last.time_us, first.time_us + MIN_WINDOWS * last.window_us) };
+}
+
+/** @param {Span} span @param {number} time_us */
+export const xOf = (span, time_us) => Number(((time_us - span.from_us) / (span.to_us - span.from_us) * SIZE).toFixed(1));
+
+/** @param {[number, number]} range @param {number} value */
+export const yOf = ([low, high], value) => Number((SIZE - (value - low) / (high - low) * SIZE).toFixed(1));
+
+/**
+ * Return the paths of a line and of the area below it. Both have a gap where there is no value.
+ * @param {Point[]} points
+ * @param {Span} span
+ * @param {[number, number]} range
+ */
+export function pathsOf(points, span, range) {
+  /** @type {[number, number][][]} */
+  const runs = [[]];
+  for (const { time_us, value } of points) {
+    if (value === null) runs.push([]);
+    else runs[runs.length - 1].push([xOf(span, time_us), yOf(range, value)]);
   }
+  const drawn = runs.filter((run) => run.length > 0);
+  return {
+    // "h0" makes a single point visible.
+    line: drawn.map((run) => `M${run.join("L")}h0`).join(""),
+    area: drawn.map((run) => `M${run[0][0]},${SIZE}L${run.join("L")}V${SIZE}Z`).join(""),
+  };
 }
 
 /**
- * @param {number[]} values
- * @param {number} part such as .5 or .99
- * @returns {number|null}
+ * Return the periods with the same leader and term. If two servers believe that they lead, the newer term counts.
+ * @param {Reading[]} readings
  */
-export function percentile(values, part) {
-  if (values.length === 0) return null;
-  const sorted = [...values].sort((a, b) => a - b);
-  return sorted[Math.min(sorted.length - 1, Math.ceil(part * sorted.length) - 1)];
-}
-
-/**
- * Return the commit latency percentiles, overall and per time bucket. An empty bucket repeats the previous values.
- * @param {Commit[]} all
- * @param {number} until_us
- * @param {number} buckets
- */
-export function latency(all, until_us, buckets) {
-  const commits = all.slice(0, countUpTo(all, until_us, (commit) => commit.time_us));
-  const values = commits.map((commit) => commit.latency_us);
-  /** @type {{p50: number, p99: number, from_us: number, count: number}[]} */
-  const along = [];
-  let first = 0;
-  for (let i = 0; i < buckets; i++) {
-    const end = until_us * (i + 1) / buckets;
-    const last = countUpTo(commits, end, (commit) => commit.time_us);
-    const within = values.slice(first, last);
-    const before = along.at(-1);
-    const p50 = percentile(within, .5) ?? before?.p50 ?? null;
-    const p99 = percentile(within, .99) ?? before?.p99 ?? null;
-    if (p50 !== null && p99 !== null) along.push({ p50, p99, from_us: until_us * i / buckets, count: within.length });
-    first = last;
-  }
-  return { p50: percentile(values, .5), p99: percentile(values, .99), along };
-}
-
-/**
- * Return the leadership bands up to a time, and the total time with a leader.
- * @param {Slice[]} slices
- * @param {number} until_us
- */
-export function stability(slices, until_us) {
-  /** @type {{from_us: number, to_us: number, term: number, server: string}[]} */
+export function leaderBands(readings) {
+  /** @type {{from_us: number, to_us: number, server: string|null, term: number}[]} */
   const bands = [];
-  let led_us = 0;
-  for (const slice of slices) {
-    if (slice.from_us >= until_us) break;
-    const to_us = Math.min(slice.to_us ?? until_us, until_us);
-    const newest = slice.leaders.reduce((a, b) => (b.term > a.term ? b : a));
+  for (const [i, { time_us, servers }] of readings.entries()) {
+    const [newest] = Object.entries(servers).filter(([, { role }]) => role === "leader").sort(([, a], [, b]) => b.term - a.term);
+    const [server, term] = newest ? [newest[0], newest[1].term] : [null, 0];
     const last = bands.at(-1);
-    led_us += to_us - slice.from_us;
-    if (last && last.to_us === slice.from_us && last.term === newest.term) last.to_us = to_us;
-    else bands.push({ from_us: slice.from_us, to_us, term: newest.term, server: newest.server });
+    if (last?.server === server && last.term === term) last.to_us = time_us;
+    else bands.push({ from_us: readings[Math.max(0, i - 1)].time_us, to_us: time_us, server, term });
   }
-  return { bands, led_us };
-}
-
-/**
- * Count the items in each of `buckets` equal time intervals.
- * @param {{time_us: number}[]} list
- * @param {number} until_us
- * @param {number} buckets
- */
-export function histogram(list, until_us, buckets) {
-  const counts = new Array(buckets).fill(0);
-  for (const each of list) {
-    if (each.time_us > until_us) break;
-    counts[Math.min(buckets - 1, Math.floor(each.time_us / Math.max(1, until_us) * buckets))]++;
-  }
-  return counts;
+  return bands;
 }

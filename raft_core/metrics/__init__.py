@@ -1,0 +1,24 @@
+"""Metrics of a cluster and of each server over a recent time window.
+
+A `Meter` follows a run and takes a `Reading` at regular intervals. The lab, predicates and practice problems all use
+these readings, so they agree on every number.
+"""
+
+from raft_core.metrics.baseline import Baseline, baseline
+from raft_core.metrics.document import reading_document
+from raft_core.metrics.meter import INTERVALS_US, WINDOW_INTERVALS, Meter
+from raft_core.metrics.reading import CLUSTER_METRICS, SERVER_METRICS, ClusterMetrics, Reading, ServerMetrics
+
+__all__ = [
+    "CLUSTER_METRICS",
+    "INTERVALS_US",
+    "SERVER_METRICS",
+    "WINDOW_INTERVALS",
+    "Baseline",
+    "ClusterMetrics",
+    "Meter",
+    "Reading",
+    "ServerMetrics",
+    "baseline",
+    "reading_document",
+]

@@ -23,28 +23,28 @@ COLOURS: Final = {
 }
 TERMS: Final = (
     {
-        "": ("#2c4db4", "#5e8bf5"),
+        "": ("#3441a9", "#6b76ea"),
         "on": ("#ffffff", "#0b1016"),
         "tint": ("#dde3f3", "#263655"),
         "cell": ("#9aaadb", "#2c3f66"),
         "ink": ("#2643a3", "#9bb8ff"),
     },
     {
-        "": ("#f2b733", "#f5cd6e"),
+        "": ("#f2b733", "#fcd072"),
         "on": ("#1b2530", "#0b1016"),
         "tint": ("#fbe9c2", "#4a4635"),
         "cell": ("#fae2ad", "#6e6241"),
         "ink": ("#7a5200", "#f5cd6e"),
     },
     {
-        "": ("#1e7a63", "#3db597"),
+        "": ("#23853a", "#38b56f"),
         "on": ("#ffffff", "#0b1016"),
-        "tint": ("#dbeae6", "#1e403f"),
-        "cell": ("#93bfb4", "#1c413e"),
-        "ink": ("#17634f", "#6fd3b8"),
+        "tint": ("#dcecdf", "#1e4133"),
+        "cell": ("#94c09d", "#1a3f2e"),
+        "ink": ("#1b6a2e", "#74d69c"),
     },
     {
-        "": ("#b7a6f2", "#d4c4ff"),
+        "": ("#b8a5f2", "#c6c8ff"),
         "on": ("#1b2530", "#0b1016"),
         "tint": ("#e9e4fb", "#424458"),
         "cell": ("#e2dbfa", "#615f7b"),
@@ -58,11 +58,11 @@ TERMS: Final = (
         "ink": ("#7c2158", "#f09acf"),
     },
     {
-        "": ("#7fddbe", "#a4ebcf"),
+        "": ("#86e9f7", "#abfeff"),
         "on": ("#1b2530", "#0b1016"),
-        "tint": ("#d9f5ec", "#374d4c"),
-        "cell": ("#ccf1e5", "#4e6e68"),
-        "ink": ("#0f6650", "#a4ebcf"),
+        "tint": ("#dbf7fc", "#374d53"),
+        "cell": ("#cdf2f9", "#4e6d75"),
+        "ink": ("#0a6275", "#9cf2fb"),
     },
 )
 """The six term palettes, used in rotation: base colour, text on the base, tint, cell and text on the background."""

@@ -20,7 +20,7 @@ TERMS: Final = ("t1", "t2", "t3", "t4", "t5", "t6")
 TEXT: Final = 4.5
 OUTLINE: Final = 3.0
 NEIGHBOURS: Final = 12.0
-ANY_PAIR: Final = 5.0
+ANY_PAIR: Final = 10.0
 GREYSCALE: Final = 0.12
 
 PAPERS: Final = ("bg", "surface", "raised", "sunk")
@@ -43,14 +43,14 @@ class Figures(NamedTuple):
 
 
 DESIGN: Final = {
-    ("light", "normal"): Figures(30, 18),
-    ("light", "deuteranopia"): Figures(26, 11),
-    ("light", "protanopia"): Figures(25, 15),
-    ("light", "tritanopia"): Figures(25, 7),
-    ("dark", "normal"): Figures(23, 14),
-    ("dark", "deuteranopia"): Figures(17, 9),
-    ("dark", "protanopia"): Figures(14, 12),
-    ("dark", "tritanopia"): Figures(19, 6),
+    ("light", "normal"): Figures(31, 18),
+    ("light", "deuteranopia"): Figures(27, 12),
+    ("light", "protanopia"): Figures(22, 14),
+    ("light", "tritanopia"): Figures(24, 12),
+    ("dark", "normal"): Figures(25, 14),
+    ("dark", "deuteranopia"): Figures(20, 11),
+    ("dark", "protanopia"): Figures(13, 13),
+    ("dark", "tritanopia"): Figures(19, 10),
 }
 
 
@@ -128,7 +128,7 @@ def test_term_distances_match_the_design_values(theme: str, vision: str) -> None
         ("light", "t2-on", "#ffffff", "--t2-on on --t2"),
         ("dark", "t5-ink", "#7c2158", "--t5-ink on --raised"),
         ("dark", "t6-cell", "#6f9e94", "--ink on --t6-cell"),
-        ("light", "t3", "#7fddbe", "--t3 and --t6 with normal vision: 0.0"),
+        ("light", "t3", "#86e9f7", "--t3 and --t6 with normal vision: 0.0"),
         ("light", "t4", "#f2b733", "--t2 and --t4 with normal vision: 0.0"),
         ("dark", "t1", "#ff9ba0", "--t1 and --t2 with deuteranopia vision"),
         ("dark", "t3-cell", "#214c48", "--t2-cell and --t3-cell with protanopia vision"),

@@ -240,7 +240,10 @@ class Split(Document):
 
 
 class View(Document):
-    """The presenter's current view. A null position is the live edge. `step` is the lesson's step on show."""
+    """The presenter's current view. A null position is the live edge. `step` is the lesson's step on show.
+
+    `opened` lists the panels that the presenter has opened in that step.
+    """
 
     branch: str
     position: int | None
@@ -248,6 +251,7 @@ class View(Document):
     tab: str | None
     view: str | None
     step: str | None = None
+    opened: list[str] | None = None
 
 
 class ClassDocument(ServerFrame):
@@ -323,6 +327,9 @@ class Show(BrowserFrame):
     tab: str | None = Field(None, max_length=40, description="the open tab")
     view: str | None = Field(None, max_length=40, description="the view on the stage")
     step: str | None = Field(None, max_length=80, description="the step of the lesson on show")
+    opened: list[Annotated[str, Field(max_length=40)]] | None = Field(
+        None, max_length=16, description="the panels opened in that step"
+    )
 
 
 AnyClassFrame: TypeAlias = ClassDocument | ClassChanges | ClassView | ClassCall | ClassOver

@@ -12,6 +12,7 @@ import { fit, isProjecting } from "./page/projector.js";
 import { createReceive } from "./room/receive.js";
 import { isMotionReduced, currentTheme, partsShown, showPanel } from "./page/shell.js";
 import { Store } from "./state/store.js";
+import { createActionBar } from "./views/action_bar.js";
 import { createBanner } from "./views/banner.js";
 import { createClientStrip } from "./views/client_strip.js";
 import { createHelp } from "./views/help.js";
@@ -23,14 +24,17 @@ import { createMenu } from "./views/menu.js";
 import { createPalette } from "./views/palette.js";
 import { createPickHint } from "./views/pick_hint.js";
 import { createPhoneBar } from "./views/phone_bar.js";
+import { createPictures } from "./views/pictures/pictures.js";
 import { createServerBar } from "./views/server_bar.js";
 import { createSide } from "./views/side/side.js";
 import { createSounds } from "./views/sounds.js";
 import { createStage } from "./views/stage/stage.js";
 import { createStageSwitch } from "./views/stage/stage_switch.js";
+import { createTermColours } from "./views/term_colours.js";
 import { createTimeline } from "./views/timeline/timeline.js";
 import { createToasts } from "./views/toast.js";
 import { createTop } from "./views/top.js";
+import { createViewStrip } from "./views/view_strip.js";
 
 /** @param {string} id */
 export function landmark(id) {
@@ -47,6 +51,8 @@ function initialUiState(recorded) {
     syncRequest: null,
     paused: null,
     shown: partsShown(),
+    needs: null,
+    opened: [],
     acted: new Set(),
     actedAt: 0,
     began: [],
@@ -116,12 +122,16 @@ function createServiceViews(send, acts) {
 
 /** @param {Send} send @returns {View[]} */
 const makeViews = (send) => [
+  createTermColours(),
   createTop(landmark("top"), send),
+  createViewStrip(landmark("views"), send),
   createStage(landmark("stage"), send),
   createStageSwitch(landmark("stage"), send),
   createPickHint(landmark("stage"), send),
   createServerBar(landmark("stage"), send),
   createBanner(landmark("stage"), send),
+  createPictures(landmark("picture"), send),
+  createActionBar(landmark("actions"), send),
   createClientStrip(landmark("client"), send),
   createLogs(landmark("logs"), send),
   createTimeline(landmark("time"), send),

@@ -17,8 +17,21 @@
  */
 
 /**
- * The target of a context menu: a selectable object, or a network partition such as "S1,S5".
- * @typedef {Selection|{kind: "region", id: string}} MenuTarget
+ * The target of a context menu: a selectable object, a network partition such as "S1,S5", or the whole cluster.
+ * @typedef {Selection|{kind: "region", id: string}|{kind: "cluster", id: ClusterMenu}} MenuTarget
+ */
+
+/** @typedef {"links"|"servers"|"members"} ClusterMenu a menu of the bar of actions */
+
+/** @typedef {{step: string, views: string[], targets: string[]}} Needs the views that a lesson step needs, and what it points at */
+
+/**
+ * The arrangement of the panels for a lesson step.
+ * @typedef {object} Layout
+ * @property {string[]} optional the panels that the step does not need
+ * @property {string[]} folded those of them that the user has not opened
+ * @property {string} main the step's most important panel
+ * @property {string|null} picture the name of the step's picture
  */
 
 /** @typedef {"compare"|"state"|"why"|"safety"|"metrics"} Tab `compare` replaces `state` while two branches are compared */
@@ -63,6 +76,9 @@
  * @property {boolean} playing
  * @property {number} speed
  * @property {ReadonlySet<string>|null} [shown] the parts of the lab that the lesson has introduced; null for all
+ * @property {Layout|null} [layout] null outside a lesson
+ * @property {readonly string[]} [opened] the panels that the user has opened in this lesson step
+ * @property {readonly string[]} [targets] the things that the lesson points at
  * @property {string|null} [paused] the lesson action that was paused before it finished
  * @property {boolean} [pending] the effects of the last lesson action, answer or pause have not all arrived yet
  * @property {boolean} [rests] playback will stop automatically at a point set by the lesson
@@ -127,7 +143,7 @@
 /**
  * An action that a view can send.
  * @typedef {(
- *   {type: "shows", parts: string[]|null} |
+ *   {type: "shows", parts: string[]|null, needs: Needs} | {type: "unfold", panel: string, open: boolean} |
  *   {type: "directive", text: string} | {type: "act", text: string, step: string, id: string} | {type: "show_end", step: string} |
  *   {type: "recall", step: string, acts: {id: string, text: string, ticked?: boolean}[]} |
  *   {type: "select", selection: Selection|null} | {type: "hover", selection: Selection|null} |

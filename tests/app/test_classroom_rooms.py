@@ -65,6 +65,9 @@ def test_students_follow_the_presenters_view_until_it_is_turned_off(serve: Serve
     assert follower.until("class")["view"] is None
     look = {"branch": "main", "position": 0, "selection": "S2", "tab": "why", "view": "table", "step": "waits"}
     dashboard.send(type="view", **look)
+    assert follower.until("view")["view"] == {**look, "opened": None}
+    look["opened"] = ["timeline"]
+    dashboard.send(type="view", **look)
     assert follower.until("view")["view"] == look
     assert student(owner, "Late").whole()["view"] == look
     owner.ask("PATCH", owner.path, {"follow_me": False})

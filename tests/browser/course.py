@@ -19,11 +19,12 @@ from raft_core.units import format_duration
 
 @dataclass(frozen=True)
 class Moment:
-    """The position at which a question is asked or a step begins. A `step` past the last one marks the end."""
+    """The position at which a question is asked or decided, or a step begins. A `step` past the last one is the end."""
 
     position: int
     question: Question | None = None
     step: int = 0
+    decided: Question | None = None
 
 
 @dataclass
@@ -115,7 +116,12 @@ def _observed(trial: Trial, refused_by: str, choose: Chooser) -> Iterator[Moment
     step, known = trial.progress.step, set(trial.asked)
     # Choosing a design can add steps.
     position = trial.branch.last_position
+    undecided = [answer.question.id for answer in trial.progress.given if answer.decided_at is None]
     trial.observe(refused_by, choose)
+    for question in trial.progress.scenario.questions:
+        answer = trial.progress.answer_to(question.id) if question.id in undecided else None
+        if answer is not None and answer.decided_at is not None:
+            yield Moment(position, decided=question)
     for at in range(step + 1, trial.progress.step + 1):
         yield Moment(position, step=at)
     for asked in trial.asked.values():

@@ -60,7 +60,8 @@ class Lab:
         self.next_action = self.lesson.locator("button.act.next")
         self.play = self.time.get_by_role("button", name="Play", exact=True)
         self.pause = self.time.get_by_role("button", name="Pause", exact=True)
-        self.live = self.time.get_by_role("button", name="Live edge")
+        self.live = self.time.get_by_role("button", name="Latest", exact=True)
+        self._axis = self.time.get_by_role("slider", name="Time", include_hidden=True)
         self.picker = self.time.locator(".branch > button")
 
     def open(self, address: str) -> Lab:
@@ -76,7 +77,11 @@ class Lab:
 
     def ready(self) -> None:
         """Wait until the cluster is drawn. Unlike `expect`, `wait_for` takes no page snapshot on each failed poll."""
-        self.server("S1").wait_for()
+        self.page.locator(':is(.node, .mx-row)[data-server="S1"]:visible').first.wait_for()
+
+    def unfold(self, view: str) -> None:
+        """Open a view that the lesson step has folded."""
+        self.page.locator("#views").get_by_role("button", name=view, expanded=False).click()
 
     def next_frame(self) -> None:
         """Wait until the page has drawn the effects of the last input."""
@@ -117,8 +122,8 @@ class Lab:
         expect(self.play).to_be_visible()
         expect(self.live).to_have_attribute("aria-pressed", "true")
         self.settle(self.time)
-        axis = self.time.get_by_role("slider", name="Time")
-        self.page.wait_for_function("axis => axis.ariaValueNow === axis.ariaValueMax", arg=axis.element_handle())
+        axis = self._axis.element_handle()
+        self.page.wait_for_function("axis => axis.ariaValueNow === axis.ariaValueMax", arg=axis)
 
     def settle(self, panel: Locator) -> None:
         """Wait until a panel has no pending request and has stopped changing."""
@@ -126,7 +131,7 @@ class Lab:
 
     def expect_time_to_pass(self, seconds: float) -> None:
         """Wait until the clock has advanced by this much simulated time."""
-        axis = self.time.get_by_role("slider", name="Time").element_handle()
+        axis = self._axis.element_handle()
         until = float(axis.get_attribute("aria-valuenow") or 0) + seconds
         self.page.wait_for_function("([axis, until]) => axis.ariaValueNow >= until", arg=[axis, until])
 

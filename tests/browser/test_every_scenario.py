@@ -1,6 +1,7 @@
 """Every scenario is played in the browser by its solution, alternating right and wrong answers.
 
-The walk also checks each step's word and control counts, which `pytest -s` prints. tests/lessons/test_the_course.py
+At 1280x720, each question, verdict and conclusion must be visible without scrolling when it appears. The walk also
+checks each step's word and control counts, which `pytest -s` prints. tests/lessons/test_the_course.py
 covers every wrong answer without a browser.
 """
 
@@ -67,13 +68,11 @@ def test_a_scenario_can_be_completed_and_links_to_the_next(
     walk.expect_the_end()
     verdicts = {answer.correct for answer in walk.course.trial.progress.given}
     assert verdicts == {True, False} or len(scenario.questions) < 2
-    walk.go_on()
     course = [each for every, each in (param.values for param in EVERY)]
     following = course[course.index(scenario) + 1 :]
-    expect(walk.next).to_have_accessible_name("Next scenario" if following else "All lessons")
     # Only the URL matters here, since the next scenario has its own test.
     calm_page.route("**/lab?*", lambda route: route.fulfill(body="<!doctype html><title>next</title>"))
-    walk.next.click()
+    walk.leave("Next scenario" if following else "All lessons")
     expect(calm_page).to_have_url(re.compile(rf"scenario={following[0].id}\b" if following else "/$"))
 
 

@@ -213,4 +213,4 @@ def test_clicking_beyond_the_live_edge_goes_to_the_edge(page: Page, server: Serv
     visitor.lab.expect_event(0)
     band, lanes = box_of(page.locator(".band").last), box_of(page.locator(".run"))
     page.mouse.click(lanes["x"] + lanes["width"] - 4, band["y"] + band["height"] / 2)
-    expect(page.get_by_role("button", name="Live edge")).to_have_attribute("aria-pressed", "true")
+    expect(page.get_by_role("button", name="Latest", exact=True)).to_have_attribute("aria-pressed", "true")

@@ -139,7 +139,7 @@ def test_logs_show_their_newest_entries_when_the_tools_appear(new_context: NewCo
     lab = Lab(page).open(f"{server.url}/lab?lesson=why-consensus-is-hard&scenario=one-log-three-views")
     read_on(lab, steps=3)
     expect(lab.logs.locator(".mx-row").last.locator(".cell", has_text="seq").last).to_be_in_viewport(ratio=1)
-    expect(lab.logs.get_by_role("button", name="Tail")).to_be_hidden()
+    expect(lab.logs.get_by_role("button", name="Newest entries")).to_be_hidden()
 
 
 def test_a_reload_stays_on_the_completed_first_step(page: Page, server: Server) -> None:

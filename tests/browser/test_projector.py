@@ -94,7 +94,7 @@ def test_only_the_essential_elements_are_shown(visitor: Visitor) -> None:
         lab.stage.get_by_text("Hobart"),
         lab.time.get_by_role("slider", name="Speed"),
         lab.time.get_by_text("Clients", exact=True),
-        page.get_by_role("group", name="Cell size"),
+        page.get_by_role("combobox", name="What the cells show"),
     ):
         expect(hidden.filter(visible=True)).to_have_count(0)
 

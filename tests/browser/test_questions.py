@@ -102,7 +102,7 @@ def expire_and_crash(lab: Lab) -> None:
     lab.page.keyboard.press("c")
 
 
-def test_an_entry_is_picked_on_a_phone_with_the_lesson_hidden(new_context: NewContext, kinds: Server) -> None:
+def test_on_a_phone_an_entry_is_picked_above_the_question(new_context: NewContext, kinds: Server) -> None:
     page = new_context(**PHONE, has_touch=True).new_page()
     lab = open_scenario(page, kinds, "pick-an-entry")
     expire(lab, "1")
@@ -113,10 +113,13 @@ def test_an_entry_is_picked_on_a_phone_with_the_lesson_hidden(new_context: NewCo
     page.keyboard.press("Control+k")
     page.keyboard.type("client c1 put x 1 to=S1")
     page.keyboard.press("Enter")
-    hint = lab.stage.get_by_role("group", name="Your pick")
-    hint.get_by_role("button", name="Show the logs").click()
+    expect(lab.lesson.get_by_text("Nothing picked yet")).to_be_visible()
     row = lab.logs.get_by_role("row", name=re.compile("^S1, "))
     row.get_by_role("gridcell", name=re.compile("^index 3")).click()
+    expect(lab.lesson.get_by_text("index 3 of S1")).to_be_visible()
+    # The other tabs hide the lesson, so the stage can submit the answer.
+    page.locator("#panels").get_by_role("button", name="Logs").click()
+    hint = lab.stage.get_by_role("group", name="Your pick")
     hint.get_by_role("button", name="Lock in answer").click()
     expect(hint).to_be_hidden()
 

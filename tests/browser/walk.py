@@ -6,9 +6,9 @@ import html
 import json
 import re
 from contextlib import ExitStack
-from typing import Any
+from typing import Any, Unpack
 
-from playwright.sync_api import Locator, Page, WebSocket, expect
+from playwright.sync_api import Page
 from websockets.sync.client import connect
 from websockets.typing import Subprotocol
 
@@ -18,10 +18,12 @@ from app.lessons.question import Design
 from app.wire import PROTOCOL
 from tests.browser.course import Course, Line, Moment
 from tests.browser.lab import Lab
+from tests.browser.lesson_panel import Wanted, expect_panel
 from tests.browser.step_limits import StepCounts, count_step
 
 REPLIES = ("accepted", "refused", "error")
 TIMEOUT_S = 120.0
+VERDICTS = {"right": "You were right", "wrong": "It went differently"}
 
 
 class Walk:
@@ -37,13 +39,10 @@ class Walk:
         self.lab = Lab(page)
         with page.expect_websocket() as opened:
             self.lab.open(f"{url}/lab?lesson={lesson}&scenario={self.scenario.id}")
-        self.socket: WebSocket = opened.value
         self.opened = ExitStack()
         self.assistant = self.opened.enter_context(
-            connect(self.socket.url, subprotocols=[Subprotocol(PROTOCOL)], max_size=None, compression=None)
+            connect(opened.value.url, subprotocols=[Subprotocol(PROTOCOL)], max_size=None, compression=None)
         )
-        self.lesson = self.lab.lesson
-        self.next = self.lesson.get_by_role("button", name=re.compile("^(Next|Next scenario|All lessons)$"))
 
     def close(self) -> None:
         """Close the websocket that sends the solution."""
@@ -91,7 +90,10 @@ class Walk:
         held = False
         while line.moments and line.moments[0].position <= self.position:
             moment = line.moments.popleft()
-            if moment.question is not None:
+            if moment.decided is not None:
+                if moment.decided is self.scenario.steps[self.at].question:
+                    self._expect(**self._verdict(moment.decided))
+            elif moment.question is not None:
                 self._answer(moment.question)
                 held = True
             else:
@@ -100,32 +102,29 @@ class Walk:
 
     def _answer(self, question: Question) -> None:
         """Choose the planned answer to a question and lock it in."""
-        self.expect_step()
         document = question_document(question, self.course.trial.progress)
-        box = self._box(question)
-        # Unlike `expect`, `wait_for` takes no page snapshot on each failed poll.
-        box.wait_for()
         is_design = isinstance(question, Design)
-        expect(box).to_contain_text("Choose, and see what happens" if is_design else "before you see it")
         choices = [option["id"] for option in document["options"]] or document["candidates"]
-        box.get_by_role("radio").nth(choices.index(document["chosen"])).check()
-        # The answer is broadcast first, and acknowledged only once it is on disk.
-        with self.socket.expect_event("framereceived", lambda payload: _frame(payload)["type"] in REPLIES):
-            box.get_by_role("button", name="Choose this design" if is_design else "Lock in answer").click()
+        asks = "Choose, and see what happens" if is_design else "before you see it"
+        self._press(choices.index(document["chosen"]), prompt=document["prompt"], asks=asks)
+        self._press("Choose this design" if is_design else "Lock in answer")
+        # The panel is busy until the answer is on disk.
         locked = "Your design is in force" if is_design else "Your prediction is locked"
-        expect(box).to_contain_text(re.compile(f"{locked}|You were right|It went differently"))
+        self._expect(prompt=document["prompt"], headings=[locked, *VERDICTS.values()])
 
     def _leave(self, moment: Moment) -> None:
         """Check a completed step and press Next."""
+        if moment.step == len(self.scenario.steps):
+            self._expect(**self._done(moment.position))
+            return
+        self._press("Next", **self._done(moment.position))
+        self.at += 1
         self.expect_step()
-        self._expect_done(moment.position)
-        expect(self.next).not_to_have_attribute("aria-disabled", "true")
-        if moment.step < len(self.scenario.steps):
-            expect(self.next).to_have_accessible_name("Next")
-            self.next.click()
-            self.at += 1
-            self.expect_step()
-            self._weigh()
+        self._weigh()
+
+    def _press(self, control: str | int, **wanted: Unpack[Wanted]) -> None:
+        """Wait for a state of the current step, then click a button or an option where it is."""
+        self.page.mouse.click(*expect_panel(self.page, self._step_name, control, **wanted))
 
     def _weigh(self) -> None:
         """Record the counts of words and controls for the current step."""
@@ -135,55 +134,50 @@ class Walk:
 
     # Assertions.
 
+    @property
+    def _step_name(self) -> str:
+        return f"Step {self.at + 1} of {len(self.scenario.steps)}"
+
+    def _expect(self, **wanted: Unpack[Wanted]) -> None:
+        expect_panel(self.page, self._step_name, **wanted)
+
     def expect_step(self) -> None:
         """Wait until the current step is displayed."""
-        steps = len(self.scenario.steps)
-        expect(self.lesson.get_by_role("img", name=f"Step {self.at + 1} of {steps}", exact=True)).to_be_visible()
+        self._expect()
 
     def _shows_goals(self) -> bool:
         """Return whether goals are visible. Beginner scenarios hide them until the tools appear."""
         steps = self.scenario.steps
         return not steps[0].shows or any("tools" in step.shows for step in steps[: self.at + 1])
 
-    def _expect_done(self, position: int) -> None:
-        """Check the required goals, the conclusion and, if the question is decided, the verdict."""
+    def _done(self, position: int) -> Wanted:
+        """Return what a completed step shows: the required goals, the conclusion and, once decided, the verdict."""
         step = self.scenario.steps[self.at]
-        goals = self.lesson.get_by_role("listitem")
-        for goal in step.goals:
-            if goal.required and self._shows_goals():
-                goals.filter(has_text=f"Met: {goal.title}").wait_for()
-        if step.reveal:
-            expect(self.lesson).to_contain_text(plain(step.reveal), use_inner_text=True)
-        if step.question is not None and self.course.decided_by(step.question, position):
-            self._expect_verdict(step.question)
+        goals = [goal.title for goal in step.goals if goal.required and self._shows_goals()]
+        is_decided = step.question is not None and self.course.decided_by(step.question, position)
+        return {
+            "goals": goals,
+            "conclusion": plain(step.reveal),
+            **(self._verdict(step.question) if is_decided else {}),
+        }
 
-    def _expect_verdict(self, question: Question) -> None:
+    def _verdict(self, question: Question) -> Wanted:
         document = question_document(question, self.course.trial.progress)
-        box = self._box(question)
-        expect(box).to_contain_text("You were right" if document["state"] == "right" else "It went differently")
-        expect(box).to_contain_text(document["feedback"], use_inner_text=True)
+        return {"prompt": document["prompt"], "verdict": VERDICTS[document["state"]], "feedback": document["feedback"]}
 
     def expect_the_end(self) -> None:
-        """Check that the last step is complete, then go back and check the previous one."""
+        """Check that the last step is complete, go back and check the previous one, and return."""
         assert self.at == len(self.scenario.steps) - 1
-        self.expect_step()
-        self._expect_done(self.position)
         if self.at > 0:
-            self.lesson.get_by_role("button", name="Back", exact=True).click()
+            self._press("Back", **self._done(self.position))
             self.at -= 1
-            self.expect_step()
-            self._expect_done(self.position)
-
-    def go_on(self) -> None:
-        """Advance to the last step again."""
-        while self.at < len(self.scenario.steps) - 1:
-            self.next.click()
+            self._press("Next", **self._done(self.position))
             self.at += 1
-            self.expect_step()
+        self._expect(**self._done(self.position))
 
-    def _box(self, question: Question) -> Locator:
-        prompt = question_document(question, self.course.trial.progress)["prompt"]
-        return self.lesson.get_by_role("group", name=prompt, exact=True)
+    def leave(self, button: str) -> None:
+        """Press the button that leads out of the last step."""
+        self._press(button)
 
 
 def plain(rendered: str) -> str:

@@ -21,7 +21,7 @@ function openTestLab() {
   const notices = [];
   const store = new Store();
   const playhead = new Playhead(store);
-  const uiState = { pace: { playing: false, speed: 1 }, role: "control", calm: true, selection: null, questions: new Map(), pick: null, tab: "state", acted: new Set(), actedAt: 0, began: [], syncRequest: null };
+  const uiState = { pace: { playing: false, speed: 1 }, opened: [], role: "control", calm: true, selection: null, questions: new Map(), pick: null, tab: "state", acted: new Set(), actedAt: 0, began: [], syncRequest: null };
   const source = { send: (/** @type {BrowserFrame} */ frame) => frame.type === "sync" ? SYNC_REQUEST : sent.push(frame) };
   const lab = /** @type {Lab} */ (/** @type {unknown} */ ({
     store,

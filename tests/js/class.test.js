@@ -180,7 +180,7 @@ Deno.test("missing answers to a closed question count as away or late, not skipp
 Deno.test("the dashboard shows the notes of the presenter's current step", () => {
   const known = course();
   assert.deepEqual([dashOf(known, "open", "").reading, dashOf(known, "open", "").notes], [1, "<p>Ask them.</p>"]);
-  known.view = { branch: "main", position: null, selection: null, tab: null, view: null, step: "two" };
+  known.view = { branch: "main", position: null, selection: null, tab: null, view: null, step: "two", opened: null };
   assert.deepEqual([dashOf(known, "open", "").reading, dashOf(known, "open", "").notes], [2, ""]);
 });
 

@@ -31,8 +31,8 @@ Deno.test("five servers fill the stage below its buttons", () => {
   const ring = ringLayout(names(5), 800, 364);
   const [one, two, , four] = [...ring.spots.values()];
   near(one.x, 400);
-  near(one.y, 74);
-  near(two.y, 168.8);
+  near(one.y, 78);
+  near(two.y, 171.3);
   near(four.y, 322);
   assert.equal(ring.body, 25);
   assert.equal(ring.timer, 36);

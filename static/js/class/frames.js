@@ -224,6 +224,8 @@
 
 /**
  * The presenter's current view. A null position is the live edge. `step` is the lesson's step on show.
+ *
+ * `opened` lists the panels that the presenter has opened in that step.
  * @typedef {object} Looked
  * @property {string} branch
  * @property {number|null} position
@@ -231,6 +233,7 @@
  * @property {string|null} tab
  * @property {string|null} view
  * @property {string|null} step
+ * @property {string[]|null} opened
  */
 
 /**

@@ -166,6 +166,7 @@ function handle(lab, event) {
     return tab !== undefined;
   }
   if (event.key === "n" || event.key === "N") {
+    lab.send({ type: "unfold", panel: "clients", open: true });
     document.querySelector("#client input")?.dispatchEvent(new CustomEvent("wanted", { bubbles: true }));
     return true;
   }

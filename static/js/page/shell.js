@@ -1,6 +1,8 @@
 // The page around the panels: saved preferences, folded panels, and the five tabs on phones.
 
-/** @import { Panel } from "../view_types.js" */
+/** @import { Layout, Panel } from "../view_types.js" */
+
+import { setAttribute } from "./elements.js";
 
 const root = () => document.documentElement;
 
@@ -60,6 +62,13 @@ export function partsShown() {
 export function showParts(parts) {
   if (parts) document.body.dataset.shown = parts.join(" ");
   else delete document.body.dataset.shown;
+}
+
+/** Apply a lesson step's layout to the page, or for null the full lab's. @param {Layout|null} layout */
+export function showLayout(layout) {
+  setAttribute(document.body, "data-folded", layout && layout.folded.join(" "));
+  setAttribute(document.body, "data-main", layout && layout.main);
+  setAttribute(document.body, "data-pictured", layout && layout.picture);
 }
 
 /** @param {"lesson"|"inspector"} side */

@@ -4,11 +4,12 @@
 /** @import { Lab } from "../lab.js" */
 
 import { copy } from "../input/clipboard.js";
-import { foldPanel, remember, showPanel, showParts } from "../page/shell.js";
+import { remember, showPanel } from "../page/shell.js";
 import { openQuestion } from "../state/view_model.js";
 import { share } from "../words/en_side.js";
 import { compare, goTo, undo } from "./actions/branches.js";
 import { sendOrNotify, notifyUnavailable } from "./actions/guards.js";
+import { openPanel, openTab, setOpened, showStep, toggleSide } from "./actions/layout.js";
 import { act, answer, recall, showEnd } from "./actions/lesson.js";
 import { changeMotion, changeProjector, changeTheme, download, openSide, select, showView, describeCluster } from "./actions/page.js";
 import { interesting, pause, play, seek, seekTime, setSpeed, step } from "./actions/playback.js";
@@ -33,12 +34,11 @@ export function createSend(lab) {
     act: (wanted) => act(lab, wanted),
     recall: ({ step, acts }) => recall(lab, step, acts),
     show_end: ({ step }) => showEnd(lab, step),
-    shows: ({ parts }) => {
-      uiState.shown = parts && new Set(parts);
-      showParts(parts);
-    },
+    shows: ({ parts, needs }) => showStep(lab, parts, needs),
+    unfold: ({ panel, open }) => openPanel(lab, panel, open),
     select: ({ selection }) => select(lab, selection),
     read: ({ step, turned }) => {
+      if (step !== uiState.needs?.step) setOpened(lab, []);
       uiState.reading = step;
       if (!turned) return;
       lab.dismiss();
@@ -61,7 +61,7 @@ export function createSend(lab) {
     rename: ({ branch, name }) => sendOrNotify(lab, { type: "rename_branch", branch, name }),
     fork: ({ position }) => fork(lab, position ?? playhead.target),
     undo: () => undo(lab),
-    tab: ({ tab }) => void (uiState.tab = tab),
+    tab: ({ tab }) => openTab(lab, tab),
     view: ({ view }) => showView(lab, view),
     tool: ({ tool }) => void (uiState.tool = tool),
     compare: ({ branch }) => compare(lab, branch),
@@ -81,9 +81,9 @@ export function createSend(lab) {
     client: ({ client }) => void (uiState.client = client),
     panel: ({ panel }) => {
       showPanel(panel);
-      if (panel === "state" || panel === "why" || panel === "safety") uiState.tab = panel;
+      if (panel === "state" || panel === "why" || panel === "safety") openTab(lab, panel);
     },
-    rail: ({ side }) => foldPanel(side),
+    rail: ({ side }) => toggleSide(lab, side),
     retry: () => lab.source.retry(),
     copy: ({ text }) => void copy(lab, text, share.copied),
     copy_script: () => void lab.source.pageActions?.copyScript(lab),
@@ -101,7 +101,7 @@ export function createSend(lab) {
     },
     show_break: ({ branch, position }) => {
       goTo(lab, branch, position);
-      uiState.tab = "safety";
+      openTab(lab, "safety");
     },
   };
   return (action) => {

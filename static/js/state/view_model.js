@@ -1,11 +1,12 @@
 // Computes the view model from the store, the playhead and the UI state. Pure functions.
 
 /** @import { Goal, Lesson, Question, Replay, Search, Standing, Why } from "../frames.js" */
-/** @import { Connection, Recorded, Selection, Side, Tab, ViewModel } from "../view_types.js" */
+/** @import { Connection, Needs, Recorded, Selection, Side, Tab, ViewModel } from "../view_types.js" */
 /** @import { Playhead, Pace } from "./playhead.js" */
 /** @import { Store } from "./store.js" */
 
 import { pickingOf } from "../raft/picking.js";
+import { layoutOf } from "./layout.js";
 
 /**
  * The lab's state other than the history and the playhead. `ViewModel` describes the fields that the two types share.
@@ -15,6 +16,8 @@ import { pickingOf } from "../raft/picking.js";
  * @property {Selection|null} hover
  * @property {Tab} tab
  * @property {ReadonlySet<string>|null} shown
+ * @property {Needs|null} needs
+ * @property {readonly string[]} opened
  * @property {{id: string, branch: string}|null} paused the lesson action that was paused before it finished
  * @property {number|null} syncRequest the `sync` request that follows the last lesson action, answer or pause, until its reply arrives
  * @property {boolean} rests
@@ -131,6 +134,9 @@ export function viewModel(store, playhead, uiState, at_ms) {
     pending: uiState.syncRequest !== null,
     paused: playhead.replaying ? null : pausedAct(uiState, branch),
     shown: uiState.shown,
+    layout: layoutOf(uiState),
+    opened: uiState.opened,
+    targets: uiState.needs?.targets,
     acted: uiState.acted,
     showing: playhead.showing,
     actedAt: uiState.actedAt,

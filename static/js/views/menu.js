@@ -4,6 +4,7 @@
 /** @import { MenuTarget, Send, ViewModel } from "../view_types.js" */
 /** @import { Item, Menu, Prompt } from "../input/menus.js" */
 
+import { clusterMenu } from "../input/cluster_menus.js";
 import { matchesShortcut, menuFor } from "../input/menus.js";
 import { onPhone } from "../page/shell.js";
 import { menus as words } from "../words/en_actions.js";
@@ -27,7 +28,7 @@ class ContextMenu {
 
   /** @param {MenuTarget} target @param {{x: number, y: number}} at */
   open(target, at) {
-    const menu = this.#last ? menuFor(target, this.#last) : null;
+    const menu = this.#last && (target.kind === "cluster" ? clusterMenu(target.id, this.#last) : menuFor(target, this.#last));
     if (!menu) return;
     this.#target = target;
     this.#fill(menu);

@@ -44,6 +44,8 @@ const logs = () => ({
   committed: box("committed"),
   applied: box("applied"),
   conflict: box("stored conflict"),
+  doomed: box("committed doomed"),
+  overwritten: box("committed overwritten"),
   configuration: box("applied cfg"),
   noop: box("applied noop"),
   term: el("b", { class: "num" }, String(TERM)),

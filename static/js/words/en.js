@@ -279,7 +279,7 @@ export const banner = {
   saveScript: t("Save script"),
   behind: (/** @type {number} */ n) => t("{n:new event|new events}", { n }),
   behindText: (/** @type {number} */ us) => t("You are looking at {seconds} s.", { seconds: seconds(us) }),
-  live: t("Live edge"),
+  live: t("Latest"),
   lookOnly: t("This room is read-only"),
   /** @param {{reason: string|null, engine: string, kept_engine: string|null, position: number|null}} standing */
   lookOnlyText: ({ reason, engine, kept_engine, position }) => {

@@ -25,6 +25,8 @@ export const key = {
     committed: t("committed: a majority has it and the leader has confirmed it, so it counts"),
     applied: t("applied: the server has carried it out, or skipped it as a repeated request"),
     conflict: t("differs from the leader's log, and will be replaced"),
+    doomed: t("committed, yet it differs from the leader's log: a broken promise"),
+    overwritten: t("has replaced a committed entry: a broken promise"),
     configuration: t("config: says who belongs to the cluster"),
     noop: t("no-op: an empty entry. A new leader may begin with one."),
     term: t("the number in a box: the term in which the entry was written"),

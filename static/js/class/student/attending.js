@@ -30,7 +30,7 @@ const LOOK_EVERY_MS = 200;
 /** Actions that are disabled for students who follow the presenter. @type {Action["type"][]} */
 const PAUSED = ["seek", "seek_time", "play", "pause", "step", "interesting", "speed", "live", "branch", "fork", "undo", "play_branch", "show_break"];
 /** Actions with which the user changes the view, as opposed to those that views send automatically. @type {Set<Action["type"]>} */
-const LOOKING = new Set([...PAUSED, "directive", "select", "tab", "view", "compare"]);
+const LOOKING = new Set([...PAUSED, "directive", "select", "tab", "view", "compare", "unfold", "rail"]);
 
 export class Attending {
   /** @type {View[]} */

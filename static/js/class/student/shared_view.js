@@ -4,6 +4,8 @@
 /** @import { Lab } from "../../lab.js" */
 /** @import { Selection, Tab, ViewModel } from "../../view_types.js" */
 
+import { setOpened } from "../../room/actions/layout.js";
+
 const TABS = ["compare", "state", "why", "safety", "metrics"];
 
 /** @param {Selection|null} selection @returns {string|null} */
@@ -23,8 +25,8 @@ export function selectionOf(name) {
 }
 
 /** @param {ViewModel} vm @returns {Looked} */
-export function currentView({ branch, position, live, selection, tab, view, reading }) {
-  return { branch, position: live ? null : position, selection: nameOf(selection), tab, view: view ?? null, step: reading ?? null };
+export function currentView({ branch, position, live, selection, tab, view, reading, opened = [] }) {
+  return { branch, position: live ? null : position, selection: nameOf(selection), tab, view: view ?? null, step: reading ?? null, opened: [...opened] };
 }
 
 /**
@@ -46,5 +48,7 @@ export function applyView(lab, send, looked) {
   if (looked.tab && TABS.includes(looked.tab) && looked.tab !== "compare" && looked.tab !== uiState.tab) send({ type: "tab", tab: /** @type {Tab} */ (looked.tab) });
   if ((looked.view === "ring" || looked.view === "spacetime") && looked.view !== uiState.view) send({ type: "view", view: looked.view });
   if (looked.step && looked.step !== uiState.reading) send({ type: "read", step: looked.step, turned: false });
+  // This comes last, because selecting an event or a tab opens the inspector.
+  if (looked.opened) setOpened(lab, looked.opened);
   lab.changed();
 }

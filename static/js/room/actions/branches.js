@@ -5,6 +5,7 @@
 import { ask } from "../../lab.js";
 import { toast as words } from "../../words/en.js";
 import { mayAct } from "./guards.js";
+import { openPanel, openTab } from "./layout.js";
 import { pause, seek } from "./playback.js";
 import { fork, switchBranch } from "./requests.js";
 
@@ -50,7 +51,8 @@ export function compare(lab, branch) {
     if (uiState.tab === "compare") uiState.tab = "state";
     return;
   }
-  uiState.tab = "compare";
+  openTab(lab, "compare");
+  openPanel(lab, "stage");
   uiState.view = "spacetime";
   // Viewers who joined later have only received the current branch.
   const known = store.edge(other).position;

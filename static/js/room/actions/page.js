@@ -9,6 +9,7 @@ import { describe } from "../../raft/describe.js";
 import { pickedBy, pickingOf } from "../../raft/picking.js";
 import { mayAnswer, openQuestion } from "../../state/view_model.js";
 import { toast as words } from "../../words/en.js";
+import { openPanel, openTab } from "./layout.js";
 import { explain } from "./requests.js";
 
 /** @param {Lab} lab @param {Selection|null} selection */
@@ -19,7 +20,7 @@ export function select(lab, selection) {
   if (mayAnswer(uiState)) uiState.pick = pickedBy(pickingOf(openQuestion(uiState, playhead.branch), uiState.pick), selection) ?? uiState.pick;
   if (selection?.kind === "message") uiState.tab = "why";
   if (selection?.kind !== "event") return;
-  uiState.tab = "why";
+  openTab(lab, "why");
   explain(lab, selection.position, null);
 }
 
@@ -50,7 +51,9 @@ export function openSide(lab, side) {
  * Switch the stage's view. Only the space-time view can compare branches, so the ring shows the State tab instead.
  * @param {Lab} lab @param {"ring"|"spacetime"|"other"} view
  */
-export function showView({ uiState }, view) {
+export function showView(lab, view) {
+  const { uiState } = lab;
+  openPanel(lab, "stage");
   uiState.view = view !== "other" ? view : uiState.view === "ring" ? "spacetime" : "ring";
   if (uiState.view === "ring" && uiState.tab === "compare") uiState.tab = "state";
 }

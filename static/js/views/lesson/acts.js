@@ -150,6 +150,11 @@ export class LessonActs {
     return this.#inOrder && this.begun && this.next !== null;
   }
 
+  /** The labels of the finished actions. */
+  get finished() {
+    return this.#acts.filter(({ button }) => button.classList.contains("done")).map(({ says }) => says);
+  }
+
   /** The button of the first action that has not been pressed, or null. */
   get left() {
     return this.#acts.find(({ id }) => !this.#acted?.has(id) && !this.#pressed.has(id))?.button ?? null;
@@ -199,6 +204,8 @@ export class LessonActs {
       const running = showing ? showing === id : busy && id === last;
       const state = running ? "goes" : button === this.#sent ? "sent" : done ? "done" : at === next && mayAct && !waits && !pending ? "next" : "";
       button.className = `act ${state}`.trim();
+      const item = button.closest("li");
+      item?.classList.toggle("finished", item.querySelector(".act:not(.done)") === null);
       mark.replaceChildren(icon(done && !running ? "check" : "play"));
       setAttribute(button, "aria-disabled", (waits || (this.#inOrder && at !== next)) && !done ? "true" : null);
       setText(label, id === paused ? words.lesson.acts.goOn(says) : says);

@@ -5,7 +5,9 @@ import { isProjecting } from "../../page/projector.js";
 import { words } from "../../words/en_panels.js";
 import { el, icon, setAttribute, setText } from "../../page/elements.js";
 import { createFold } from "../fold.js";
+import { markTargets, serversNamedIn } from "../pointing.js";
 import { LessonActs } from "./acts.js";
+import { Collapse } from "./collapse.js";
 import { drawGoals, drawPips } from "./goals.js";
 import { keepCommands, lightServers, linkServers } from "./names.js";
 import { linkWords, showTooltips } from "./words.js";
@@ -29,7 +31,9 @@ import { SandboxPanel } from "./sandbox.js";
  * @property {string[]} goals
  * @property {string|null} question
  * @property {number} [pace] the playback speed for this step
- * @property {string[]} [shows] the parts of the lab that this step reveals
+ * @property {string[]} [shows] the parts of the lab that this step introduces
+ * @property {string[]} views the views that this step needs, the most important one first
+ * @property {string[]} targets the things that this step points at
  * @property {number|null} [begins_ms] the delay after which the first action starts automatically
  * @property {string[]} hints HTML, rendered like `html`
  * @property {string} [reveal] HTML, shown once the goals are met
@@ -71,6 +75,7 @@ class LessonPanel {
   #question;
   #acts;
   #body;
+  #collapse;
 
   #at = 0;
   /** The ID of the step that the user last navigated to. @type {string|null} */
@@ -101,7 +106,8 @@ class LessonPanel {
   #farthest = 0;
   /** The branch on which each step was completed, by step ID. @type {Map<string, string>} */
   #doneOn = new Map();
-  #parts = "";
+  /** The parts, views and targets that were last sent. */
+  #shown = "";
   /** The playback speed set by the current step. */
   #pace = 1;
   /** The position of the latest intervention. */
@@ -120,6 +126,8 @@ class LessonPanel {
     this.#restartButton.addEventListener("click", () => send({ type: "begin_anew" }));
     const head = el("div", { class: "lesson-head taught" }, el("div", { class: "eyebrow-row" }, this.#eyebrow, this.#restartButton), this.#title, this.#steps, this.#stepTitle);
     this.#body = el("div", { class: "lesson-body", tabindex: 0 }, this.#branchNotice, this.#timeNotice, this.#narrative, this.#question.node, this.#rest, this.#goalsHead, this.#goals, this.#late, this.#reveal, this.#hints, this.#again);
+    this.#collapse = new Collapse(this.#body);
+    this.#narrative.before(this.#collapse.node);
     const nav = el("div", { class: "lesson-nav" }, this.#back, this.#pips, this.#next, this.#resumeButton, this.#why, this.#more);
     root.append(head, this.#body, nav);
     this.#back.addEventListener("click", () => this.#go(this.#at - 1));
@@ -157,7 +165,7 @@ class LessonPanel {
     const key = `${vm.lesson.id}/${scenario.id}/${this.#at}`;
     const isNew = key !== this.#drawn;
     if (isNew) this.#drawStep(vm.lesson, scenario, step);
-    this.#showParts(scenario.steps);
+    this.#farthest = Math.max(this.#farthest, this.#at);
     this.#drawn = key;
     if (!this.#toRecall && vm.goals.length > 0) {
       const open = scenario.steps.findIndex((one) => !isDone(goalsOf(one, vm.goals)));
@@ -192,9 +200,6 @@ class LessonPanel {
     // Draw the navigation first, because its message reduces the height of the text.
     this.#drawNav(scenario, goals);
     this.#showReveal(Boolean(step.reveal) && (isDone(goals) || this.#doneElsewhere !== null) && !isAsked && !this.#acts.unfinished, vm.calm);
-    // Do not scroll in a new step, which is read from the top.
-    if (turn && !isNew && this.#reveal.hidden) bringIntoView(this.#question.newVerdict ?? turn, vm.calm, turn);
-    if (turn || (!this.#more.hidden && !this.#toRead())) this.#updateMoreButton();
     // Manual interventions, including those before a reload, may also have made the goals unreachable.
     const touched = this.#acts.begun || this.#touched.sync(vm.branch, vm.steps).last > Math.max(vm.actedAt ?? 0, vm.began?.[this.#at] ?? Infinity);
     // An open hint may ask for a restart even if the step is done.
@@ -203,8 +208,28 @@ class LessonPanel {
     this.#again.hidden = vm.role !== "control" || !this.#acts.some || isOver || !touched || !hasBegun;
     this.#updateBranchNotice(scenario, vm);
     this.#updateTimeNotice(step, vm);
+    this.#collapseFinished(question, goals);
+    // Do not scroll in a new step, which is read from the top.
+    if (turn && !isNew && this.#reveal.hidden) bringIntoView(this.#question.newVerdict ?? turn, vm.calm, turn);
+    if (turn || (!this.#more.hidden && !this.#toRead())) this.#updateMoreButton();
+    this.#showViews(scenario.steps, question);
+    markTargets(this.#body, vm);
     // A run opened from a file has no URL to restart from.
     this.#restartButton.hidden = vm.role === "watch" || !new URLSearchParams(location.search).has("scenario");
+  }
+
+  /** @param {Question|null} question @param {Goal[]} goals */
+  #collapseFinished(question, goals) {
+    const met = goals.filter((goal) => goal.met).map(({ title }) => title);
+    this.#goalsHead.classList.toggle("finished", met.length === goals.length);
+    const finished = this.#acts.some ? this.#acts.finished : met;
+    const { begun } = this.#acts;
+    const isReached = goals.some(({ required }) => required) && (isDone(goals) || this.#doneElsewhere !== null);
+    // Until its goals are reached, a text may ask for something that has no button.
+    const hasActionsLeft = this.#narrative.querySelector(".act:not(.done, .goes, .sent), a.watch:not(.done)") !== null;
+    const isTextDone = begun ? !hasActionsLeft && (isReached || question !== null || !this.#reveal.hidden) : isReached;
+    const shown = [this.#reveal, this.#goals, this.#late, this.#branchNotice, this.#timeNotice].map(({ hidden }) => hidden);
+    this.#collapse.update([this.#question.version, met.length, shown, this.#body.querySelector(".act.next")?.textContent].join(), finished, isTextDone);
   }
 
   /**
@@ -406,6 +431,7 @@ class LessonPanel {
     this.#stepTitle.hidden = step.title === scenario.title;
     this.#narrative.innerHTML = step.html;
     this.#rest.replaceChildren();
+    this.#collapse.reset();
     this.#reveal.innerHTML = step.reveal ?? "";
     this.#place = this.#vm?.recorded ? null : `${lesson.id}/${scenario.id}`;
     this.#links.open(this.#body, this.#place);
@@ -456,18 +482,26 @@ class LessonPanel {
   }
 
   /**
-   * Reveal the parts of the lab that the steps so far have introduced. They stay visible when going back. Recordings show everything.
-   * So do classes and projector mode if the lesson uses the inspector, because the presenter's view of it is shared.
-   * @param {LessonStep[]} steps
+   * Send the step's views and targets, and the parts of the lab that the steps so far have introduced. Parts stay when going back.
+   * Recordings have all parts. So do classes and projector mode if the lesson uses the inspector, because the presenter's view of it is
+   * shared.
+   * @param {LessonStep[]} steps @param {Question|null} question
    */
-  #showParts(steps) {
-    this.#farthest = Math.max(this.#farthest, this.#at);
+  #showViews(steps, question) {
     const all = this.#vm?.recorded || ((this.#vm?.inClass || isProjecting()) && steps.some(({ shows }) => shows?.includes("inspector")));
     const parts = steps[0].shows?.length && !all ? steps.slice(0, this.#farthest + 1).flatMap(({ shows }) => shows ?? []) : null;
-    const now = parts?.join(" ") ?? "";
-    if (now === this.#parts) return;
-    this.#parts = now;
-    this.send({ type: "shows", parts });
+    const { id, views, targets } = steps[this.#at];
+    const needs = { step: id, views, targets: targets.length > 0 ? targets : this.#serversNamed(question) };
+    const now = JSON.stringify([parts, needs]);
+    if (now === this.#shown) return;
+    this.#shown = now;
+    this.send({ type: "shows", parts, needs });
+  }
+
+  /** Return the servers named in the text that the learner is reading. A pick has its own marks. @param {Question|null} question */
+  #serversNamed(question) {
+    if (question?.state === "open") return question.picks ? [] : serversNamedIn(question.prompt);
+    return serversNamedIn(!this.#reveal.hidden ? this.#reveal.textContent ?? "" : question?.prompt ?? this.#narrative.textContent ?? "");
   }
 
   /** Draw the opened hints, and a button that opens the next one and shows their count. @param {LessonStep} step */

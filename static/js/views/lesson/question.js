@@ -36,6 +36,8 @@ function stageOf(question) {
 
 export class QuestionBox {
   node = el("div", { class: "predict", role: "group", "aria-labelledby": "question", hidden: true });
+  /** The number of times that the box has been drawn. */
+  version = 0;
   /** @type {Map<string, string>} the unsubmitted answers, by question ID */
   #drafts = new Map();
   /** @type {string|null} the ID of the design question being retried */
@@ -153,6 +155,7 @@ export class QuestionBox {
 
   #draw() {
     const question = this.#shown;
+    this.version++;
     this.node.hidden = question === null;
     if (!question) return;
     const focused = this.node.contains(document.activeElement);

@@ -69,19 +69,10 @@ function createLegend() {
  * @param {(size: Size) => void} resize
  */
 function createSizes(resize) {
-  const buttons = SIZES.map((size) => {
-    const name = words.logs.sizes[size];
-    const mark = words.logs.sizeMarks[size];
-    const pressed = String(size === "command");
-    return el("button", { type: "button", "aria-pressed": pressed, "aria-label": `${mark}: ${name}`, title: name, "data-size": size }, mark);
-  });
-  for (const button of buttons) {
-    button.addEventListener("click", () => {
-      for (const each of buttons) setAttribute(each, "aria-pressed", String(each === button));
-      resize(/** @type {Size} */ (button.dataset.size));
-    });
-  }
-  return el("div", { class: "seg sm", role: "group", "aria-label": words.logs.size }, ...buttons);
+  const options = SIZES.map((size) => el("option", { value: size, selected: size === "command" }, words.logs.sizes[size]));
+  const select = el("select", { class: "input sizes", "aria-label": words.logs.size }, ...options);
+  select.addEventListener("change", () => resize(/** @type {Size} */ (select.value)));
+  return select;
 }
 
 /**

@@ -7,7 +7,7 @@ import { logKey } from "../picture_key.js";
 
 const GAP = 6;
 /** The selector for each legend item's cells. The commit line is always present, so it has none. @type {Record<string, string>} */
-const SELECTORS = { writing: ".writing", stored: ".stored", committed: ".committed", applied: ".applied", conflict: ".conflict", configuration: ".cfg", noop: ".noop" };
+const SELECTORS = { writing: ".writing", stored: ".stored", committed: ".committed", applied: ".applied", conflict: ".conflict", doomed: ".doomed", overwritten: ".overwritten", configuration: ".cfg", noop: ".noop" };
 
 /** In beginner mode, hide the legend items that do not occur in the logs. @param {Element} tip @param {Element|null} logs */
 function filterLegend(tip, logs) {

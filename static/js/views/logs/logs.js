@@ -4,12 +4,15 @@ import { shortcutsEnabled } from "../../page/shell.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { words } from "../../words/en_panels.js";
 import { el, icon, setAttribute, setHidden, setProperty, setText } from "../../page/elements.js";
+import { markTargets, pointedEntries } from "../pointing.js";
 import { createBar } from "./bar.js";
+import { createBrokenEntries } from "./broken.js";
 import { createMap } from "./map.js";
 import { columnsOf, committedAt, entryAt, isCommitted, longestText, writtenAt } from "./model.js";
 import { incoming, moveBy, preview } from "./places.js";
 import { pickableIn } from "../../raft/picking.js";
 import { columnOf, createRow } from "./row.js";
+import { drawPointed } from "./pointed.js";
 import { createSplit } from "./split.js";
 import { LogWindow } from "./window.js";
 
@@ -27,6 +30,8 @@ const MAX_ANIMATED_STEPS = 64;
 const DEFAULT_CHARS = 6;
 /** Longer commands are truncated. */
 const MAX_CHARS = 14;
+/** With more servers than this, rows are lower where space is short. */
+const FEW_SERVERS = 5;
 
 class LogMatrix {
   /** @type {ViewModel|null} */
@@ -43,6 +48,8 @@ class LogMatrix {
   #shown = { position: 0, branch: "" };
   /** @type {Place|null} the cell with keyboard focus */
   #active = null;
+  /** Whether the panel is folded or on another tab. It is drawn again when it gets a size. */
+  #isHidden = false;
 
   #snapHead = el("span", { class: "mx-h snapcol num", role: "columnheader", "aria-colindex": 2, hidden: true });
   #headRow = el("div", { class: "mx-row mx-head", role: "row", "aria-rowindex": 1 });
@@ -52,6 +59,7 @@ class LogMatrix {
   #tail = el("button", { class: "btn sm tailb", type: "button", hidden: true }, words.logs.tail, icon("chevr"));
   #empty = el("p", { class: "mx-empty faint", hidden: true }, words.logs.empty);
   #window = new LogWindow(this.#wrap);
+  #findBroken = createBrokenEntries();
   #map = createMap((index) => this.#center(index));
   #bar = createBar({ resize: (size) => this.#resize(size), goTo: (index) => this.#goTo(index) });
 
@@ -70,7 +78,10 @@ class LogMatrix {
     root.append(createSplit(root), this.#bar.node, el("div", { class: "mx-box" }, this.#wrap, this.#tail, this.#empty), this.#map.node);
     root.dataset.cell = this.#size;
     this.#listen();
-    new ResizeObserver(() => this.#measure()).observe(this.#wrap);
+    new ResizeObserver(([{ contentRect }]) => {
+      this.#isHidden = contentRect.width === 0;
+      this.#measure();
+    }).observe(this.#wrap);
   }
 
   #listen() {
@@ -90,6 +101,7 @@ class LogMatrix {
       if (event.key.toLowerCase() !== "g" || !shortcutsEnabled() || event.ctrlKey || event.altKey || event.metaKey || event.defaultPrevented) return;
       if (event.target instanceof Element && event.target.closest("input, select, textarea, dialog")) return;
       event.preventDefault();
+      this.send({ type: "unfold", panel: "logs", open: true });
       this.#bar.open();
     });
     this.#tail.addEventListener("click", () => {
@@ -102,11 +114,14 @@ class LogMatrix {
   update(vm) {
     const before = this.#vm;
     this.#vm = vm;
-    // Cells shrink when the lab's tools are shown, so measure again.
-    if (before !== null && vm.shown !== before.shown) return this.#measure();
+    // The size of the cells depends on the lesson step, so measure again.
+    if (before !== null && (vm.shown !== before.shown || vm.layout?.main !== before.layout?.main || vm.targets !== before.targets)) {
+      this.#measure();
+      return this.#scrollToTarget(vm);
+    }
     const sameDesk = before !== null && vm.selection === before.selection && vm.hover === before.hover &&
-      vm.branch === before.branch && vm.questions === before.questions;
-    if (sameDesk && (vm.state === before.state || this.#isSteady(vm, before))) return;
+      vm.branch === before.branch && vm.questions === before.questions && vm.violations.length === before.violations.length;
+    if (this.#isHidden || (sameDesk && (vm.state === before.state || this.#isSteady(vm, before)))) return;
     if (this.#window.isMeasured) this.#draw();
     else this.#measure();
   }
@@ -115,6 +130,13 @@ class LogMatrix {
   #isSteady(vm, before) {
     const watched = (vm.hover ?? vm.selection)?.kind === "message";
     return !watched && vm.state !== null && before.state !== null && changeMarker(vm.state.servers) === changeMarker(before.state.servers);
+  }
+
+  /** Scroll to the first entry that the lesson points at, unless it is in view. @param {ViewModel} vm */
+  #scrollToTarget({ targets = [], state }) {
+    const [[index] = []] = Object.keys(state?.servers ?? {}).flatMap((id) => pointedEntries(targets, id, this.#columns.leader));
+    const [from, to] = this.#window.visible;
+    if (index !== undefined && this.#window.isMeasured && (index <= from || index >= to)) this.#center(index);
   }
 
   #measure() {
@@ -161,6 +183,7 @@ class LogMatrix {
     this.#columns = columns;
     setProperty(this.#matrix, "--n", String(columns.count));
     this.root.classList.toggle("has-snap", columns.base > 0);
+    this.root.classList.toggle("many", Object.keys(state.servers).length > FEW_SERVERS);
     this.root.classList.toggle("has-note", columns.noted);
     setHidden(this.#empty, columns.last > 0);
     this.#window.setColumns(columns);
@@ -169,6 +192,7 @@ class LogMatrix {
     setHidden(this.#tail, this.#window.follow || !overflows);
     this.#drawHeads();
     this.#drawRows(vm, state);
+    markTargets(this.#matrix, vm);
     this.#bar.leader(columns.leader, columns.leader ? state.servers[columns.leader].term : 0);
     const [from, to] = this.#window.visible;
     this.#map.update(state, columns, overflows, [from, Math.min(to, columns.base + columns.count)]);
@@ -226,13 +250,15 @@ class LogMatrix {
     const ahead = vm.position - this.#shown.position;
     const falls = vm.branch === this.#shown.branch && ahead > 0 && ahead <= MAX_ANIMATED_STEPS;
     const active = document.activeElement === this.#matrix ? this.#active : null;
+    const broken = this.#findBroken(vm, state, this.#columns.asked ? null : this.#columns.leader, this.#window.built);
     servers.forEach((id, order) => {
       const row = this.#rows.get(id) ?? createRow(id);
       this.#rows.set(id, row);
       const place = this.#matrix.children[order + 2] ?? null;
       if (place !== row.node) this.#matrix.insertBefore(row.node, place);
       const above = order > 0 ? state.servers[servers[order - 1]] : null;
-      row.update(this.#rowProps(vm, state, { id, order, above, falls, active }));
+      row.update({ ...this.#rowProps(vm, state, { id, order, above, falls, active }), broken: broken.get(id) });
+      drawPointed(row.node, pointedEntries(vm.targets ?? [], id, this.#columns.leader), this.#columns.base);
     });
     setAttribute(this.#matrix, "aria-activedescendant", active ? `cell-${active.server}-${active.index}` : null);
     this.#shown = { position: vm.position, branch: vm.branch };
@@ -300,7 +326,8 @@ class LogMatrix {
     if (!this.#vm) return;
     this.#active = { server, index };
     this.send({ type: "select", selection: { kind: "entry", id: `${server}:${index}`, server, index } });
-    this.send({ type: "tab", tab: "why" });
+    // While the learner is picking an answer, the inspector would move the cells aside.
+    if (!this.#vm.picking) this.send({ type: "tab", tab: "why" });
     const position = writtenAt(this.#vm.steps, server, index, this.#vm.position);
     if (position !== null) this.send({ type: "explain", position, server });
   }

@@ -1,6 +1,7 @@
 // One server's row of the log matrix. Only the cells inside the window are rendered.
 
 import { words } from "../../words/en_panels.js";
+import { promises } from "../../words/en_views.js";
 import { el, icon, roleGlyph, setAttribute, setHidden, setProperty, setText, termChip, termClass } from "../../page/elements.js";
 import { cellAt, cellLabel, fullText, isConflicting, lastIndex, shortText } from "./model.js";
 
@@ -29,6 +30,7 @@ const STRIKE_MS = 1000; // duration of the strike-through that replaces the fall
  * @property {[number, number]|null} ghosts the range of indices in flight to this server
  * @property {boolean} falls whether to animate removed entries
  * @property {boolean} calm
+ * @property {import("./broken.js").Broken} [broken] the committed entries that are being overwritten or have been
  */
 
 /**
@@ -85,7 +87,7 @@ function isSame(a, b) {
   return looksSame(a.server, b.server) && a.above?.commit_index === b.above?.commit_index &&
     leaderLooksSame(leader(a), leader(b), a.id) && a.columns.base === b.columns.base && a.columns.leader === b.columns.leader && a.columns.asked === b.columns.asked && a.first === b.first && a.last === b.last && a.size === b.size &&
     a.selected === b.selected && a.picked === b.picked && a.active === b.active && a.pickable === b.pickable &&
-    a.ghosts?.[0] === b.ghosts?.[0] && a.ghosts?.[1] === b.ghosts?.[1];
+    JSON.stringify(a.broken) === JSON.stringify(b.broken) && a.ghosts?.[0] === b.ghosts?.[0] && a.ghosts?.[1] === b.ghosts?.[1];
 }
 
 /** Compare the server fields that a row shows. Most steps of a quiet run change only timers. @param {Server} a @param {Server} b */
@@ -144,6 +146,8 @@ function updateCells(node, cells, props, shown) {
     const cell = cellAt(server, leader, index);
     if (!cell) continue;
     let { look } = cell;
+    const broken = props.broken?.doomed.includes(index) ? "doomed" : props.broken?.overwritten.includes(index) ? "overwritten" : null;
+    if (broken) look += ` ${broken}`;
     if (props.picked === index) look += " picked";
     if (props.active === index) look += " active";
     const pick = picks.get(index);
@@ -157,7 +161,7 @@ function updateCells(node, cells, props, shown) {
       node.append(built.node);
     } else if (built.look === look && built.text === text && !rebased) continue;
     const spoken = pick === undefined ? "" : `, ${pick ? words.lesson.pick.spokenChosen : words.lesson.pick.spoken}`;
-    fillCell(built, cell.entry.term, look, text, `${cellLabel(cell, columns.leader)}${spoken}`);
+    fillCell(built, cell.entry.term, look, text, `${cellLabel(cell, columns.leader)}${broken ? `, ${promises[broken]}` : ""}${spoken}`);
     setProperty(built.node, "--i", String(index - columns.base - 1));
     setAttribute(built.node, "aria-colindex", String(columnOf(columns, index)));
   }
@@ -275,9 +279,11 @@ function updateMarks(parts, props) {
   }
   const end = lastIndex(server);
   const conflict = leader !== null && !columns.asked && end > columns.base && isConflicting(server, leader, end);
-  setHidden(parts.note, !conflict);
-  if (conflict) {
-    setText(parts.note, words.logs.conflicts(columns.leader ?? ""));
+  const broken = props.broken?.doomed.length ? promises.doomed : props.broken?.overwritten.length ? promises.overwritten : null;
+  setHidden(parts.note, !conflict && !broken);
+  parts.note.classList.toggle("broken", broken !== null);
+  if (conflict || broken) {
+    setText(parts.note, broken ?? words.logs.conflicts(columns.leader ?? ""));
     setProperty(parts.note, "--i", String(end - columns.base));
   }
 }

@@ -6,6 +6,7 @@
 /** @import { Ring } from "./layout.js" */
 /** @import { MessageStyle } from "./motion.js" */
 /** @import { Passage } from "./outlook.js" */
+/** @import { Box } from "./tag_places.js" */
 
 import { AHEAD_US } from "../../state/playhead.js";
 import { flightPoint, wayBetween } from "./layout.js";
@@ -18,6 +19,7 @@ import { Losses } from "./losses.js";
 import { textWidth } from "./measure.js";
 import { passagesOf } from "./outlook.js";
 import { classOf, clockBadge, diskBadge, describeMessage, shapeParts } from "./shapes.js";
+import { spread } from "./spread.js";
 
 const LAND_MS = 240;
 /** A flight that exceeds the link's maximum latency by this factor was delayed by the user. */
@@ -116,8 +118,8 @@ export class Messages {
     this.#labelAnimation = new LinearAnimation(labels);
   }
 
-  /** @param {ViewModel} vm @param {State} state @param {Ring} ring @returns {MessageStyle} */
-  update(vm, state, ring) {
+  /** @param {ViewModel} vm @param {State} state @param {Ring} ring @param {Box[]} labels to keep clear @returns {MessageStyle} */
+  update(vm, state, ring, labels) {
     const manner = messageStyleOf(state, vm.playing, vm.speed);
     const chosen = vm.selection?.kind === "message" ? vm.selection.id : "";
     const animated = Boolean(vm.rate) && !manner.flow && canMoveLinearly(state);
@@ -134,7 +136,7 @@ export class Messages {
     this.#losses.update(vm, state, ring);
     this.needsEveryFrame = Boolean(vm.rate) && !animated && !manner.flow;
     if (animated) this.#animate(passages, ring, vm, manner);
-    else if (!manner.flow) this.#place(state, ring, vm, manner);
+    else if (!manner.flow) this.#place(state, ring, vm, manner, labels);
     this.#position = vm.position;
     return manner;
   }
@@ -219,11 +221,14 @@ export class Messages {
     this.#labels.replaceChildren(...(message ? label(message, ring.words.label) : []));
   }
 
-  /** @param {State} state @param {Ring} ring @param {ViewModel} vm @param {MessageStyle} manner */
-  #place(state, ring, vm, manner) {
+  /** @param {State} state @param {Ring} ring @param {ViewModel} vm @param {MessageStyle} manner @param {Box[]} labels */
+  #place(state, ring, vm, manner, labels) {
     this.#labelAnimation.stop();
     for (const one of this.#parked.splice(0)) one.remove();
-    for (const { message, way, part, aside } of placeMessages(state, ring, vm.time_us, vm.calm)) {
+    const placed = placeMessages(state, ring, vm.time_us, vm.calm);
+    // Moving messages would jump about if they gave way to each other.
+    const rests = !vm.rate || state.settings.network === "manual";
+    for (const { message, way, part, aside } of rests ? spread(placed, ring, manner.small, labels) : placed) {
       const key = String(message.id);
       const one = this.#sprites.get(key);
       if (!one) continue;

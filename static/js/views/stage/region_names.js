@@ -40,6 +40,9 @@ function crossings(outline, ids, state, ring) {
   }));
 }
 
+/** @param {Point} start the left end of the baseline @param {number} width @returns {Box} */
+export const labelBox = ({ x, y }, width) => ({ left: x, right: x + width, top: y - 10, bottom: y + 3 });
+
 /** @param {Box} box @param {Point[]} outline */
 function costOf({ left, right, top, bottom }, outline) {
   const corners = [{ x: left, y: top }, { x: right, y: top }, { x: left, y: bottom }, { x: right, y: bottom }];
@@ -70,7 +73,7 @@ export function placeName({ outline, ids, width }, words, state, ring) {
       for (let x = start; x <= end; x += STEP) {
         const far = Math.abs(y - top - 14) / 4 + Math.abs(x - left - INDENT) / 8;
         if (far >= best.cost) continue;
-        const box = { left: x, right: x + width, top: y - 10, bottom: y + 3 };
+        const box = labelBox({ x, y }, width);
         const cost = far + costOf(box, outline);
         if (cost >= best.cost || discs.some((disc) => touches(box, disc, disc.r))) continue;
         if (words.some((each) => overlaps(box, each, OFF_WORDS)) || marks.some((mark) => touches(box, mark, OFF_MARK))) continue;

@@ -10,7 +10,7 @@ import { groupsOf } from "../../raft/links.js";
 import { stage as words } from "../../words/en.js";
 import { setAttribute, svg } from "../../page/elements.js";
 import { textWidth } from "./measure.js";
-import { placeName } from "./region_names.js";
+import { labelBox, placeName } from "./region_names.js";
 import { tagBox, tagOf } from "./tags.js";
 
 const EDGE_STAYS_MS = 1000;
@@ -19,7 +19,7 @@ const ROUND = 27;
 const PAST_TAG = 22;
 const EDGE = 4;
 
-/** @typedef {{key: string, ids: string[], outline: Point[], label: Point, says: string}} Region */
+/** @typedef {{key: string, ids: string[], outline: Point[], label: Point, says: string, width: number}} Region */
 
 /** @param {string} id @param {ViewModel} vm @param {State} state @param {Ring} ring */
 function boxOf(id, vm, state, ring) {
@@ -46,7 +46,9 @@ function outlineOf(ids, vm, state, ring) {
     const y = Math.min(ring.height - EDGE - r, spot.y + 2);
     return [{ x: spot.x, y: Math.min(spot.y, y), r }, { x: far, y, r }];
   });
-  return hull(circles);
+  // Stay below the buttons, but never cut through a timer.
+  const top = Math.min(ring.head + 2, ...ids.map((id) => (ring.spots.get(id)?.y ?? Infinity) - ring.timer - 2));
+  return hull(hull(circles).map(({ x, y }) => ({ x, y: Math.max(y, top), r: 0 })));
 }
 
 /** @param {Point[]} outline */
@@ -84,7 +86,7 @@ export function createRegions(layer) {
      * @param {ViewModel} vm
      * @param {State} state
      * @param {Ring} ring
-     * @returns {Point[][]} the outlines
+     * @returns {{outlines: Point[][], labels: import("./tag_places.js").Box[]}}
      */
     update(vm, state, ring) {
       const groups = groupsOf(state).slice(1);
@@ -97,12 +99,13 @@ export function createRegions(layer) {
           const outline = outlineOf(ids, vm, state, ring);
           const width = textWidth(says, ring.words.label, 600);
           const label = says ? placeName({ outline, ids, width }, taken, state, ring) : { x: 0, y: 0 };
-          return { key: ids.join(), ids, outline, says, label };
+          return { key: ids.join(), ids, outline, says, label, width };
         });
         join(regions);
         shown = { links: state.links, ring, names: vm.names, tags, regions };
       }
-      return shown.regions.map(({ outline }) => outline);
+      const labels = shown.regions.filter(({ says }) => says).map(({ label, width }) => labelBox(label, width));
+      return { outlines: shown.regions.map(({ outline }) => outline), labels };
     },
   };
 }

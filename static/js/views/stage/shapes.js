@@ -88,6 +88,12 @@ export function payloadLabel({ entries = [] }) {
 }
 
 /** @param {Message} message */
+const entriesLabel = (message) => `T${message.term} ${payloadLabel(message)}`;
+
+/** @param {string} label */
+const halfWidthOf = (label) => Math.max(23, label.length * 3.4 + 5);
+
+/** @param {Message} message */
 function requestParts(message) {
   const term = `T${message.term}`;
   if (message.type === "PreVote" || message.type === "RequestVote") return [diamond(11, 2.4), text(3.8, term)];
@@ -95,8 +101,8 @@ function requestParts(message) {
     return [svg("circle", { class: "ring", r: 14.5 }), svg("circle", { class: "shape", r: 10.5 }), text(3.4, term, "mt sm")];
   }
   if (message.type === "AppendEntries") {
-    const says = `${term} ${payloadLabel(message)}`;
-    const half = Math.max(23, says.length * 3.4 + 5);
+    const says = entriesLabel(message);
+    const half = halfWidthOf(says);
     return [
       svg("rect", { class: "stack", x: 5 - half, y: -15, width: 2 * half - 10, height: 21, rx: 3 }),
       svg("rect", { class: "shape", x: -half, y: -10.5, width: 2 * half, height: 21, rx: 4 }),
@@ -124,6 +130,20 @@ export function shapeParts(message, small) {
   const parts = isReply(message) ? replyParts(message) : requestParts(message);
   if (!small || !message.type.includes("Vote")) return parts;
   return [svg("g", { transform: `scale(${SMALL_VOTE})` }, ...parts.filter((part) => !part.classList.contains("mt")))];
+}
+
+/**
+ * Return the box around the parts from `shapeParts`, relative to the message's centre.
+ * @param {Message} message @param {boolean} small
+ * @returns {import("./tag_places.js").Box}
+ */
+export function extentOf(message, small) {
+  const box = (/** @type {number} */ x, y = x) => ({ left: -x, right: x, top: -y, bottom: y });
+  if (small && (isHeartbeat(message) || message.type === "AppendEntriesReply")) return box(4);
+  if (small && message.type.includes("Vote")) return box(14 * SMALL_VOTE);
+  if (isReply(message)) return { ...box(10), right: 15 + 6.5 * `T${message.term}`.length };
+  if (message.type === "InstallSnapshot") return box(22, 13);
+  return classOf(message) === "ae" ? { ...box(halfWidthOf(entriesLabel(message)), 11), top: -15 } : box(13);
 }
 
 /** Create the tail, which points back at the sender. The caller scales it to length. */

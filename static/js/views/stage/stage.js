@@ -9,6 +9,7 @@ import { ringLayout, sizeOf, fontSizesOf } from "./layout.js";
 import { stage as words } from "../../words/en.js";
 import { el, icon, setAttribute, setHidden, setText, svg } from "../../page/elements.js";
 import { showNoRoom } from "../no_room.js";
+import { markTargets } from "../pointing.js";
 import { Flow } from "./flow.js";
 import { createHeader } from "./header.js";
 import { Hub } from "./hub.js";
@@ -137,7 +138,7 @@ class Stage {
     const ended = vm.connection.state === "ended";
     setHidden(this.#wait, vm.state !== null || ended);
     if (ended && !vm.state && !this.#root.querySelector(".noroom")) showNoRoom(this.#root, vm.ending?.says ?? "");
-    if (!vm.state || this.#box.width === 0) return false;
+    if (!vm.state || this.#box.width === 0 || this.#box.height === 0) return false;
     const { state } = vm;
     this.#header.update(vm);
     setAttribute(this.#drawing, "data-tool", vm.tool ?? "select");
@@ -147,14 +148,15 @@ class Stage {
     }
     const held = this.#drawing.contains(document.activeElement) ? document.activeElement : null;
     const ring = this.#layOut(state, vm);
-    const outlines = this.#regions.update(vm, state, ring);
+    const { outlines, labels } = this.#regions.update(vm, state, ring);
     this.#links.update(vm, state, ring, outlines);
     this.#hub.update(state, ring);
-    const manner = this.#messages.update(vm, state, ring);
+    const manner = this.#messages.update(vm, state, ring, labels);
     this.#flow.update(vm, ring, manner.flow);
     this.#servers.update(vm, state, ring);
     this.#layers[3].classList.toggle("away", this.#empty.update(vm) || ring.spots.size === 1);
     this.#setTabStop(vm);
+    markTargets(this.#drawing, vm);
     if (held) this.#moveFocusToReceiver(held);
     if (!vm.playing) setText(this.#description, describe(state));
     return this.#messages.needsEveryFrame;

@@ -4,6 +4,7 @@ import { scale } from "../../page/projector.js";
 import { words } from "../../words/en_panels.js";
 import { el, setAttribute, setHidden } from "../../page/elements.js";
 import { createFold } from "../fold.js";
+import { markTargets } from "../pointing.js";
 import { emptyLanes, takeStep } from "./lane_model.js";
 import { LinearAnimation } from "../stage/message_animation.js";
 import { Axis } from "./axis.js";
@@ -96,6 +97,7 @@ class Timeline {
     // Freeze the axis while the user is pointing at it, so that click targets do not move.
     if (now - this.#pointerMoved_ms >= HOVER_FREEZE_MS) this.#axis.grow(this.#furthest(vm), vm.live, vm.playing && !vm.calm, now);
     this.#draw();
+    markTargets(this.#slider, vm);
   }
 
   /** Return the latest time that any branch has reached. @param {ViewModel} vm */
@@ -126,6 +128,7 @@ class Timeline {
     this.#drawing.stretch(reach);
     this.#branches.draw(axis, vm, this.#forks, Math.round(alone ? reach : edge));
     this.#drawing.future.update(vm, ahead, edge);
+    this.#branches.node.classList.toggle("alone", alone);
     setHidden(this.#branches.future.node, !alone);
     this.#branches.future.update(vm, ahead, edge);
     this.#drawPlayhead(vm, axis, way);

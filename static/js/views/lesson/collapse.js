@@ -1,0 +1,87 @@
+// Collapses the finished parts of a step into one line, as far as is needed for the rest to be visible without scrolling.
+
+import { collapsed as words } from "../../words/en_views.js";
+import { el, icon, setAttribute, setHidden, setText } from "../../page/elements.js";
+import { toTop } from "./reading.js";
+
+/** The values of `data-collapsed`: nothing, the finished actions and goals, and also the text that led to them. */
+const LEVELS = [null, "finished", "finished text"];
+/** The parts that must be visible. */
+const IMPORTANT = ".predict, .reveal, .act.next";
+
+export class Collapse {
+  #says = el("span");
+  node = el("button", { class: "sofar", type: "button", hidden: true }, icon("check"), this.#says, icon("chevd"));
+  #body;
+  #level = 0;
+  #maxLevel = 0;
+  /** Whether the user has asked for the whole step. */
+  #expanded = false;
+  #key = "";
+  /** @type {string[]} */
+  #finished = [];
+
+  /** @param {HTMLElement} body the scrolling part of the lesson panel */
+  constructor(body) {
+    this.#body = body;
+    this.node.addEventListener("click", () => {
+      this.#expanded = !this.#expanded;
+      this.#fit();
+    });
+    new ResizeObserver(() => this.#fit()).observe(body);
+    addEventListener("resize", () => {
+      this.#level = 0;
+      this.#fit();
+    });
+  }
+
+  /** Show everything, for a new step. */
+  reset() {
+    this.#level = 0;
+    this.#expanded = false;
+    this.#key = "";
+  }
+
+  /**
+   * @param {string} key changes whenever the step's content may have changed its height
+   * @param {string[]} finished the labels of the finished actions, or else of the goals that are met
+   * @param {boolean} isTextDone whether the step's text asks for nothing more
+   */
+  update(key, finished, isTextDone) {
+    const now = `${key} ${finished.length} ${isTextDone}`;
+    if (now === this.#key) return;
+    this.#key = now;
+    this.#finished = finished;
+    this.#maxLevel = isTextDone ? 2 : Math.min(1, finished.length);
+    this.#fit();
+  }
+
+  /** Raise the level until the important parts fit. It is not lowered, because text that comes and goes is hard to follow. */
+  #fit() {
+    const body = this.#body;
+    const focused = document.activeElement;
+    this.#level = Math.min(this.#level, this.#maxLevel);
+    this.#draw();
+    if (this.#expanded || body.clientHeight === 0) return;
+    while (!this.#fits() && this.#level < this.#maxLevel) {
+      this.#level++;
+      this.#draw();
+    }
+    if (this.#level > 0 && this.#fits()) toTop(body);
+    if (focused && body.contains(focused) && getComputedStyle(focused).visibility === "hidden") body.focus({ preventScroll: true });
+  }
+
+  #fits() {
+    const body = this.#body;
+    const limit = body.getBoundingClientRect().bottom - body.scrollTop;
+    return [...body.querySelectorAll(IMPORTANT)].every((part) => part.getClientRects().length === 0 || part.getBoundingClientRect().bottom <= limit);
+  }
+
+  #draw() {
+    setAttribute(this.#body, "data-collapsed", this.#expanded ? null : LEVELS[this.#level]);
+    setHidden(this.node, this.#level === 0);
+    setAttribute(this.node, "aria-expanded", String(this.#expanded));
+    setAttribute(this.node, "title", this.#expanded ? null : words.more);
+    setText(this.#says, this.#expanded ? words.less : this.#finished.length > 0 ? words.done(this.#finished) : words.more);
+  }
+}

@@ -1,0 +1,55 @@
+// Points at the things that a lesson's text talks about. lessons/README.md lists the targets.
+
+/** @import { State } from "../state_types.js" */
+/** @import { ViewModel } from "../view_types.js" */
+
+import { currentLeader } from "./logs/model.js";
+
+/** @type {Record<string, string>} */
+const NAMED = { majority: ".hub", commit: ".front, .front-h", leadership: ".lane.ll" };
+const ENTRIES = /^(\w+):(\d+)(?:\.\.(\d+))?$/;
+/** If a text names more servers than this, pointing at them would single out none. */
+const MAX_NAMED = 2;
+
+/** Return the servers that a text names, unless there are too many to point at. @param {string} text */
+export function serversNamedIn(text) {
+  const names = new Set(text.match(/\bS\d+\b/g));
+  return names.size <= MAX_NAMED ? [...names] : [];
+}
+
+/** @param {string} target @param {State|null} state @returns {string[]} */
+function selectorsOf(target, state) {
+  const name = target === "leader" ? state && currentLeader(state) : target;
+  if (!name || ENTRIES.test(name)) return [];
+  if (/^S\d+$/.test(name)) return [`:is(.node, .mx-g, .sname)[data-server="${name}"]`];
+  if (/^S\d+-S\d+$/.test(name)) return [name, name.split("-").reverse().join("-")].map((id) => `[data-link="${id}"]`);
+  return [NAMED[name] ?? `[data-target="${name}"]`];
+}
+
+/** The roots that have marked elements. @type {WeakSet<Element>} */
+const marked = new WeakSet();
+
+/**
+ * Give the attribute `data-pointed` to the targets inside `root`, and remove it from all other elements.
+ * @param {Element} root @param {ViewModel} vm
+ */
+export function markTargets(root, { targets = [], state }) {
+  const selector = targets.flatMap((target) => selectorsOf(target, state)).join();
+  if (!selector && !marked.delete(root)) return;
+  const wanted = new Set(selector ? root.querySelectorAll(selector) : []);
+  for (const node of root.querySelectorAll("[data-pointed]")) if (!wanted.delete(node)) node.removeAttribute("data-pointed");
+  for (const node of wanted) node.setAttribute("data-pointed", "");
+  if (selector) marked.add(root);
+}
+
+/**
+ * Return the ranges of a server's log that the targets point at.
+ * @param {readonly string[]} targets @param {string} server @param {string|null} leader
+ * @returns {[first: number, last: number][]}
+ */
+export function pointedEntries(targets, server, leader) {
+  return targets.flatMap((target) => {
+    const [, owner, first, last = first] = ENTRIES.exec(target) ?? [];
+    return owner === "all" || (owner === "leader" ? leader : owner) === server ? [[Number(first), Number(last)]] : [];
+  });
+}

@@ -1,0 +1,89 @@
+"""Waits for a state of the lesson panel in one call to the page, and requires it to be visible without scrolling.
+
+A chain of locators would cost a round trip and a scan of the accessibility tree for each condition, and would scroll
+to whatever it clicks.
+"""
+
+from __future__ import annotations
+
+from typing import Final, TypedDict, Unpack
+
+from playwright.sync_api import Page
+
+from tests.browser.conftest import TIMEOUT_MS
+
+EXPECT: Final = """async ([wanted, timeout]) => {
+  const panel = document.getElementById("lesson");
+  const one = (selector) => panel.querySelector(selector);
+  const all = (selector) => [...panel.querySelectorAll(selector)];
+  const plain = (text) => (text ?? "").replace(/\\s+/g, " ").trim();
+  const isDrawn = (node) => Boolean(node?.checkVisibility({ visibilityProperty: true }));
+  const centreOf = (node) => {
+    const { x, y, width, height } = node.getBoundingClientRect();
+    return { x: x + width / 2, y: y + height / 2 };
+  };
+  function* inView(name, node, text = "") {
+    if (!isDrawn(node)) return yield `${name} is not shown`;
+    if (!plain(node.innerText).includes(plain(text))) yield `${name} says "${node.innerText}", not "${text}"`;
+    const [box, view] = [node, one(".lesson-body")].map((each) => each.getBoundingClientRect());
+    const bottom = isDrawn(one(".more")) ? one(".more").getBoundingClientRect().top : view.bottom;
+    const cut = Math.max(view.top - box.top, box.bottom - Math.min(bottom, innerHeight));
+    if (cut > 1) yield `${name} is cut off by ${cut.toFixed()} px`;
+  }
+  const control = () => typeof wanted.control === "number"
+    ? all(".predict input[type=radio]").map((radio) => radio.closest("label"))[wanted.control]
+    : all("button").find((button) => isDrawn(button) && plain(button.textContent) === wanted.control);
+  function* problems() {
+    const step = one(".steps[role=img]");
+    if (!isDrawn(step) || step.ariaLabel !== wanted.step) return yield `the panel is at "${step?.ariaLabel}"`;
+    if (one("[aria-busy]")) yield "a request is pending";
+    const box = one(".predict[role=group][aria-labelledby=question]");
+    const heading = one(".predict-h");
+    if (wanted.prompt && plain(one("#question")?.textContent) !== plain(wanted.prompt)) return yield "not asked";
+    if (wanted.asks) yield* inView("the question", box, wanted.asks);
+    if (wanted.headings && !wanted.headings.includes(heading.textContent)) yield `it says "${heading.textContent}"`;
+    if (wanted.verdict) yield* inView("the verdict", heading, wanted.verdict);
+    if (wanted.verdict) yield* inView("the feedback", one(".predict > .feedback"), wanted.feedback);
+    if (wanted.conclusion) yield* inView("the conclusion", one(".reveal"), wanted.conclusion);
+    for (const title of wanted.goals ?? []) {
+      const goal = all(".goals > li").find(({ textContent }) => plain(textContent).includes(plain(`Met: ${title}`)));
+      const isCollapsed = isDrawn(one(".sofar[aria-expanded=false]")) && isDrawn(one(".goals"));
+      if (!goal || !(isDrawn(goal) || isCollapsed)) yield `"${title}" is not shown as met`;
+    }
+    if (wanted.control === undefined) return;
+    const found = control();
+    if (!found || found.matches(":disabled, [aria-disabled=true]")) return yield `cannot press ${wanted.control}`;
+    const { x, y } = centreOf(found);
+    if (!found.contains(document.elementFromPoint(x, y))) yield `${wanted.control} is covered`;
+  }
+  for (const until = performance.now() + timeout; ; await new Promise(requestAnimationFrame)) {
+    const found = [...problems()];
+    if (found.length === 0) return { problems: [], ...(wanted.control === undefined ? {} : centreOf(control())) };
+    if (performance.now() > until) return { problems: found };
+  }
+}"""
+
+
+class Wanted(TypedDict, total=False):
+    """The conditions to wait for. Question, verdict, feedback and conclusion must be entirely in view."""
+
+    prompt: str
+    asks: str
+    headings: list[str]
+    verdict: str
+    feedback: str
+    conclusion: str
+    goals: list[str]
+
+
+def expect_panel(
+    page: Page, step: str, control: str | int | None = None, **wanted: Unpack[Wanted]
+) -> tuple[float, float]:
+    """Wait until the panel shows a step in the wanted state, and return the centre of `control`.
+
+    `control` is the label of a button or the number of an option, and must be enabled and uncovered.
+    """
+    asked = {"step": step, **wanted} if control is None else {"step": step, "control": control, **wanted}
+    found = page.evaluate(EXPECT, [asked, TIMEOUT_MS])
+    assert found["problems"] == [], f"{step}: {'; '.join(found['problems'])}"
+    return found.get("x", 0), found.get("y", 0)

@@ -1,0 +1,83 @@
+"""One thing at a time: folded views, collapsed parts of a step, and the sandbox's bar of actions."""
+
+from __future__ import annotations
+
+import re
+
+from playwright.sync_api import Page, expect
+
+from tests.browser.classes import open_class, present, student
+from tests.browser.conftest import NewContext, Server
+from tests.browser.lab import Lab
+from tests.browser.reader import read_on
+
+LED = "cluster S1 S2 S3 seed=7 timing=classroom\ntimeout S2\nrun 9s\n"
+
+
+def test_a_folded_view_opens_with_one_click_or_when_it_is_needed(page: Page, kinds: Server) -> None:
+    lab = Lab(page).open(f"{kinds.url}/lab?lesson=every-kind&scenario=pick-a-server")
+    lanes = lab.time.get_by_role("slider", name="Time")
+    expect(lab.play.or_(lab.time.get_by_role("button", name=re.compile("^Play, ")))).to_be_visible()
+    expect(lanes).to_be_hidden()
+    expect(lab.inspector).to_be_hidden()
+    lab.unfold("Timeline")
+    expect(lanes).to_be_visible()
+    lab.unfold("Safety")
+    expect(lab.inspector.get_by_role("tab", name="Safety")).to_have_attribute("aria-selected", "true")
+    page.locator("#views").get_by_role("button", name="Safety").click()
+    expect(lab.inspector).to_be_hidden()
+    page.keyboard.press("y")
+    expect(lab.inspector.get_by_role("tabpanel", name="Why")).to_be_visible()
+    page.keyboard.press("]")
+    expect(lab.inspector).to_be_hidden()
+
+
+def test_followers_see_the_views_that_the_presenter_opens(new_context: NewContext, server: Server) -> None:
+    page = new_context().new_page()
+    dashboard = open_class(page, server, lesson="Log repair")
+    presenter, follower = present(page), student(new_context, server, dashboard.code, "Amara")
+    presenter.lab.unfold("Safety")
+    expect(follower.lab.inspector.get_by_role("tabpanel", name="Safety")).to_be_visible()
+    follower.page.reload()
+    expect(follower.lab.inspector.get_by_role("tabpanel", name="Safety")).to_be_visible()
+    presenter.page.locator("#views").get_by_role("button", name="Safety").click()
+    expect(follower.lab.inspector).to_be_hidden()
+
+
+def test_finished_actions_collapse_to_a_line_that_opens_again(new_context: NewContext, server: Server) -> None:
+    page = new_context(1280, 520).new_page()
+    lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=an-election")
+    read_on(lab, steps=1)
+    done = lab.lesson.get_by_role("button", name=re.compile("^Done: "))
+    expect(done).to_be_hidden()
+    lab.lesson.get_by_role("button", name=re.compile("^Done so far: ")).click()
+    expect(done).to_be_visible()
+    lab.lesson.get_by_role("button", name="Hide what is finished").click()
+    expect(done).to_be_hidden()
+
+
+def test_the_three_main_actions_work_by_mouse_and_keyboard(page: Page, server: Server) -> None:
+    lab = Lab(page).enter(server.url, LED)
+    bar = page.get_by_role("region", name="Faults and membership")
+    bar.get_by_role("button", name="Cut a link").click()
+    page.get_by_role("menuitem", name="Cut S1 – S3").click()
+    expect(lab.stage.locator('.link.cut[data-link="S1-S3"]')).to_be_attached()
+    bar.get_by_role("button", name="Change the membership").press("Enter")
+    expect(page.get_by_role("menuitem", name="Add S4 as a learner")).to_be_focused()
+    page.keyboard.press("Enter")
+    expect(lab.server("S4")).to_be_visible()
+    page.keyboard.press("Shift+Tab")
+    page.keyboard.press("Enter")
+    page.keyboard.press("ArrowDown")
+    expect(page.get_by_role("menuitem", name="Crash S2, the leader")).to_be_focused()
+    page.keyboard.press("Enter")
+    expect(lab.server("S2")).to_have_accessible_name(re.compile(", down, "))
+
+
+def test_a_server_is_crashed_and_restarted_by_touch(new_context: NewContext, server: Server) -> None:
+    page = new_context(390, 844, has_touch=True).new_page()
+    lab = Lab(page).enter(server.url, LED)
+    for item, role in (("Crash S1", "down"), ("Restart S1", "follower")):
+        page.get_by_role("button", name="Crash a server").tap()
+        page.get_by_role("menuitem", name=item).tap()
+        expect(lab.server("S1")).to_have_accessible_name(re.compile(f", {role}, "))

@@ -1,0 +1,128 @@
+// The views of a lesson step, what it points at, the bar of actions, and the marks that tell terms and broken promises apart.
+
+import assert from "node:assert/strict";
+import { clusterMenu } from "../../static/js/input/cluster_menus.js";
+import { layoutOf } from "../../static/js/state/layout.js";
+import { createBrokenEntries } from "../../static/js/views/logs/broken.js";
+import { pointedEntries, serversNamedIn } from "../../static/js/views/pointing.js";
+import { ringLayout } from "../../static/js/views/stage/layout.js";
+import { placeMessages } from "../../static/js/views/stage/motion.js";
+import { boxOf, spread } from "../../static/js/views/stage/spread.js";
+import { overlaps } from "../../static/js/views/stage/tag_places.js";
+import { TermHues } from "../../static/js/views/term_colours.js";
+import { electionStory, initialState } from "./fixtures/cluster_story.js";
+
+/** @import { Entry, Event, Message, State, Step } from "../../static/js/state_types.js" */
+/** @import { ClusterMenu, ViewModel } from "../../static/js/view_types.js" */
+
+/** @param {string[]} views */
+const layout = (views, more = {}) => layoutOf({ needs: { step: "a", views, targets: [] }, opened: [], projector: false, recorded: null, ...more });
+
+Deno.test("a step folds the panels that it does not need, unless the user has opened them", () => {
+  assert.deepEqual(layout(["metrics", "spacetime"])?.folded, ["actions", "clients", "logs", "timeline"]);
+  assert.deepEqual(layout(["stage"], { opened: ["logs", "inspector"] })?.folded, ["actions", "clients", "timeline"]);
+});
+
+Deno.test("nothing is folded on a projector or in a recording", () => {
+  for (const more of [{ projector: true }, { recorded: {} }]) assert.deepEqual(layout(["stage"], more)?.folded, []);
+});
+
+Deno.test("the main panel is the first one that is more than a strip", () => {
+  assert.equal(layout(["timeline", "logs", "stage"])?.main, "logs");
+  assert.equal(layout(["clients"])?.main, "stage");
+  const { main, picture } = layout(["waterfall", "stage"]) ?? {};
+  assert.deepEqual([main, picture], ["picture", "waterfall"]);
+});
+
+Deno.test("a text points at the one or two servers that it names", () => {
+  assert.deepEqual(serversNamedIn("S4's timer runs out. Will S2 vote for S4?"), ["S4", "S2"]);
+  assert.deepEqual(serversNamedIn("S1, S2 and S3 are down."), []);
+});
+
+Deno.test("entries are pointed at in one log, the leader's, or all", () => {
+  const targets = ["S2", "S1:4..6", "leader:9", "all:2"];
+  assert.deepEqual(pointedEntries(targets, "S1", "S2"), [[4, 6], [2, 2]]);
+  assert.deepEqual(pointedEntries(targets, "S2", "S2"), [[9, 9], [2, 2]]);
+});
+
+/** @param {ClusterMenu} name @param {State} state */
+const items = (name, state) => clusterMenu(name, /** @type {ViewModel} */ (/** @type {unknown} */ ({ state, names: {} })))?.groups.flat() ?? [];
+
+Deno.test("the bar of actions offers every link, and heals those that are cut", () => {
+  const links = initialState().links.map((link) => ({ ...link, up: !["S1S2", "S2S1"].includes(link.from + link.to) }));
+  const scripts = items("links", { ...initialState(), links }).map(({ script }) => script);
+  assert.deepEqual(scripts.slice(0, 2), ["heal S1-S2", "cut S1-S3"]);
+  assert.equal(scripts.length, 10);
+});
+
+Deno.test("the membership can be changed only while there is a leader", () => {
+  assert.ok(items("members", initialState()).every(({ why }) => why === "There is no leader to ask"));
+  const offered = items("members", /** @type {State} */ (electionStory().states.at(-1))).filter(({ why }) => !why);
+  assert.deepEqual(offered.slice(0, 3).map(({ script }) => script), ["add S6 as=learner", "add S6", "remove S1"]);
+});
+
+/** @param {string} server @param {number} term @returns {{events: Event[]}} */
+const stands = (server, term) => ({ events: [{ kind: "ElectionStarted", server, term }] });
+/** @param {string} server @param {number} term @returns {{events: Event[]}} */
+const wins = (server, term) => ({ events: [{ kind: "BecameLeader", server, term, votes: [] }] });
+
+Deno.test("terms keep the usual cycle of colours while each one ends the last", () => {
+  const terms = new TermHues(null);
+  for (let term = 1; term <= 14; term++) for (const step of [stands, wins]) terms.take(step("S1", term));
+  assert.deepEqual([...terms.hues.values()], [1, 2, 3, 4, 5, 6, 1, 2, 3, 4, 5, 6, 1, 2]);
+});
+
+Deno.test("however many elections fail, a new term differs from the old leader's and from the term before it", () => {
+  const terms = new TermHues(null);
+  for (const step of [stands, wins]) terms.take(step("S1", 1));
+  for (let term = 2; term <= 40; term++) {
+    terms.take(stands("S3", term));
+    assert.ok(![1, term - 1].some((other) => terms.hues.get(other) === terms.hues.get(term)), `term ${term}`);
+  }
+});
+
+/** Return a cluster in which S3 leads term 3. @param {number[][]} logs the terms of the entries of S1, S2 and S3 @param {boolean} violated @returns {State} */
+function cluster(logs, violated) {
+  const state = initialState();
+  const servers = logs.map((terms, at) => {
+    const server = state.servers[`S${at + 1}`];
+    const entries = terms.map((term, place) => /** @type {Entry} */ ({ index: place + 1, term, kind: "noop", data: null }));
+    return [`S${at + 1}`, { ...server, term: 3, commit_index: 0, log: { ...server.log, entries } }];
+  });
+  const violations = violated ? [{ property: "leader_completeness", position: 1, time_us: 0, servers: [], says: "" }] : [];
+  return { ...state, servers: Object.fromEntries(servers), violations };
+}
+
+/** @type {Event[]} */
+const EVENTS = [{ kind: "CommitAdvanced", server: "S1", old: 0, new: 2 }, { kind: "EntriesTruncated", server: "S1", first_index: 2, last_index: 3 }];
+const steps = EVENTS.map((event, at) => /** @type {Step} */ ({ position: at + 1, events: [event] }));
+/** @param {State} state @param {number} position */
+const broken = (state, position) => createBrokenEntries()({ branch: "main", steps, position }, state, "S3", [1, 9]);
+
+Deno.test("every copy of a committed entry that the leader lacks is marked, even after a crash has reset commitIndex", () => {
+  const marks = broken(cluster([[1, 2, 2], [1, 2], [1, 3]], true), 1);
+  assert.deepEqual([...marks.values()].map(({ doomed }) => doomed), [[2], [2], []]);
+  assert.deepEqual(marks.get("S1")?.overwritten, []);
+});
+
+Deno.test("the place of a committed entry stays marked after it is overwritten", () => {
+  assert.deepEqual(broken(cluster([[1, 3], [1, 3], [1, 3]], true), 2).get("S1"), { doomed: [], overwritten: [2] });
+});
+
+Deno.test("a correct run has no broken promises, whatever a stale leader's log holds", () => {
+  assert.equal(broken(cluster([[1, 2, 2], [1, 2], [1, 3]], false), 1).size, 0);
+});
+
+Deno.test("the resting messages of a broadcast cover neither each other nor a label", () => {
+  for (const count of [3, 5, 7]) {
+    const ids = Array.from({ length: count }, (_, at) => `S${at + 1}`);
+    const ring = ringLayout(ids, 900, 330);
+    const entries = [/** @type {Entry} */ ({ index: 1, term: 8, kind: "noop", data: null })];
+    /** @type {Message[]} */
+    const messages = ids.slice(1).map((to, id) => ({ id, type: "AppendEntries", from: "S1", to, term: 8, entries, sent_at_us: 0, deliver_at_us: 1000, sent_at_position: 1 }));
+    const placed = placeMessages({ messages }, ring, 0);
+    const label = boxOf(placed[0], ring, false);
+    const boxes = [label, ...spread(placed, ring, false, [label]).map((one) => boxOf(one, ring, false))];
+    assert.deepEqual(boxes.filter((box, at) => boxes.slice(at + 1).some((other) => overlaps(box, other))), [], `${count} servers`);
+  }
+});

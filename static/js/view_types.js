@@ -63,6 +63,7 @@
  * @typedef {object} ViewModel
  * @property {State|null} state the cluster at `position`; null until the first keyframe
  * @property {State|null} previous the cluster one step earlier, if known
+ * @property {(position: number) => State|null} [stateAt] the state at any position of this branch that has loaded
  * @property {State|null} [origin] the cluster before the first of `steps`, if known
  * @property {number} time_us display time, between the time of this step and of the next
  * @property {number} [rate] simulated time per real time during playback; 0 while paused or scrubbing

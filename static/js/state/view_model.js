@@ -118,6 +118,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
   return {
     state,
     previous: position > 0 ? store.stateAt(branch, position - 1) : null,
+    stateAt: (at) => store.stateAt(branch, at),
     time_us: uiState.calm ? stoppedTime(playhead, store) : playhead.time_us,
     rate: uiState.calm ? 0 : playhead.rate,
     at_ms,

@@ -109,7 +109,7 @@ function voteCaption(theirs, own) {
  * @param {ViewModel} vm
  */
 function drawArrived(why, step, vm) {
-  const before = why.position === vm.position ? vm.previous : null;
+  const before = vm.stateAt?.(why.position - 1);
   const id = (step.cause.message ?? step.events.find((event) => event.kind === "MessageDropped")?.message)?.id;
   const message = before?.messages.find((each) => each.id === id);
   if (!before || !message || (why.server !== null && why.server !== message.to && step.cause.message)) return null;

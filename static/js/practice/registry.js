@@ -5,6 +5,7 @@ import { createEntry } from "./fields/entry.js";
 import { createIndex } from "./fields/index.js";
 import { createServers } from "./fields/servers.js";
 import { drawLogs } from "./pictures/logs.js";
+import { drawMetrics } from "./pictures/metrics.js";
 
 /**
  * To add a widget, write `fields/KIND.js` with a `CreateWidget` function (see types.js; `fields/choice.js` is the shortest), and list it
@@ -28,4 +29,5 @@ export const WIDGETS = {
  */
 export const PICTURES = {
   logs: drawLogs,
+  metrics: drawMetrics,
 };

@@ -16,6 +16,7 @@ export const metrics = {
   last: (/** @type {number} */ us) => t("Last {time}", { time: lasting(us) }),
   healthy: t("Healthy"),
   steady: t("steady"),
+  few: t("few"),
   marked: t("(abnormal)"),
   history: t("Earlier values"),
   asTable: t("Show as table"),
@@ -68,4 +69,12 @@ export const metrics = {
     snapshots: t("How often the server compacted its own log."),
     snapshots_installed: t("How often the server installed a leader’s snapshot (InstallSnapshot)."),
   },
+};
+
+export const incident = {
+  before: t("Before the treatment"),
+  after: t("After the treatment"),
+  later: (/** @type {number} */ us) => t("{time} later.", { time: at(us) }),
+  evidence: t("The marked values reveal the cause."),
+  symptoms: t("The marked values are not healthy."),
 };

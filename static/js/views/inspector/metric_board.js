@@ -49,10 +49,19 @@ export class MetricBoard {
   #key = el("p", { class: "mkey" });
   /** @type {Reading[]} */
   #readings = [];
+  /** @type {Map<string, HTMLElement>} */
+  #slots = new Map();
   node = el("div", { class: "mboard" }, this.#tables, this.#key, this.#details);
 
   constructor() {
     this.#tables.append(this.#cluster, this.#servers);
+  }
+
+  /** Return an element in a server's column heading whose content is kept when the board is drawn again. @param {string} id */
+  slot(id) {
+    const slot = this.#slots.get(id) ?? el("div");
+    this.#slots.set(id, slot);
+    return slot;
   }
 
   /** @param {Shown} shown with at least one reading */
@@ -61,7 +70,7 @@ export class MetricBoard {
     const axis = { span, changes_us: changes_us.filter((time_us) => time_us >= span.from_us && time_us <= span.to_us) };
     const latest = readings[readings.length - 1];
     this.#cluster.replaceChildren(clusterTable(readings, axis, marked));
-    this.#servers.replaceChildren(serverTable(readings, axis, marked));
+    this.#servers.replaceChildren(serverTable(readings, axis, marked, this.#slots));
     this.#key.textContent = [words.charts(span.from_us, span.to_us), latest.healthy && words.dashed, axis.changes_us.length > 0 && words.upright].filter(Boolean).join(" ");
     this.#drawPast();
   }
@@ -88,6 +97,9 @@ function format(name, value) {
   if (value === null) return "–";
   return name.endsWith("_ms") ? words.milliseconds(value) : name.endsWith("_percent") ? `${value}%` : String(value);
 }
+
+/** Format a baseline. Its run never compacts the log, but a healthy cluster may. @param {string} name @param {number|null} value */
+const formatHealthy = (name, value) => name === "term" ? words.steady : name === "snapshots" ? words.few : format(name, value);
 
 // The tables are CSS grids, so their parts need explicit roles.
 /** @param {...(Node|null)} cells */
@@ -118,7 +130,7 @@ function clusterTable(readings, axis, marked) {
     const points = readings.map((reading) => ({ time_us: reading.time_us, value: reading.cluster[name] }));
     const well = healthy?.cluster[name] ?? null;
     const drawn = chart(points, axis, [0, topOf(name, points, well, least)], well);
-    return row(label(words.cluster[name], words.clusterMeans[name]), el("div", { role: "cell" }, drawn), valueCell(name, format(name, cluster[name]), marked), healthy && healthyCell(format(name, well)));
+    return row(label(words.cluster[name], words.clusterMeans[name]), el("div", { role: "cell" }, drawn), valueCell(name, format(name, cluster[name]), marked), healthy && healthyCell(formatHealthy(name, well)));
   });
   const head = row(heading(words.wholeCluster), heading(el("span", { class: "vh" }, words.history)), heading(words.last(Math.min(window_us, time_us))), healthy && heading(words.healthy));
   return el("div", { class: "mcluster", role: "table", "aria-label": words.wholeCluster }, head, leaderRow(readings, axis), ...rows);
@@ -137,8 +149,8 @@ function leaderRow(readings, { span }) {
   return row(label(words.leader, words.leaderMeans), el("div", { role: "cell" }, bar), valueCell("leader", bands[bands.length - 1].server ?? "–", []));
 }
 
-/** @param {Reading[]} readings @param {Axis} axis @param {string[]} marked */
-function serverTable(readings, axis, marked) {
+/** @param {Reading[]} readings @param {Axis} axis @param {string[]} marked @param {Map<string, HTMLElement>} slots */
+function serverTable(readings, axis, marked, slots) {
   const { servers, healthy } = readings[readings.length - 1];
   const ids = Object.keys(servers);
   const rows = SERVER_ROWS.map(([name, least]) => {
@@ -149,11 +161,11 @@ function serverTable(readings, axis, marked) {
     /** @type {[number, number]} */
     const range = [low, topOf(name, lines.flat(), well, low + least)];
     const cells = ids.map((id, i) => valueCell(`${id}.${name}`, format(name, servers[id][name]), marked, chart(lines[i], axis, range, well)));
-    return row(label(words.server[name], words.serverMeans[name]), ...cells, healthy && healthyCell(name === "term" ? words.steady : format(name, well)));
+    return row(label(words.server[name], words.serverMeans[name]), ...cells, healthy && healthyCell(formatHealthy(name, well)));
   });
   const heads = Object.entries(servers).map(([id, { role, term }]) => {
     const glyph = roleGlyph({ up: role !== "down", role: role === "down" ? "follower" : role, term });
-    return heading(el("b", {}, glyph, id), el("small", {}, words.roles[role]));
+    return heading(slots.get(id) ?? null, el("b", {}, glyph, id), el("small", {}, words.roles[role]));
   });
   const table = el("div", { class: "mservers", role: "table", "aria-label": words.perServer }, row(heading(words.perServer), ...heads, healthy && heading(words.healthy)), ...rows);
   table.style.setProperty("--columns", String(ids.length + (healthy ? 1 : 0)));

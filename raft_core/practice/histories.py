@@ -6,6 +6,7 @@ chosen one in the simulator, and fails unless it produces the same logs.
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from functools import reduce
 from typing import Final, TypeAlias
 
 from raft_core.configuration import Configuration
@@ -63,6 +64,11 @@ class History:
         """Return the history of a new cluster."""
         return cls((), ((),) * size)
 
+    @classmethod
+    def of(cls, size: int, terms: Sequence[Leadership]) -> "History":
+        """Return the history with these terms."""
+        return reduce(History.then, terms, cls.empty(size))
+
     def then(self, leadership: Leadership) -> "History":
         """Return the history with one more term."""
         return History((*self.terms, leadership), leadership.apply(self.logs, len(self.terms) + 1))
@@ -109,6 +115,30 @@ def _random_leadership(random: SeededRandom, logs: Logs, reach: int, max_entries
     last = length + appended
     followers = [server for server in range(1, len(logs) + 1) if server != leader and random.happens(reach)]
     return Leadership(leader, appended, {each: max(0, last - random.pick((0, 0, 1, 1, 2))) for each in followers})
+
+
+def contested_histories(random: SeededRandom, size: int, terms: range, agreed: int) -> Iterator[History]:
+    """Yield histories like Figure 8: after `agreed` committed entries, leaders alternate and reach few followers."""
+    servers = range(1, size + 1)
+    while True:
+        leader, history = random.pick(servers), History.empty(size)
+        if agreed:
+            slow, *others = random.shuffled([each for each in servers if each != leader])
+            replicated = {slow: random.between(0, agreed)} | dict.fromkeys(others, agreed)
+            history = history.then(Leadership(leader, agreed, replicated))
+        while len(history.terms) + 1 < terms.stop:
+            logs = history.logs
+            leader = random.pick([server for server in electable(logs) if server != leader])
+            own = logs[leader - 1]
+            last = min(len(own) + random.between(1, 2), MAX_ENTRIES)
+            replicated = {
+                each: random.between(min(common_length(logs[each - 1], own) + 1, last), last)
+                for each in servers
+                if each != leader and random.happens(18)
+            }
+            history = history.then(Leadership(leader, last - len(own), replicated))
+            if len(history.terms) in terms:
+                yield history
 
 
 def nodes_with(logs: Logs) -> list[Node]:

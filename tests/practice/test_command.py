@@ -34,7 +34,7 @@ def test_seed_and_level_of_a_record_reproduce_it(capsys):
     assert records(capsys, "who-can-win", "--seed", str(record["seed"]), "--level", str(record["level"])) == [record]
 
 
-@pytest.mark.parametrize(("name", "kind"), [("who-can-win", list)])
+@pytest.mark.parametrize(("name", "kind"), [("who-can-win", list), ("safe-to-apply", int), ("could-this-happen", bool)])
 def test_log_problems_have_logs_and_a_plain_answer(capsys, name, kind):
     for record in records(capsys, name, "--count", "6"):
         assert list(record["logs"]) == [f"S{number}" for number in range(1, len(record["logs"]) + 1)]

@@ -59,7 +59,7 @@ class CommitmentMistakes(Texts):
     )
     next_leader_title = Text("Only the next leader matters")
     next_leader_feedback = Text(
-        "You checked only the servers that can win now. "
+        "It is not enough that every server that can win now has the entry. "
         "A leader's repair can make a log less up to date, and then another server can win (§5.3, §5.4.1)."
     )
 

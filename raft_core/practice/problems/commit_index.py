@@ -1,0 +1,321 @@
+"""The student moves a leader's commitIndex, given its matchIndex values (5.3, 5.4.2, 6)."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from itertools import islice
+from typing import Final
+
+from raft_core.configuration import Configuration
+from raft_core.explore.seeded_random import SeededRandom
+from raft_core.ids import ServerId, server_name, server_names
+from raft_core.phrase import Text, Texts
+from raft_core.practice.fields import IndexField, Response, as_number
+from raft_core.practice.histories import (
+    MAX_ENTRIES,
+    Leadership,
+    Terms,
+    append_entries,
+    common_length,
+    electable,
+    exchange,
+    play_term,
+    random_histories,
+    replay,
+)
+from raft_core.practice.misconceptions.commitment import (
+    COUNTS_LEARNERS,
+    COUNTS_OLD_TERMS,
+    COUNTS_UNACKNOWLEDGED,
+    LEADER_DOES_NOT_COUNT,
+    ONE_JOINT_MAJORITY,
+    ONLY_NEW_VOTERS_COUNT,
+    WAITS_FOR_ALL,
+)
+from raft_core.practice.misconceptions.elections import HALF_IS_A_MAJORITY
+from raft_core.practice.pictures import Fact, LogRow, LogsPicture
+from raft_core.practice.problem import (
+    Level,
+    Mark,
+    Misconception,
+    Problem,
+    ProblemType,
+    Verdict,
+    count_ambiguities,
+    select,
+)
+from raft_core.practice.recorder import PAUSE, Recorder
+from raft_core.quorum import majority
+from raft_core.rules.leaders import known_match
+
+
+class CommitIndexTexts(Texts):
+    """The texts of `commit-index`."""
+
+    title = Text("How far is it committed?")
+    summary = Text("Move a leader's commitIndex, given what its followers have acknowledged.")
+    level_1 = Text("Entries of the leader's own term: find the majority.")
+    level_2 = Text("A new leader with entries of earlier terms.")
+    level_3 = Text("Learners and joint configurations.")
+    question = Text(
+        "{leader} leads term {term}, and its commitIndex was {commit}. "
+        "Then replies arrived and left it with these matchIndex values. What is its commitIndex now?"
+    )
+    joint_question = Text(
+        "{leader} leads term {term}, and its commitIndex was {commit}. Its last entry is a joint configuration that "
+        "changes the voters from {old} to {new}. "
+        "Then replies arrived and left it with these matchIndex values. What is its commitIndex now?"
+    )
+    label = Text("Move the line to the leader's commitIndex")
+    leader = Text("leader")
+    learner = Text("learner")
+    old_voter = Text("old voter")
+    new_voter = Text("new voter")
+    both_voter = Text("old and new voter")
+    leader_and = Text("leader, {role}")
+    voters = Text("voters")
+    old_voters = Text("old voters")
+    new_voters = Text("new voters")
+    count = Text("The leader knows that entry {index} is on {count} of the {size} {group}: {servers}.")
+    committed = Text("Entry {index} is of the leader's own term, so it is committed with all entries before it.")
+    unchanged = Text("commitIndex stays {index}.")
+    no_majority = Text("That is no majority, so entry {index} is not committed.")
+    old_term = Text(
+        "Entry {index} is on a majority, but it is of term {term}, not {current}. "
+        "It is committed only when an entry of term {current} is on a majority."
+    )
+    counts = Text("counts for entry {index}")
+    watch = Text("Watch the replies arrive")
+    caption = Text("{leader} replicates its log and counts the replies. Its commitIndex ends at {index}.")
+
+
+# The answer is one of a few indices, so a guess is right too often for four of five.
+_LEVELS: Final = (
+    Level(CommitIndexTexts.level_1(), (LEADER_DOES_NOT_COUNT, WAITS_FOR_ALL, COUNTS_UNACKNOWLEDGED)),
+    Level(CommitIndexTexts.level_2(), (COUNTS_OLD_TERMS, COUNTS_UNACKNOWLEDGED), needed=6, window=7),
+    Level(CommitIndexTexts.level_3(), (COUNTS_LEARNERS, ONE_JOINT_MAJORITY, ONLY_NEW_VOTERS_COUNT), needed=7, window=8),
+)
+_ALL_MISCONCEPTIONS: Final = (HALF_IS_A_MAJORITY, *(each for level in _LEVELS for each in level.misconceptions))
+_CANDIDATES: Final = 200
+
+
+@dataclass(frozen=True)
+class _Situation:
+    """A leader's state. `match` includes the leader itself, and `stored` says how much of its log each server has."""
+
+    leader: ServerId
+    log: Terms
+    commit: int
+    configuration: Configuration
+    match: Mapping[ServerId, int]
+    stored: Mapping[ServerId, int]
+
+    def commit_index(self, mistake: Misconception | None = None) -> int:
+        """Apply the leader's last rule in Figure 2, or a wrong rule. The last entry is of the current term."""
+        copies = self.stored if mistake is COUNTS_UNACKNOWLEDGED else self.match
+        if mistake is LEADER_DOES_NOT_COUNT:
+            copies = {**copies, self.leader: 0}
+        index = min(
+            sorted(copies[server] for server in group)[-_needed(len(group), mistake)] for group in self._groups(mistake)
+        )
+        if index > self.commit and (self.log[index - 1] == self.log[-1] or mistake is COUNTS_OLD_TERMS):
+            return index
+        return self.commit
+
+    def _groups(self, mistake: Misconception | None) -> Sequence[Sequence[ServerId]]:
+        configuration = self.configuration
+        if mistake is COUNTS_LEARNERS:
+            return [(*group, *configuration.learners) for group in configuration.majorities]
+        if mistake is ONE_JOINT_MAJORITY:
+            return [configuration.electors]
+        return [configuration.voters] if mistake is ONLY_NEW_VOTERS_COUNT else configuration.majorities
+
+
+def _needed(size: int, mistake: Misconception | None) -> int:
+    if mistake is WAITS_FOR_ALL:
+        return size
+    return (size + 1) // 2 if mistake is HALF_IS_A_MAJORITY else majority(size)
+
+
+class CommitIndex(Problem):
+    """A leader with uncommitted entries, and the replies that it receives."""
+
+    def __init__(self, run: Recorder, situation: _Situation, level: Level) -> None:
+        self._misconceptions = (*level.misconceptions, *_ALL_MISCONCEPTIONS)
+        self._run, self._start, self._situation = run, run.position, situation
+        self._answer = situation.commit_index()
+        leader, configuration = situation.leader, situation.configuration
+        name = server_name(leader)
+        followers = [server for server in configuration.members if server != leader]
+        while behind := [each for each in followers if known_match(run.node(leader), each) < situation.match[each]]:
+            exchange(run, leader, behind)
+        for follower in followers:
+            if common_length(run.log(follower), situation.log) < situation.stored[follower]:
+                run.deliver(leader, follower, "AppendEntries")
+                run.do(f"drop {server_name(follower)}>{name} all")
+            run.do(f"expect {name}.match.{server_name(follower)} = {situation.match[follower]}")
+        run.do(PAUSE, f"expect {name}.commit = {self._answer}")
+
+        text = CommitIndexTexts.joint_question if configuration.is_joint else CommitIndexTexts.question
+        groups = {"old": server_names(configuration.outgoing_voters), "new": server_names(configuration.voters)}
+        named = groups if configuration.is_joint else {}
+        self.question = text(leader=name, term=situation.log[-1], commit=situation.commit, **named)
+        self.picture = LogsPicture(tuple(self._row(server) for server in configuration.members))
+        self.fields = (IndexField(label=CommitIndexTexts.label(), highest=len(situation.log)),)
+        self.solution = {"answer": self._answer}
+
+    def respond_with(self, misconception: Misconception) -> Response:
+        return {"answer": self._situation.commit_index(misconception)}
+
+    def is_correct(self, response: Response) -> bool:
+        return response == self.solution
+
+    def judge(self, response: Response) -> Verdict:
+        situation, answer, given = self._situation, self._answer, as_number(response["answer"])
+        caption = CommitIndexTexts.caption(leader=server_name(situation.leader), index=answer)
+        shown = self._run.demonstration(CommitIndexTexts.watch(), caption, self._start)
+        if given == answer:
+            beyond = self._explain_uncommitted(max(answer + 1, situation.commit_index(COUNTS_OLD_TERMS)))
+            return Verdict(True, (*self._explain_answer(), *beyond), (shown,), marks=self._marks())
+        explanation = self._explain_answer() if given < answer else self._explain_uncommitted(given)
+        misconception = self.diagnose(response, self._misconceptions)
+        harm = (misconception.harm,) if misconception is not None and misconception.harm is not None else ()
+        return Verdict(False, explanation, (shown, *harm), misconception, self._marks())
+
+    def _row(self, server: ServerId) -> LogRow:
+        configuration = self._situation.configuration
+        role = CommitIndexTexts.learner() if server in configuration.learners else ""
+        if configuration.is_joint and not role:
+            old, new = server in configuration.outgoing_voters, server in configuration.voters
+            text = CommitIndexTexts.old_voter if old else CommitIndexTexts.new_voter
+            role = CommitIndexTexts.both_voter() if old and new else text()
+        name, log = server_name(server), self._run.log(server)
+        if server == self._situation.leader:
+            return LogRow(name, log, CommitIndexTexts.leader_and(role) if role else CommitIndexTexts.leader())
+        return LogRow(name, log, role, (Fact("matchIndex", self._situation.match[server]),))
+
+    def _holders(self, group: Sequence[ServerId], index: int) -> list[ServerId]:
+        return [server for server in group if self._situation.match[server] >= index]
+
+    def _marks(self) -> tuple[Mark, ...]:
+        if self._answer == self._situation.commit:
+            return ()
+        holders = self._holders(self._situation.configuration.electors, self._answer)
+        return tuple(Mark(server_name(each), CommitIndexTexts.counts(self._answer), self._answer) for each in holders)
+
+    def _count(self, group: Sequence[ServerId], index: int) -> str:
+        configuration, holders = self._situation.configuration, self._holders(group, index)
+        name = CommitIndexTexts.new_voters if group is configuration.voters else CommitIndexTexts.old_voters
+        return CommitIndexTexts.count(
+            group=name() if configuration.is_joint else CommitIndexTexts.voters(),
+            index=index,
+            servers=server_names(holders),
+            count=len(holders),
+            size=len(group),
+        )
+
+    def _explain_answer(self) -> tuple[str, ...]:
+        if self._answer == self._situation.commit:
+            return (CommitIndexTexts.unchanged(self._answer),)
+        counts = (self._count(group, self._answer) for group in self._situation.configuration.majorities)
+        return *counts, CommitIndexTexts.committed(self._answer)
+
+    def _explain_uncommitted(self, index: int) -> tuple[str, ...]:
+        log = self._situation.log
+        if index > len(log):
+            return ()
+        for group in self._situation.configuration.majorities:
+            if len(self._holders(group, index)) < majority(len(group)):
+                return self._count(group, index), CommitIndexTexts.no_majority(index)
+        return (CommitIndexTexts.old_term(index=index, term=log[index - 1], current=log[-1]),)
+
+
+def _new_leader(random: SeededRandom, size: int, learners: Sequence[ServerId] = ()) -> tuple[Recorder, ServerId]:
+    """Elect a leader that has uncommitted entries of earlier terms, and let it append its own."""
+    histories = random_histories(random, size, range(2, 6), MAX_ENTRIES - 3)
+    history = next(each for each in histories if all(len(each.logs[one - 1]) > 1 for one in electable(each.logs)))
+    run, leader = replay(history, learners), random.pick(electable(history.logs))
+    play_term(run, Leadership(leader, random.between(2, 3), {}), crash=False)
+    return run, leader
+
+
+def _settled_leader(random: SeededRandom, size: int, learners: Sequence[ServerId] = ()) -> tuple[Recorder, ServerId]:
+    """Elect a leader that commits an entry of its own term on all servers, and then appends more."""
+    history = next(random_histories(random, size, range(random.between(1, 3), 4), random.between(0, 3)))
+    run, leader = replay(history, learners), random.pick(electable(history.logs))
+    play_term(run, Leadership(leader, 1, {}), crash=False)
+    run.do("settle")
+    append_entries(run, leader, min(random.between(4, 6), MAX_ENTRIES - 1 - len(run.log(leader))))
+    return run, leader
+
+
+def _joint_leader(random: SeededRandom) -> tuple[Recorder, ServerId]:
+    """Let a leader of three voters append a joint configuration. One learner stays a learner."""
+    staying, added = random.pick(((0, 3), (0, 3), (1, 2), (1, 2), (1, 2), (1, 3), (2, 3), (3, 2)))
+    learners = list(range(4, 5 + added))
+    run, leader = _settled_leader(random, 3, learners)
+    kept = random.shuffled((1, 2, 3))[:staying]
+    run.do(f"reconfigure {' '.join(map(server_name, sorted(kept + random.shuffled(learners)[:added])))}")
+    return run, leader
+
+
+def _random_situations(random: SeededRandom, run: Recorder, leader: ServerId, lossy: bool) -> Iterator[_Situation]:
+    """Yield states that the leader can reach by delivering messages. With `lossy`, some last replies are lost."""
+    node, log = run.node(leader), run.log(leader)
+    shared = {server: common_length(run.log(server), log) for server in node.configuration.members}
+    while True:
+        match, stored = {leader: len(log)}, dict(shared)
+        for server in (each for each in shared if each != leader):
+            # The first reply of a term can confirm as much as one entry after the shared prefix.
+            known = known_match(node, server)
+            match[server] = max(known, random.between(shared[server] + (not known), len(log)))
+            if not known and random.happens(15):
+                match[server] = 0
+            else:
+                stored[server] = min(len(log), match[server] + (lossy and random.happens(50)))
+        situation = _Situation(leader, log, node.commit_index, node.configuration, match, stored)
+        # A leader leaves the joint configuration as soon as it is committed.
+        if not node.configuration.is_joint or situation.commit_index() < len(log):
+            yield situation
+
+
+def _generate(random: SeededRandom, number: int) -> Problem:
+    level = _LEVELS[number - 1]
+    # Each wrong rule is sometimes allowed to work, so that choosing the surprising answer is no strategy either.
+    exposed = [each for each in level.misconceptions if random.happens(75)]
+    if number == 1:
+        run, leader = _settled_leader(random, random.pick((3, 5, 5, 5, 5, 5, 6, 6)))
+    elif number == 2:
+        run, leader = _new_leader(random, random.pick((3, 5, 5, 6)))
+        # Counting old terms is wrong only where commitIndex stays, and that must not be the usual answer.
+        exposed = [COUNTS_OLD_TERMS] if random.happens(50) else [COUNTS_UNACKNOWLEDGED]
+    elif random.happens(85):
+        run, leader = _joint_leader(random)
+        # A few entries leave no room for three different wrong answers.
+        exposed = random.shuffled(level.misconceptions)[:2]
+    else:
+        size = random.pick((3, 4, 5))
+        run, leader = _new_leader(random, size, (size + 1, size + 2))
+        exposed = [COUNTS_LEARNERS]
+    working = [each for each in level.misconceptions if each not in exposed]
+
+    def count_flaws(situation: _Situation) -> int:
+        answer = situation.commit_index()
+        idle = answer == situation.commit and COUNTS_OLD_TERMS not in exposed
+        failing = sum(situation.commit_index(each) != answer for each in working)
+        return 2 * idle + failing + 2 * count_ambiguities(answer, [situation.commit_index(each) for each in exposed])
+
+    situations = _random_situations(random, run, leader, lossy=number < 3)
+    situation = select(islice(situations, _CANDIDATES), count_flaws)
+    return CommitIndex(run, situation, level)
+
+
+TYPE: Final = ProblemType(
+    name="commit-index",
+    title=CommitIndexTexts.title(),
+    summary=CommitIndexTexts.summary(),
+    outcomes=(2,),
+    scenario="the-path-of-one-write",
+    order=30,
+    levels=_LEVELS,
+    generate=_generate,
+)

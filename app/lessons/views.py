@@ -10,7 +10,6 @@ from typing import Final
 from app.lessons.blocks import Field
 from app.lessons.error import LessonError, shown, unknown_word
 from app.lessons.model import Step
-from app.lessons.question import Pick
 
 PARTS: Final = ("stage", "terms", "logs", "timeline", "clients", "inspector", "tools")
 """The parts of the lab. A scenario that begins with `shows: stage` adds the others one by one."""
@@ -74,11 +73,7 @@ def introduced_parts(steps: Sequence[Step], at: int) -> tuple[str, ...]:
 
 def needed_views(steps: Sequence[Step], at: int) -> tuple[str, ...]:
     """Return the views that a step needs, the most important one first."""
-    step = steps[at]
-    views = step.views or _default_views(steps, at)
-    if isinstance(step.question, Pick):
-        views = ("logs" if step.question.of == "entries" else "stage", *views)
-    return tuple(dict.fromkeys(views))
+    return steps[at].views or _default_views(steps, at)
 
 
 def folded_panels(views: Sequence[str]) -> list[str]:

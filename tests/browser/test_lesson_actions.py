@@ -168,7 +168,7 @@ def test_lesson_links_open_in_a_new_tab_and_recordings_are_ticked(page: Page, se
 
 def test_a_step_with_an_immediate_question_starts_scrolled_to_the_top(new_context: NewContext, server: Server) -> None:
     # At this height the question does not fit below the text.
-    page = new_context(1280, 560).new_page()
+    page = new_context(1280, 440).new_page()
     lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=an-election")
     expect(lab.lesson.get_by_text("Predict before you see it")).to_be_attached()
     lab.settle(lab.lesson)

@@ -10,7 +10,6 @@ from app.lessons.acts import Act
 from app.lessons.blocks import Field
 from app.lessons.error import Place, ScriptError
 from app.lessons.model import Step
-from app.lessons.question import Pick
 from app.lessons.views import Shows, folded_panels, introduced_parts, needed_views, parse_shows
 
 PLACE = Place("scenario.md", 3, 8)
@@ -66,9 +65,3 @@ def test_parts_introduced_to_beginners_stay_open_until_a_step_names_its_views() 
 
 def test_views_alone_do_not_make_a_scenario_one_for_beginners() -> None:
     assert introduced_parts([step("only stage logs")], 0) == ()
-
-
-@pytest.mark.parametrize(("of", "views"), [("entries", ("logs", "why", "stage")), ("servers", ("stage", "why"))])
-def test_the_view_in_which_the_learner_picks_comes_first(of: str, views: tuple[str, ...]) -> None:
-    pick = Pick("q", 0, "Which?", "start", "S1", "", (), 1, (), (), "", "", of, (), "true", None)
-    assert needed_views([replace(step("only why stage"), question=pick)], 0) == views

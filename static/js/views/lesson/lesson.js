@@ -490,7 +490,8 @@ class LessonPanel {
   #showViews(steps, question) {
     const all = this.#vm?.recorded || ((this.#vm?.inClass || isProjecting()) && steps.some(({ shows }) => shows?.includes("inspector")));
     const parts = steps[0].shows?.length && !all ? steps.slice(0, this.#farthest + 1).flatMap(({ shows }) => shows ?? []) : null;
-    const { id, views, targets } = steps[this.#at];
+    const { id, views: own, targets } = steps[this.#at];
+    const views = question?.picks ? [question.picks === "entries" ? "logs" : "stage", ...own] : own;
     const needs = { step: id, views, targets: targets.length > 0 ? targets : this.#serversNamed(question) };
     const now = JSON.stringify([parts, needs]);
     if (now === this.#shown) return;

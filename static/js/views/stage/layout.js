@@ -56,7 +56,7 @@ function bodyRadius(servers, size) {
  * of width to height, and the maximum vertical radius.
  */
 const FRAMES = {
-  full: { above: 78, below: 6, flat: 1.8, most: 190 },
+  full: { above: 78, below: 6, flat: 1.8, most: 260 },
   snug: { above: 72, below: 5, flat: 2.2, most: 190 },
   phone: { above: 72, below: 32, flat: 3, most: 150 },
   projector: { above: 76, below: 8, flat: 1.5, most: 240 },

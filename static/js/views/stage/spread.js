@@ -13,10 +13,10 @@ const GAP = 2;
 /** Half the width and height of the text in the hub, at scale 1. */
 const HUB_TEXT = { x: 28, y: 16 };
 
-/** The moves along and across a link, in pixels, cheapest first. Leaving the link costs more. */
+/** The moves along and across a link, in pixels, cheapest first. A message beside its link could be taken for another link's. */
 const MOVES = [0, 8, -8, 16, -16, 26, -26, 38, -38, 52, -52, 68, 86]
   .flatMap((ahead) => [0, 10, -10, 20, -20].map((aside) => ({ ahead, aside })))
-  .sort((a, b) => Math.hypot(a.ahead, 2 * a.aside) - Math.hypot(b.ahead, 2 * b.aside));
+  .sort((a, b) => Math.hypot(a.ahead, 7 * a.aside) - Math.hypot(b.ahead, 7 * b.aside));
 
 /** @param {Box} a @param {Box} b */
 const sharedArea = (a, b) =>

@@ -127,9 +127,10 @@ export class LaneDrawing {
    * @param {Lanes} lanes
    */
   draw(axis, lanes) {
-    this.#numbers.draw(rulerMarks(axis));
+    const flags = marks(axis, lanes.violations, (mark) => [`v${mark.position}`, "vflag", mark.says, mark.position]);
+    this.#numbers.draw(rulerMarks(axis).filter((number) => !flags.some((flag) => covers(flag, number))));
     this.#stars.draw(marks(axis, lanes.interesting, (mark) => [`s${mark.position}`, "star", "", mark.position]));
-    this.#flags.draw(marks(axis, lanes.violations, (mark) => [`v${mark.position}`, "vflag", mark.says, mark.position]));
+    this.#flags.draw(flags);
     this.#unread.style.width = `${Math.max(0, axis.x(lanes.unread_us)).toFixed(1)}px`;
     this.#bands.draw(bands(axis, lanes.slices));
     this.#candidacies.draw(marks(axis, lanes.candidacies, (mark) => [
@@ -218,6 +219,12 @@ function rulerMarks(axis) {
   }
   return drawn;
 }
+
+const FLAG_PX = 12;
+const DIGIT_PX = 8;
+
+/** Return whether a violation's flag would cover a number of the ruler. @param {Piece} flag @param {Piece} number */
+const covers = (flag, number) => flag.x + FLAG_PX > number.x && flag.x < number.x + DIGIT_PX * number.strong.length;
 
 /**
  * Return the leadership bands. If several servers lead at once, the lane is split between them.

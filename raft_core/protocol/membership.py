@@ -1,6 +1,8 @@
 """Cluster membership (6, dissertation 4): a configuration is a log entry, and in force as soon as it is in the log."""
 
 from raft_core.configuration import Change, Configuration
+from raft_core.event import TermChanged
+from raft_core.ids import NOBODY
 from raft_core.log import CONFIGURATION, Entry
 from raft_core.protocol.commit import advance_commit
 from raft_core.protocol.reasons import Because
@@ -16,6 +18,20 @@ def on_change(reaction: Reaction, change: Change) -> None:
         return
     _append(reaction, reaction.rules.next_configuration.pick(reaction.node, change))
     finish_change(reaction)
+
+
+def on_force(reaction: Reaction, _: None) -> None:
+    """Make the server the only member of its cluster, without asking anyone. This is not part of Raft.
+
+    The entry gets a new term, so that it cannot be mistaken for an entry that the last leader wrote at the same index.
+    """
+    node = reaction.node
+    reaction.events.append(TermChanged(node.id, node.current_term, node.current_term + 1))
+    node.current_term += 1
+    node.voted_for = node.leader_id = NOBODY
+    reaction.step_down(Because.forced)
+    append_as_leader(reaction, Entry(node.current_term, CONFIGURATION, Configuration((node.id,))))
+    reaction.arm_election_timer()
 
 
 def finish_change(reaction: Reaction) -> None:

@@ -14,4 +14,5 @@ class Because(Texts):
     transfer_timed_out = Text("{target} did not take over within {timeout}")
     other_leader = Text("another leader of term {term} exists")
     recognizes_leader = Text("it recognizes the leader of term {term}")
+    forced = Text("an operator forced a new configuration")
     saw_term = Text("it saw term {term}")

@@ -24,7 +24,9 @@ def take_snapshot(reaction: Reaction, _: None) -> None:
     """Take a snapshot, and discard the entries that it covers, except for the trailing ones (7)."""
     node = reaction.node
     index = reaction.rules.snapshot_index.pick(node, None)
-    if index <= node.snapshot.index or not knows_members(node, index):
+    base = max(node.log.base_index, index - reaction.options.snapshot_trailing)
+    # The log ends before `base` only if applied entries were overwritten, after a safety violation.
+    if index <= node.snapshot.index or base > node.log.last_index or not knows_members(node, index):
         return
     snapshot = reaction.rules.snapshot_contents.pick(node, index)
     node.snapshot = snapshot
@@ -34,7 +36,6 @@ def take_snapshot(reaction: Reaction, _: None) -> None:
     if index > node.last_applied:
         node.commit_index, node.last_applied = max(index, node.commit_index), index
         node.machine = snapshot.machine()
-    base = max(node.log.base_index, index - reaction.options.snapshot_trailing)
     node.change_log().discard_until(base)
 
 

@@ -24,6 +24,7 @@ from raft_core.sim.intervention import (
     DuplicateMessage,
     ExpireElectionTimer,
     ExpireHeartbeatTimer,
+    ForceNewCluster,
     HealEverything,
     HealLink,
     Intervention,
@@ -253,6 +254,7 @@ FORMS: Final = (
     Form("promote", "S4 [to=S1]", lambda words: promote(_server(words), _asked(words))),
     Form("remove", "S1 [to=S1]", lambda words: remove(_server(words), _asked(words))),
     Form("reconfigure", "S1 S2 S4 [to=S1]", _reconfigure),
+    Form("force", "S1", lambda words: ForceNewCluster(_server(words))),
     Form("transfer", "S2 [to=S1]", lambda words: TransferLeadership(_server(words), _asked(words))),
     Form("set", "loss=10% ...", _set),
 )

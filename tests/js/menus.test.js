@@ -40,6 +40,14 @@ Deno.test("a crashed server can be restarted or wiped, but not paused", () => {
   assert.equal(menu.get("⇧C")?.script, "wipe S1");
 });
 
+Deno.test("a running server can be forced into a cluster of one, even without a leader", () => {
+  const state = structuredClone(leading);
+  state.servers.S5.up = false;
+  assert.equal(items(state, { kind: "server", id: "S1" }).get("⇧J")?.script, "force S1");
+  assert.equal(items(state, { kind: "server", id: "S1" }).get("⇧J")?.why, undefined);
+  assert.equal(items(state, { kind: "server", id: "S5" }).get("⇧J")?.why, "S5 is down");
+});
+
 Deno.test("rejoining an isolated server heals only its own links", () => {
   const state = structuredClone(leading);
   state.links = state.links.map((link) => (link.from === "S4" || link.to === "S4" ? { ...link, up: false } : link));

@@ -47,6 +47,7 @@ from raft_core.sim.intervention import (
     DuplicateMessage,
     ExpireElectionTimer,
     ExpireHeartbeatTimer,
+    ForceNewCluster,
     HealEverything,
     HealLink,
     Intervention,
@@ -102,6 +103,7 @@ def invocations() -> st.SearchStrategy[Intervention]:
 
 def interventions() -> st.SearchStrategy[Intervention]:
     on_server = (Crash, Restart, Wipe, Pause, Resume, Isolate, ExpireElectionTimer, ExpireHeartbeatTimer, TakeSnapshot)
+    on_server += (ForceNewCluster,)
     on_link = pairs.flatmap(
         lambda pair: st.sampled_from([CutLink, HealLink]).flatmap(
             lambda kind: st.booleans().map(lambda one_way: kind(*pair, one_way))

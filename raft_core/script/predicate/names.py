@@ -13,7 +13,8 @@ from raft_core.script.predicate.view import View, converged, leader, leaders
 from raft_core.sim.client import Client
 from raft_core.sim.intervention import REFUSAL_RULES
 from raft_core.sim.server import Server
-from raft_core.units import quoted
+from raft_core.sim.settings import SETTING_KINDS, format_setting
+from raft_core.units import format_duration, quoted
 
 T = TypeVar("T")
 
@@ -107,6 +108,7 @@ def _metric(view: View, name: str, server: ServerId = NOBODY) -> int | None:
 SERVER_FIELDS: Final[dict[str, Field[Server]]] = {
     "role": Field("follower, pre_candidate, candidate or leader", lambda server: server.node.role_name),
     "up": Field("whether it runs, stalled or not", lambda server: server.up, is_boolean=True),
+    "clock": Field("the rate of its clock, in percent", lambda server: server.clock_percent),
     "term": Field("its current term", lambda server: server.node.current_term),
     "voted_for": Field("its vote in that term", lambda server: _name(server.node.voted_for)),
     "leader_id": Field("who it thinks leads", lambda server: _name(server.node.leader_id)),
@@ -144,6 +146,7 @@ SERVER_HISTORY_TABLES: Final[dict[str, ClusterContext[tuple[View, ServerId]]]] =
 
 CLIENT_FIELDS: Final[dict[str, Field[Client]]] = {
     "last": Field("ok, refused, pending or timeout", _outcome),
+    "timeout": Field("how long it waits for an answer", lambda client: format_duration(client.timeout_us)),
     "value": Field("what its last operation returned", _result),
 }
 
@@ -173,6 +176,12 @@ CLUSTER_TABLES: Final[dict[str, ClusterContext[View]]] = {
         lambda view, name: any(finding.property == name for finding in view.checks.findings),
         PROPERTIES,
         is_boolean=True,
+    ),
+    "setting": ClusterContext(
+        "KEY",
+        "a setting of the cluster, as a script writes it",
+        lambda view, key: format_setting(view.world.settings, key),
+        tuple(SETTING_KINDS),
     ),
     "refused": ClusterContext(
         "RULE",

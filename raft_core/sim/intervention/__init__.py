@@ -11,6 +11,7 @@ from raft_core.sim.intervention.disks import ChangeDisk, StopDisk
 from raft_core.sim.intervention.links import ChangeLink, CutLink, HealEverything, HealLink, Isolate, Partition
 from raft_core.sim.intervention.membership import (
     ChangeMembership,
+    ForceNewCluster,
     TakeSnapshot,
     TransferLeadership,
     add_server,
@@ -53,6 +54,7 @@ __all__ = [
     "DuplicateMessage",
     "ExpireElectionTimer",
     "ExpireHeartbeatTimer",
+    "ForceNewCluster",
     "HealEverything",
     "HealLink",
     "Intervention",

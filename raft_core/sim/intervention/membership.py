@@ -10,7 +10,7 @@ from raft_core.ids import NOBODY, SERVER_NAMES, ServerId
 from raft_core.log import Log
 from raft_core.node import Durable, Node
 from raft_core.protocol.leadership import on_transfer
-from raft_core.protocol.membership import on_change
+from raft_core.protocol.membership import on_change, on_force
 from raft_core.protocol.snapshots import knows_members, take_snapshot
 from raft_core.role import LEADER, NEVER
 from raft_core.rules.handover import Target
@@ -60,6 +60,33 @@ class TakeSnapshot(Intervention):
 
     def carry_out(self, world: World) -> None:
         world.react(self.server, take_snapshot, None)
+
+
+@dataclass(slots=True, frozen=True)
+class ForceNewCluster(Intervention):
+    """Make a server the only member of its cluster, as an operator does who has lost the majority for good.
+
+    This is unsafe: committed entries that the server lacks are lost, and the other members may still form a majority.
+    """
+
+    server: ServerId
+
+    @property
+    def directive(self) -> str:
+        return f"force {SERVER_NAMES[self.server]}"
+
+    def refusal(self, world: World) -> Refusal | None:
+        refusal = missing_server(world, self.server) or not_running(world, self.server)
+        if refusal is not None:
+            return refusal
+        if world.external is not None:
+            return Refusal("has_own_rules", Refused.program_has_its_rules())
+        if world.server(self.server).node.configuration == Configuration((self.server,)):
+            return Refusal("nothing_to_change", Refused.only_member_already(SERVER_NAMES[self.server]))
+        return None
+
+    def carry_out(self, world: World) -> None:
+        world.react(self.server, on_force, None)
 
 
 @dataclass(slots=True, frozen=True)

@@ -17,6 +17,7 @@ class Refused(Texts):
     disk_full_already = Text("{server}'s disk is full already")
     not_a_learner = Text("{server} is not a learner of {configuration}")
     not_a_member = Text("{server} is not in {configuration}")
+    only_member_already = Text("{server} is already the only member of its cluster")
     no_leader = Text("there is no leader to ask")
     stopped_cannot_lead = Text("{server} is stopped; it cannot lead")
     one_voter_at_a_time = Text("a program can only add or remove one voter at a time, and {change} is something else")

@@ -205,6 +205,7 @@ function membershipItems(id, state) {
         script: (names) => `reconfigure ${names}`,
       },
     },
+    { icon: "alert", says: words.force, key: "⇧J", script: `force ${id}`, why: whyNotRunning(id, state.servers[id]) },
   ];
 }
 

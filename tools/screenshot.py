@@ -57,8 +57,8 @@ SCENARIO: Final = "an-election"
 STUDENTS: Final = tuple(f"Student {letter}" for letter in "ABCDEF")
 CLASS_LIST: Final = "Name,ID\n" + "".join(f"{name},{number}\n" for number, name in enumerate(STUDENTS, 1001))
 # The options of the scenario's first question.
-RIGHT: Final = "Stand for election"
-WRONG: Final = "Ask the others"
+RIGHT: Final = "Start an election"
+WRONG: Final = "Ask whether"
 
 
 @dataclass(frozen=True)

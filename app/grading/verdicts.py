@@ -186,13 +186,16 @@ def _of_goals(scenario: Scenario, trace: Trace, replay: LessonReplay) -> Iterato
 def _of_answers(trace: Trace, replay: LessonReplay) -> Iterator[str]:
     yield from (f"{says[:1].upper()}{says[1:]}." for says in replay.refused_answers)
     seen: set[str] = set()
+    # A lesson may ask such a question on a branch that the learner then abandons, and a trace has only one branch.
+    ungraded = {question.id for question in replay.progress.scenario.questions if not question.points}
     for given in trace.answers:
         if given.question in seen:
             yield f"The trace answers {given.question} twice; the last answer counts."
         seen.add(given.question)
         asked = replay.progress.asked(given.question)
         if asked is None:
-            yield f"The trace answers {given.question}, which the replay never asks."
+            if given.question not in ungraded:
+                yield f"The trace answers {given.question}, which the replay never asks."
             continue
         answer = replay.progress.answer_to(given.question)
         correct = answer.correct if answer is not None else None

@@ -17,7 +17,7 @@ from typing import Final
 from app.lesson_tools.claims import ClaimChecker, misquoted_claims
 from app.lesson_tools.proof import prove
 from app.lesson_tools.recordings import unused_recordings, wrong_recordings
-from app.lesson_tools.rehearsal import can_be_rehearsed, false_claims, rehearse
+from app.lesson_tools.rehearsal import can_be_rehearsed, false_claims, play_detours, rehearse
 from app.lesson_tools.trial import IDLE_US, Trial, do_nothing, solution_place, solve
 from app.lesson_tools.wording import style_warnings, wording, wording_of
 from app.lessons.error import ScriptError
@@ -95,13 +95,15 @@ def check_scenario(scenario: Scenario, lesson: Lesson) -> Report:
     # Learners see the run that the actions produce. The solution stands in for it if the text has no actions.
     claims = None if can_be_rehearsed(scenario) else ClaimChecker(scenario)
     try:
-        trial = solve(scenario, claims=claims)
+        trial = play_detours(solve(scenario, claims=claims))
     except ScriptError as error:
         report.problems.append(str(error))
         return report
     _solution(trial, report)
     for question in scenario.questions:
         problem, fact = prove(question, trial)
+        if not problem and question.points and trial.progress.asked(question.id) is None:
+            problem = " is asked only before a rewind, and only the last branch is graded; give it points: 0"
         (report.problems if problem else report.facts).append(f"question {question.id}{problem or fact}")
     _idle(scenario, trial, report)
     _as_written(report)

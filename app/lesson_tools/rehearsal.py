@@ -7,13 +7,15 @@ tasks that only work with fast reactions.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
+from itertools import takewhile
 from random import Random
 from typing import Final
 
 from app.lesson_tools.claims import ClaimChecker
-from app.lesson_tools.trial import Trial, beginning, fork, right, try_design
+from app.lesson_tools.trial import Chooser, Trial, beginning, fork, right, try_design
 from app.lessons.acts import Act, NoSuchServerError, filled_now, is_no_op
 from app.lessons.conditions import predicate
 from app.lessons.model import Scenario, Step
@@ -37,6 +39,7 @@ class _Stuck(Exception):  # noqa: N818 - control flow, not an error
 class _Learner:
     trial: Trial
     chance: Random
+    choose: Chooser = right
     position: int | None = None
     """The viewed position, if it is in the past."""
     runs: bool = False
@@ -98,13 +101,13 @@ class _Learner:
             assert isinstance(action, Intervention)  # noqa: S101 - checked when the lesson was read
             done = self.trial.session.intervene(self.trial.branch, action)
             if isinstance(done, Refusal):
-                self.trial.observe(done.rule, right)
+                self.trial.observe(done.rule, self.choose)
                 if is_no_op(action.directive, done.rule) and not act.tries:
                     continue
                 if act.tries and line == act.lines[-1]:
                     return
                 raise _Stuck(f"is refused: {done.says}")
-            self.trial.observe("", right)
+            self.trial.observe("", self.choose)
         if act.plays:
             self.play(act)
 
@@ -124,7 +127,7 @@ class _Learner:
         while not stop():
             if self.trial.session.advance(self.trial.branch, until_us) is None:
                 return False
-            self.trial.observe("", right)
+            self.trial.observe("", self.choose)
         return True
 
     def now(self, text: str) -> str:
@@ -143,6 +146,22 @@ class _Learner:
 def can_be_rehearsed(scenario: Scenario) -> bool:
     """Return whether every step with a required goal has actions in its text."""
     return all(step.acts for step in scenario.steps if any(goal.required for goal in step.goals))
+
+
+def play_detours(trial: Trial, choose: Chooser = right) -> Trial:
+    """Play the branches that a step's text abandons with `rewind`, and return the trial.
+
+    A solution is a single branch, so it cannot reach the questions on them. Their answers count on every branch.
+    """
+    for at, step in enumerate(trial.progress.scenario.steps):
+        is_missing = step.question is not None and step.question.id not in trial.asked
+        if is_missing and at in trial.began and any(act.rewinds for act in step.acts):
+            learner = _Learner(replace(fork(trial, trial.began[at]), asked=trial.asked), Random(0), choose)  # noqa: S311
+            # `rehearse` reports an action that fails.
+            with suppress(_Stuck):
+                for act in takewhile(lambda act: not act.rewinds, step.acts):
+                    learner.do(act, at)
+    return trial
 
 
 def false_claims(trial: Trial, claims: ClaimChecker) -> list[str]:

@@ -19,7 +19,7 @@ LINE = 22
 def test_term_is_explained_once_in_any_inflection() -> None:
     first, second = explained([html_of("Two leaders."), html_of("The leader writes.")])
     assert first == (
-        '<p>Two <span class="word" data-says="The server that takes all writes and sends them to the others.">'
+        '<p>Two <span class="word" data-says="The server that accepts all writes and sends them to the others.">'
         "leaders</span>.</p>"
     )
     assert second == "<p>The leader writes.</p>"

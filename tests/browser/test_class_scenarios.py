@@ -24,7 +24,7 @@ from tests.browser.conftest import LIMIT_S, NewContext, Server, Watch
 from tests.browser.lab import verify
 
 NEXT = "Split votes"
-FIRST_GOAL = "S4 stands for election"
+FIRST_GOAL = "S4 starts an election"
 
 
 def ask_to_move(page: Page) -> Locator:

@@ -69,7 +69,7 @@ def test_a_lesson_can_be_reopened_in_a_newly_picked_language(page: Page, server:
     lab.lesson.get_by_role("button", name="Skip").click()
     page.keyboard.press("4")
     page.keyboard.press("e")
-    expect(lab.lesson.get_by_text("S4 is a candidate now")).to_be_visible()
+    expect(lab.lesson.get_by_text("S4 is now a candidate")).to_be_visible()
     page.get_by_role("combobox", name="Language").select_option("简体中文")
     notices = page.get_by_role("list", name="通知")
     expect(notices).to_contain_text("这一课是以英语打开的。")

@@ -40,7 +40,7 @@ def test_the_first_scenario_can_be_completed_with_its_buttons(page: Page, server
     assert read_on(lab) == page.locator("#lesson .steps i").count()
     expect(lab.time).to_be_visible()
     lab.lesson.get_by_role("button", name="Next scenario").click()
-    expect(lab.lesson.get_by_role("heading", name="The runbook and the gap")).to_be_visible()
+    expect(lab.lesson.get_by_role("heading", name="Manual failover: the runbook")).to_be_visible()
 
 
 def test_pressing_every_action_twice_still_completes_the_scenario(page: Page, server: Server) -> None:
@@ -148,7 +148,7 @@ def test_a_reload_stays_on_the_completed_first_step(page: Page, server: Server) 
     page.reload()
     lab.ready()
     expect(lab.lesson.locator(".btn.next.ready")).to_be_visible()
-    expect(lab.lesson.get_by_role("heading", name="Declared by hand")).to_be_visible()
+    expect(lab.lesson.get_by_role("heading", name="Appointed by hand")).to_be_visible()
 
 
 def test_lesson_links_open_in_a_new_tab_and_recordings_are_ticked(page: Page, server: Server) -> None:

@@ -36,7 +36,7 @@ def test_a_report_shows_the_score_and_verification(page: Page, folder: Path) -> 
     expect(page.get_by_role("main")).to_contain_text("Score 15 of 140")
     expect(page.get_by_role("main")).to_contain_text("Replay verified")
     expect(page.get_by_role("main")).to_contain_text("Signed by the server.")
-    goals = page.get_by_role("list").filter(has_text="S4 stands for election").last.get_by_role("listitem")
+    goals = page.get_by_role("list").filter(has_text="S4 starts an election").last.get_by_role("listitem")
     expect(goals.first).to_contain_text("S4 stands for election in term 1.")
 
 
@@ -51,9 +51,9 @@ def test_times_link_to_the_replay(page: Page, folder: Path) -> None:
 def test_a_wrong_answer_is_shown_with_the_outcome_and_feedback(page: Page, folder: Path) -> None:
     page.goto((folder / "Ben.html").as_uri())
     row = page.get_by_role("row").nth(1)
-    expect(row).to_contain_text("Ask the others whether one of them still hears a leader")
-    expect(row).to_contain_text("Stand for election, with a vote for itself")
-    expect(row).to_contain_text("Some versions of Raft do that (lesson 3).")
+    expect(row).to_contain_text("Ask whether any other station still hears from a leader")
+    expect(row).to_contain_text("Start an election and vote for itself")
+    expect(row).to_contain_text("That is PreVote, an extension in lesson 3.")
     expect(row).to_contain_text("wrong")
 
 

@@ -13,6 +13,7 @@ from app.grading.assignment import Assignment
 from app.grading.compile import assignment_of
 from app.grading.judge import Grader
 from app.grading.results import Result
+from app.lesson_tools.rehearsal import play_detours
 from app.lesson_tools.trial import Chooser, right, solve
 from app.lessons import Scenario
 from app.lessons.question import Question
@@ -50,7 +51,7 @@ def session(
     created: int = HANDED_IN,
 ) -> str:
     """Return an unsigned trace of a scenario's solution."""
-    trial = solve(the_scenario(lesson, scenario), choose)
+    trial = play_detours(solve(the_scenario(lesson, scenario), choose), choose)
     header = Header(f"{lesson}/{scenario}", participant, "room", created)
     return write_trace(trial.session, trial.branch, header, extras_of(trial))
 

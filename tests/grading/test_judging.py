@@ -19,17 +19,18 @@ def test_the_solution_of_a_scenario_gets_every_required_goal_and_every_answer(le
     result = graded(signed(session(lesson, scenario)), lesson=lesson)
     assert (result.status, result.signature, result.claims) == ("verified", "valid", ())
     assert [goal.id for goal in result.goals if goal.required and not goal.met] == []
-    assert [answer.id for answer in result.answers if answer.state != "right"] == []
+    # A trace is one branch, so a question on an abandoned branch is worth no points.
+    assert [answer.id for answer in result.answers if answer.state != "right" and answer.worth] == []
 
 
 def test_wrong_answer_scores_zero_and_gets_feedback() -> None:
     result = graded(signed(session(choose=wrong)))
     first = result.answers[0]
     assert (first.state, first.earned, first.worth) == ("wrong", 0, 1)
-    assert first.choice == "Ask the others whether one of them still hears a leader"
-    assert first.right_says == "Stand for election, with a vote for itself"
-    assert first.feedback.startswith("Some versions of Raft do that (lesson 3).")
-    assert "It begins a new term" in first.feedback
+    assert first.choice == "Ask whether any other station still hears from a leader"
+    assert first.right_says == "Start an election and vote for itself"
+    assert first.feedback.startswith("That is PreVote, an extension in lesson 3.")
+    assert "It increments its term" in first.feedback
 
 
 def test_unanswered_questions_are_marked_as_skipped() -> None:

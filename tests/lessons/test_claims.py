@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
 from app.lesson_tools.check import check_scenario
 from app.lessons import BrokenLesson, Lesson, load
+from tests.course import course
 from tests.lessons.samples import LESSON, only_lesson, write_lesson
 
 SETUP = "cluster S1 S2 S3 seed=7 timing=classroom\n"
@@ -170,6 +172,15 @@ def test_invalid_predicate_is_reported_with_its_line(tmp_path: Path) -> None:
     (lesson,) = load(write(tmp_path, "one entry", "S2.comit = 1")).lessons
     assert isinstance(lesson, BrokenLesson)
     assert "scenario.md:53:8" in lesson.reasons[0]
+
+
+def test_question_on_an_abandoned_branch_must_be_worth_no_points() -> None:
+    lesson = course().lesson("the-raft-algorithm")
+    scenario = lesson.scenario("only-your-own-term")
+    first, detour, *rest = scenario.steps
+    graded = replace(detour, question=replace(detour.question, points=1))
+    (problem,) = check_scenario(replace(scenario, steps=(first, graded, *rest)), lesson).problems
+    assert problem.startswith("question can-it-win is asked only before a rewind")
 
 
 def test_claims_do_not_change_the_revision(tmp_path: Path) -> None:

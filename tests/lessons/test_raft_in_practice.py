@@ -25,7 +25,7 @@ each_scenario = pytest.mark.parametrize("scenario", SCENARIOS, ids=[scenario.id 
 
 def test_lesson_covers_its_learning_outcomes() -> None:
     practice = lesson("raft-in-practice")
-    assert practice.outcomes == (1, 2, 4, 5, 6)
+    assert practice.outcomes == (1, 2, 3, 4, 5, 6)
     for outcome in (4, 5, 6):
         assert sum(outcome in scenario.outcomes for scenario in practice.scenarios) >= 3
 

@@ -70,8 +70,8 @@ def test_only_a_change_of_the_rules_makes_a_new_revision(tmp_path, edit, is_new)
 
 def test_an_earlier_revision_gets_the_current_texts_of_unchanged_scenarios(tmp_path) -> None:
     catalogue = edited(
-        tmp_path, ("setup.raft", "seed=", "seed=1"), ("../01-the-runbook/scenario.md", "The runbook", "The checklist")
+        tmp_path, ("setup.raft", "seed=", "seed=1"), ("../01-the-runbook/scenario.md", "the runbook", "the checklist")
     )
     earlier = LessonHistory(lambda: catalogue).find(LESSON, course().lesson(LESSON).revision.id)
-    assert earlier.scenario("the-runbook").title == "The checklist and the gap"
+    assert earlier.scenario("the-runbook").title == "Manual failover: the checklist"
     assert earlier.scenario("two-generals").setup == course().lesson(LESSON).scenario("two-generals").setup

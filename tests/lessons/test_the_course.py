@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from app.lesson_tools.rehearsal import can_be_rehearsed, rehearse
+from app.lesson_tools.rehearsal import can_be_rehearsed, play_detours, rehearse
 from app.lesson_tools.trial import solve
 from app.lessons import Lesson, Scenario
 from app.lessons.document import question_document
@@ -29,7 +29,8 @@ ROW = re.compile(r"^\| (\d)\. [^|]+ \| ([^|]+) \|$", re.MULTILINE)
 def test_every_wrong_answer_gets_feedback_and_does_not_block_progress(
     lesson: Lesson, scenario: Scenario, number: int
 ) -> None:
-    progress = solve(scenario, wrong(scenario, number)).progress
+    choose = wrong(scenario, number)
+    progress = play_detours(solve(scenario, choose), choose).progress
     assert progress.is_complete
     for question in scenario.questions:
         told, because = question_document(question, progress), question.because(None, question.answer)

@@ -8,8 +8,10 @@ from itertools import combinations
 
 import pytest
 
+from app.lesson_tools.rehearsal import play_detours
 from app.lesson_tools.trial import solve
 from app.lessons import Scenario
+from app.lessons.conditions import operand
 from app.lessons.document import question_document
 from app.lessons.question import Prediction
 from raft_core.script import View, parse_predicate
@@ -83,7 +85,7 @@ def test_scenario_is_short_and_has_enough_goals_and_questions(name: str) -> None
 
 @pytest.mark.parametrize("name", SCENARIOS)
 def test_solution_earns_full_points_and_questions_open_after_their_step_begins(name: str) -> None:
-    trial = solve(scenario_of(name))
+    trial = play_detours(solve(scenario_of(name)))
     assert trial.progress.points == trial.progress.possible_points
     for step in range(1, len(scenario_of(name).steps)):
         question = scenario_of(name).steps[step].question
@@ -100,7 +102,7 @@ def test_wrong_predictions_get_feedback_and_do_not_block_progress(name: str, num
         assert isinstance(question, Prediction)
         return [option.id for option in question.options if option.id != question.answer][number - 1]
 
-    progress = solve(scenario, wrong).progress
+    progress = play_detours(solve(scenario, wrong), wrong).progress
     assert progress.is_complete
     for question in scenario.questions:
         assert isinstance(question, Prediction)
@@ -172,7 +174,7 @@ def test_log_repair_works_in_a_different_follower_order() -> None:
     room.do("set network=auto", "heartbeat S1")
     room.until("converged")
     room.do("crash S1", "timeout S7")
-    room.until_step(5)
+    room.until_step(6)
     assert room.progress.is_complete
 
 
@@ -279,21 +281,12 @@ def test_five_properties_works_with_other_candidates_and_extra_writes() -> None:
 
 
 @pytest.mark.parametrize("seed", range(5))
-def test_both_endings_of_figure_8_occur_with_any_seed(seed: int) -> None:
-    room = SeededRoom("only-your-own-term", seed)
-    room.do("timeout S1")
-    room.until_step(1)
-    room.do("crash S1", "restart S4", "restart S5")
-    while not room.holds("leader = S5"):
-        room.do("timeout S5")
-        room.run(2 * SECOND)
-    room.until_step(2)
-    room.do("client c3 put x 8 to=S5")
-    room.until_step(3)
-    room.do("crash S5", "restart S1")
-    for _ in range(3):
-        room.do("timeout S1")
-        room.run(2 * SECOND)
-    room.do("timeout S3")
-    room.until_step(4)
-    assert room.verdicts() == [True] * 4
+def test_both_endings_of_figure_8_branch_from_the_same_moment_with_any_seed(seed: int) -> None:
+    scenario = scenario_of("only-your-own-term")
+    trial = play_detours(solve(replace(scenario, setup=re.sub(r"seed=\d+", f"seed={seed}", scenario.setup))))
+    assert [answer.correct for answer in trial.progress.given] == [True] * 4
+    logs = [
+        operand("S2.log").value(View(trial.session.world(branch), trial.session.checks(branch)))
+        for branch in trial.session.timeline.branches.values()
+    ]
+    assert logs == ["1,2,4", "1,3"]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from app.lesson_tools.rehearsal import play_detours
 from app.lesson_tools.trial import Chooser, solve
 from app.lessons import Question, Scenario
 from app.lessons.question import Design, Prediction
@@ -9,7 +10,7 @@ from app.lessons.question import Design, Prediction
 
 def wrong(scenario: Scenario, number: int) -> Chooser:
     """Return a chooser that picks the wrong answer at index `number`, wrapping around if there are fewer."""
-    asked = solve(scenario).progress
+    asked = play_detours(solve(scenario)).progress
 
     def choose(question: Question) -> str:
         if isinstance(question, Design):

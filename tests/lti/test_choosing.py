@@ -55,7 +55,7 @@ def test_homework_with_a_due_date_becomes_a_graded_link(lab: FastAPI, school: Sc
     ("fields", "title", "custom"),
     [
         ({"chosen": "the-raft-algorithm/"}, "The Raft algorithm", {"lesson": "the-raft-algorithm"}),
-        ({"chosen": "capstone/write-it"}, "Write it", {"lesson": "capstone", "scenario": "write-it"}),
+        ({"chosen": "capstone/write-it"}, "Write your own Raft", {"lesson": "capstone", "scenario": "write-it"}),
         (
             {"chosen": "the-raft-algorithm/", "opens": "class"},
             "The Raft algorithm",

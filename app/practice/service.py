@@ -66,12 +66,12 @@ class Practice:
         self._max_pending = max_pending
         self._pending = 0
         self._workers = _create_workers()
-        self._warm = False
+        self._started = False
 
     def warm_up(self) -> None:
         """Start a worker in the background, so that the first problem does not wait for it."""
-        if not self._warm:
-            self._warm = True
+        if not self._started:
+            self._started = True
             self._workers.submit(jobs.warm_up).add_done_callback(lambda job: job.cancelled() or job.exception())
 
     async def draw(self, type_name: str, level: int, misconception: str | None = None) -> ProblemKey:
@@ -107,6 +107,7 @@ class Practice:
         if self._pending >= self._max_pending:
             raise _unavailable()
         self._pending += 1
+        self._started = True
         try:
             # A worker that dies fails every pending job. Jobs have no effects, so each gets a second try.
             for _ in range(2):

@@ -22,7 +22,9 @@ def syllabus_document() -> Document:
     """Return the outcomes, and the types in the order of the course with each level's rule for mastery."""
     return {
         "outcomes": [
-            {"number": number, "title": title(), "summary": summary()} for number, (title, summary) in OUTCOMES.items()
+            {"number": number, "title": title(), "summary": summary()}
+            for number, (title, summary) in OUTCOMES.items()
+            if any(number in each.outcomes for each in TYPES.values())
         ],
         "types": [_type_document(each) for each in TYPES.values()],
     }

@@ -9,9 +9,7 @@ class PracticeErrors(Texts):
     unknown_type = Text("There is no problem type {name}.")
     bad_level = Text("The level must be 1, 2 or 3.")
     bad_seed = Text("The seed must be a whole number from 0 to {highest}.")
-    changed = Text(
-        "The server was updated, and this problem has changed since you opened it. Your answer does not count."
-    )
+    changed = Text("The server was updated, and this problem has changed since you opened it. Reload the page.")
     busy = Text("The server is busy with other problems. Try again in a few seconds.")
     too_many = Text("Too many practice requests came from your address. Try again in {seconds:second|seconds}.")
     rate = Text("at most {count} requests a minute")

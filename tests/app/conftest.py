@@ -37,6 +37,7 @@ def app(make_settings: MakeSettings) -> Iterator[FastAPI]:
     application = create_app(make_settings())
     yield application
     application.state.context.workers.close()
+    application.state.context.practice.close()
 
 
 @pytest.fixture

@@ -1,0 +1,220 @@
+"""The practice service, its routes, and the records for graded practice."""
+
+import asyncio
+import json
+import os
+import signal
+from dataclasses import replace
+
+import pytest
+
+from app.errors import RequestError
+from app.main import create_app
+from app.practice import jobs
+from app.practice.attempts import Attempt
+from app.practice.documents import part_document
+from app.practice.jobs import Answer, ProblemChangedError, find_exposing, judge_answers
+from app.practice.mastery import mastered_levels
+from app.practice.seeds import secret_key
+from app.practice.service import Practice
+from app.routes import practice as routes
+from app.security import Signer
+from app.settings import Settings
+from raft_core.practice import MAX_SEED, TYPES, MalformedResponseError, ProblemKey, pose
+from raft_core.practice.misconceptions.elections import COMPARES_LENGTHS
+from tests.app.browser import Browser, error_of
+
+KEY = ProblemKey("who-can-win", 2, 7)
+PROBLEM = "/api/practice/who-can-win?level=2&seed=7"
+ANSWERS = "/api/practice/who-can-win/answers"
+
+
+@pytest.fixture(scope="module")
+def shared(tmp_path_factory):
+    """Return a client whose worker process serves all tests of this module."""
+    application = create_app(Settings(data_dir=tmp_path_factory.mktemp("practice"), port=0))
+    yield Browser(application)
+    application.state.context.practice.close()
+    application.state.context.journal.close()
+
+
+def answer_to(part, response):
+    return Answer(part_document(part)["digest"], response)
+
+
+def body(response, **changes):
+    return {"level": 2, "seed": 7, "answers": [vars(answer_to(pose(KEY), response))]} | changes
+
+
+@pytest.fixture
+def two_parts(monkeypatch):
+    """Make every key pose a problem whose right answer leads to a second part."""
+    first, second = pose(KEY), pose(replace(KEY, seed=8))
+    judge = first.judge
+    first.judge = lambda given: replace(judge(given), next_part=second if given == first.solution else None)
+    monkeypatch.setattr(jobs, "_pose", lambda key: first)
+    return first, second
+
+
+def test_a_problem_is_sent_without_its_answer(shared):
+    problem = shared.get(PROBLEM).json()
+    assert problem.keys() == {"type", "level", "seed", "title", "question", "picture", "fields", "digest"}
+    assert problem["fields"][0].keys() == {"kind", "name", "label", "only_if", "options", "minimum"}
+
+
+def test_a_drawn_problem_can_be_fetched_again_by_its_seed(shared):
+    drawn = shared.get("/api/practice/who-can-win?misconception=no-longer-known").json()
+    assert shared.get(f"/api/practice/who-can-win?level=1&seed={drawn['seed']}").json() == drawn
+    assert shared.get(f"/api/practice/who-can-win?misconception={COMPARES_LENGTHS.name}").json() != drawn
+
+
+def test_a_verdict_names_the_misconception_and_the_scenario(shared):
+    verdict = shared.post(ANSWERS, json=body(pose(KEY).respond_with(COMPARES_LENGTHS))).json()
+    assert not verdict["correct"]
+    assert verdict["misconception"]["name"] == COMPARES_LENGTHS.name
+    assert verdict["solution"] == pose(KEY).solution
+    assert (verdict["scenario"]["lesson"], verdict["scenario"]["id"]) == (
+        "the-raft-algorithm",
+        COMPARES_LENGTHS.scenario,
+    )
+    assert shared.post("/api/rooms", json={"script": verdict["demonstrations"][0]["script"]}).status_code == 201
+
+
+def test_the_digest_does_not_depend_on_the_language(shared):
+    english, chinese = (shared.get(PROBLEM, headers={"Accept-Language": tag}).json() for tag in ("en", "zh-CN"))
+    assert english["digest"] == chinese["digest"]
+
+
+@pytest.mark.parametrize("path", ["/api/practice/nothing", "/practice/nothing"])
+def test_an_unknown_type_lists_the_known_ones(shared, path):
+    response = shared.get(path)
+    assert (response.status_code, error_of(response)["legal"]) == (404, list(TYPES))
+
+
+@pytest.mark.parametrize("query", ["level=0", "level=x", "seed=-1", f"seed={MAX_SEED + 1}", "seed=" + "9" * 5000])
+def test_a_bad_level_or_seed_is_refused(shared, query):
+    response = shared.get(f"/api/practice/who-can-win?{query}")
+    assert (response.status_code, error_of(response)["where"]) == (400, query.partition("=")[0])
+
+
+@pytest.mark.parametrize(
+    ("response", "changes", "status", "code"),
+    [
+        ({"answer": ["S9"]}, {}, 422, "malformed_answer"),
+        (None, {}, 422, "malformed_answer"),
+        ({}, {"answers": []}, 422, "malformed_answer"),
+        ({}, {"seed": "7"}, 422, "bad_body"),
+        ({}, {"level": 4}, 400, "bad_level"),
+        ({"answer": ["S1"]}, {"seed": 8}, 409, "problem_changed"),
+    ],
+)
+def test_a_bad_answer_gets_no_verdict(shared, response, changes, status, code):
+    refused = shared.post(ANSWERS, json=body(response, **changes))
+    assert (refused.status_code, error_of(refused)["code"]) == (status, code)
+
+
+def test_requests_from_one_address_are_limited(monkeypatch, make_settings):
+    assert routes.REQUESTS_PER_MINUTE >= 250 * 2 * 6
+    monkeypatch.setattr(routes, "REQUESTS_PER_MINUTE", 1)
+    monkeypatch.setattr(routes.TokenBucket.__init__, "__defaults__", (lambda: 0,))
+    client = Browser(create_app(make_settings()))
+    assert [client.get("/api/practice/nothing").status_code for _ in range(2)] == [404, 429]
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(os.name != "posix", reason="suspends a process")
+def test_a_hanging_worker_delays_no_room_and_a_dead_one_is_replaced(app, client):
+    practice = app.state.context.practice
+
+    async def scenario():
+        worker = await practice._run(os.getpid)
+        os.kill(worker, signal.SIGSTOP)
+        try:
+            waiting = asyncio.create_task(client.ask("GET", PROBLEM))
+            room = await client.ask("POST", "/api/rooms", json={"script": "cluster S1 S2 S3\nrun 1s"})
+            assert room.status_code == 201
+        finally:
+            os.kill(worker, signal.SIGKILL)
+        assert (await waiting).status_code == 200
+        assert await practice._run(os.getpid) != worker
+
+    practice._workers.count = 1
+    asyncio.run(scenario())
+
+
+@pytest.mark.slow
+def test_the_queue_is_bounded_and_a_posed_problem_has_no_seed():
+    async def scenario(practice):
+        *posed, refused = await asyncio.gather(*(practice.pose(KEY) for _ in range(3)), return_exceptions=True)
+        assert isinstance(refused, RequestError)
+        assert (refused.status, refused.headers) == (503, {"Retry-After": "5"})
+        assert posed == [await practice.pose(KEY)] * 2
+        assert "seed" not in posed[0]
+
+    practice = Practice(max_pending=2)
+    try:
+        asyncio.run(scenario(practice))
+    finally:
+        practice.close()
+
+
+def test_the_search_skips_problems_that_the_misconception_gets_right(monkeypatch):
+    monkeypatch.setattr(jobs, "SEARCH_S", float("inf"))
+
+    def find_key(correct):
+        problems = ((key, pose(key)) for key in (ProblemKey("who-can-win", 1, seed) for seed in range(100)))
+        return next(key for key, each in problems if each.is_correct(each.respond_with(COMPARES_LENGTHS)) is correct)
+
+    harmless, exposing = find_key(True), find_key(False)
+    assert find_exposing([harmless, exposing, harmless], COMPARES_LENGTHS.name) == exposing
+
+
+def test_a_wrong_part_ends_the_problem_and_every_part_has_its_digest(two_parts):
+    first, second = two_parts
+    right, last = answer_to(first, first.solution), answer_to(second, second.solution)
+    assert judge_answers(KEY, [right])[0].verdict["next_part"] == part_document(second)
+    with pytest.raises(MalformedResponseError, match="ended after part 1"):
+        judge_answers(KEY, [answer_to(first, {"answer": ["S1"]}), last])
+    with pytest.raises(ProblemChangedError):
+        judge_answers(KEY, [right, replace(last, digest=right.digest)])
+
+
+def test_an_attempt_is_correct_only_after_its_last_part(two_parts):
+    answers = [answer_to(part, part.solution) for part in two_parts]
+    attempts = [Attempt.of(KEY, judge_answers(KEY, answers[:count]), 0) for count in (1, 2)]
+    assert [(each.finished, each.correct) for each in attempts] == [(False, False), (True, True)]
+
+
+def test_a_stored_attempt_is_graded_without_its_generator():
+    problem = pose(KEY)
+    attempt = Attempt.of(KEY, judge_answers(KEY, [answer_to(problem, problem.respond_with(COMPARES_LENGTHS))]), 1_000)
+    stored = json.loads(json.dumps(attempt.to_json()))
+    assert Attempt.from_json(stored) == attempt
+
+    stored["key"]["type"] = "removed"
+    read = Attempt.from_json(stored)
+    assert (read.correct, read.misconception, read.at_s) == (False, COMPARES_LENGTHS.name, 1_000)
+    assert read.parts[0].part["question"] == problem.question
+    assert mastered_levels([read]) == set()
+    with pytest.raises(ValueError, match="version 2"):
+        Attempt.from_json(stored | {"version": 2})
+    with pytest.raises(ValueError, match="damaged"):
+        Attempt.from_json({"version": 1})
+
+
+def test_a_problem_counts_once_towards_mastery():
+    problem = pose(KEY)
+    right = Attempt.of(KEY, judge_answers(KEY, [answer_to(problem, problem.solution)]), 0)
+    assert mastered_levels([right] * 5) == set()
+    assert mastered_levels(replace(right, key=replace(KEY, seed=seed)) for seed in range(4)) == {("who-can-win", 2)}
+
+
+def test_a_secret_seed_depends_on_the_signing_key_and_on_every_argument(tmp_path):
+    signer, other = Signer(tmp_path / "a"), Signer(tmp_path / "b")
+    first = (signer, "course", "ada", "who-can-win", 1, 0)
+    changes = (other, "lecture", "ben", "who-votes", 2, 1)
+    keys = [secret_key(*first[:i], change, *first[i + 1 :]) for i, change in enumerate(changes)]
+    keys += [secret_key(*first), secret_key(signer, "coursea", "da", "who-can-win", 1, 0)]
+    assert len({key.seed for key in keys}) == len(keys)
+    assert all(0 <= key.seed <= MAX_SEED for key in keys)
+    assert secret_key(Signer(tmp_path / "a"), *first[1:]) == secret_key(*first)

@@ -19,6 +19,22 @@ class Pages(Texts):
     main = Text("Main")
     lessons = Text("Lessons")
     practice = Text("Practice")
+    practice_in_short = Text(
+        "Find out whether you can do it yourself. Every problem is new, the simulator proves its answer, "
+        "and you can watch what a mistake would have caused."
+    )
+    seen_is_not_mastered = Text("The lessons show you how Raft works. These are the things that you can learn to do.")
+    mastery_rule = Text(
+        "You master a level with 4 correct answers among your last 5, or with more where guessing is easy. "
+        "You master an outcome with all its levels. Your progress stays in this browser."
+    )
+    start_practising = Text("Start practising")
+    solve_a_problem = Text("Solve a problem")
+    level = Text("Level {number}")
+    levels = Text("Levels")
+    generating_problem = Text("Generating a problem…")
+    all_problems = Text("All problem types")
+    copy_problem_link = Text("Copy a link to this problem")
     sandbox = Text("Sandbox")
     change_theme = Text("Change theme")
     one_cluster = Text("One cluster for the whole class.")

@@ -18,6 +18,8 @@ from app.lessons.citations import DISSERTATION, PAPER
 from app.lessons.document import catalogue_document
 from app.lessons.views import folded_panels, introduced_parts, needed_views
 from app.lessons.words import words
+from app.practice.documents import translate
+from app.practice.syllabus import syllabus_document
 from app.security import HEADERS
 from app.texts import Errors, Legal, Pages, Parts
 from app.wire.validation import problem_of
@@ -33,9 +35,9 @@ def pages_router(context: Context) -> APIRouter:
     async def home(request: Request) -> HTMLResponse:
         """Render the lesson catalogue."""
         words = context.words(request)
-        return context.templates.page(
-            "home.html", words, lessons=catalogue_document(context.catalogue.spoken(words.tag))
-        )
+        lessons = catalogue_document(context.catalogue.spoken(words.tag))
+        syllabus = translate(syllabus_document(), words)
+        return context.templates.page("home.html", words, lessons=lessons, syllabus=syllabus)
 
     @router.get("/lab")
     async def lab(request: Request) -> HTMLResponse:

@@ -97,15 +97,20 @@ def practice_pages_router(context: Context) -> APIRouter:
     """Create the routes for the practice pages."""
     router = APIRouter(default_response_class=HTMLResponse)
 
+    def render(request: Request, template: str, **values: object) -> HTMLResponse:
+        context.practice.warm_up()
+        words = context.words(request)
+        return context.templates.page(template, words, syllabus=translate(syllabus_document(), words), **values)
+
+    @router.get("/practice")
+    async def overview(request: Request) -> HTMLResponse:
+        """Render the outcomes with their problem types. The browser adds the student's mastery."""
+        return render(request, "practice.html")
+
     @router.get("/practice/{type_name}")
     async def problem_page(request: Request, type_name: str) -> HTMLResponse:
         """Render the page of a problem. Its JavaScript fetches the problem."""
-        key = _parse_key(type_name, request.query_params)
-        context.practice.warm_up()
-        words = context.words(request)
-        syllabus = translate(syllabus_document(), words)
-        title = words(TYPES[key.type].title)
-        return context.templates.page("practice_problem.html", words, key=key, title=title, syllabus=syllabus)
+        return render(request, "practice_problem.html", key=_parse_key(type_name, request.query_params))
 
     return router
 

@@ -1,8 +1,10 @@
-// Script of the text pages: the theme button, and the learner's locally saved progress in the catalogue.
+// Script of the text pages: the theme button, and the learner's locally saved progress in lessons and practice.
 
 import { listenToLanguage } from "./page/language.js";
 import { clearProgress, isUnderWay, listenToProgress, readProgress, underWay } from "./room/progress.js";
 import { currentTheme, rememberTheme } from "./page/shell.js";
+import { clearPractice, listenToPractice, readPractice } from "./practice/progress.js";
+import { readSyllabus, showStandings } from "./practice/standings.js";
 import { catalogue as words } from "./words/en_pages.js";
 
 /** @import { Progress, Taken } from "./room/progress.js" */
@@ -71,8 +73,11 @@ function showProgress() {
   for (const item of items) showScenario(item, progress.scenarios[item.dataset.scenario ?? ""]);
   for (const row of document.querySelectorAll(".lesson-row")) showCount(row);
   showBegin(progress, items);
+  const { attempts } = readPractice();
+  const syllabus = readSyllabus();
+  if (syllabus) showStandings(attempts, syllabus);
   const forget = document.querySelector("[data-does=forget]");
-  if (forget instanceof HTMLElement) forget.hidden = Object.keys(progress.scenarios).length === 0;
+  if (forget instanceof HTMLElement) forget.hidden = Object.keys(progress.scenarios).length === 0 && attempts.length === 0;
 }
 
 /** Ask for a second click before deleting progress, because that cannot be undone. @param {Element} button */
@@ -84,6 +89,7 @@ function listenToResetButton(button) {
     if (button.textContent === plain) return void (button.textContent = words.forgetSure);
     calm();
     clearProgress();
+    clearPractice();
     showProgress();
     const said = document.getElementById("said");
     if (said) said.textContent = words.forgotten;
@@ -99,6 +105,7 @@ function listen() {
   const forget = document.querySelector("[data-does=forget]");
   if (forget) listenToResetButton(forget);
   listenToProgress(showProgress);
+  listenToPractice(showProgress);
   listenToLanguage();
   // Refresh when the browser restores the page after Back.
   addEventListener("pageshow", showProgress);

@@ -33,6 +33,14 @@ async function attend() {
   return null;
 }
 
+/** Load the panel for Show me if the URL has a demonstration's first position, and open the room there. @param {Seat} seat */
+async function loadDemonstration(seat) {
+  const start = new URLSearchParams(location.search).get("demonstration") ?? "";
+  if (!/^\d{1,9}$/.test(start)) return null;
+  seat.at = Number(start);
+  return await (await import("./practice/show_me.js")).createDemonstration(landmark("lesson"), seat.room, seat.at);
+}
+
 /** @param {Seat} seat @param {Attending|null} attending @returns {(lab: Lab, listeners: Listeners) => Source} */
 const roomOf = (seat, attending) => (lab, listeners) => {
   // In a class, the server saves progress.
@@ -70,7 +78,9 @@ async function start() {
     const attending = await attend();
     /** @type {Seat} */
     const seat = attending?.seat ?? await takeSeat();
-    const lab = openLab(roomOf(seat, attending), null, attending?.views);
+    const demonstration = await loadDemonstration(seat);
+    const lab = openLab(roomOf(seat, attending), null, demonstration ? [demonstration] : attending?.views);
+    demonstration?.begin(lab);
     attending?.begin(lab);
     listenToDrops(lab.send);
     // A class URL contains no room ID.

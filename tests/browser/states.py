@@ -10,6 +10,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import Server
 from tests.browser.lab import Lab
+from tests.browser.practice import ProblemPage
 from tools.environment import ROOT
 
 ELECTION: Final = """cluster S1 S2 S3 S4 S5 seed=7 timing=classroom
@@ -105,6 +106,23 @@ def error(visitor: Visitor) -> None:
 def no_room(visitor: Visitor) -> None:
     visitor.go("/lab#room=none&key=none")
     visitor.see("This lab could not be opened")
+
+
+def practice(visitor: Visitor) -> None:
+    visitor.go("/practice")
+    visitor.see("levels mastered")
+
+
+def verdict(visitor: Visitor) -> None:
+    problem = ProblemPage(visitor.page, visitor.server.url, "who-can-win", level=2, seed=7)
+    problem.fill({"answer": ["S2", "S5"]})
+    problem.check()
+
+
+def demonstration(visitor: Visitor) -> None:
+    """Open the demonstration of the verdict that the page shows."""
+    visitor.page.locator("[data-does=show-me]").first.click()
+    expect(visitor.page.locator(".demonstration")).to_have_attribute("data-state", "ready")
 
 
 def fresh(visitor: Visitor) -> None:
@@ -340,6 +358,7 @@ def project(visitor: Visitor) -> None:
 
 DESK: Final[dict[str, tuple[State, ...]]] = {
     "pages": (home, reference, error, no_room),
+    "practice": (practice, verdict, demonstration),
     "moments": (fresh, election, trouble, seven_servers),
     "tabs": (state_tab, why_tab, safety_tab, metrics_tab),
     "menus": (menu, prompt, link_menu, export_menu, targets_menu),
@@ -355,7 +374,7 @@ DESK: Final[dict[str, tuple[State, ...]]] = {
     "projector with a question": (projector_question,),
 }
 PHONE: Final[dict[str, tuple[State, ...]]] = {
-    "pages": (home, reference),
+    "pages": (home, reference, verdict),
     "panels": tuple(on_a_phone(panel) for panel in ("Logs", "State", "Why", "Safety")),
     "lesson": (question_on_a_phone,),
     "menus": (menu, prompt, request_on_a_phone),

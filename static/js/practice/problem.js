@@ -15,7 +15,7 @@ import { drawVerdict } from "./verdict.js";
  *   again. Without `submit`, the problem is read-only.
  * @property {Result[]} [results] the parts that were already judged
  * @property {(results: Result[]) => void} [onVerdict] called after each new verdict
- * @property {(demonstration: Demonstration) => void} [showMe] open a demonstration
+ * @property {(demonstration: Demonstration) => void|Promise<void>} [showMe] open a demonstration, as `showInLab` does
  * @property {() => Node|null} [footer] create what follows the last verdict, such as a button for the next problem
  */
 

@@ -8,12 +8,13 @@ import { problem as words } from "../words/en_practice.js";
 
 /**
  * @param {Result} result
- * @param {((demonstration: Demonstration) => void)|undefined} showMe without it, there are no buttons for demonstrations
+ * @param {((demonstration: Demonstration) => void|Promise<void>)|undefined} showMe without it, there are no buttons for demonstrations
  */
 export function drawVerdict({ response, verdict }, showMe) {
   const { correct, misconception, explanation, demonstrations } = verdict;
   const look = !response ? "solution" : correct ? "correct" : "wrong";
-  const buttons = showMe ? demonstrations.map((each) => showMeButton(each, showMe)) : [];
+  const error = el("p", { class: "problem-error", role: "alert" });
+  const buttons = showMe ? demonstrations.map((each) => showMeButton(each, showMe, error)) : [];
   return el(
     "div",
     { class: "problem-verdict", "data-verdict": look, role: "group", "aria-label": words[look], tabindex: -1 },
@@ -21,15 +22,30 @@ export function drawVerdict({ response, verdict }, showMe) {
     misconception && el("p", { class: "verdict-feedback" }, misconception.feedback),
     look !== "correct" && el("p", { class: "verdict-solution" }, words.answerIs(Object.values(verdict.solution_text).join("; "))),
     ...explanation.map((sentence) => el("p", {}, sentence)),
-    buttons.length > 0 && el("div", { class: "verdict-shows" }, el("b", {}, words.showMe), ...buttons),
+    buttons.length > 0 && el("div", { class: "verdict-shows" }, el("b", {}, words.showMe), ...buttons, error),
     look === "wrong" && scenarioLink(verdict),
   );
 }
 
-/** @param {Demonstration} demonstration @param {(demonstration: Demonstration) => void} showMe */
-function showMeButton(demonstration, showMe) {
-  const on = { click: () => showMe(demonstration) };
-  return el("button", { class: "btn", type: "button", "data-does": "show-me", on }, icon("play"), demonstration.title);
+/**
+ * @param {Demonstration} demonstration
+ * @param {(demonstration: Demonstration) => void|Promise<void>} showMe
+ * @param {HTMLElement} error
+ */
+function showMeButton(demonstration, showMe, error) {
+  const button = el("button", { class: "btn", type: "button", "data-does": "show-me", on: { click } }, icon("play"), demonstration.title);
+  async function click() {
+    if (button.ariaDisabled) return;
+    button.ariaDisabled = "true";
+    error.replaceChildren();
+    try {
+      await showMe(demonstration);
+    } catch (failure) {
+      error.textContent = failure instanceof Error ? failure.message : String(failure);
+    }
+    button.ariaDisabled = null;
+  }
+  return button;
 }
 
 /** @param {Verdict} verdict */

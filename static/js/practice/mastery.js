@@ -1,0 +1,88 @@
+// Mastery and the choice of the next problem, computed from attempts. app/practice/mastery.py computes the same mastery for courses.
+
+/**
+ * @typedef {{summary: string, needed: number, window: number}} Level
+ * @typedef {{name: string, title: string, outcomes: number[], levels: Level[]}} ProblemType
+ * @typedef {{outcomes: {number: number}[], types: ProblemType[]}} Syllabus the document of `GET /api/practice`
+ */
+
+/**
+ * A finished problem. `review` is the misconception that the problem was chosen to expose.
+ * @typedef {{type: string, level: number, seed: number, correct: boolean, misconception?: string, review?: string}} Attempt
+ */
+
+/** @typedef {{type: string, level: number, misconception?: string}} Choice what to practise next */
+
+/** The number of other problems before a misconception comes back. */
+export const REVIEW_GAP = 2;
+/** After this many wrong answers in a row, an easier level is suggested if it is not mastered. */
+const MAX_FAILURES = 3;
+
+/**
+ * Return how a student stands in one level. Later mistakes do not undo mastery.
+ * @param {Attempt[]} attempts oldest first
+ * @param {ProblemType} type
+ * @param {number} level
+ */
+export function standing(attempts, type, level) {
+  const { needed, window } = type.levels[level - 1];
+  const results = attempts.filter((each) => each.type === type.name && each.level === level).map((each) => each.correct);
+  const correctUpTo = (/** @type {number} */ end) => results.slice(Math.max(0, end - window), end).filter(Boolean).length;
+  const mastered = results.some((_, index) => correctUpTo(index + 1) >= needed);
+  return { mastered, recent: results.slice(-window), correct: correctUpTo(results.length), needed, window };
+}
+
+/** Count the levels of an outcome, and those that are mastered. @param {Attempt[]} attempts @param {Syllabus} syllabus @param {number} outcome */
+export function outcomeStanding(attempts, { types }, outcome) {
+  const levels = types.filter(({ outcomes }) => outcomes.includes(outcome))
+    .flatMap((type) => type.levels.map((_, index) => standing(attempts, type, index + 1).mastered));
+  const done = levels.filter(Boolean).length;
+  return { done, total: levels.length, mastered: levels.length > 0 && done === levels.length };
+}
+
+/**
+ * Return the oldest misconception that the student showed a few problems ago, and that has not come back since.
+ * @param {Attempt[]} attempts
+ * @param {Syllabus} syllabus
+ * @returns {Choice|null}
+ */
+export function dueReview(attempts, { types }) {
+  /** @type {Map<string, number>} */
+  const shownAt = new Map();
+  attempts.forEach(({ type, misconception, review }, index) => {
+    if (review) shownAt.delete(review);
+    if (misconception && !shownAt.has(misconception) && types.some(({ name }) => name === type)) shownAt.set(misconception, index);
+  });
+  const [index] = shownAt.values();
+  if (index === undefined || attempts.length - 1 - index < REVIEW_GAP) return null;
+  const { type, level, misconception } = attempts[index];
+  return { type, level, misconception };
+}
+
+/**
+ * Choose the most useful next problem: a review that is due, then the level in progress, then the easiest level that is not mastered, in
+ * the order of the course. Once everything is mastered, it is the hardest level of the type that was practised longest ago.
+ * @param {Attempt[]} attempts
+ * @param {Syllabus} syllabus
+ * @param {Choice} [current] the level in progress; by default that of the last problem that was not a review
+ * @returns {Choice}
+ */
+export function chooseNext(attempts, syllabus, current = attempts.findLast(({ review }) => !review)) {
+  const review = dueReview(attempts, syllabus);
+  if (review) return review;
+  const open = syllabus.types.flatMap((type) => {
+    const levels = type.levels.map((_, index) => ({ type: type.name, level: index + 1, ...standing(attempts, type, index + 1) }));
+    // A student who has mastered a harder level learns little from an easier one.
+    return levels.map((each) => ({ ...each, surpassed: levels.slice(each.level).some(({ mastered }) => mastered) }));
+  }).filter(({ mastered }) => !mastered);
+  const find = (/** @type {number} */ offset) => open.find(({ type, level }) => type === current?.type && level === current.level + offset);
+
+  const inProgress = find(0);
+  const isStuck = inProgress && inProgress.recent.length >= MAX_FAILURES && !inProgress.recent.slice(-MAX_FAILURES).includes(true);
+  const easiest = open.toSorted((a, b) => Number(a.surpassed) - Number(b.surpassed) || a.level - b.level).at(0);
+  const chosen = (isStuck && find(-1)) || inProgress || easiest;
+  if (chosen) return { type: chosen.type, level: chosen.level };
+  const lastPractised = (/** @type {ProblemType} */ { name }) => attempts.findLastIndex(({ type }) => type === name);
+  const [oldest] = syllabus.types.toSorted((a, b) => lastPractised(a) - lastPractised(b));
+  return { type: oldest.name, level: oldest.levels.length };
+}

@@ -1,0 +1,56 @@
+// Fills in the student's mastery on server-rendered pages: the home page and the practice pages.
+
+import { at } from "../page/base.js";
+import { el, icon, setProperty } from "../page/elements.js";
+import { mastery as words } from "../words/en_practice.js";
+import { chooseNext, outcomeStanding, standing } from "./mastery.js";
+
+/** @import { Attempt, Choice, Syllabus } from "./mastery.js" */
+
+/** @param {string} selector */
+const all = (selector) => /** @type {HTMLElement[]} */ ([...document.querySelectorAll(selector)]);
+
+/** Return the syllabus that the server put in the page. @returns {Syllabus|null} */
+export const readSyllabus = () => JSON.parse(all("[data-syllabus]").at(0)?.dataset.syllabus ?? "null");
+
+/** Return the URL of a new problem. @param {Choice} choice */
+export function problemUrl({ type, level, misconception }) {
+  return at(`/practice/${type}?${new URLSearchParams({ level: String(level), ...(misconception && { misconception }) })}`);
+}
+
+/** Return the title and level of a choice. @param {Syllabus} syllabus @param {Choice} choice */
+export const describeChoice = ({ types }, { type, level }) => words.choice(types.find(({ name }) => name === type)?.title ?? type, level);
+
+/** Draw the last results of a level, with an empty place for each that is still to come. @param {ReturnType<typeof standing>} standing */
+export function drawResults({ recent, window }) {
+  const marks = Array.from({ length: window }, (_, index) => {
+    const result = recent.at(index);
+    return result === undefined ? el("i") : el("i", { class: result ? "right" : "wrong" }, icon(result ? "check" : "cross"));
+  });
+  return el("span", { class: "results", "aria-hidden": "true" }, ...marks);
+}
+
+/** Update the page's outcomes, links to levels, and Continue button. @param {Attempt[]} attempts @param {Syllabus} syllabus */
+export function showStandings(attempts, syllabus) {
+  for (const node of all("[data-outcome-number]")) {
+    const { done, total, mastered } = outcomeStanding(attempts, syllabus, Number(node.dataset.outcomeNumber));
+    node.classList.toggle("mastered", mastered);
+    setProperty(node, "--done", String(done / total));
+    node.querySelector(".outcome-count")?.replaceChildren(...(mastered ? [icon("check"), words.mastered] : [words.levels(done, total)]));
+  }
+  for (const link of all("a[data-level]")) {
+    const type = syllabus.types.find(({ name }) => name === link.dataset.type);
+    if (!type) continue;
+    const { mastered, recent, correct, needed } = standing(attempts, type, Number(link.dataset.level));
+    const spoken = el("span", { class: "vh" }, mastered ? words.mastered : words.correctOf(correct, needed));
+    const shown = mastered ? icon("check") : el("span", { class: "num", "aria-hidden": "true" }, `${correct}/${needed}`);
+    link.classList.toggle("mastered", mastered);
+    link.querySelector(".level-state")?.replaceChildren(...(recent.length ? [shown, spoken] : []));
+  }
+  const choice = chooseNext(attempts, syllabus);
+  const title = describeChoice(syllabus, choice);
+  for (const link of all("[data-does=continue], [data-does=practise]")) link.setAttribute("href", problemUrl(choice));
+  for (const link of all("[data-does=continue]")) {
+    link.replaceChildren(attempts.length ? words.continueWith(title) : words.startWith(title), icon("chevr"));
+  }
+}

@@ -1,0 +1,79 @@
+// Practice progress in the browser: what counts, and what comes next.
+
+import assert from "node:assert/strict";
+import { askedFields } from "../../static/js/practice/form.js";
+import { chooseNext, dueReview, outcomeStanding } from "../../static/js/practice/mastery.js";
+import { parsePractice, withDrawn, withResult } from "../../static/js/practice/progress.js";
+
+/** @import { Attempt } from "../../static/js/practice/mastery.js" */
+
+const levels = Array.from({ length: 3 }, () => ({ summary: "", needed: 4, window: 5 }));
+const syllabus = {
+  outcomes: [{ number: 2 }, { number: 3 }],
+  types: [{ name: "a", title: "A", outcomes: [3], levels }, { name: "b", title: "B", outcomes: [2, 3], levels }],
+};
+
+/** @param {string} type @param {number} level @param {string} results such as "++-" @returns {Attempt[]} */
+const tried = (type, level, results) => [...results].map((result, seed) => ({ type, level, seed, correct: result === "+" }));
+const mastered = (/** @type {string} */ type) => [1, 2, 3].flatMap((level) => tried(type, level, "++++"));
+
+Deno.test("Continue stays at a level until it is mastered, and then takes the easiest open one", () => {
+  assert.deepEqual(chooseNext([], syllabus), { type: "a", level: 1 });
+  assert.deepEqual(chooseNext(tried("b", 2, "+-+"), syllabus), { type: "b", level: 2 });
+  assert.deepEqual(chooseNext(tried("a", 1, "++-++"), syllabus), { type: "b", level: 1 });
+  assert.deepEqual(chooseNext([...tried("b", 1, "++++"), ...tried("a", 3, "++++")], syllabus), { type: "b", level: 2 });
+});
+
+Deno.test("Continue offers the easier level after three wrong answers, unless it is mastered", () => {
+  assert.deepEqual(chooseNext(tried("b", 3, "+---"), syllabus), { type: "b", level: 2 });
+  assert.deepEqual(chooseNext([...tried("b", 2, "++++"), ...tried("b", 3, "---")], syllabus), { type: "b", level: 3 });
+});
+
+Deno.test("when everything is mastered, Continue repeats the type that was practised longest ago", () => {
+  assert.deepEqual(chooseNext([...mastered("b"), ...mastered("a")], syllabus), { type: "b", level: 3 });
+});
+
+Deno.test("an outcome is mastered with every level of its types", () => {
+  assert.deepEqual(outcomeStanding(mastered("b"), syllabus, 2), { done: 3, total: 3, mastered: true });
+  assert.deepEqual(outcomeStanding(mastered("b"), syllabus, 3), { done: 3, total: 6, mastered: false });
+});
+
+Deno.test("a misconception comes back after two other problems, and again if it is shown again", () => {
+  const shown = { type: "a", level: 2, seed: 9, correct: false, misconception: "lengths" };
+  const review = { type: "a", level: 2, misconception: "lengths" };
+  assert.equal(dueReview([shown, ...tried("b", 1, "+")], syllabus), null);
+  const due = [shown, ...tried("b", 1, "++")];
+  assert.deepEqual(chooseNext(due, syllabus), review);
+  assert.deepEqual(chooseNext([...due, { type: "a", level: 2, seed: 10, correct: true, review: "lengths" }], syllabus), { type: "b", level: 1 });
+  const failed = [...due, { ...shown, review: "lengths" }];
+  assert.equal(dueReview(failed, syllabus), null);
+  assert.deepEqual(dueReview([...failed, ...tried("b", 1, "--")], syllabus), review);
+});
+
+Deno.test("attempts of an unknown type are kept, and never suggested", () => {
+  const attempts = [{ type: "gone", level: 1, seed: 1, correct: false, misconception: "old" }, ...tried("gone", 1, "++")];
+  assert.deepEqual(parsePractice(JSON.stringify({ version: 1, attempts })).attempts, attempts);
+  assert.deepEqual(chooseNext(attempts, syllabus), { type: "a", level: 1 });
+});
+
+Deno.test("damaged storage loses only what is damaged", () => {
+  for (const text of [null, "", "{", "7", '{"version":1,"attempts":{},"open":3}']) assert.deepEqual(parsePractice(text), { attempts: [], open: [] });
+  const [good] = tried("a", 1, "+");
+  const attempts = [null, { ...good, level: 4 }, { ...good, correct: "yes" }, { ...good, misconception: {} }, good];
+  assert.deepEqual(parsePractice(JSON.stringify({ version: 1, attempts })).attempts, [good]);
+});
+
+Deno.test("only a drawn problem counts, and only once", () => {
+  const [empty, problem] = [parsePractice(null), { type: "a", level: 1, seed: 5 }];
+  assert.deepEqual(withResult(empty, problem, { correct: true }), empty);
+  const answered = withResult(withDrawn(empty, problem), problem, { correct: false });
+  assert.deepEqual(answered, { attempts: [{ ...problem, correct: false }], open: [] });
+  assert.deepEqual(withResult(withDrawn(answered, problem), problem, { correct: true }), answered);
+});
+
+Deno.test("a field is not asked if the field that it depends on is not asked", () => {
+  const field = (/** @type {string} */ name, /** @type {[string, unknown]|null} */ only_if) => ({ kind: "choice", name, label: "", only_if });
+  const fields = [field("a", null), field("b", ["a", false]), field("c", ["b", 1])];
+  assert.deepEqual(askedFields(fields, { a: false, b: 1 }), fields);
+  assert.deepEqual(askedFields(fields, { a: true, b: 1 }), [fields[0]]);
+});

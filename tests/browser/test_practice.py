@@ -89,7 +89,8 @@ def solve_drawn_problem(page):
     expect(page.locator(".problem-verdict")).to_be_focused()
 
 
-def test_a_wrong_answer_is_diagnosed_and_shown_in_the_lab(page, server):
+def test_a_wrong_answer_is_diagnosed_and_shown_in_the_lab(new_context, server):
+    page = new_context(390, 844, has_touch=True, is_mobile=True, color_scheme="dark").new_page()
     problem = ProblemPage(page, server.url, "who-can-win", level=2, seed=7)
     wrong = problem.part.respond_with(COMPARES_LENGTHS)
     demonstration = problem.part.judge(wrong).demonstrations[0]
@@ -103,10 +104,12 @@ def test_a_wrong_answer_is_diagnosed_and_shown_in_the_lab(page, server):
     panel = page.locator(".demonstration")
     expect(panel).to_contain_text(demonstration.caption)
     expect(panel.get_by_role("button", name="Play")).to_be_focused()
-    Lab(page).expect_event(demonstration.start)
+    for shown in (panel.locator(".narr"), panel.get_by_role("link"), page.locator("#cell-S5-3")):
+        expect(shown).to_be_in_viewport(ratio=0.99)
+    assert Lab(page).event() == demonstration.start
     page.keyboard.press("Enter")
     expect(panel).to_have_attribute("data-state", "ended")
-    Lab(page).expect_paused()
+    expect(Lab(page).play).to_be_visible()
 
     panel.get_by_role("link", name="Back to the problem").click()
     expect(problem.verdict).to_contain_text(COMPARES_LENGTHS.feedback)

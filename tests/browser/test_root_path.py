@@ -12,6 +12,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import NewContext, Server, Watch
 from tests.browser.lab import Lab
+from tests.browser.practice import ProblemPage
 from tests.browser.subpath import SubPath
 
 ROOT = "/raft"
@@ -97,3 +98,15 @@ def test_the_404_page_links_back_under_the_prefix(proxy: SubPath, page: Page, wa
     # The browser logs the 404 response.
     assert all("404" in error for error in watch.errors)
     watch.errors.clear()
+
+
+def test_practice_keeps_the_prefix(proxy: SubPath, page: Page) -> None:
+    page.goto(f"{proxy.url}/practice")
+    expect(page.get_by_role("link", name="Start with")).to_have_attribute("href", re.compile("^/raft/practice/"))
+    problem = ProblemPage(page, proxy.url, "who-can-win")
+    problem.fill(problem.part.solution)
+    assert problem.check() == "correct"
+    problem.show_me()
+    page.get_by_role("link", name="Back to the problem").click()
+    page.get_by_role("link", name="Next problem").click()
+    expect(problem.root).to_have_attribute("data-state", "open")

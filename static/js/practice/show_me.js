@@ -53,8 +53,8 @@ export async function createDemonstration(root, room, start) {
     el("p", { class: "narr", id: "demonstration-caption" }, caption),
     el("div", { class: "demonstration-buttons" }, playButton, backLink),
     bar,
-    story,
     harm,
+    story,
     status,
   );
   /** @type {Lab|null} */

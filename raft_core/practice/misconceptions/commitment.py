@@ -53,6 +53,10 @@ class CommitmentMistakes(Texts):
     )
     new_only_title = Text("In a joint configuration, only the new voters count")
     new_only_feedback = Text("You counted only the new voters. A majority of the old voters is needed too (§6).")
+    replaced_title = Text("A leader stops committing as soon as another is elected")
+    replaced_feedback = Text(
+        "You let the new election stop the old leader. It follows its rules until it hears of the later term (§5.1)."
+    )
     best_log_title = Text("The most up-to-date log is safe")
     best_log_feedback = Text(
         "You trusted the most up-to-date log. Its server may fail, and a majority can elect a leader without it (§5.4)."
@@ -163,6 +167,13 @@ ONLY_NEW_VOTERS_COUNT: Final = Misconception(
     title=CommitmentMistakes.new_only_title(),
     feedback=CommitmentMistakes.new_only_feedback(),
     scenario="from-three-to-five",
+)
+
+REPLACED_LEADER_STOPS: Final = Misconception(
+    name="replaced-leader-stops",
+    title=CommitmentMistakes.replaced_title(),
+    feedback=CommitmentMistakes.replaced_feedback(),
+    scenario="a-leader-that-does-not-know",
 )
 
 TRUSTS_THE_BEST_LOG: Final = Misconception(

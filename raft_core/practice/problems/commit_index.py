@@ -1,13 +1,13 @@
 """The student moves a leader's commitIndex, given its matchIndex values (5.3, 5.4.2, 6)."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import islice
 from typing import Final
 
 from raft_core.configuration import Configuration
 from raft_core.explore.seeded_random import SeededRandom
-from raft_core.ids import ServerId, server_name, server_names
+from raft_core.ids import NOBODY, ServerId, server_name, server_names
 from raft_core.phrase import Text, Texts
 from raft_core.practice.fields import IndexField, Response, as_number
 from raft_core.practice.histories import (
@@ -18,6 +18,7 @@ from raft_core.practice.histories import (
     common_length,
     electable,
     exchange,
+    hold_election,
     play_term,
     random_histories,
     replay,
@@ -29,6 +30,7 @@ from raft_core.practice.misconceptions.commitment import (
     LEADER_DOES_NOT_COUNT,
     ONE_JOINT_MAJORITY,
     ONLY_NEW_VOTERS_COUNT,
+    REPLACED_LEADER_STOPS,
     WAITS_FOR_ALL,
 )
 from raft_core.practice.misconceptions.elections import HALF_IS_A_MAJORITY
@@ -55,7 +57,7 @@ class CommitIndexTexts(Texts):
     summary = Text("Move a leader's commitIndex, given what its followers have acknowledged.")
     level_1 = Text("Entries of the leader's own term: find the majority.")
     level_2 = Text("A new leader with entries of earlier terms.")
-    level_3 = Text("Learners and joint configurations.")
+    level_3 = Text("Learners, joint configurations, and a leader that has been replaced.")
     question = Text(
         "{leader} leads term {term}, and its commitIndex was {commit}. "
         "Then replies arrived and left it with these matchIndex values. What is its commitIndex now?"
@@ -65,8 +67,14 @@ class CommitIndexTexts(Texts):
         "changes the voters from {old} to {new}. "
         "Then replies arrived and left it with these matchIndex values. What is its commitIndex now?"
     )
+    replaced_question = Text(
+        "{leader} leads term {term}, and its commitIndex was {commit}. Then {voters} elected {successor} in the next "
+        "term, which {leader} has not heard of. After that, replies of term {term} arrived and left {leader} with "
+        "these matchIndex values. What is its commitIndex now?"
+    )
     label = Text("Move the line to the leader's commitIndex")
     leader = Text("leader")
+    successor = Text("leader of term {term}")
     learner = Text("learner")
     old_voter = Text("old voter")
     new_voter = Text("new voter")
@@ -77,30 +85,52 @@ class CommitIndexTexts(Texts):
     new_voters = Text("new voters")
     count = Text("The leader knows that entry {index} is on {count} of the {size} {group}: {servers}.")
     committed = Text("Entry {index} is of the leader's own term, so it is committed with all entries before it.")
+    still_safe = Text(
+        "This is safe although {successor} has been elected. One of its voters had the entry, so it has the entry too."
+    )
     unchanged = Text("commitIndex stays {index}.")
     no_majority = Text("That is no majority, so entry {index} is not committed.")
     old_term = Text(
         "Entry {index} is on a majority, but it is of term {term}, not {current}. "
         "It is committed only when an entry of term {current} is on a majority."
     )
-    counts = Text("counts for entry {index}")
+    counted = Text("counted")
     watch = Text("Watch the replies arrive")
     caption = Text("{leader} replicates its log and counts the replies. Its commitIndex ends at {index}.")
 
 
 # The answer is one of a few indices, so a guess is right too often for four of five.
 _LEVELS: Final = (
-    Level(CommitIndexTexts.level_1(), (LEADER_DOES_NOT_COUNT, WAITS_FOR_ALL, COUNTS_UNACKNOWLEDGED)),
-    Level(CommitIndexTexts.level_2(), (COUNTS_OLD_TERMS, COUNTS_UNACKNOWLEDGED), needed=6, window=7),
-    Level(CommitIndexTexts.level_3(), (COUNTS_LEARNERS, ONE_JOINT_MAJORITY, ONLY_NEW_VOTERS_COUNT), needed=7, window=8),
+    Level(
+        CommitIndexTexts.level_1(),
+        (LEADER_DOES_NOT_COUNT, WAITS_FOR_ALL, COUNTS_UNACKNOWLEDGED),
+        occasional=(HALF_IS_A_MAJORITY,),
+    ),
+    Level(
+        CommitIndexTexts.level_2(),
+        (COUNTS_OLD_TERMS, COUNTS_UNACKNOWLEDGED),
+        needed=6,
+        window=7,
+        occasional=(HALF_IS_A_MAJORITY, LEADER_DOES_NOT_COUNT, WAITS_FOR_ALL),
+    ),
+    Level(
+        CommitIndexTexts.level_3(),
+        (COUNTS_LEARNERS, ONE_JOINT_MAJORITY, ONLY_NEW_VOTERS_COUNT),
+        needed=7,
+        window=8,
+        occasional=(REPLACED_LEADER_STOPS, COUNTS_OLD_TERMS, HALF_IS_A_MAJORITY, LEADER_DOES_NOT_COUNT, WAITS_FOR_ALL),
+    ),
 )
-_ALL_MISCONCEPTIONS: Final = (HALF_IS_A_MAJORITY, *(each for level in _LEVELS for each in level.misconceptions))
 _CANDIDATES: Final = 200
 
 
 @dataclass(frozen=True)
 class _Situation:
-    """A leader's state. `match` includes the leader itself, and `stored` says how much of its log each server has."""
+    """A leader's state.
+
+    `match` includes the leader itself, and `stored` says how much of its log each server has. `deserters` are followers
+    that elect another leader before their replies arrive.
+    """
 
     leader: ServerId
     log: Terms
@@ -108,9 +138,22 @@ class _Situation:
     configuration: Configuration
     match: Mapping[ServerId, int]
     stored: Mapping[ServerId, int]
+    deserters: tuple[ServerId, ...] = ()
+
+    @property
+    def followers(self) -> list[ServerId]:
+        """All other servers, including learners."""
+        return [server for server in self.configuration.members if server != self.leader]
+
+    @property
+    def successor(self) -> ServerId:
+        """The server that the deserters elect, or NOBODY."""
+        return max(self.deserters, key=self.match.__getitem__, default=NOBODY)
 
     def commit_index(self, mistake: Misconception | None = None) -> int:
         """Apply the leader's last rule in Figure 2, or a wrong rule. The last entry is of the current term."""
+        if self.deserters and mistake is REPLACED_LEADER_STOPS:
+            return self.commit
         copies = self.stored if mistake is COUNTS_UNACKNOWLEDGED else self.match
         if mistake is LEADER_DOES_NOT_COUNT:
             copies = {**copies, self.leader: 0}
@@ -136,29 +179,62 @@ def _needed(size: int, mistake: Misconception | None) -> int:
     return (size + 1) // 2 if mistake is HALF_IS_A_MAJORITY else majority(size)
 
 
+def _exchange(run: Recorder, situation: _Situation) -> None:
+    """Replicate until the leader has the situation's matchIndex values, and lose the replies for further entries."""
+    leader, followers = situation.leader, situation.followers
+    while behind := [each for each in followers if known_match(run.node(leader), each) < situation.match[each]]:
+        exchange(run, leader, behind)
+    for follower in followers:
+        if common_length(run.log(follower), situation.log) < situation.stored[follower]:
+            run.deliver(leader, follower, "AppendEntries")
+            run.do(f"drop {server_name(follower)}>{server_name(leader)} all")
+
+
+def _exchange_during_election(run: Recorder, situation: _Situation) -> None:
+    """Replicate to the deserters, let them elect their leader, replicate to the others, and deliver all replies."""
+
+    def send_to(followers: Sequence[ServerId]) -> None:
+        while behind := [each for each in followers if len(run.log(each)) < situation.match[each]]:
+            run.do(PAUSE)
+            for follower in behind:
+                run.deliver(situation.leader, follower, "AppendEntries")
+
+    send_to(situation.deserters)
+    hold_election(run, situation.successor, [each for each in situation.deserters if each != situation.successor])
+    run.do(f"expect {server_name(situation.successor)}.role = leader")
+    send_to(situation.followers)
+    for follower in situation.followers:
+        if situation.match[follower] > situation.commit:
+            run.do(PAUSE, f"deliver {server_name(follower)}>{server_name(situation.leader)} AppendEntriesReply all")
+
+
+def _question(situation: _Situation) -> str:
+    texts, configuration = CommitIndexTexts, situation.configuration
+    leader, term, commit = server_name(situation.leader), situation.log[-1], situation.commit
+    if configuration.is_joint:
+        old, new = server_names(configuration.outgoing_voters), server_names(configuration.voters)
+        return texts.joint_question(leader=leader, term=term, commit=commit, old=old, new=new)
+    if situation.deserters:
+        voters, successor = server_names(situation.deserters), server_name(situation.successor)
+        return texts.replaced_question(leader=leader, term=term, commit=commit, voters=voters, successor=successor)
+    return texts.question(leader=leader, term=term, commit=commit)
+
+
 class CommitIndex(Problem):
     """A leader with uncommitted entries, and the replies that it receives."""
 
     def __init__(self, run: Recorder, situation: _Situation, level: Level) -> None:
-        self._misconceptions = (*level.misconceptions, *_ALL_MISCONCEPTIONS)
+        self._misconceptions = level.recognised
         self._run, self._start, self._situation = run, run.position, situation
         self._answer = situation.commit_index()
         leader, configuration = situation.leader, situation.configuration
         name = server_name(leader)
-        followers = [server for server in configuration.members if server != leader]
-        while behind := [each for each in followers if known_match(run.node(leader), each) < situation.match[each]]:
-            exchange(run, leader, behind)
-        for follower in followers:
-            if common_length(run.log(follower), situation.log) < situation.stored[follower]:
-                run.deliver(leader, follower, "AppendEntries")
-                run.do(f"drop {server_name(follower)}>{name} all")
+        (_exchange_during_election if situation.deserters else _exchange)(run, situation)
+        for follower in situation.followers:
             run.do(f"expect {name}.match.{server_name(follower)} = {situation.match[follower]}")
-        run.do(PAUSE, f"expect {name}.commit = {self._answer}")
+        run.do(PAUSE, f"expect {name}.commit = {self._answer} and violations = 0")
 
-        text = CommitIndexTexts.joint_question if configuration.is_joint else CommitIndexTexts.question
-        groups = {"old": server_names(configuration.outgoing_voters), "new": server_names(configuration.voters)}
-        named = groups if configuration.is_joint else {}
-        self.question = text(leader=name, term=situation.log[-1], commit=situation.commit, **named)
+        self.question = _question(situation)
         self.picture = LogsPicture(tuple(self._row(server) for server in configuration.members))
         self.fields = (IndexField(label=CommitIndexTexts.label(), highest=len(situation.log)),)
         self.solution = {"answer": self._answer}
@@ -188,6 +264,8 @@ class CommitIndex(Problem):
             old, new = server in configuration.outgoing_voters, server in configuration.voters
             text = CommitIndexTexts.old_voter if old else CommitIndexTexts.new_voter
             role = CommitIndexTexts.both_voter() if old and new else text()
+        if server == self._situation.successor:
+            role = CommitIndexTexts.successor(self._situation.log[-1] + 1)
         name, log = server_name(server), self._run.log(server)
         if server == self._situation.leader:
             return LogRow(name, log, CommitIndexTexts.leader_and(role) if role else CommitIndexTexts.leader())
@@ -200,7 +278,7 @@ class CommitIndex(Problem):
         if self._answer == self._situation.commit:
             return ()
         holders = self._holders(self._situation.configuration.electors, self._answer)
-        return tuple(Mark(server_name(each), CommitIndexTexts.counts(self._answer), self._answer) for each in holders)
+        return tuple(Mark(server_name(each), CommitIndexTexts.counted(), self._answer) for each in holders)
 
     def _count(self, group: Sequence[ServerId], index: int) -> str:
         configuration, holders = self._situation.configuration, self._holders(group, index)
@@ -217,7 +295,9 @@ class CommitIndex(Problem):
         if self._answer == self._situation.commit:
             return (CommitIndexTexts.unchanged(self._answer),)
         counts = (self._count(group, self._answer) for group in self._situation.configuration.majorities)
-        return *counts, CommitIndexTexts.committed(self._answer)
+        successor = self._situation.successor
+        safe = () if successor == NOBODY else (CommitIndexTexts.still_safe(server_name(successor)),)
+        return *counts, CommitIndexTexts.committed(self._answer), *safe
 
     def _explain_uncommitted(self, index: int) -> tuple[str, ...]:
         log = self._situation.log
@@ -238,22 +318,30 @@ def _new_leader(random: SeededRandom, size: int, learners: Sequence[ServerId] = 
     return run, leader
 
 
-def _settled_leader(random: SeededRandom, size: int, learners: Sequence[ServerId] = ()) -> tuple[Recorder, ServerId]:
-    """Elect a leader that commits an entry of its own term on all servers, and then appends more."""
+def _settled_leader(
+    random: SeededRandom, size: int, learners: Sequence[ServerId] = (), *, pipelined: bool = False
+) -> tuple[Recorder, ServerId]:
+    """Elect a leader that commits an entry of its own term on all servers, and then appends more.
+
+    With `pipelined`, it sends them all without waiting for replies.
+    """
     history = next(random_histories(random, size, range(random.between(1, 3), 4), random.between(0, 3)))
     run, leader = replay(history, learners), random.pick(electable(history.logs))
     play_term(run, Leadership(leader, 1, {}), crash=False)
     run.do("settle")
+    if pipelined:
+        run.do(f"set max_inflight={MAX_ENTRIES}")
     append_entries(run, leader, min(random.between(4, 6), MAX_ENTRIES - 1 - len(run.log(leader))))
     return run, leader
 
 
 def _joint_leader(random: SeededRandom) -> tuple[Recorder, ServerId]:
     """Let a leader of three voters append a joint configuration. One learner stays a learner."""
-    staying, added = random.pick(((0, 3), (0, 3), (1, 2), (1, 2), (1, 2), (1, 3), (2, 3), (3, 2)))
+    staying, added = random.pick(((0, 3), (0, 3), (1, 2), (1, 2), (1, 3), (2, 3)))
     learners = list(range(4, 5 + added))
     run, leader = _settled_leader(random, 3, learners)
-    kept = random.shuffled((1, 2, 3))[:staying]
+    # If others stayed and the leader did not, the wrong rules for joint configurations would nearly always agree.
+    kept = [leader, leader % 3 + 1][:staying]
     run.do(f"reconfigure {' '.join(map(server_name, sorted(kept + random.shuffled(learners)[:added])))}")
     return run, leader
 
@@ -282,30 +370,38 @@ def _generate(random: SeededRandom, number: int) -> Problem:
     level = _LEVELS[number - 1]
     # Each wrong rule is sometimes allowed to work, so that choosing the surprising answer is no strategy either.
     exposed = [each for each in level.misconceptions if random.happens(75)]
-    if number == 1:
+    replaced = number == 3 and random.happens(15)
+    if replaced:
+        run, leader = _settled_leader(random, 5, pipelined=True)
+        exposed = []
+    elif number == 1:
         run, leader = _settled_leader(random, random.pick((3, 5, 5, 5, 5, 5, 6, 6)))
     elif number == 2:
         run, leader = _new_leader(random, random.pick((3, 5, 5, 6)))
         # Counting old terms is wrong only where commitIndex stays, and that must not be the usual answer.
         exposed = [COUNTS_OLD_TERMS] if random.happens(50) else [COUNTS_UNACKNOWLEDGED]
-    elif random.happens(85):
+    elif random.happens(88):
         run, leader = _joint_leader(random)
-        # A few entries leave no room for three different wrong answers.
-        exposed = random.shuffled(level.misconceptions)[:2]
+        exposed = [each for each in level.misconceptions if random.happens(85)]
     else:
         size = random.pick((3, 4, 5))
         run, leader = _new_leader(random, size, (size + 1, size + 2))
         exposed = [COUNTS_LEARNERS]
-    working = [each for each in level.misconceptions if each not in exposed]
+    working = [each for each in level.misconceptions if each not in exposed and number < 3]
 
     def count_flaws(situation: _Situation) -> int:
         answer = situation.commit_index()
         idle = answer == situation.commit and COUNTS_OLD_TERMS not in exposed
+        wrong = [situation.commit_index(each) for each in exposed]
         failing = sum(situation.commit_index(each) != answer for each in working)
-        return 2 * idle + failing + 2 * count_ambiguities(answer, [situation.commit_index(each) for each in exposed])
+        # These two rules often agree, and then the judge cannot tell which one a student follows.
+        alike = situation.commit_index(ONE_JOINT_MAJORITY) == situation.commit_index(ONLY_NEW_VOTERS_COUNT) != answer
+        return 8 * alike + 2 * idle + failing + 2 * count_ambiguities(answer, wrong)
 
     situations = _random_situations(random, run, leader, lossy=number < 3)
     situation = select(islice(situations, _CANDIDATES), count_flaws)
+    if replaced:
+        situation = replace(situation, deserters=tuple(random.shuffled(situation.followers)[:3]))
     return CommitIndex(run, situation, level)
 
 

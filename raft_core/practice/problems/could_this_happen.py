@@ -63,9 +63,21 @@ class CouldThisHappenTexts(Texts):
 _COMMON: Final = (LOGS_NEVER_CONFLICT, TERMS_ARE_CONSECUTIVE)
 # Half of the answers are "yes", so the evidence alone does not stop a student who always gives that answer.
 _LEVELS: Final = (
-    Level(CouldThisHappenTexts.level_1(), _COMMON),
-    Level(CouldThisHappenTexts.level_2(), (*_COMMON, CHECKS_EACH_LOG_ALONE), needed=7, window=8),
-    Level(CouldThisHappenTexts.level_3(), (*_COMMON, IGNORES_LOGS), needed=7, window=8),
+    Level(CouldThisHappenTexts.level_1(), _COMMON, occasional=(CHECKS_EACH_LOG_ALONE, MAJORITY_IS_COMMITTED)),
+    Level(
+        CouldThisHappenTexts.level_2(),
+        (*_COMMON, CHECKS_EACH_LOG_ALONE),
+        needed=7,
+        window=8,
+        occasional=(MAJORITY_IS_COMMITTED,),
+    ),
+    Level(
+        CouldThisHappenTexts.level_3(),
+        (*_COMMON, IGNORES_LOGS),
+        needed=7,
+        window=8,
+        occasional=(CHECKS_EACH_LOG_ALONE, MAJORITY_IS_COMMITTED),
+    ),
 )
 _RULES: Final = (
     (Rule.TERMS_INCREASE, Rule.LOG_MATCHING),

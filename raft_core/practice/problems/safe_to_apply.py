@@ -80,7 +80,13 @@ _COMMON: Final = (TRUSTS_THE_BEST_LOG, WAITS_FOR_ALL)
 _LEVELS: Final = (
     Level(SafeToApplyTexts.level_1(), _COMMON),
     Level(SafeToApplyTexts.level_2(), (MAJORITY_IS_COMMITTED, *_COMMON), needed=6, window=7),
-    Level(SafeToApplyTexts.level_3(), (ONLY_THE_NEXT_LEADER, *_COMMON), needed=6, window=7),
+    Level(
+        SafeToApplyTexts.level_3(),
+        (ONLY_THE_NEXT_LEADER, *_COMMON),
+        needed=6,
+        window=7,
+        occasional=(MAJORITY_IS_COMMITTED,),
+    ),
 )
 _CANDIDATES: Final = 5
 _SEARCHED: Final = 1_000

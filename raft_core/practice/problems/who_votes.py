@@ -11,6 +11,7 @@ from raft_core.messages import RequestVoteReply
 from raft_core.phrase import Text, Texts
 from raft_core.practice.fields import Response, ServersField, as_names
 from raft_core.practice.histories import History, Terms, log_end, random_histories, replay
+from raft_core.practice.misconceptions.durability import FORGETS_VOTE
 from raft_core.practice.misconceptions.elections import (
     COMPARES_LAST_TERMS,
     COMPARES_LENGTHS,
@@ -41,8 +42,12 @@ class WhoVotesTexts(Texts):
     summary = Text("Find every server that grants a candidate's request for a vote.")
     level_1 = Text("A new term: compare the logs.")
     level_2 = Text("Two candidates in one term, and requests that arrive twice.")
-    level_3 = Text("Seven servers in different terms.")
+    level_3 = Text("Seven servers in different terms, and restarts.")
     question = Text("This RequestVote from {candidate} now reaches every other server. Which of them grant it?")
+    restart_question = Text(
+        "{server} crashes in the state shown, and restarts. "
+        "Then this RequestVote from {candidate} reaches every other server. Which of them grant it?"
+    )
     label = Text("Select every server that grants its vote, if any")
     candidate = Text("candidate")
     nobody = Text("No server grants the request.")
@@ -54,6 +59,7 @@ class WhoVotesTexts(Texts):
     later_term = Text("it is already in term {term}")
     voted = Text("it has voted for {other} in this term")
     voted_for_itself = Text("it has voted for itself in this term")
+    remembers = Text("it has voted for {other} in this term, and votedFor is on its disk")
     later_entry = Text("its last entry has term {own}, which is later than lastLogTerm {theirs}")
     longer_log = Text("its log has the same last term and is longer")
     repeated = Text("it has already voted for this candidate in this term")
@@ -63,15 +69,13 @@ class WhoVotesTexts(Texts):
     caption = Text("The request from {candidate} reaches one server after another. Watch their terms and votes.")
 
 
+_ABOUT_VOTES: Final = (COMPARES_LENGTHS, KEEPS_OLD_VOTE, VOTES_TWICE, REFUSES_REPEATED_REQUEST)
+_ABOUT_LOGS: Final = (COMPARES_LAST_TERMS, IGNORES_LOGS)
 _LEVELS: Final = (
-    Level(WhoVotesTexts.level_1(), (COMPARES_LENGTHS, COMPARES_LAST_TERMS, IGNORES_LOGS, KEEPS_OLD_VOTE)),
-    Level(WhoVotesTexts.level_2(), (COMPARES_LENGTHS, KEEPS_OLD_VOTE, VOTES_TWICE, REFUSES_REPEATED_REQUEST)),
-    Level(
-        WhoVotesTexts.level_3(),
-        (COMPARES_LENGTHS, KEEPS_OLD_VOTE, VOTES_TWICE, REFUSES_REPEATED_REQUEST, GRANTS_OLD_TERM),
-    ),
+    Level(WhoVotesTexts.level_1(), (COMPARES_LENGTHS, *_ABOUT_LOGS, KEEPS_OLD_VOTE)),
+    Level(WhoVotesTexts.level_2(), _ABOUT_VOTES, occasional=_ABOUT_LOGS),
+    Level(WhoVotesTexts.level_3(), (*_ABOUT_VOTES, GRANTS_OLD_TERM), occasional=(FORGETS_VOTE, *_ABOUT_LOGS)),
 )
-_ALL_MISCONCEPTIONS: Final = (*_LEVELS[2].misconceptions, COMPARES_LAST_TERMS, IGNORES_LOGS)
 _SIZES: Final = (5, 5, 7)
 _TERMS: Final = (range(2, 6), range(2, 6), range(3, 7))
 _MAX_ENTRIES: Final = 6
@@ -80,11 +84,12 @@ _CANDIDATES: Final = 250
 
 @dataclass(frozen=True)
 class _State:
-    """The persistent state of a server."""
+    """The persistent state of a server, and whether it restarts before the request arrives."""
 
     term: int
     voted_for: ServerId
     log: Terms
+    restarts: bool = False
 
 
 @dataclass(frozen=True)
@@ -102,6 +107,7 @@ class _Plan:
 
     history: History
     campaigns: tuple[_Campaign, ...]
+    restarting: ServerId
 
     def states(self) -> dict[ServerId, _State]:
         """Predict the state of each server after the campaigns."""
@@ -116,7 +122,7 @@ class _Plan:
             asking = states[each.candidate] = _State(each.term, each.candidate, states[each.candidate].log)
             for server in each.reached:
                 vote = each.candidate if _grants(states[server], asking) else NOBODY
-                states[server] = _State(each.term, vote, states[server].log)
+                states[server] = _State(each.term, vote, states[server].log, server == self.restarting)
         return states
 
 
@@ -125,6 +131,8 @@ def _grants(voter: _State, candidate: _State, mistake: Misconception | None = No
     if candidate.term < voter.term and mistake is not GRANTS_OLD_TERM:
         return False
     vote = NOBODY if candidate.term > voter.term and mistake is not KEEPS_OLD_VOTE else voter.voted_for
+    if voter.restarts and mistake is FORGETS_VOTE:
+        vote = NOBODY
     if vote == candidate.voted_for and mistake is REFUSES_REPEATED_REQUEST:
         return False
     if vote not in (NOBODY, candidate.voted_for) and mistake is not VOTES_TWICE:
@@ -172,12 +180,15 @@ class WhoVotes(Problem):
     """The servers in the middle of an election, and their replies to one request."""
 
     def __init__(self, plan: _Plan, level: Level) -> None:
-        self._misconceptions = (*level.misconceptions, *_ALL_MISCONCEPTIONS)
+        self._misconceptions = level.recognised
         self._candidate = candidate = plan.campaigns[0].candidate
         self._run = run = _play(plan)
         self._start = run.position
         nodes = [each.node for each in run.world.members()]
-        self._states = {node.id: _State(node.current_term, node.voted_for, run.log(node.id)) for node in nodes}
+        self._states = {
+            node.id: _State(node.current_term, node.voted_for, run.log(node.id), node.id == plan.restarting)
+            for node in nodes
+        }
         self._voters = _voters(self._states, candidate)
         others = [server for server in self._states if server != candidate]
 
@@ -198,6 +209,10 @@ class WhoVotes(Problem):
         self.fields = (ServersField(label=WhoVotesTexts.label(), options=tuple(map(server_name, others))),)
         self.solution = {"answer": [server_name(server) for server in self._voters]}
 
+        if plan.restarting != NOBODY:
+            restarting = server_name(plan.restarting)
+            self.question = WhoVotesTexts.restart_question(server=restarting, candidate=name)
+            run.do(PAUSE, f"crash {restarting}", PAUSE, f"restart {restarting}")
         for server in others:
             run.do(PAUSE)
             run.deliver(candidate, server)
@@ -247,14 +262,14 @@ class WhoVotes(Problem):
                 return WhoVotesTexts.repeated()
             if voter.voted_for == server:
                 return WhoVotesTexts.voted_for_itself()
-            return WhoVotesTexts.voted(server_name(voter.voted_for))
+            return (WhoVotesTexts.remembers if voter.restarts else WhoVotesTexts.voted)(server_name(voter.voted_for))
         if server in self._voters:
             return WhoVotesTexts.free() if voter.voted_for == NOBODY else WhoVotesTexts.new_term()
         own, theirs = log_end(voter.log)[0], log_end(asking.log)[0]
         return WhoVotesTexts.later_entry(own=own, theirs=theirs) if own > theirs else WhoVotesTexts.longer_log()
 
 
-def _random_plans(random: SeededRandom, number: int) -> Iterator[_Plan]:
+def _random_plans(random: SeededRandom, number: int, restart: bool) -> Iterator[_Plan]:
     """Yield plans with one campaign at level 1, a rival in the same term at level 2, and a later one at level 3."""
     size = _SIZES[number - 1]
     for history in random_histories(random, size, _TERMS[number - 1], _MAX_ENTRIES):
@@ -269,7 +284,8 @@ def _random_plans(random: SeededRandom, number: int) -> Iterator[_Plan]:
                 _Campaign(servers[place], term, tuple(server for server in heard if heard[server] == place))
                 for place, term in enumerate(terms)
             )
-            yield _Plan(history, tuple(campaigns))
+            rivals_voters = (server for server in heard if heard[server] == 1)
+            yield _Plan(history, tuple(campaigns), next(rivals_voters, NOBODY) if restart else NOBODY)
 
 
 def _generate(random: SeededRandom, number: int) -> Problem:
@@ -277,6 +293,9 @@ def _generate(random: SeededRandom, number: int) -> Problem:
     # Each wrong rule is sometimes allowed to work, so that choosing the surprising answer is no strategy either.
     exposed = [each for each in level.misconceptions if random.happens(75)]
     working = random.shuffled([each for each in level.misconceptions if each not in exposed])[:1]
+    restart = number == 3 and random.happens(35)
+    if restart:
+        exposed.append(FORGETS_VOTE)
 
     def count_flaws(plan: _Plan) -> int:
         states, candidate = plan.states(), plan.campaigns[0].candidate
@@ -286,7 +305,7 @@ def _generate(random: SeededRandom, number: int) -> Problem:
         failing = sum(_voters(states, candidate, each) != right for each in working)
         return 2 * failing + count_ambiguities(right, [_voters(states, candidate, each) for each in exposed])
 
-    return WhoVotes(select(islice(_random_plans(random, number), _CANDIDATES), count_flaws), level)
+    return WhoVotes(select(islice(_random_plans(random, number, restart), _CANDIDATES), count_flaws), level)
 
 
 TYPE: Final = ProblemType(

@@ -332,3 +332,19 @@ def test_on_a_phone_a_recording_links_back_to_its_lesson(new_context: NewContext
         # A closing tab cannot acknowledge Playwright's click.
         back.evaluate("button => setTimeout(() => button.click(), 100)")
     assert context.pages[-1] == lab.page
+
+
+def test_figure_8_branches_into_both_endings(page: Page, server: Server) -> None:
+    lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=only-your-own-term")
+    read_on(lab, steps=2)
+    expect(lab.lesson.locator(".feedback")).to_contain_text("S5's lastLogTerm is 3")
+    expect(lab.lesson.get_by_text("In ending (d), an entry on three disks was overwritten")).to_be_visible()
+    read_on(lab)
+    expect(lab.lesson.get_by_text("In both endings")).to_be_visible()
+
+
+def test_log_rows_show_the_labels_of_figure_7(page: Page, server: Server) -> None:
+    Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=log-repair")
+    expect(page.locator(".mx-g[data-server] b")).to_have_text(
+        ["S1", *(f"S{number} ({label})" for number, label in enumerate("abcdef", 2))]
+    )

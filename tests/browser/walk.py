@@ -153,7 +153,9 @@ class Walk:
     def _done(self, position: int) -> Wanted:
         """Return what a completed step shows: the required goals, the conclusion and, once decided, the verdict."""
         step = self.scenario.steps[self.at]
-        goals = [goal.title for goal in step.goals if goal.required and self._shows_goals()]
+        # Goals stay hidden until the question is answered, and a solution skips one that is asked before a rewind.
+        is_answered = step.question is None or step.question.id in self.course.trial.asked
+        goals = [goal.title for goal in step.goals if goal.required and is_answered and self._shows_goals()]
         is_decided = step.question is not None and self.course.decided_by(step.question, position)
         return {
             "goals": goals,

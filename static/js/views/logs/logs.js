@@ -33,6 +33,9 @@ const MAX_CHARS = 14;
 /** With more servers than this, rows are lower where space is short. */
 const FEW_SERVERS = 5;
 
+/** Return the label that a server's name starts with, such as "(a)", or "". @param {string|undefined} name */
+const figureLabel = (name) => name?.match(/^\(\w\)/)?.[0] ?? "";
+
 class LogMatrix {
   /** @type {ViewModel|null} */
   #vm = null;
@@ -185,6 +188,11 @@ class LogMatrix {
     this.root.classList.toggle("has-snap", columns.base > 0);
     this.root.classList.toggle("many", Object.keys(state.servers).length > FEW_SERVERS);
     this.root.classList.toggle("has-note", columns.noted);
+    const labelled = Object.values(vm.names).some(figureLabel);
+    if (labelled !== this.root.classList.contains("labelled")) {
+      this.root.classList.toggle("labelled", labelled);
+      this.#window.measure(this.root);
+    }
     setHidden(this.#empty, columns.last > 0);
     this.#window.setColumns(columns);
     this.#widen(state);
@@ -275,6 +283,7 @@ class LogMatrix {
     const entry = vm.selection?.kind === "entry" && vm.selection.server === id ? vm.selection : null;
     return {
       ...row,
+      label: figureLabel(vm.names[id]),
       server: state.servers[id],
       state,
       columns: this.#columns,

@@ -15,6 +15,7 @@ const STRIKE_MS = 1000; // duration of the strike-through that replaces the fall
 /**
  * @typedef {object} RowProps
  * @property {string} id
+ * @property {string} label the server's letter in a figure of the paper, such as "(a)", or ""
  * @property {number} order the zero-based row number
  * @property {Server} server
  * @property {Server|null} above the server of the row above
@@ -118,7 +119,7 @@ function updateHeader(parts, props, shown) {
   setAttribute(parts.header, "aria-label", words.logs.rowLabel(props.id, server));
   const before = shown?.server;
   if (before && before.term === server.term && before.role === server.role && before.up === server.up) return;
-  parts.header.replaceChildren(roleGlyph(server), el("b", {}, props.id), termChip(server.term));
+  parts.header.replaceChildren(roleGlyph(server), el("b", {}, `${props.id} ${props.label}`.trim()), termChip(server.term));
   parts.node.classList.toggle("down", !server.up);
 }
 

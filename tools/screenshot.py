@@ -153,7 +153,7 @@ def homework(site: Site, path: Path) -> None:
         student.goto(f"/homework#{created['code']}")
         student.get_by_role("combobox", name="Your name").select_option(name)
         student.get_by_role("button", name="Begin").click()
-        student.get_by_role("link", name="Start: An election").click()
+        student.get_by_role("link", name="Start: Leader election").click()
         answer(student, option)
         student.get_by_role("button", name="timer run out").click()
         student.get_by_role("button", name=re.compile("^S4.*candidate")).wait_for()

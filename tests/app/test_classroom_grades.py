@@ -136,5 +136,5 @@ def test_grades_explain_a_lost_room(serve: Serve) -> None:
     owner, ben, _ = a_class(serve)
     forget_room(owner.served, ben.whole()["me"]["own"]["room"])
     problems = {one["student"]: one["problems"] for one in grades(owner, "totals")["students"]}
-    lost = "An election: Unreadable: the server cannot open the room that it was recorded in."
+    lost = "Leader election: Unreadable: the server cannot open the room that it was recorded in."
     assert problems == {"Ada Lovelace": [], "Ben Stone": [lost]}

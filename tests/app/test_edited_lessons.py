@@ -176,7 +176,7 @@ def test_grades_explain_a_run_that_cannot_be_verified(serve, lessons) -> None:
     who.ask("POST", "/api/homework/begin", {"code": homework["code"], "identity": "Ada"}, 201)
     who.ask("POST", f"{path}/files", {"text": trace})
     ((problem,),) = [each["problems"] for each in totals(teacher, path)]
-    assert problem.startswith("An election: Not verified: it was recorded with another revision of the lesson")
+    assert problem.startswith("Leader election: Not verified: it was recorded with another revision of the lesson")
 
 
 def test_an_autograder_carries_earlier_revisions(tmp_path) -> None:

@@ -26,7 +26,7 @@ def test_lesson_can_be_completed(make_settings: MakeSettings) -> None:
         assert room.guide is not None
         learner = room.enter("control")
         welcome = encoded(room.welcome("control"))
-        assert (welcome["title"], welcome["lesson"]["id"]) == ("An election", LESSON)
+        assert (welcome["title"], welcome["lesson"]["id"]) == ("Leader election", LESSON)
         assert welcome["stage_names"].keys() == {"S1", "S2", "S3", "S4", "S5"}
         asked = await take_lesson(room, learner)
         assert asked == [question.id for question in room.guide.scenario.questions]

@@ -126,7 +126,7 @@ def test_page_declares_its_language(client: Browser) -> None:
     assert page.headers["vary"] == "Accept-Language, Cookie"
     assert '<html lang="zh-CN">' in page.text
     assert "/scripts/words/zh-CN.js" in page.text
-    assert "一次选举" in page.text
+    assert "领导者选举" in page.text
     english = client.get("/", headers={"accept": "text/html", "accept-language": "zh-CN", "cookie": "language=en"})
     assert '<html lang="en">' in english.text
     assert "zh-CN.js" not in english.text

@@ -65,7 +65,7 @@ def test_lesson_goals_and_answers_are_replayed(make_settings: MakeSettings) -> N
         states = {frame["id"]: frame["state"] for frame in frames if frame["type"] == "question"}
         assert states == dict.fromkeys(asked, "right")
         assert room.replay is not None
-        assert (room.title, room.replay.answers) == ("An election", len(asked))
+        assert (room.title, room.replay.answers) == ("Leader election", len(asked))
 
     timed(story())
 

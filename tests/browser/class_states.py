@@ -186,7 +186,7 @@ def own_homework(visitor: Visitor) -> None:
 
 def homework_in_the_lab(visitor: Visitor) -> None:
     own_homework(visitor)
-    visitor.page.get_by_role("link", name="Start: An election").click()
+    visitor.page.get_by_role("link", name="Start: Leader election").click()
     visitor.lab.ready()
     expect(visitor.page.get_by_role("group", name="Homework")).to_be_visible()
 

@@ -12,10 +12,10 @@ from playwright.sync_api import Locator, Page, expect
 from tests.browser.conftest import NewContext, Server
 from tests.browser.lab import Lab
 
-LESSON = "An election"
+LESSON = "Leader election"
 PRESENTER = "Dr. Okafor"
 CODE = re.compile(r"[A-Z0-9]{3}-[A-Z0-9]{3}")
-STANDS = re.compile("^Stand for election")
+STANDS = re.compile("^Start an election")
 ASKS = re.compile("^Ask the others")
 
 

@@ -301,7 +301,7 @@ def question(visitor: Visitor) -> None:
 def answered(visitor: Visitor) -> None:
     question(visitor)
     lesson = visitor.lab.lesson
-    lesson.get_by_role("radio", name=re.compile("^Stand for election")).check()
+    lesson.get_by_role("radio", name=re.compile("^Start an election")).check()
     lesson.get_by_role("button", name="Lock in answer").click()
     visitor.see("Your prediction is locked")
     visitor.press("4")

@@ -23,7 +23,7 @@ from tests.browser.classes import (
 from tests.browser.conftest import LIMIT_S, NewContext, Server, Watch
 from tests.browser.lab import verify
 
-NEXT = "Split votes"
+NEXT = "Split votes and random timeouts"
 FIRST_GOAL = "S4 starts an election"
 
 
@@ -86,7 +86,7 @@ def test_moving_to_the_next_scenario_keeps_all_work(
 
     dialog = ask_to_move(page)
     assert chosen(dialog) == NEXT
-    expect(dialog).to_contain_text("The class is at An election.")
+    expect(dialog).to_contain_text("The class is at Leader election.")
     expect(dialog).to_contain_text("1 student who is following will move at once.")
     expect(dialog).to_contain_text("1 student exploring alone can finish first.")
     dialog.get_by_role("button", name="Take the class there").click()
@@ -134,7 +134,7 @@ def test_the_scenario_dialog_works_with_the_keyboard(page: Page, server: Server)
     page.keyboard.press("Escape")
     expect(dialog).to_have_count(0)
     expect(button).to_be_focused()
-    expect(page.get_by_role("heading", level=1, name="An election")).to_be_visible()
+    expect(page.get_by_role("heading", level=1, name="Leader election")).to_be_visible()
 
     page.keyboard.press("Enter")
     expect(dialog.get_by_role("combobox", name="To")).to_be_focused()

@@ -27,10 +27,10 @@ def test_a_chinese_locale_gets_chinese_pages(new_context: NewContext, server: Se
     page.goto(server.url)
     expect(page.locator("html")).to_have_attribute("lang", "zh-CN")
     expect(page.get_by_role("heading", name="看五台服务器就同一份数据达成一致。")).to_be_visible()
-    expect(page.get_by_role("listitem").filter(has_text="一次选举")).to_contain_text("10 分钟")
+    expect(page.get_by_role("listitem").filter(has_text="领导者选举")).to_contain_text("10 分钟")
     expect(page.get_by_role("combobox", name="语言")).to_have_value("zh-CN")
-    page.get_by_role("link", name="一次选举").click()
-    expect(page.get_by_role("region", name="课程").get_by_role("heading", name="一次选举")).to_be_visible()
+    page.get_by_role("link", name="领导者选举").click()
+    expect(page.get_by_role("region", name="课程").get_by_role("heading", name="领导者选举")).to_be_visible()
 
 
 def test_a_lesson_can_be_played_in_chinese(new_context: NewContext, server: Server) -> None:
@@ -193,7 +193,7 @@ def test_an_offline_page_keeps_the_language_of_its_export(
     alone.context.set_offline(True)
     alone.goto(saved.as_uri())
     expect(alone.locator("html")).to_have_attribute("lang", "zh-CN")
-    expect(alone.get_by_role("region", name="课程").get_by_role("heading", name="一次选举")).to_be_visible()
+    expect(alone.get_by_role("region", name="课程").get_by_role("heading", name="领导者选举")).to_be_visible()
     alone.keyboard.press("End")
     alone.keyboard.press("4")
     alone.keyboard.press("y")

@@ -107,7 +107,7 @@ USER_OF: Final = {str(number): name for number, name in enumerate(USERS, 71)}
 def homework(page: Page, new_context: NewContext, server: Server) -> None:
     """Create homework and hand in part of it as Amara."""
     page.goto(f"{server.url}/homework/new")
-    page.get_by_role("combobox", name="What they do").select_option(label="An election")
+    page.get_by_role("combobox", name="What they do").select_option(label="Leader election")
     page.get_by_role("textbox", name="Name of the homework").fill("Week 3")
     page.get_by_text("Class list and late work").click()
     page.get_by_role("textbox", name="Class list").fill(CLASS_LIST)
@@ -120,7 +120,7 @@ def homework(page: Page, new_context: NewContext, server: Server) -> None:
     own.goto(f"http://{link}")
     own.get_by_role("combobox", name="Your name").select_option("Amara Diallo")
     own.get_by_role("button", name="Begin").click()
-    own.get_by_role("link", name="Start: An election").click()
+    own.get_by_role("link", name="Start: Leader election").click()
     amara = Person(own, Lab(own), "Amara Diallo")
     amara.lab.ready()
     answer(amara, STANDS)

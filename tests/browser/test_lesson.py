@@ -1,4 +1,4 @@
-"""The scenario "An election", with one right and one wrong answer."""
+"""The scenario "Leader election", with one right and one wrong answer."""
 
 from __future__ import annotations
 
@@ -12,14 +12,14 @@ from tests.browser.lab import Lab
 
 def test_predictions_are_locked_and_then_judged(page: Page, server: Server) -> None:
     page.goto(server.url)
-    page.get_by_role("link", name=re.compile("^An election")).click()
+    page.get_by_role("link", name=re.compile("^Leader election")).click()
     lab = Lab(page)
     lab.ready()
-    expect(lab.lesson.get_by_role("heading", name="An election")).to_be_visible()
+    expect(lab.lesson.get_by_role("heading", name="Leader election")).to_be_visible()
     assert "#room=" in page.url
 
     expect(lab.lesson.get_by_text("Predict before you see it")).to_be_visible()
-    lab.lesson.get_by_role("radio", name=re.compile("^Stand for election")).check()
+    lab.lesson.get_by_role("radio", name=re.compile("^Start an election")).check()
     lab.lesson.get_by_role("button", name="Lock in answer").click()
     expect(lab.lesson.get_by_text("Your prediction is locked")).to_be_visible()
     following = lab.lesson.get_by_role("button", name="Next")

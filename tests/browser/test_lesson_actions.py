@@ -162,7 +162,7 @@ def test_lesson_links_open_in_a_new_tab_and_recordings_are_ticked(page: Page, se
     lab.open(server.url + WRITE_IT)
     with page.expect_popup() as opened:
         lab.lesson.get_by_role("link", name="an election").click()
-    expect(opened.value.get_by_role("heading", name="An election")).to_be_visible()
+    expect(opened.value.get_by_role("heading", name="Leader election")).to_be_visible()
     expect(lab.lesson).to_be_visible()
 
 

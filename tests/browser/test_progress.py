@@ -15,7 +15,7 @@ ELECTION = "/lab?lesson=the-raft-algorithm&scenario=an-election"
 
 
 def take_first_step(lab: Lab) -> None:
-    """Complete the first step of "An election"."""
+    """Complete the first step of "Leader election"."""
     lab.lesson.get_by_role("button", name="Skip").click()
     lab.page.keyboard.press("4")
     lab.page.keyboard.press("e")
@@ -26,9 +26,9 @@ def test_a_lesson_resumes_where_it_was_left(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}{ELECTION}")
     take_first_step(lab)
     page.goto(server.url)
-    entry = page.get_by_role("listitem").filter(has=page.get_by_role("link", name=re.compile("^An election")))
+    entry = page.get_by_role("listitem").filter(has=page.get_by_role("link", name=re.compile("^Leader election")))
     expect(entry).to_contain_text("Step 2 of 4")
-    page.get_by_role("link", name="Resume “An election”").click()
+    page.get_by_role("link", name="Resume “Leader election”").click()
     lab.ready()
     expect(lab.lesson.get_by_text("S4 needs three of the five votes")).to_be_visible()
     expect(lab.server("S4")).to_have_accessible_name(re.compile(", candidate, term 1, "))
@@ -47,7 +47,7 @@ def test_a_lesson_resumes_after_a_server_restart(page: Page, tmp_path: Path, wat
     second = Server(tmp_path, "--port", str(urlsplit(first.url).port))
     try:
         page.goto(second.url)
-        page.get_by_role("link", name="Resume “An election”").click()
+        page.get_by_role("link", name="Resume “Leader election”").click()
         lab.ready()
         expect(lab.lesson.get_by_text("S4 needs three of the five votes")).to_be_visible()
         expect(lab.server("S4")).to_have_accessible_name(re.compile(", candidate, term 1, "))

@@ -204,7 +204,7 @@ def test_a_question_is_asked_in_the_caption(visitor: Visitor) -> None:
     project(visitor)
     expect(visitor.lab.time.get_by_text("Waiting for your answer")).to_be_visible()
     expect(visitor.lab.lesson.get_by_text("S4 has not heard from a leader")).to_be_visible()
-    visitor.lab.lesson.get_by_role("radio", name=re.compile("^Stand for election")).check()
+    visitor.lab.lesson.get_by_role("radio", name=re.compile("^Start an election")).check()
     visitor.lab.lesson.get_by_role("button", name="Lock in answer").click()
     expect(visitor.lab.lesson.get_by_text("Five stations share one catalog")).to_be_visible()
     visitor.press("4")

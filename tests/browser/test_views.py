@@ -34,7 +34,7 @@ def test_a_folded_view_opens_with_one_click_or_when_it_is_needed(page: Page, kin
 
 def test_followers_see_the_views_that_the_presenter_opens(new_context: NewContext, server: Server) -> None:
     page = new_context().new_page()
-    dashboard = open_class(page, server, lesson="Log repair")
+    dashboard = open_class(page, server, lesson="Log repair: the AppendEntries consistency check")
     presenter, follower = present(page), student(new_context, server, dashboard.code, "Amara")
     presenter.lab.unfold("Safety")
     expect(follower.lab.inspector.get_by_role("tabpanel", name="Safety")).to_be_visible()

@@ -93,7 +93,7 @@ def test_a_submission_is_graded_with_the_standard_library_alone(autograder: Auto
     document = autograder.run()
     assert document["score"] == FINISHED["an-election"]
     assert document["tests"][0] == {
-        "name": "An election: S4 stands for election",
+        "name": "Leader election: S4 starts an election",
         "score": 1,
         "max_score": 1,
         "output": "Met at 0.000 s, event 1: S4 stands for election in term 1.",
@@ -196,7 +196,7 @@ def test_the_command_writes_the_archive(tmp_path: Path, capsys: pytest.CaptureFi
     assert main(["grade-package", LESSON, "--out", str(out)]) == 0
     assert zipfile.is_zipfile(out)
     said = capsys.readouterr()
-    assert "The Raft algorithm, 140 points" in said.out
+    assert "The Raft algorithm, 137 points" in said.out
     assert "signatures will not be checked" in said.err
     assert "do not say whose they are: they count for the student who hands them in" in said.err
     rubric = tmp_path / "rubric.yaml"

@@ -137,4 +137,4 @@ def test_texts_of_rules_and_variants_are_extracted() -> None:
 
 def test_election_scenario_is_translated() -> None:
     lesson = course().spoken("zh-CN").lesson("the-raft-algorithm")
-    assert (lesson.title, lesson.scenario("an-election").title) == ("Raft 算法", "一次选举")
+    assert (lesson.title, lesson.scenario("an-election").title) == ("Raft 算法", "领导者选举")

@@ -42,7 +42,7 @@ export const menus = {
   transferHere: t("Hand leadership to it"),
   promote: t("Promote to voter"),
   remove: t("Remove from the cluster"),
-  force: t("Force a cluster of one (unsafe)"),
+  force: t("Force a new cluster"),
   readmit: t("Add as a voter at once"),
   add: t("Add a server…"),
   addTo: t("A new server"),

@@ -1,0 +1,344 @@
+"""Runs in which one server, the player, receives a series of instructive inputs.
+
+The other servers act at random, and their messages to the player pile up in the network. Each turn delivers the input
+on which the most wrong rules fail.
+"""
+
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+from typing import Final
+
+from raft_core.explore.seeded_random import SeededRandom
+from raft_core.ids import ServerId, server_name
+from raft_core.messages import AppendEntries, AppendEntriesReply, RequestVote, RequestVoteReply
+from raft_core.node import Node
+from raft_core.practice.histories import Logs, electable, log_end, random_histories, replay
+from raft_core.practice.misconceptions.durability import KEEPS_VOLATILE_STATE
+from raft_core.practice.problem import Misconception
+from raft_core.practice.reactions import Input, LocalEvent, Outcome, ServerState, react, rules_of
+from raft_core.practice.recorder import PAUSE, ScriptFailedError
+
+MAX_TERM: Final = 9
+MAX_ENTRIES: Final = 6
+
+_TURNS: Final = (3, 5, 6)
+_SIZES: Final = ((3,), (3, 3, 5), (3, 5, 5))
+_DIVERGENT_PERCENT: Final = (25, 30, 0)
+_RESTART_TURNS: Final = ((None,), (2, 3, 3, 4, 5, None), (6, None, None, None))
+"""For each level, the turns from which the player may crash. One of them is drawn."""
+_CAMPAIGN_STAGES: Final = ("follower", "candidate", "outvoted", "leader", "leader", *("second election",) * 3)
+_LEVEL_1_KINDS: Final[Sequence[tuple[type, ...]]] = (
+    (RequestVote, AppendEntries, AppendEntries),
+    (RequestVote, RequestVote, AppendEntries),
+    (AppendEntries, AppendEntries, RequestVote),
+)
+_MAX_MOVES: Final = 7
+"""The number of moves after which a turn settles for the best input that there is."""
+_WANTED: Final = 10
+"""The score for exposing one wanted misconception, which is enough to end the search."""
+
+
+@dataclass(frozen=True)
+class Turn:
+    """One input, and the player's node before it.
+
+    `script` ends with the reaction, which starts at `position`. In the scripts of later turns it starts at
+    `run_position`.
+    """
+
+    node: Node
+    cause: Input
+    script: str
+    position: int
+    run_position: int
+
+
+@dataclass(frozen=True)
+class _Offer:
+    """An input that the player could receive next, with the directive that causes it."""
+
+    cause: Input
+    directive: str
+
+
+def react_with(node: Node, cause: Input, misconception: Misconception) -> Outcome:
+    """Return the reaction of a server that follows a wrong rule."""
+    if misconception is KEEPS_VOLATILE_STATE and cause is LocalEvent.RESTART:
+        return Outcome(ServerState.of(node))
+    return react(node, cause, rules_of(misconception.variant))
+
+
+def plan_turns(random: SeededRandom, level: int, wanted: Sequence[Misconception]) -> list[Turn] | None:
+    """Return the turns of a new run, which expose as many of `wanted` as possible, or None if it turns out dull."""
+    return _Run(random, level, wanted).play()
+
+
+class _Run:
+    """A cluster after a short history. Level 1 has timely messages, 2 adds faults, and 3 lets the player lead."""
+
+    def __init__(self, random: SeededRandom, level: int, wanted: Sequence[Misconception]) -> None:
+        self.random, self.level, self.wanted = random, level, list(wanted)
+        size = random.pick(_SIZES[level - 1])
+        histories = random_histories(random, size, range(2, 5), MAX_ENTRIES - 2)
+        diverges = random.happens(_DIVERGENT_PERCENT[level - 1])
+        self.kinds = random.pick(_LEVEL_1_KINDS) if level == 1 else ()
+        has_choice = self.kinds[:2] == (RequestVote, RequestVote) and random.happens(60)
+        servers = range(1, size + 1)
+        starts = (
+            (history, player)
+            for history in histories
+            for player in random.shuffled(electable(history.logs) if level == 3 else servers)
+            if history.logs[player - 1]
+            and (not diverges or _can_be_overwritten(history.logs, player))
+            and (not has_choice or history.logs[player - 1] == min(history.logs, key=log_end))
+        )
+        history, self.player = next(starts)
+        self.run = replay(history)
+        self.run.do(f"set max_append_entries={random.pick((1, 1, 2))} max_inflight=16")
+        self.name = server_name(self.player)
+        self.others = [server for server in servers if server != self.player]
+        self.restart_turn = random.pick(_RESTART_TURNS[level - 1])
+        self.must_yield = False
+        self.turns: list[Turn] = []
+        self.seen: list[tuple[object, ...]] = []
+
+    @property
+    def node(self) -> Node:
+        return self.run.node(self.player)
+
+    @property
+    def turns_left(self) -> int:
+        return _TURNS[self.level - 1] - len(self.turns)
+
+    def play(self) -> list[Turn] | None:
+        self._warm_up()
+        while self.turns_left:
+            offer = self._find_offer()
+            if offer is None:
+                return None
+            self._take_turn(offer)
+        if self.run.findings:
+            raise ScriptFailedError(f"Raft violated a property: {self.run.findings[0].says}")
+        return self.turns if self._is_varied() else None
+
+    def _is_varied(self) -> bool:
+        return len(self.seen) - len(set(self.seen)) < self.level
+
+    def _warm_up(self) -> None:
+        """Give the player a past, so that late messages are in flight and the first turn has something to decide."""
+        if self.level == 3:
+            self._start_campaign()
+        elif self.kinds[:2] == (RequestVote, RequestVote):
+            self._start_rivals()
+        else:
+            self._elect_other()
+            for leader in self._leaders():
+                if self.level == 2 and self.random.happens(75):
+                    self.run.deliver(leader, self.player, "RequestVote")
+                for _ in range(self.random.between(2, 3) if self.level == 2 else self.random.between(0, 2)):
+                    self._write()
+                    self._talk()
+                    self._talk()
+                    self._heartbeat()
+                    if self.level == 2 and self.random.happens(20):
+                        self.run.do(f"deliver {server_name(leader)}>{self.name} AppendEntries newest")
+
+    def _start_campaign(self) -> None:
+        stage = self.random.pick(_CAMPAIGN_STAGES)
+        if stage == "follower":
+            return
+        self.run.do(f"timeout {self.name}")
+        if stage == "outvoted":
+            self.must_yield = True
+            self._elect_other()
+        self._talk()
+        if stage == "second election":
+            self.run.do(f"timeout {self.name}")
+        if stage == "leader":
+            self._deliver([(other, self.player) for other in self.others])
+        elif len(self.others) > 2 and stage != "outvoted" and self.random.happens(70):
+            # A head start leaves turns for leading.
+            self._talk()
+            link = f"{server_name(self.random.pick(self.others))}>{self.name} RequestVoteReply"
+            if self.run.attempt(f"duplicate {link} all"):
+                self.run.do(f"deliver {link} newest")
+
+    def _find_offer(self) -> _Offer | None:
+        """Let the other servers act until an input is instructive enough, and return the best one."""
+        for moves in range(_MAX_MOVES + 1):
+            scored = [(self._score(offer.cause), offer) for offer in self.random.shuffled(list(self._offers()))]
+            score, best = max(scored, key=lambda pair: pair[0], default=(-1, None))
+            if score >= (_WANTED - moves if moves < _MAX_MOVES else 0):
+                return best
+            self.random.pick(self._moves())()
+            self.run.do(PAUSE)
+        return None
+
+    def _offers(self) -> Iterator[_Offer]:
+        node = self.node
+        for other in self.others:
+            messages = [flight.message for flight in self.run.world.flights_on(other, self.player)]
+            for kind in (RequestVote, RequestVoteReply, AppendEntries, AppendEntriesReply):
+                same = [message for message in messages if isinstance(message, kind)]
+                directive = f"deliver {server_name(other)}>{self.name} {kind.type_name}"
+                if same and (self.level > 1 or same[0].term >= node.current_term):
+                    yield _Offer(same[0], directive)
+                if len(same) > 1 and (self.level > 1 or same[-1].term >= node.current_term):
+                    yield _Offer(same[-1], f"{directive} newest")
+        if self.level == 3 and node.role_name != "leader" and node.current_term < MAX_TERM - 1:
+            yield _Offer(LocalEvent.TIMEOUT, f"timeout {self.name}")
+        if self.restart_turn is not None and len(self.turns) + 1 >= self.restart_turn:
+            yield _Offer(LocalEvent.RESTART, f"crash {self.name}; restart {self.name}")
+
+    def _score(self, cause: Input) -> int:
+        """Rate an input. It is negative if the input must not be used."""
+        node = self.node
+        if _is_ambiguous(node, cause) or (self.kinds and type(cause) is not self.kinds[len(self.turns)]):
+            return -1
+        before, right = ServerState.of(node), react(node, cause)
+        repeats = self.seen.count(_character(before, cause, right))
+        score = 2 + _WANTED * len(self._exposed(cause, right)) - 2 * min(repeats, 1)
+        if cause is LocalEvent.RESTART:
+            return score + _WANTED if before.voted_for and not repeats else -1
+        if self.level == 1 and isinstance(cause, RequestVote):
+            return score + _WANTED
+        if self.level < 3:
+            return score if repeats else score + 2 * (right.state != before) + 6 * (right.state.log != before.log)
+        if before.role != "follower" and right.state.role == "follower":
+            # Stepping down ends the story, unless the player can stand again.
+            return score + _WANTED if self.turns_left == 1 or self.must_yield else -1
+        if self.turns_left == 1 and before.role != "follower":
+            return 0
+        if before.role == "follower":
+            return _WANTED if cause is LocalEvent.TIMEOUT else -1
+        if cause is LocalEvent.TIMEOUT:
+            return _WANTED if not (self.turns or self.must_yield or self._has_late_votes()) else 1
+        return score + 5 * (right.state != before) + 2 * (right.state.commit_index > before.commit_index)
+
+    def _has_late_votes(self) -> bool:
+        flights = (flight for other in self.others for flight in self.run.world.flights_on(other, self.player))
+        return any(flight.message.term < self.node.current_term for flight in flights)
+
+    def _exposed(self, cause: Input, right: Outcome) -> list[Misconception]:
+        return [each for each in self.wanted if _differs(react_with(self.node, cause, each), right)]
+
+    def _take_turn(self, offer: _Offer) -> None:
+        run, cause, node = self.run, offer.cause, self.node.copy()
+        right = react(node, cause)
+        self.seen.append(_character(ServerState.of(node), cause, right))
+        self.must_yield &= right.state.role != "follower"
+        exposed = self._exposed(cause, right)
+        self.wanted = [each for each in self.wanted if each not in exposed]
+        is_newest = offer.directive.endswith("newest")
+        may_repeat = isinstance(cause, RequestVoteReply) or not (is_newest or isinstance(cause, LocalEvent))
+        if self.level > 1 and may_repeat and self.random.happens(75):
+            run.do(offer.directive.replace("deliver", "duplicate").replace("newest", "all"))
+        # The demonstration drops the messages on other links first, because they would hide the one that matters.
+        link = None if isinstance(cause, LocalEvent) else (cause.source, self.player)
+        drops = [f"drop {server_name(one)}>{server_name(to)} all" for one, to in self._links() if (one, to) != link]
+        length, position = len(run.lines), run.position
+        for directive in offer.directive.split("; "):
+            run.do(PAUSE, directive)
+        state = right.state
+        if ServerState.of(self.node) != state:
+            raise ScriptFailedError(f"the simulator does not confirm {right}:\n{run.script}")
+        run.do(PAUSE, f"expect {self.name}.role = {state.role} and {self.name}.term = {state.current_term}")
+        script = "\n".join([*run.lines[:length], *drops, *run.lines[length:], ""])
+        self.turns.append(Turn(node, cause, script, position + len(drops), position))
+        if self.level == 1 and not isinstance(cause, LocalEvent):
+            # At level 1 messages get lost, but never arrive late.
+            direction = f"{server_name(cause.source)}>{self.name}"
+            if isinstance(cause, AppendEntries):
+                run.attempt(f"drop {direction} RequestVote all")
+            if is_newest:
+                run.attempt(f"drop {direction} {cause.type_name} all")
+
+    def _moves(self) -> Sequence[Callable[[], None]]:
+        """Return the moves that make sense now. A move that is listed twice is twice as likely."""
+        if self.level == 3 and self.turns_left == 1:
+            return (self._elect_other, self._talk)
+        if self.level == 3:
+            return (self._talk, self._talk, self._write) if self.node.role_name == "leader" else (self._talk,)
+        if self.kinds and self.kinds[len(self.turns)] is RequestVote:
+            return (self._elect_other, self._start_rivals)
+        if not self._leaders():
+            return (self._elect_other, self._talk)
+        replication = (self._write, self._write, self._talk, self._talk, self._talk, self._heartbeat, self._lose)
+        return (
+            replication if self.level == 1 else (*replication, self._elect_other, self._elect_other, self._start_rivals)
+        )
+
+    def _leaders(self) -> list[ServerId]:
+        """Return the servers that believe that they lead."""
+        return [each for each in (*self.others, self.player) if self.run.node(each).role_name == "leader"]
+
+    def _links(self) -> list[tuple[ServerId, ServerId]]:
+        """Return the directions in which messages are in flight."""
+        return sorted({(flight.message.source, flight.message.target) for flight in self.run.world.flights()})
+
+    def _deliver(self, links: Sequence[tuple[ServerId, ServerId]]) -> None:
+        for source, target in links:
+            for _ in self.run.world.flights_on(source, target):
+                self.run.deliver(source, target)
+
+    def _time_out(self, server: ServerId) -> None:
+        node = self.run.node(server)
+        if node.role_name != "leader" and node.current_term < min(MAX_TERM, self.node.current_term + 2):
+            self.run.do(f"timeout {server_name(server)}")
+
+    def _elect_other(self) -> None:
+        """Let another server ask everyone but the player for a vote."""
+        leaders = self._leaders()
+        logs = tuple(self.run.log(server) for server in range(1, len(self.others) + 2))
+        hopeful = [each for each in electable(logs) if each != self.player and each not in leaders]
+        candidate = self.random.pick(hopeful or self.others)
+        self._time_out(candidate)
+        voters = [each for each in self.others if each != candidate]
+        self._deliver([(candidate, voter) for voter in voters] + [(voter, candidate) for voter in voters])
+
+    def _start_rivals(self) -> None:
+        for candidate in self.random.shuffled(self.others)[:2]:
+            self._time_out(candidate)
+
+    def _write(self) -> None:
+        for leader in self._leaders():
+            for _ in range(min(self.random.between(1, 2), MAX_ENTRIES - len(self.run.log(leader)))):
+                client = len(self.run.world.clients) + 1
+                self.run.do(f"client c{client} put x {client} to={server_name(leader)}")
+
+    def _heartbeat(self) -> None:
+        for leader in self._leaders():
+            self.run.do(f"heartbeat {server_name(leader)}")
+
+    def _talk(self) -> None:
+        """Deliver most messages that are not addressed to the player, and then most of the replies."""
+        for _ in range(2):
+            self._deliver([link for link in self._links() if link[1] != self.player and self.random.happens(80)])
+
+    def _lose(self) -> None:
+        self.run.attempt(f"drop {server_name(self.random.pick(self._leaders()))}>{self.name} AppendEntries")
+
+
+def _can_be_overwritten(logs: Logs, player: ServerId) -> bool:
+    """Return whether a server that can win an election lacks one of the player's entries."""
+    own = logs[player - 1]
+    return any(logs[server - 1][: len(own)] != own for server in electable(logs))
+
+
+def _is_ambiguous(node: Node, cause: Input) -> bool:
+    """Return whether Figure 2, read literally, would lower commitIndex, which no implementation does."""
+    return isinstance(cause, AppendEntries) and cause.last_index < node.commit_index < cause.leader_commit
+
+
+def _differs(wrong: Outcome, right: Outcome) -> bool:
+    """Return whether two reactions differ in more than a leader's optional AppendEntries."""
+    return (wrong.state, wrong.saved, wrong.message.fields) != (right.state, right.saved, right.message.fields)
+
+
+def _character(before: ServerState, cause: Input, outcome: Outcome) -> tuple[object, ...]:
+    """Summarize a turn, so that a run does not ask the same thing twice."""
+    if isinstance(cause, LocalEvent):
+        return (cause,)
+    changed = [name for name, value in vars(before).items() if value != getattr(outcome.state, name)]
+    decisions = [value for value in outcome.message.fields.values() if isinstance(value, bool)]
+    return (cause.type_name, cause.term < before.current_term, *changed, *decisions)

@@ -41,6 +41,23 @@ class CandidateMistakes(Texts):
         "votedFor is cleared only when the term changes. A slower candidate of the same term may still ask (§5.2)."
     )
     clears_harm = Text("These servers clear their vote. S2 elects S1, hears from it, and elects S3 in the same term.")
+    known_title = Text("A candidate needs only the entries that the voter knows to be committed")
+    known_feedback = Text(
+        "A voter compares the candidate's log with its whole log. It may hold a committed entry without knowing "
+        "that yet (§5.4.1)."
+    )
+    known_harm = Text(
+        "These servers compare with their commitIndex. S2 does not know yet that entry 2 is committed, and elects S3, "
+        "which overwrites it."
+    )
+    term_check_title = Text("The election restriction compares current terms")
+    term_check_feedback = Text(
+        "That check only refuses requests from earlier terms. The election restriction compares the logs (§5.4.1)."
+    )
+    one_vote_title = Text("The election restriction is one vote per term")
+    one_vote_feedback = Text(
+        "That check prevents two leaders in one term. The election restriction compares the logs (§5.4.1)."
+    )
 
 
 _THREE: Final = f"cluster S1 S2 S3 {BY_HAND}"
@@ -131,4 +148,35 @@ CLEARS_VOTE_UNDER_LEADER: Final = Misconception(
         "deliver S3>S2",
         "deliver S2>S3; expect violated.election_safety",
     ),
+)
+
+COMPARES_WITH_COMMIT_INDEX: Final = Misconception(
+    name="compares-with-commit-index",
+    title=CandidateMistakes.known_title(),
+    feedback=CandidateMistakes.known_feedback(),
+    scenario="the-election-restriction",
+    variant="compares_with_commit_index",
+    harm=harm(
+        CandidateMistakes.known_harm(),
+        f"{_THREE} variant=compares_with_commit_index\n"
+        "server S1 log=1,1 commit=2\nserver S2 log=1,1 commit=1\nserver S3 log=1 commit=1",
+        "timeout S3",
+        "deliver S3>S2",
+        "deliver S2>S3; expect violated.leader_completeness",
+        "settle; expect S2.log = 1,2",
+    ),
+)
+
+RESTRICTION_IS_TERM_CHECK: Final = Misconception(
+    name="restriction-is-term-check",
+    title=CandidateMistakes.term_check_title(),
+    feedback=CandidateMistakes.term_check_feedback(),
+    scenario="the-election-restriction",
+)
+
+RESTRICTION_IS_ONE_VOTE: Final = Misconception(
+    name="restriction-is-one-vote",
+    title=CandidateMistakes.one_vote_title(),
+    feedback=CandidateMistakes.one_vote_feedback(),
+    scenario="the-election-restriction",
 )

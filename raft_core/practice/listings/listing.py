@@ -1,0 +1,137 @@
+"""A handler as a series of steps, each with several forms, and the code that one choice of forms gives."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from difflib import SequenceMatcher
+from textwrap import dedent, indent
+
+from raft_core.explore.seeded_random import SeededRandom
+from raft_core.practice.listings.languages import FIELD_NAMES, INDENT, LANGUAGES, LOCAL_NAMES, render
+from raft_core.practice.problem import Misconception
+
+
+@dataclass(frozen=True)
+class Fault:
+    """A replacement in a form, after which the code behaves like the misconception's variant."""
+
+    misconception: Misconception
+    old: str
+    new: str
+
+
+class Form:
+    """One correct way to write a step, as a template (see `languages`), and the faults that it can have."""
+
+    def __init__(self, template: str, *faults: Fault) -> None:
+        self.template = dedent(template).strip()
+        self.faults = faults
+
+    def lines(self, fault: Fault | None = None) -> list[str]:
+        """Return the lines of the template, with `fault` if it is one of this form's."""
+        template = self.template
+        if fault is not None and self.has(fault):
+            if template.count(fault.old) != 1:
+                raise ValueError(f"{fault.old!r} must occur once in:\n{template}")
+            template = template.replace(fault.old, fault.new)
+        return [line for line in indent(template, INDENT).splitlines() if line.strip()]
+
+    def has(self, fault: Fault) -> bool:
+        """Return whether a fault belongs to this form."""
+        return fault in self.faults
+
+
+class Step:
+    """A part of a handler. `rule` says what it must do. Neighbouring steps that are `movable` run in any order."""
+
+    def __init__(self, rule: str, *forms: Form, movable: bool = False) -> None:
+        self.rule = rule
+        self.forms = forms
+        self.movable = movable
+
+
+@dataclass(frozen=True)
+class Handler:
+    """A method of a server. `note` explains the methods that it calls, and what it may assume."""
+
+    signature: str
+    note: str
+    steps: tuple[Step, ...]
+
+    @property
+    def misconceptions(self) -> tuple[Misconception, ...]:
+        """The wrong rules that the handler's faults follow."""
+        faults = (fault for step in self.steps for form in step.forms for fault in form.faults)
+        return tuple(dict.fromkeys(fault.misconception for fault in faults))
+
+
+@dataclass(frozen=True)
+class Line:
+    """A line of code. `step` is None for the signature and for closing braces.
+
+    `prevents` has the wrong rules that the code would follow if this line were different.
+    """
+
+    text: str
+    step: Step | None = None
+    is_wrong: bool = False
+    prevents: tuple[Misconception, ...] = ()
+
+
+@dataclass(frozen=True)
+class Listing:
+    """A handler with a language, names, a form for each step, and at most one fault."""
+
+    handler: Handler
+    language: str
+    names: Mapping[str, str]
+    forms: Sequence[tuple[Step, Form]] = field(repr=False)
+    fault: Fault | None = None
+
+    @classmethod
+    def draw(cls, random: SeededRandom, handler: Handler) -> "Listing":
+        """Choose a correct listing at random."""
+        names = {**random.pick(FIELD_NAMES), **{key: random.pick(options) for key, options in LOCAL_NAMES.items()}}
+        shuffled = iter(random.shuffled([step for step in handler.steps if step.movable]))
+        steps = [next(shuffled) if step.movable else step for step in handler.steps]
+        return cls(handler, random.pick(LANGUAGES), names, [(step, random.pick(step.forms)) for step in steps])
+
+    @property
+    def possible_faults(self) -> list[Fault]:
+        """The faults of the chosen forms."""
+        return [fault for _, form in self.forms for fault in form.faults]
+
+    def lines(self) -> list[Line]:
+        """Return the code."""
+        template = [Line(f"def {self.handler.signature}:")]
+        for step, form in self.forms:
+            template += _annotate(step, form, self.fault)
+        rendered = render([line.text for line in template], self.language, self.names)
+        return [Line(text) if at is None else replace(template[at], text=text) for at, text in rendered]
+
+    def correction(self) -> list[str]:
+        """Return the correct code of the step that has the fault."""
+        correct = [form.lines() for _, form in self.forms if self.fault is not None and form.has(self.fault)]
+        template = [line.removeprefix(INDENT) for lines in correct for line in lines]
+        return [text for _, text in render(template, self.language, self.names)]
+
+
+def _annotate(step: Step, form: Form, fault: Fault | None) -> list[Line]:
+    correct, shown = form.lines(), form.lines(fault)
+    if shown != correct:
+        # A missing statement has no line of its own, so any line of its step counts.
+        wrong = _changed(shown, correct) or range(len(shown))
+        return [Line(text, step, at in wrong) for at, text in enumerate(shown)]
+    changes = [(each.misconception, _changed(correct, form.lines(each))) for each in form.faults]
+    return [
+        Line(text, step, prevents=tuple(dict.fromkeys(each for each, changed in changes if at in changed)))
+        for at, text in enumerate(correct)
+    ]
+
+
+def _changed(lines: list[str], others: list[str]) -> list[int]:
+    """Return the positions of the lines that `others` lacks, or has in a different order."""
+    if sorted(lines) == sorted(others):
+        return [at for at, (line, other) in enumerate(zip(lines, others, strict=True)) if line != other]
+    blocks = SequenceMatcher(None, lines, others, autojunk=False).get_matching_blocks()
+    same = {at for block in blocks for at in range(block.a, block.a + block.size)}
+    return [at for at in range(len(lines)) if at not in same]

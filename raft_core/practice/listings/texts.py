@@ -1,0 +1,66 @@
+"""The notes below the handlers, and the rule that each step implements."""
+
+from raft_core.phrase import Text, Texts
+
+
+class HandlerTexts(Texts):
+    """What the handlers may assume, and what their steps must do."""
+
+    disk_note = Text(
+        "persist() returns when the term, the vote and the log are on disk. send() sends at once. "
+        "term_at(i) is the term of entry i, or 0 if there is none."
+    )
+    follower_note = Text(
+        "Only followers run this handler. store_entries() correctly updates the log and commitIndex. "
+        "persist() returns when the term, the vote and the log are on disk. send() sends at once. "
+        "term_at(i) is the term of entry i, or 0 if there is none."
+    )
+    store_note = Text(
+        "A follower calls this after it has accepted an AppendEntries, and writes to disk afterwards. "
+        "Indices start at 1. term_at(i) is the term of entry i, or 0 if there is none. "
+        "truncate_after(i) deletes any entries after index i."
+    )
+    vote_reply_note = Text(
+        "votes includes the candidate's own vote, and size is the number of servers, at least 3. "
+        "The caller writes any changes to disk. Replies can be late or duplicated."
+    )
+    append_reply_note = Text(
+        "The reply repeats the prevLogIndex and the number of entries of its request. "
+        "The caller writes any changes to disk. Replies can be late or duplicated."
+    )
+    commit_note = Text(
+        "The leader calls this when a matchIndex changes. Its whole log is on its disk. "
+        "size is the number of servers, at least 3, and peers() lists the others. "
+        "term_at(i) is the term of entry i, or 0 if there is none."
+    )
+
+    new_term = Text("A server that sees a later term adopts it, clears its vote and becomes a follower (§5.1).")
+    stale_request = Text("A request from an earlier term is refused (§5.1).")
+    one_vote = Text("A server votes for one candidate per term, and repeats that vote if it is asked again (§5.2).")
+    restriction = Text(
+        "The candidate's log must be at least as up to date as the voter's whole log: "
+        "the later last term wins, and if they are equal, the longer log (§5.4.1)."
+    )
+    record_vote = Text("A server that grants its vote records it, and restarts its election timer (§5.2).")
+    disk_first = Text("The term, the vote and the log must be on disk before a message depends on them (Figure 2).")
+    follow = Text("Hearing from the leader restarts the election timer. The vote stays until the term changes (§5.2).")
+    consistency = Text("A follower accepts entries only if its entry at prevLogIndex has prevLogTerm (§5.3).")
+    acknowledge = Text("A follower acknowledges its log only up to the last entry of this request (§5.3).")
+    merge = Text(
+        "A follower deletes entries from the first conflict on, and only then. It appends the entries that it lacks "
+        "(§5.3)."
+    )
+    follower_commit = Text(
+        "commitIndex rises to leaderCommit, but not beyond this request's last entry, and never falls (Figure 2)."
+    )
+    campaign = Text("A candidate increments its term and votes for itself (§5.2).")
+    stale_reply = Text("A reply counts only in the term and the role in which its request was sent (§5.1).")
+    count_vote = Text("A candidate counts each server that grants its vote once (§5.2).")
+    majority = Text("A majority is more than half of all servers, also if their number is even (§5.2).")
+    progress = Text(
+        "Success raises matchIndex to the request's last entry, and never lowers it. A refusal only lowers nextIndex "
+        "(§5.3)."
+    )
+    leader_commit = Text(
+        "A leader commits the highest entry that more than half of the servers have, if it is of its term (§5.4.2)."
+    )

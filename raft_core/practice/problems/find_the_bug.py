@@ -1,0 +1,197 @@
+"""The student reads a handler in Python or Rust, and clicks the wrong line or says that there is none (Figure 2)."""
+
+from dataclasses import replace
+from typing import Final
+
+from raft_core.explore.seeded_random import SeededRandom
+from raft_core.phrase import Text, Texts
+from raft_core.practice.fields import Response, as_number
+from raft_core.practice.listings import elections, replication
+from raft_core.practice.listings.display import NO_LINE, CodePicture, LineField
+from raft_core.practice.listings.listing import Handler, Listing
+from raft_core.practice.misconceptions.candidates import (
+    NEVER_STEPS_DOWN,
+    RESTRICTION_IS_ONE_VOTE,
+    RESTRICTION_IS_TERM_CHECK,
+)
+from raft_core.practice.misconceptions.elections import IGNORES_LOGS, KEEPS_OLD_VOTE
+from raft_core.practice.problem import Demonstration, Level, Misconception, Problem, ProblemType, Verdict
+
+
+class FindTheBugTexts(Texts):
+    """The texts of `find-the-bug`."""
+
+    title = Text("Find the bug")
+    summary = Text("Review a handler in Python or Rust, and find the line that breaks Raft.")
+    level_1 = Text("Find the election restriction in correct code.")
+    level_2 = Text("Review the handlers of requests and of the election timeout.")
+    level_3 = Text("Review how replies are counted, logs are merged and entries are committed.")
+
+    point_question = Text("This {language} handler is correct. Where does it enforce the election restriction?")
+    point_label = Text("Select a line of the election restriction")
+    review_question = Text(
+        "This {language} handler has at most one bug. Which line is wrong? "
+        "If a statement is missing, select the block that should have it."
+    )
+    review_label = Text("Select the wrong line, or say that there is none")
+    no_bug = Text("The code is correct")
+
+    restriction_at = Text("The election restriction is in lines {first} to {last}.")
+    other_purpose = Text("Line {number} has another purpose.")
+    is_right = Text("Line {number} is right.")
+    is_wrong = Text("Line {number} is wrong.")
+    are_wrong = Text("The bug is in lines {first} to {last}.")
+    follows = Text("The code follows a wrong rule: “{title}”.")
+    all_right = Text("The code is correct.")
+    watch_bug = Text("Watch this bug do harm")
+    watch_without = Text("Watch a cluster without it")
+    watch_line = Text("Watch why line {number} matters")
+
+
+_T: Final = FindTheBugTexts
+_LANGUAGE_NAMES: Final = {"python": "Python", "rust": "Rust"}
+_HANDLERS: Final = (
+    (elections.REQUEST_VOTE,),
+    (*(elections.REQUEST_VOTE, replication.APPEND_ENTRIES) * 3, elections.ELECTION_TIMEOUT),
+    (
+        *(elections.VOTE_REPLY, replication.APPEND_REPLY) * 4,
+        *(replication.STORE_ENTRIES, replication.ADVANCE_COMMIT_INDEX) * 2,
+    ),
+)
+"""The handlers of each level. Those with more faults are listed more often."""
+_CONFUSED_STEPS: Final = {
+    RESTRICTION_IS_TERM_CHECK: elections.STALE_CANDIDATE,
+    RESTRICTION_IS_ONE_VOTE: elections.ONE_VOTE,
+}
+_LENGTHS: Final = range(10, 26)
+_CORRECT_PERCENT: Final = 17
+
+
+def _review_level(summary: str, handlers: tuple[Handler, ...], main: Misconception) -> Level:
+    others = dict.fromkeys(each for handler in handlers for each in handler.misconceptions if each is not main)
+    # With four of five, always answering "correct" would master the level too often.
+    return Level(summary, (main,), needed=5, window=6, occasional=tuple(others))
+
+
+_LEVELS: Final = (
+    Level(_T.level_1(), tuple(_CONFUSED_STEPS)),
+    _review_level(_T.level_2(), _HANDLERS[1], KEEPS_OLD_VOTE),
+    _review_level(_T.level_3(), _HANDLERS[2], NEVER_STEPS_DOWN),
+)
+
+
+class _CodeProblem(Problem):
+    """A listing in which some lines count as the answer."""
+
+    def __init__(self, listing: Listing, label: str, no_line: str | None, answers: list[int]) -> None:
+        self.listing = listing
+        self._lines = dict(enumerate(listing.lines(), 1))
+        self._answers = answers or [NO_LINE]
+        code = tuple(line.text for line in self._lines.values())
+        self._picture = CodePicture(listing.language, code, listing.handler.note)
+        self._judged_picture = replace(self._picture, marked=tuple(answers), correction=tuple(listing.correction()))
+        self.picture = self._picture
+        numbers = tuple(number for number, line in self._lines.items() if line.step is not None)
+        self.fields = (LineField(label=label, numbers=numbers, no_line=no_line),)
+        self.solution = {"answer": self._answers[0]}
+
+    def is_correct(self, response: Response) -> bool:
+        return response["answer"] in self._answers
+
+    def _rule_of(self, number: int) -> tuple[str, ...]:
+        step = self._lines[number].step
+        return (step.rule,) if step is not None and step.rule else ()
+
+
+class FindTheRestriction(_CodeProblem):
+    """A correct handler of RequestVote."""
+
+    def __init__(self, listing: Listing) -> None:
+        lines = enumerate(listing.lines(), 1)
+        answers = [number for number, line in lines if line.step is elections.ELECTION_RESTRICTION]
+        super().__init__(listing, _T.point_label(), None, answers)
+        self.question = _T.point_question(_LANGUAGE_NAMES[listing.language])
+
+    def respond_with(self, misconception: Misconception) -> Response:
+        step = _CONFUSED_STEPS[misconception]
+        return {"answer": next(number for number, line in self._lines.items() if line.step is step)}
+
+    def judge(self, response: Response) -> Verdict:
+        chosen, first = as_number(response["answer"]), self._answers[0]
+        explanation = (_T.restriction_at(first=first, last=self._answers[-1]), *self._rule_of(first))
+        shown = _harm(IGNORES_LOGS, _T.watch_without())
+        if self.is_correct(response):
+            return Verdict(True, explanation, shown, picture=self._judged_picture)
+        misconception = next((each for each, step in _CONFUSED_STEPS.items() if step is self._lines[chosen].step), None)
+        if misconception is None:
+            explanation = (_T.other_purpose(chosen), *self._rule_of(chosen), *explanation)
+        return Verdict(False, explanation, shown, misconception, picture=self._judged_picture)
+
+
+class FindTheBug(_CodeProblem):
+    """A handler with at most one fault."""
+
+    def __init__(self, listing: Listing) -> None:
+        answers = [number for number, line in enumerate(listing.lines(), 1) if line.is_wrong]
+        super().__init__(listing, _T.review_label(), _T.no_bug(), answers)
+        self._followed = listing.fault.misconception if listing.fault else None
+        self.question = _T.review_question(_LANGUAGE_NAMES[listing.language])
+
+    def respond_with(self, misconception: Misconception) -> Response:
+        """Return the first line that looks wrong to a student who follows a wrong rule."""
+        if misconception is self._followed:
+            return {"answer": NO_LINE}
+        suspects = (number for number, line in self._lines.items() if line.is_wrong or misconception in line.prevents)
+        return {"answer": next(suspects, NO_LINE)}
+
+    def judge(self, response: Response) -> Verdict:
+        chosen, correct = as_number(response["answer"]), self.is_correct(response)
+        explanation, shown = self._explain()
+        misconception = None
+        if not correct and chosen == NO_LINE:
+            misconception = self._followed
+        elif not correct:
+            explanation = (_T.is_right(chosen), *self._rule_of(chosen), *explanation)
+            prevented = self._lines[chosen].prevents
+            misconception = prevented[0] if len(prevented) == 1 else None
+            if prevented:
+                shown = (*(shown if self._followed else ()), *_harm(prevented[0], _T.watch_line(chosen)))
+        return Verdict(correct, tuple(dict.fromkeys(explanation)), shown, misconception, picture=self._judged_picture)
+
+    def _explain(self) -> tuple[tuple[str, ...], tuple[Demonstration, ...]]:
+        """Explain the fault. If there is none, point out the last line that could have been wrong."""
+        if self._followed is None:
+            number = max(number for number, line in self._lines.items() if line.prevents)
+            shown = _harm(self._lines[number].prevents[0], _T.watch_line(number))
+            return (_T.all_right(),), shown
+        first, last = self._answers[0], self._answers[-1]
+        place = _T.is_wrong(first) if first == last else _T.are_wrong(first=first, last=last)
+        return (place, _T.follows(self._followed.title), *self._rule_of(first)), _harm(self._followed, _T.watch_bug())
+
+
+def _harm(misconception: Misconception, title: str) -> tuple[Demonstration, ...]:
+    return (replace(misconception.harm, title=title),) if misconception.harm else ()
+
+
+def _generate(random: SeededRandom, number: int) -> Problem:
+    handler = random.pick(_HANDLERS[number - 1])
+    wrong_rule = None if number == 1 or random.happens(_CORRECT_PERCENT) else random.pick(handler.misconceptions)
+    while True:
+        listing = Listing.draw(random, handler)
+        faults = [fault for fault in listing.possible_faults if fault.misconception is wrong_rule]
+        if faults:
+            listing = replace(listing, fault=random.pick(faults))
+        if (faults or wrong_rule is None) and len(listing.lines()) in _LENGTHS:
+            return FindTheRestriction(listing) if number == 1 else FindTheBug(listing)
+
+
+TYPE: Final = ProblemType(
+    name="find-the-bug",
+    title=_T.title(),
+    summary=_T.summary(),
+    outcomes=(3,),
+    scenario="the-election-restriction",
+    order=80,
+    levels=_LEVELS,
+    generate=_generate,
+)

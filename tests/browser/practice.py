@@ -8,6 +8,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from raft_core.practice import ProblemKey, Response, pose
 from raft_core.practice.fields import Field
+from raft_core.practice.histories import common_length
 
 
 class ProblemPage:
@@ -81,9 +82,50 @@ def _fill_choice(problem: ProblemPage, field: Field, value) -> None:
     problem.field(field.name).locator("input").nth([each.value for each in field.options].index(value)).check()
 
 
+def _fill_line(problem: ProblemPage, _: Field, number) -> None:
+    problem.root.locator(f'input[value="{number}"]').check()
+
+
+def _fill_reaction(problem: ProblemPage, field: Field, reaction) -> None:
+    state, message, card = reaction["state"], reaction["message"], problem.field(field.name)
+
+    def row(aspect: str) -> Locator:
+        return card.locator(f'[data-aspect="{aspect}"]')
+
+    def step_to(stepper: Locator, number: int) -> None:
+        while (shown := int(stepper.locator("output").inner_text())) != number:
+            stepper.locator(f'[data-step="{1 if shown < number else -1}"]').click()
+
+    for name in ("role", "voted_for", "commit_index"):
+        row(name).locator(f'input[value="{"null" if state[name] is None else state[name]}"]').check()
+    step_to(row("current_term"), state["current_term"])
+    kept = common_length(field.initial.log, tuple(state["log"]))
+    if kept < len(field.initial.log):
+        row("log").locator(f'[data-index="{kept + 1}"]').click()
+    for term in state["log"][kept:]:
+        row("log").locator(".card-offers button").nth(field.entries.index(term)).click()
+    for peer in field.peers if state["role"] == "candidate" else ():
+        row("votes").locator(f'input[value="{peer}"]').set_checked(peer in state["votes"])
+    for peer, index in state["match_index"].items():
+        row("match_index").locator(f'[name="{peer}"]').select_option(str(index))
+    for name in reaction["saved"]:
+        row("saved").locator(f'input[value="{name}"]').check()
+    if len(field.messages) > 1:
+        row("message").locator(f'input[value="{message["type"]}"]').check()
+    for name, value in message["fields"].items():
+        if name == "term":
+            step_to(row("message"), value)
+        elif isinstance(value, bool):
+            row("message").locator(f'input[value="{str(value).lower()}"]').check()
+        else:
+            row("message").locator(f'[name="{name}"]').select_option(str(value))
+
+
 FILLERS: dict[str, Callable[[ProblemPage, Field, object], None]] = {
     "choice": _fill_choice,
     "entry": _fill_entry,
     "index": _fill_index,
+    "line": _fill_line,
+    "reaction": _fill_reaction,
     "servers": _fill_servers,
 }

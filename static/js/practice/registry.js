@@ -3,9 +3,13 @@
 import { createChoice } from "./fields/choice.js";
 import { createEntry } from "./fields/entry.js";
 import { createIndex } from "./fields/index.js";
+import { createLine } from "./fields/line.js";
+import { createReaction } from "./fields/reaction.js";
 import { createServers } from "./fields/servers.js";
+import { drawCode } from "./pictures/code.js";
 import { drawLogs } from "./pictures/logs.js";
 import { drawMetrics } from "./pictures/metrics.js";
+import { drawServer } from "./pictures/server.js";
 
 /**
  * To add a widget, write `fields/KIND.js` with a `CreateWidget` function (see types.js; `fields/choice.js` is the shortest), and list it
@@ -20,6 +24,8 @@ export const WIDGETS = {
   choice: createChoice,
   entry: createEntry,
   index: createIndex,
+  line: createLine,
+  reaction: createReaction,
   servers: createServers,
 };
 
@@ -28,6 +34,8 @@ export const WIDGETS = {
  * @type {Record<string, import("./types.js").DrawPicture>}
  */
 export const PICTURES = {
+  code: drawCode,
   logs: drawLogs,
   metrics: drawMetrics,
+  server: drawServer,
 };

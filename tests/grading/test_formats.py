@@ -5,6 +5,7 @@ from __future__ import annotations
 import csv
 import io
 import json
+import re
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -90,7 +91,7 @@ def test_exports_use_pseudonyms_by_default(book: Book) -> None:
         statements(book, naming),
     ]
     for text in texts:
-        assert not any(name in text for name in ("Ada", "Ben,", "Eve"))
+        assert not re.search(r"\bAda\b|Ben,|\bEve\b", text)
         assert naming.shown("Ben") in text
     assert Naming(key=b"another").shown("Ben") != naming.shown("Ben")
     assert naming.shown("student-417") == "student-417", "what is a pseudonym already is that of the class"

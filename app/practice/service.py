@@ -79,9 +79,10 @@ class Practice:
         keys = [ProblemKey(type_name, level, secrets.randbelow(RANDOM_SEEDS)) for _ in range(SEARCHED_SEEDS)]
         check_key(keys[0])
         # A browser may remember a misconception that this version does not have.
-        if misconception not in (each.name for each in TYPES[type_name].levels[level - 1].recognised):
+        known = {each.name for each in TYPES[type_name].levels[level - 1].recognised}
+        if misconception is None or misconception not in known:
             return keys[0]
-        return await self._run(jobs.find_exposing, keys, str(misconception))
+        return await self._run(jobs.find_exposing, keys, misconception)
 
     async def pose(self, key: ProblemKey) -> Document:
         """Return a problem's type, level, title and first part. The document omits the seed, which may be secret."""

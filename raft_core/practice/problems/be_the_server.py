@@ -61,7 +61,7 @@ class BeTheServerTexts(Texts):
     alternative = Text("Raft allows your reaction. In this run, the server chose {name} {value}.")
     holds = Text("{question} Yes: {reason} ({citation}).")
     fails = Text("{question} No: {reason} ({citation}).")
-    chooses = Text("{question} Answer: {reason} ({citation}).")
+    chooses = Text("{question} — {reason} ({citation}).")
 
     term_rule = Text("currentTerm changes only when you start an election or see a later term (§5.1).")
     role_rule = Text(
@@ -73,6 +73,10 @@ class BeTheServerTexts(Texts):
     commit_rule = Text(
         "commitIndex advances only when you accept an AppendEntries, or as the leader when a majority has an entry of "
         "your term (§5.3, §5.4.2)."
+    )
+    commit_limit = Text(
+        "commitIndex follows leaderCommit only up to index {index}, where this request ends, and it never decreases "
+        "(Figure 2)."
     )
     votes_rule = Text("A candidate counts each server once, and only votes that were granted in its term (§5.2).")
     match_rule = Text("matchIndex starts at 0 after an election, and only a successful reply raises it (§5.3).")
@@ -175,6 +179,8 @@ _SUMMARY_RULES: Final = (
     *("observed_term", "may_grant_vote", "accepts_entries", "merged_log", "follower_commit_index"),
     *("counts_vote", "wins_election", "counts_as_match", "match_index", "may_commit"),
 )
+_PRELIMINARY_RULES: Final = ("compares_log", "counts_vote", "counts_as_match")
+"""The rules that are worth a sentence only if they fail. If they hold, the next rule says more."""
 
 
 class BeTheServer(Problem):
@@ -336,10 +342,20 @@ class BeTheServer(Problem):
             return (_T.timeout_rule() if cause is LocalEvent.TIMEOUT else _T.restart_rule(),)
         listener = Listener()
         react(self._turn.node, cause, listener=listener)
-        return tuple(_sentence(verdict) for verdict in listener.verdicts if verdict.rule in rules)
+        sentences = []
+        for verdict in (each for each in listener.verdicts if each.rule in rules):
+            if isinstance(cause, AppendEntries) and verdict.rule == "follower_commit_index":
+                is_limited = cause.leader_commit != self._right.state.commit_index
+                sentences.append(_T.commit_limit(cause.last_index) if is_limited else _sentence(verdict))
+            elif not (verdict.holds and verdict.rule in _PRELIMINARY_RULES):
+                sentences.append(_sentence(verdict))
+        return tuple(sentences)
 
     def _remarks(self, given: Outcome) -> Iterator[str]:
-        """Yield remarks on a correct reaction: what it had to save, and where it differs from the simulator's."""
+        """Yield remarks on a correct reaction: on stepping down, on saving too much, and on allowed alternatives."""
+        is_message = not isinstance(self._turn.cause, LocalEvent)
+        if is_message and self._before.role != self._right.state.role == "follower":
+            yield _T.role_rule()
         needed = self._must_save(given)
         if set(given.saved) - set(needed) - set(given.state.changes_since(self._before)):
             yield _T.saved_more(_names(needed)) if needed else _T.saved_needlessly()

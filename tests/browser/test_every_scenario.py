@@ -46,8 +46,8 @@ def course_server(chromium: Path, tmp_path_factory: pytest.TempPathFactory) -> I
 
 @pytest.fixture
 def calm_page(new_context: NewContext) -> Page:
-    """Open a page with reduced motion."""
-    return new_context(width=1280, height=720, reduced_motion="reduce").new_page()
+    """Open a page with reduced motion and few device pixels, because painting is the largest cost of the walk."""
+    return new_context(width=1280, height=720, reduced_motion="reduce", device_scale_factor=0.25).new_page()
 
 
 def by_turns(scenario: Scenario) -> Chooser:

@@ -228,7 +228,7 @@ def test_the_conclusion_is_visible_when_a_step_is_complete(
 
 
 def test_read_on_scrolls_to_a_hidden_conclusion(new_context: NewContext, server: Server) -> None:
-    page = new_context(1280, 480).new_page()
+    page = new_context(390, 480).new_page()
     lab = Lab(page).open(server.url + RUNBOOK)
     read_on(lab, steps=1)
     lab.settle(lab.lesson)

@@ -4,8 +4,8 @@ import { collapsed as words } from "../../words/en_views.js";
 import { el, icon, setAttribute, setHidden, setText } from "../../page/elements.js";
 import { toTop } from "./reading.js";
 
-/** The values of `data-collapsed`: nothing, the finished actions and goals, and also the text that led to them. */
-const LEVELS = [null, "finished", "finished text"];
+/** The values of `data-collapsed`: nothing, the finished actions and goals, the text that led to them, and the verdict's evidence. */
+const LEVELS = [null, "finished", "finished text", "finished text evidence"];
 /** The parts that must be visible. */
 const IMPORTANT = ".predict, .reveal, .act.next";
 
@@ -52,7 +52,7 @@ export class Collapse {
     if (now === this.#key) return;
     this.#key = now;
     this.#finished = finished;
-    this.#maxLevel = isTextDone ? 2 : Math.min(1, finished.length);
+    this.#maxLevel = isTextDone ? LEVELS.length - 1 : Math.min(1, finished.length);
     this.#fit();
   }
 
@@ -63,7 +63,9 @@ export class Collapse {
     this.#level = Math.min(this.#level, this.#maxLevel);
     this.#draw();
     if (this.#expanded || body.clientHeight === 0) return;
-    while (!this.#fits() && this.#level < this.#maxLevel) {
+    // Evidence that the user has opened stays.
+    const maxLevel = Math.min(this.#maxLevel, LEVELS.length - (body.querySelector("details[open]") ? 2 : 1));
+    while (!this.#fits() && this.#level < maxLevel) {
       this.#level++;
       this.#draw();
     }

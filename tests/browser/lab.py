@@ -77,7 +77,9 @@ class Lab:
 
     def ready(self) -> None:
         """Wait until the cluster is drawn. Unlike `expect`, `wait_for` takes no page snapshot on each failed poll."""
-        self.page.locator(':is(.node, .mx-row)[data-server="S1"]:visible').first.wait_for()
+        # A lesson step may show the logs, the inspector or a picture instead of the stage.
+        drawn = ':is(.node, .mx-row)[data-server="S1"], [data-main="inspector"] > .insp, [data-picture]'
+        self.page.locator(drawn).filter(visible=True).first.wait_for()
 
     def unfold(self, view: str) -> None:
         """Open a view that the lesson step has folded."""

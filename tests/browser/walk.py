@@ -52,6 +52,9 @@ class Walk:
         """Play from the first step to the last."""
         self.expect_step()
         self._weigh()
+        if self.scenario.steps[0].begins_us is not None:
+            # The lab would press this button itself, but only after a long wait.
+            self.page.locator("#lesson .act.next").click()
         self._see(self.course.begins)
         for batch in self.course.batches():
             self._carry_out(batch)

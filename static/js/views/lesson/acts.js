@@ -204,7 +204,8 @@ export class LessonActs {
       const running = showing ? showing === id : busy && id === last;
       const state = running ? "goes" : button === this.#sent ? "sent" : done ? "done" : at === next && mayAct && !waits && !pending ? "next" : "";
       button.className = `act ${state}`.trim();
-      const item = button.closest("li");
+      // An action inside a sentence stays with that sentence.
+      const item = button.closest("li") ?? (button.parentElement?.textContent?.trim() === button.textContent ? button.parentElement : null);
       item?.classList.toggle("finished", item.querySelector(".act:not(.done)") === null);
       mark.replaceChildren(icon(done && !running ? "check" : "play"));
       setAttribute(button, "aria-disabled", (waits || (this.#inOrder && at !== next)) && !done ? "true" : null);

@@ -55,7 +55,7 @@ function costOf({ left, right, top, bottom }, outline) {
  * @param {Box[]} words the boxes of all servers' tags
  * @param {State} state
  * @param {Ring} ring
- * @returns {Point} the left end of the baseline
+ * @returns {Point|null} the left end of the baseline, or null if the label would cover a server wherever it stood
  */
 export function placeName({ outline, ids, width }, words, state, ring) {
   const crossed = crossings(outline, ids, state, ring);
@@ -82,7 +82,8 @@ export function placeName({ outline, ids, width }, words, state, ring) {
     }
     return best;
   };
-  const best = search(crossed);
+  const free = search(crossed);
   // If nothing is free, overlap a cut mark rather than a server.
-  return best.cost < Infinity ? best : search([]);
+  const best = free.cost < Infinity ? free : search([]);
+  return best.cost < Infinity ? best : null;
 }

@@ -98,8 +98,8 @@ export function createRegions(layer) {
           const says = ring.size === "phone" ? "" : ids.length === 1 ? words.alone(ids[0]) : words.parted(ids);
           const outline = outlineOf(ids, vm, state, ring);
           const width = textWidth(says, ring.words.label, 600);
-          const label = says ? placeName({ outline, ids, width }, taken, state, ring) : { x: 0, y: 0 };
-          return { key: ids.join(), ids, outline, says, label, width };
+          const label = says ? placeName({ outline, ids, width }, taken, state, ring) : null;
+          return { key: ids.join(), ids, outline, says: label ? says : "", label: label ?? { x: 0, y: 0 }, width };
         });
         join(regions);
         shown = { links: state.links, ring, names: vm.names, tags, regions };

@@ -62,6 +62,8 @@ def test_the_three_main_actions_work_by_mouse_and_keyboard(page: Page, server: S
     bar.get_by_role("button", name="Cut a link").click()
     page.get_by_role("menuitem", name="Cut S1 – S3").click()
     expect(lab.stage.locator('.link.cut[data-link="S1-S3"]')).to_be_attached()
+    # A menu that opens under the pointer would focus the item there.
+    page.mouse.move(0, 0)
     bar.get_by_role("button", name="Change the membership").press("Enter")
     expect(page.get_by_role("menuitem", name="Add S4 as a learner")).to_be_focused()
     page.keyboard.press("Enter")
@@ -81,3 +83,16 @@ def test_a_server_is_crashed_and_restarted_by_touch(new_context: NewContext, ser
         page.get_by_role("button", name="Crash a server").tap()
         page.get_by_role("menuitem", name=item).tap()
         expect(lab.server("S1")).to_have_accessible_name(re.compile(f", {role}, "))
+
+
+def test_on_a_phone_a_question_about_logs_shows_the_logs_and_points_at_its_entry(
+    new_context: NewContext, server: Server
+) -> None:
+    page = new_context(390, 844, has_touch=True).new_page()
+    lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=log-repair")
+    expect(lab.lesson.locator("#question")).to_be_in_viewport()
+    expect(lab.logs.get_by_role("row").last).to_be_in_viewport(ratio=0.9)
+    row = lab.logs.locator('.mx-row[data-server="S1"]')
+    expect(row.locator(".pointed")).to_be_in_viewport(ratio=1)
+    frame, cell = (row.locator(part).bounding_box() for part in (".pointed", '.cell[data-index="10"]'))
+    assert frame["x"] < cell["x"] < cell["x"] + cell["width"] < frame["x"] + frame["width"]

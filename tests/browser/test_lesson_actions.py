@@ -167,8 +167,8 @@ def test_lesson_links_open_in_a_new_tab_and_recordings_are_ticked(page: Page, se
 
 
 def test_a_step_with_an_immediate_question_starts_scrolled_to_the_top(new_context: NewContext, server: Server) -> None:
-    # At this height the question does not fit below the text.
-    page = new_context(1280, 440).new_page()
+    # On this screen the question does not fit below the text.
+    page = new_context(390, 700).new_page()
     lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=an-election")
     expect(lab.lesson.get_by_text("Predict before you see it")).to_be_attached()
     lab.settle(lab.lesson)
@@ -228,9 +228,9 @@ def test_the_conclusion_is_visible_when_a_step_is_complete(
 
 
 def test_read_on_scrolls_to_a_hidden_conclusion(new_context: NewContext, server: Server) -> None:
-    page = new_context(390, 480).new_page()
+    page = new_context(390, 700).new_page()
     lab = Lab(page).open(server.url + RUNBOOK)
-    read_on(lab, steps=1)
+    read_on(lab, steps=2)
     lab.settle(lab.lesson)
     lab.lesson.locator(".lesson-body").evaluate("text => text.scrollTo({ top: 0, behavior: 'instant' })")
     more = lab.lesson.get_by_role("button", name="Read on")

@@ -34,7 +34,7 @@ function isOpen(view, { layout, tab }) {
 export function createViewStrip(root, send) {
   const alert = el("span", { class: "tabok bad", role: "img", "aria-label": panelWords.tabs.broken, hidden: true }, icon("alert"));
   const buttons = VIEWS.map((view) => {
-    const button = el("button", { type: "button" }, icon("chevd"), NAMES[view], view === "safety" ? alert : null);
+    const button = el("button", { type: "button", "data-opens": view }, icon("chevd"), NAMES[view], view === "safety" ? alert : null);
     button.addEventListener("click", () => {
       const open = button.getAttribute("aria-expanded") !== "true";
       const tab = TABS.find((name) => name === view);

@@ -40,6 +40,12 @@ function crossings(outline, ids, state, ring) {
   }));
 }
 
+/** Return points along the links inside a region. A label there would be crossed out. @param {string[]} ids @param {Ring} ring */
+function innerLinks(ids, ring) {
+  const ways = ids.flatMap((from, at) => ids.slice(at + 1).flatMap((to) => wayBetween(ring, from, to) ?? []));
+  return ways.flatMap((way) => Array.from({ length: Math.ceil(way.length / OFF_MARK) }, (_, at) => along(way, at * OFF_MARK / way.length)));
+}
+
 /** @param {Point} start the left end of the baseline @param {number} width @returns {Box} */
 export const labelBox = ({ x, y }, width) => ({ left: x, right: x + width, top: y - 10, bottom: y + 3 });
 
@@ -82,8 +88,10 @@ export function placeName({ outline, ids, width }, words, state, ring) {
     }
     return best;
   };
-  const free = search(crossed);
-  // If nothing is free, overlap a cut mark rather than a server.
-  const best = free.cost < Infinity ? free : search([]);
-  return best.cost < Infinity ? best : null;
+  // If nothing is free, overlap a link, or else a cut mark, but never a server.
+  for (const marks of [[...crossed, ...innerLinks(ids, ring)], crossed, []]) {
+    const best = search(marks);
+    if (best.cost < Infinity) return best;
+  }
+  return null;
 }

@@ -197,11 +197,13 @@ class Meter:
         round_trip_us = NEVER
         if totals[ARRIVED_IN] and totals[ARRIVED_OUT]:
             round_trip_us = totals[DELAY_IN_US] // totals[ARRIVED_IN] + totals[DELAY_OUT_US] // totals[ARRIVED_OUT]
+        # A crash resets commitIndex, but the server has only to catch up from the end of its log.
+        reached = min(node.commit_index, node.durable_index) if server.up else node.durable_index
         return ServerMetrics(
             node.role_name if server.up else "down",
             node.current_term,
             totals[ELECTIONS],
-            max(0, self._committed - min(node.commit_index, node.durable_index)),
+            max(0, self._committed - reached),
             _milliseconds(fsync_us),
             _milliseconds(round_trip_us),
             _percent(totals[LOST_IN], totals[LOST_IN] + totals[ARRIVED_IN]),

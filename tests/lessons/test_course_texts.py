@@ -12,7 +12,6 @@ from app.lessons.history import LessonHistory
 from tests.course import course
 
 SCENARIOS = {scenario.id: scenario for lesson in course().working for scenario in lesson.scenarios}
-CLAIMED = {name: scenario for name, scenario in SCENARIOS.items() if not name.startswith("dials-")}
 
 TERMS = {
     "an-election": ("RequestVote", "AppendEntries", "currentTerm", "votedFor", "Election Safety"),
@@ -28,11 +27,14 @@ TERMS = {
     "reading-without-the-log": ("linearizable", "read-index", "lease"),
     "a-majority-and-no-peace": ("PreVote", "CheckQuorum"),
     "handing-over": ("TimeoutNow",),
+    "dials-no-rest": ("AppendEntries", "election timeout"),
+    "dials-slow-and-stable": ("commitIndex",),
+    "dials-each-pass": ("PreVote", "InstallSnapshot"),
 }
 TOPICS = (
     *("leader election", "split vote", "log replication", "election restriction", "log repair", "figure 8"),
     *("partition", "membership", "joint consensus", "snapshot", "read-index", "lease", "prevote", "checkquorum"),
-    *("leadership transfer", "disaster recovery", "flp", "split brain"),
+    *("leadership transfer", "disaster recovery", "flp", "split brain", "metrics"),
 )
 NUMBER = re.compile(
     r"\b(?:index|entry|entries|term|\w+Index|\w+Term) (?:is )?(?:still )?\d"
@@ -55,7 +57,7 @@ def test_topic_can_be_found_by_title(topic: str) -> None:
     assert any(topic in scenario.title.lower() for scenario in SCENARIOS.values())
 
 
-@pytest.mark.parametrize("scenario", CLAIMED.values(), ids=CLAIMED)
+@pytest.mark.parametrize("scenario", SCENARIOS.values(), ids=SCENARIOS)
 def test_text_that_states_an_index_term_or_duration_has_a_claim(scenario: Scenario) -> None:
     unverified = []
     for step in scenario.steps:

@@ -39,6 +39,7 @@ def readings(session, branch=None):
         ("cut S3>S1; run 3s", "S1.metrics.lost_in_percent > 30 and S3.metrics.round_trip_ms = none"),
         ("crash S2; crash S1; run 1s; step", "metrics.led_percent = 50 and S3.metrics.elections = metrics.elections"),
         ("crash S1; run 1s", "metrics.new_leaders = 1 and metrics.led_percent < 95 and metrics.led_percent > 70"),
+        ("crash S3; run 1s", "S3.metrics.lag >= 19 and S3.metrics.lag <= 21"),
         ("set snapshot_every=4; run 3s", "metrics.snapshots = 30 and S1.metrics.snapshots = 10"),
         ("set snapshot_every=4; crash S3; run 1s; restart S3; run 1s", "S3.metrics.snapshots_installed > 0"),
     ],

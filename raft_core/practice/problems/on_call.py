@@ -81,9 +81,17 @@ _LEVELS: Final = (
     _level(OnCallTexts.level_2(), BLAMES_THE_TIMEOUTS, BLAMES_THE_LEADER),
     _level(OnCallTexts.level_3(), BLAMES_THE_TIMEOUTS, BLAMES_THE_LEADER),
 )
-_BASIC: Final = (SlowDisk, SlowDisk, HangingDisk, OneWayLink, ShortTimeouts, FrequentSnapshots, NoFault)
+_BASIC: Final[tuple[type[Cause], ...]] = (
+    SlowDisk,
+    SlowDisk,
+    HangingDisk,
+    OneWayLink,
+    ShortTimeouts,
+    FrequentSnapshots,
+    NoFault,
+)
 # The causes that disturb the leader are the hardest to tell apart, so they come more often.
-_ALL: Final = (*CAUSES.values(), FlappingLink, OneWayLink, RemovedServer)
+_ALL: Final[tuple[type[Cause], ...]] = (*CAUSES.values(), FlappingLink, OneWayLink, RemovedServer)
 _LOADS: Final = {"lan": (10, 13), "wan": (4, 5)}
 _HEALTHY_INTERVALS: Final = 4
 _SICK_INTERVALS: Final = 13
@@ -258,7 +266,7 @@ def create_incident(random: SeededRandom, kind: type[Cause], level: int) -> OnCa
 
 def _generate(random: SeededRandom, level: int) -> Problem | None:
     # Retry the same cause, so that those that often show unclearly do not become rare.
-    kind: type[Cause] = random.pick(_BASIC if level == 1 else _ALL)
+    kind = random.pick(_BASIC if level == 1 else _ALL)
     return next(filter(None, (create_incident(random, kind, level) for _ in range(_ATTEMPTS))), None)
 
 

@@ -167,8 +167,8 @@ function serverTable(readings, axis, marked, slots) {
     const glyph = roleGlyph({ up: role !== "down", role: role === "down" ? "follower" : role, term });
     return heading(slots.get(id) ?? null, el("b", {}, glyph, id), el("small", {}, words.roles[role]));
   });
-  const table = el("div", { class: "mservers", role: "table", "aria-label": words.perServer }, row(heading(words.perServer), ...heads, healthy && heading(words.healthy)), ...rows);
-  table.style.setProperty("--columns", String(ids.length + (healthy ? 1 : 0)));
+  const table = el("div", { class: "mservers", role: "table", "aria-label": words.perServer }, row(heading(words.perServer), ...heads, healthy && el("div", { role: "columnheader", class: "mwell" }, words.healthy)), ...rows);
+  table.style.setProperty("--columns", String(ids.length));
   return table;
 }
 

@@ -1,0 +1,263 @@
+"""The student places the moment of each operation on a timeline, or clicks a read that makes this impossible (8)."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from functools import cached_property
+from typing import Final
+
+from raft_core.explore.seeded_random import SeededRandom
+from raft_core.phrase import Text, Texts, listed
+from raft_core.practice.client_runs import Request, observe, plan_requests, run_requests
+from raft_core.practice.fields import ChoiceField, Option, Response
+from raft_core.practice.misconceptions.linearizability import (
+    ALLOWS_OLD_VALUES,
+    CHECKS_READS_ALONE,
+    ORDERS_BY_REQUEST,
+    ORDERS_BY_RESPONSE,
+    TIMEOUT_IS_DEADLINE,
+    TIMEOUT_IS_FAILURE,
+)
+from raft_core.practice.operations import (
+    INITIAL_VALUE,
+    HistoryPicture,
+    MomentsField,
+    Operation,
+    OperationField,
+    Precedence,
+    find_conflicts,
+    find_wrong_read,
+    linearize,
+)
+from raft_core.practice.problem import Demonstration, Level, Mark, Misconception, Problem, ProblemType, Verdict
+from raft_core.practice.recorder import PAUSE
+
+
+class LinearizableTexts(Texts):
+    """The texts of `is-it-linearizable`."""
+
+    title = Text("Is it linearizable?")
+    summary = Text("Find the moment at which each operation took effect, or a read that rules this out.")
+    level_1 = Text("Five operations, with some overlap.")
+    level_2 = Text("Six or seven operations, and reads that must agree with each other.")
+    level_3 = Text("Seven or eight operations, including a write with an unknown outcome.")
+    question = Text("At first x is {value}. Then {count} clients each write or read it once.")
+    label = Text("Is this history linearizable?")
+    yes = Text("Yes")
+    no = Text("No")
+    moments = Text("Mark the moment at which each operation takes effect")
+    read = Text("Select an impossible read. If reads contradict each other, select one of them")
+    valid = Text("In the order {order}, every read returns the value of the latest write.")
+    rule = Text("Each operation takes effect between its request and its response, so the history is linearizable.")
+    unread = Text("Nobody read the write of {client}, so it may also never have taken effect.")
+    wrong_order = Text("In your order, x is {actual} when {client} reads it, but {client} got {value}.")
+    wrong_mark = Text("in your order, x is {value} here")
+    innocent = Text("The read of {client} is not needed to rule this history out.")
+    write_of = Text("{client}'s write of {value}")
+    read_of = Text("{client}'s read of {value}")
+    forward = Text("x was {first} before it was {second}: {earlier} ended before {later} began.")
+    backward = Text("But x was {second} after it was {first}: {earlier} ended before {later} began.")
+    initial = Text("x was {value} at first.")
+    once = Text("That would take another write of {value}, so no order explains this history.")
+    culprits = Text("Any of these reads is a right answer: {clients}.")
+    watch = Text("Watch the run behind it")
+    caption_valid = Text(
+        "The requests reach the servers in a valid order. The bars also included the time to and from the clients."
+    )
+    caption_stale = Text(
+        "These followers answer reads without asking the leader. {server} is behind, and gives {client} a stale value."
+    )
+
+
+_ORDERS: Final = (ORDERS_BY_REQUEST, ORDERS_BY_RESPONSE)
+_RARE: Final = (ALLOWS_OLD_VALUES, CHECKS_READS_ALONE)
+_TIMEOUTS: Final = (TIMEOUT_IS_FAILURE, TIMEOUT_IS_DEADLINE)
+_LEVELS: Final = (
+    Level(LinearizableTexts.level_1(), (*_ORDERS, ALLOWS_OLD_VALUES), occasional=(CHECKS_READS_ALONE,)),
+    Level(LinearizableTexts.level_2(), _ORDERS, needed=5, window=6, occasional=_RARE),
+    Level(LinearizableTexts.level_3(), _ORDERS, needed=5, window=6, occasional=(*_RARE, *_TIMEOUTS)),
+)
+_SIZES: Final = (((2, 3),), ((2, 4), (3, 4)), ((3, 4), (3, 5)))
+"""The numbers of writes and reads at each level."""
+_MAX_DELAYS: Final = (15, 22, 22)
+_RUNS: Final = 12
+_OBSERVATIONS: Final = 30
+
+
+class IsItLinearizable(Problem):
+    """A history. `observed` has the operation of each request, in the order in which the servers received them."""
+
+    def __init__(self, requests: Sequence[Request], observed: Sequence[Operation], level: Level) -> None:
+        self._requests, self._observed, self._level = requests, observed, level
+        self._operations = {each.client: each for each in sorted(observed, key=lambda each: each.start)}
+        operations = tuple(self._operations.values())
+        self.conflicts = sorted(find_conflicts(operations), key=lambda each: len(each.reads))
+        self.culprits = sorted({client for conflict in self.conflicts for client in conflict.reads})
+
+        self.question = LinearizableTexts.question(value=INITIAL_VALUE, count=len(operations))
+        self.picture = HistoryPicture(operations)
+        spans = {each.client: (each.start, each.end) for each in operations}
+        self.reads = tuple(each.client for each in operations if each.op == "get")
+        self._moments = MomentsField(
+            name="moments", label=LinearizableTexts.moments(), only_if=("answer", True), spans=spans
+        )
+        options = (Option(True, LinearizableTexts.yes()), Option(False, LinearizableTexts.no()))
+        self.fields = (
+            ChoiceField(label=LinearizableTexts.label(), options=options),
+            self._moments,
+            OperationField(name="read", label=LinearizableTexts.read(), only_if=("answer", False), options=self.reads),
+        )
+        self.solution = _solve(operations)
+
+    def is_correct(self, response: Response) -> bool:
+        if response["answer"]:
+            return find_wrong_read(self._order(response)) is None
+        return response["read"] in self.culprits
+
+    def respond_with(self, misconception: Misconception) -> Response:
+        operations = list(self._operations.values())
+        if misconception is ORDERS_BY_REQUEST:
+            return self._respond_at(lambda each: each.start)
+        if misconception is ORDERS_BY_RESPONSE:
+            return self._respond_at(lambda each: each.end - 1)
+        if misconception is TIMEOUT_IS_DEADLINE:
+            ended = [replace(each, end=each.timeout or each.end) for each in operations]
+            return _solve(ended) if find_conflicts(ended) else self.solution
+        if misconception is TIMEOUT_IS_FAILURE:
+            lost = {each.value for each in operations if each.timeout is not None}
+            readers = [each.client for each in operations if each.op == "get" and each.value in lost]
+            return {"answer": False, "read": readers[0]} if readers else self.solution
+        if not self.conflicts or (misconception is CHECKS_READS_ALONE and not self.needs_several_reads):
+            return self.solution
+        return {"answer": True, "moments": {each.client: (each.start + each.end) // 2 for each in operations}}
+
+    @property
+    def needs_several_reads(self) -> bool:
+        """Whether the history is impossible although each read is possible on its own."""
+        return bool(self.conflicts) and len(self.conflicts[0].reads) > 1
+
+    def judge(self, response: Response) -> Verdict:
+        correct = self.is_correct(response)
+        shown = response if correct else self.solution
+        explanation = self._explain_order(shown) if shown["answer"] else self._explain_conflict(str(shown["read"]))
+        if correct:
+            return Verdict(True, explanation, (self._demonstration,))
+        marks: tuple[Mark, ...] = ()
+        if response["answer"] and (wrong := find_wrong_read(self._order(response))):
+            read, actual = wrong
+            mistake = LinearizableTexts.wrong_order(actual=actual, client=read.client, value=read.value)
+            explanation, marks = (mistake, *explanation), (Mark(read.client, LinearizableTexts.wrong_mark(actual)),)
+        elif self.conflicts:
+            explanation = (LinearizableTexts.innocent(str(response["read"])), *explanation)
+        return Verdict(False, explanation, (self._demonstration,), self._diagnose(response), marks)
+
+    def _diagnose(self, response: Response) -> Misconception | None:
+        if response["answer"] and self.conflicts:
+            return CHECKS_READS_ALONE if self.needs_several_reads else ALLOWS_OLD_VALUES
+        return self.diagnose(response, reversed(self._level.recognised))
+
+    def _order(self, response: Response) -> list[Operation]:
+        return [self._operations[client] for client in self._moments.order(response["moments"])]
+
+    def _respond_at(self, moment: Callable[[Operation], int]) -> Response:
+        """Respond like a student who tries only one order."""
+        response: Response = {"answer": True, "moments": {each.client: moment(each) for each in self._observed}}
+        wrong = find_wrong_read(self._order(response))
+        return response if wrong is None else {"answer": False, "read": wrong[0].client}
+
+    def _explain_order(self, response: Response) -> tuple[str, ...]:
+        read = {each.value for each in self._observed if each.op == "get"}
+        unread = [each.client for each in self._observed if each.timeout is not None and each.value not in read]
+        order = LinearizableTexts.valid(self._moments.describe(response["moments"]))
+        return order, LinearizableTexts.rule(), *map(LinearizableTexts.unread, unread)
+
+    def _explain_conflict(self, client: str) -> tuple[str, ...]:
+        forward, backward = next(each for each in self.conflicts if client in each.reads)
+        sentences = [
+            _tell(LinearizableTexts.forward, forward) if forward else LinearizableTexts.initial(INITIAL_VALUE),
+            _tell(LinearizableTexts.backward, backward),
+            LinearizableTexts.once(backward.later.value),
+        ]
+        if len(self.culprits) > 1:
+            sentences.append(LinearizableTexts.culprits(listed(self.culprits)))
+        return tuple(sentences)
+
+    @cached_property
+    def _demonstration(self) -> Demonstration:
+        run, start, _ = run_requests(self._requests, [each.client for each in self._observed])
+        run.do(PAUSE, "expect violated.linearizability" if self.conflicts else "expect linearizable = yes")
+        caption = LinearizableTexts.caption_valid()
+        if self.conflicts:
+            client = next(each.client for each in self._observed if run.world.clients[each.client].recent[0].is_stale)
+            server = self._requests[self._observed.index(self._operations[client])].server
+            caption = LinearizableTexts.caption_stale(server=server, client=client)
+        return run.demonstration(LinearizableTexts.watch(), caption, start)
+
+
+def _solve(operations: Sequence[Operation]) -> Response:
+    """Return valid moments, or else the last read of the shortest proof that there are none."""
+    if conflicts := find_conflicts(operations):
+        shortest = min(conflicts, key=lambda each: len(each.reads))
+        return {"answer": False, "read": max(shortest.reads)}
+    moments = linearize(operations)
+    return {"answer": True, "moments": {each.client: moments[each.client] for each in operations}}
+
+
+def _tell(text: Text, precedence: Precedence) -> str:
+    earlier, later = (
+        (LinearizableTexts.write_of if each.op == "put" else LinearizableTexts.read_of)(
+            client=each.client, value=each.value
+        )
+        for each in precedence
+    )
+    return text(first=precedence.earlier.value, second=precedence.later.value, earlier=earlier, later=later)
+
+
+def _generate(random: SeededRandom, number: int) -> Problem | None:
+    level, is_valid = _LEVELS[number - 1], random.happens(45)
+    # Each wrong rule is sometimes allowed to work, so that choosing the surprising answer is no strategy either.
+    exposed = [each for each in _ORDERS if random.happens(85 if is_valid else 50)]
+    if number > 1 and not is_valid and random.happens(65):
+        exposed.append(CHECKS_READS_ALONE)
+    if number == 3 and is_valid:
+        exposed.append(random.pick(_TIMEOUTS))
+    spares_last_read = random.happens(65)
+
+    def count_flaws(problem: IsItLinearizable) -> int:
+        wrong = [problem.respond_with(each) for each in exposed]
+        ambiguous = sum(each in wrong[:at] for at, each in enumerate(wrong))
+        is_easy = len(problem.culprits) > 2 or (spares_last_read and problem.reads[-1] in problem.culprits)
+        return 2 * sum(map(problem.is_correct, wrong)) + ambiguous + 3 * is_easy
+
+    best: tuple[int, IsItLinearizable] | None = None
+    for _ in range(_RUNS):
+        planned = plan_requests(random, *random.pick(_SIZES[number - 1]), with_timeout=number == 3)
+        run, _, requests = run_requests(planned, [f"c{at + 1}" for at in range(len(planned))])
+        if (
+            run.holds("linearizable = yes") != is_valid
+            or len({each.value for each in requests if each.op == "get"}) < 2
+        ):
+            continue
+        for _ in range(_OBSERVATIONS):
+            problem = IsItLinearizable(requests, observe(random, requests, _MAX_DELAYS[number - 1]), level)
+            # Delays can hide a stale read, and then the run would contradict the answer.
+            if bool(problem.conflicts) == is_valid:
+                continue
+            if (flaws := count_flaws(problem)) == 0:
+                return problem
+            if best is None or flaws < best[0]:
+                best = flaws, problem
+        if best is not None and best[0] <= 2:
+            break
+    return None if best is None else best[1]
+
+
+TYPE: Final = ProblemType(
+    name="is-it-linearizable",
+    title=LinearizableTexts.title(),
+    summary=LinearizableTexts.summary(),
+    outcomes=(1, 5),
+    scenario="reading-without-the-log",
+    order=110,
+    levels=_LEVELS,
+    generate=_generate,
+)

@@ -1,0 +1,41 @@
+// Text of the pictures of client histories and of leases.
+
+import { t, tc } from "./translate.js";
+
+/** @param {number} ms */
+const seconds = (ms) => Number((ms / 1000).toFixed(2));
+
+export const history = {
+  key: t("Each bar runs from a client's request to its response. Time runs to the right, and is not to scale."),
+  put: (/** @type {number} */ value) => t("writes {value}", { value }),
+  get: (/** @type {number} */ value) => t("reads {value}", { value }),
+  timedOut: tc("operation", "timed out"),
+  span: (/** @type {number} */ start, /** @type {number} */ end) => t("from time {start} to time {end}", { start, end }),
+  unknown: (/** @type {number} */ start, /** @type {number} */ end) => t("from time {start}; timed out at time {end}", { start, end }),
+  moment: (/** @type {string} */ operation) => t("The moment at which {operation}", { operation }),
+  place: (/** @type {number} */ time, /** @type {number} */ rank) => t("time {time}, number {rank} in the order", { time, rank }),
+  move: t("Drag each dot, tap its bar, or use the arrow keys."),
+  never: t("If a write never took effect, put it last."),
+  order: (/** @type {string} */ order) => t("Your order: {order}", { order }),
+  solution: t("The dashed dots show a valid order."),
+  noRead: t("No read is selected."),
+};
+
+export const leases = {
+  rate: (/** @type {number} */ percent) => t("clock ×{rate}", { rate: percent / 100 }),
+  roundTrip: (/** @type {number} */ ms) => t("round trip {ms} ms", { ms }),
+  lease: (/** @type {number} */ ms) => t("lease: {seconds} s on its clock", { seconds: seconds(ms) }),
+  promise: (/** @type {number} */ ms) => t("promise: {seconds} s on its clock", { seconds: seconds(ms) }),
+  ends: (/** @type {number} */ ms) => t("ends at {seconds} s", { seconds: seconds(ms) }),
+  early: tc("promise", "too early"),
+  noPromise: t("cut off earlier, so it is free to vote"),
+  second: (/** @type {number} */ ms) => t("{seconds} s", { seconds: seconds(ms) }),
+  ownKey: t("After each heartbeat, a follower promises to ignore candidates for a time. A clock ×2 runs twice as fast as real time. Round trips are to S1."),
+  realKey: t("Real time since S1's last heartbeat. The numbers in a bar are seconds on that server's clock."),
+  slider: t("Speed of S2's clock"),
+  elected: t("S2 is elected"),
+  read: (/** @type {number} */ value) => t("S1 answers {value}", { value }),
+  safe: t("Safe: S2 is elected only after S1's lease has ended."),
+  overlap: t("Unsafe: S2 is elected while S1's lease is valid. Its write is just too late for a stale read."),
+  stale: t("Stale read: S2 is elected and commits x = 2, and S1 still answers 1."),
+};

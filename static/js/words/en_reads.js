@@ -34,8 +34,8 @@ export const leases = {
   realKey: t("Real time since S1's last heartbeat. The numbers in a bar are seconds on that server's clock."),
   slider: t("Speed of S2's clock"),
   elected: t("S2 is elected"),
-  read: (/** @type {number} */ value) => t("S1 answers {value}", { value }),
+  lastRead: t("last lease read"),
+  staleRead: tc("lease figure", "stale read"),
   safe: t("Safe: S2 is elected only after S1's lease has ended."),
-  overlap: t("Unsafe: S2 is elected while S1's lease is valid. Its write is just too late for a stale read."),
   stale: t("Stale read: S2 is elected and commits x = 2, and S1 still answers 1."),
 };

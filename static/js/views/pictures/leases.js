@@ -1,0 +1,46 @@
+// A figure of S1's lease and S2's promise, with a slider for S2's clock. It shows prepared runs, and never acts on the learner's own.
+
+import { el, setAttribute, setText } from "../../page/elements.js";
+import { leases as words } from "../../words/en_reads.js";
+import { drawLeaseBars } from "./lease_bars.js";
+import { LEASE_RUNS } from "./lease_runs.js";
+
+const AXIS_MS = 8000;
+const DEFAULT_BOUND = 10;
+
+/**
+ * The figure follows the cluster's clock_drift_bound if it has runs for it.
+ * @param {HTMLElement} root
+ * @returns {import("../../view_types.js").View}
+ */
+export function createLeases(root) {
+  let shown = LEASE_RUNS[DEFAULT_BOUND];
+  const correct = shown.runs.findIndex(([{ rate }]) => rate === 100);
+  const slider = el("input", { type: "range", min: 0, max: shown.runs.length - 1, value: correct, on: { input: draw } });
+  const bars = el("div");
+  const outcome = el("p", { class: "lease-outcome", role: "status" });
+  root.append(el("div", { class: "lease-figure" }, el("label", { class: "lease-control" }, words.slider, slider), outcome, bars));
+
+  function draw() {
+    const { leader, other, runs } = shown;
+    const [clock, elected_ms, read_ms, isStale] = runs[slider.valueAsNumber];
+    const pins = [
+      { server: leader.server, at_ms: read_ms, says: isStale ? words.staleRead : words.lastRead, isHarm: isStale },
+      { server: clock.server, at_ms: elected_ms, says: words.elected, isHarm: isStale },
+    ];
+    bars.replaceChildren(drawLeaseBars({ clocks: [leader, clock, other], is_real_time: true }, { axisMs: AXIS_MS, pins }).node);
+    slider.setAttribute("aria-valuetext", words.rate(clock.rate));
+    setText(outcome, isStale ? words.stale : words.safe);
+    setAttribute(outcome, "data-harm", isStale ? "" : null);
+  }
+  draw();
+
+  return {
+    update({ state }) {
+      const wanted = LEASE_RUNS[state?.settings.clock_drift_bound ?? DEFAULT_BOUND] ?? LEASE_RUNS[DEFAULT_BOUND];
+      if (wanted === shown) return;
+      shown = wanted;
+      draw();
+    },
+  };
+}

@@ -39,14 +39,14 @@ def generate() -> str:
     """Return the module. In each run only S2 renews S1's lease, and campaigns as soon as its promise ends."""
     lines = ["export const LEASE_RUNS = {"]
     for bound in DRIFT_BOUNDS:
-        runs = []
-        for rate in RATES:
-            cluster = Cluster(TIMEOUT_MS, bound, (100, rate, 100), (0, 40, 40))
-            run = LeaseRun(cluster, cluster.start(), renewers=[2])
+        clusters = [Cluster(TIMEOUT_MS, bound, (100, rate, 100), (0, 40, 40)) for rate in RATES]
+        runs = [LeaseRun(cluster, cluster.start(), renewers=[2]) for cluster in clusters]
+        leader, _, other = runs[0].picture.clocks
+        lines.append(f"  {bound}: {{ leader: {_compact(leader)}, other: {_compact(other)}, runs: [")
+        for run in runs:
             is_stale = run.attack(2)
-            leader, renewer, other = run.picture.clocks
-            runs.append(f"    {_compact([renewer, run.elected_ms, run.read_ms, is_stale])},")
-        lines += [f"  {bound}: {{ leader: {_compact(leader)}, other: {_compact(other)}, runs: [", *runs, "  ] },"]
+            lines.append(f"    {_compact([run.picture.clocks[1], run.elected_ms, run.read_ms, is_stale])},")
+        lines.append("  ] },")
     return _HEADER + "\n".join([*lines, "};", ""])
 
 

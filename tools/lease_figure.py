@@ -23,8 +23,8 @@ _HEADER: Final = """\
 // Generated from runs of the simulator by `python -m tools.lease_figure`. Do not edit.
 
 /**
- * For each clock_drift_bound: the clocks of S1 and S3, and a run for each rate of S2's clock. A run has that clock, the times at which S2
- * is elected and S1 is read, and whether the read is stale.
+ * For each clock_drift_bound: the clocks of S1 and S3, and a run for each rate of S2's clock. A run has that clock,
+ * the times at which S2 is elected and S1 is read, and whether the read is stale.
  * @typedef {import("./lease_bars.js").Clock} Clock
  * @type {Record<number, {leader: Clock, other: Clock, runs: [Clock, number, number, boolean][]}>}
  */

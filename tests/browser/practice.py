@@ -121,11 +121,30 @@ def _fill_reaction(problem: ProblemPage, field: Field, reaction) -> None:
             row("message").locator(f'[name="{name}"]').select_option(str(value))
 
 
+def _fill_moments(problem: ProblemPage, field: Field, moments) -> None:
+    slots = max(end for _, end in field.spans.values())
+    for client, slot in moments.items():
+        area = problem.picture.locator(f'[data-client="{client}"] .moment-area')
+        box = area.bounding_box()
+        area.click(position={"x": (slot + 0.5) / slots * box["width"], "y": box["height"] / 2})
+
+
+def _fill_number(problem: ProblemPage, field: Field, number) -> None:
+    problem.field(field.name).locator("input").fill(str(number))
+
+
+def _fill_operation(problem: ProblemPage, _: Field, client) -> None:
+    problem.picture.locator(f'[data-client="{client}"] .operation-pick').click()
+
+
 FILLERS: dict[str, Callable[[ProblemPage, Field, object], None]] = {
     "choice": _fill_choice,
     "entry": _fill_entry,
     "index": _fill_index,
     "line": _fill_line,
+    "moments": _fill_moments,
+    "number": _fill_number,
+    "operation": _fill_operation,
     "reaction": _fill_reaction,
     "servers": _fill_servers,
 }

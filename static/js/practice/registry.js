@@ -4,9 +4,14 @@ import { createChoice } from "./fields/choice.js";
 import { createEntry } from "./fields/entry.js";
 import { createIndex } from "./fields/index.js";
 import { createLine } from "./fields/line.js";
+import { createMoments } from "./fields/moments.js";
+import { createNumber } from "./fields/number.js";
+import { createOperation } from "./fields/operation.js";
 import { createReaction } from "./fields/reaction.js";
 import { createServers } from "./fields/servers.js";
 import { drawCode } from "./pictures/code.js";
+import { drawHistory } from "./pictures/history.js";
+import { drawLeases } from "./pictures/leases.js";
 import { drawLogs } from "./pictures/logs.js";
 import { drawMetrics } from "./pictures/metrics.js";
 import { drawServer } from "./pictures/server.js";
@@ -25,6 +30,9 @@ export const WIDGETS = {
   entry: createEntry,
   index: createIndex,
   line: createLine,
+  moments: createMoments,
+  number: createNumber,
+  operation: createOperation,
   reaction: createReaction,
   servers: createServers,
 };
@@ -35,6 +43,8 @@ export const WIDGETS = {
  */
 export const PICTURES = {
   code: drawCode,
+  history: drawHistory,
+  leases: drawLeases,
   logs: drawLogs,
   metrics: drawMetrics,
   server: drawServer,

@@ -41,7 +41,13 @@
  *   positioned ancestor toggles it.
  * @property {Map<string, HTMLElement[]>} [entries] for each server, the positioned elements of its entries
  * @property {{node: HTMLElement, count: number}} [columns] an empty element that covers `count` equal columns, for indices 1 and up
+ * @property {Map<string, OperationPlace>} [operations] for each client, the place of its operation
  * @property {() => void} [destroy]
+ */
+
+/**
+ * An operation in a history. `track` is a positioned element that covers `slots` equal slots of time, and `name` says what it does.
+ * @typedef {{row: HTMLElement, track: HTMLElement, slots: number, name: string, isUnknown: boolean}} OperationPlace
  */
 
 /** @typedef {(picture: any, context: {marks: Mark[], verdict: Verdict|null}) => PictureView} DrawPicture */

@@ -15,6 +15,7 @@ from app.assets.linker import SEPARATOR, link
 from app.assets.modules import ModuleError
 from app.languages import Languages
 from app.offline.page import offline_script
+from app.offline.worksheet import worksheet_script
 from tools.checks import DENO, OFFLINE
 from tools.environment import ROOT, Environment, executable
 
@@ -49,6 +50,7 @@ def all_scripts() -> Iterator[tuple[str, str]]:
         pending += [f"{name}{SEPARATOR}{target}" for target in sorted(targets)]
     for words in Languages(ROOT / "templates" / "words"):
         yield f"offline-{words.tag}.js", offline_script(MODULES, words)
+    yield "worksheet.js", worksheet_script()
 
 
 def syntax_error(scripts: Mapping[str, str]) -> str | None:

@@ -21,11 +21,16 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     )
     parser.add_argument("--program", metavar="COMMAND", help="instead, schedules of faults on your own Raft")
     parser.add_argument("--against", metavar="REVISION", help="instead, compare the engine with an earlier commit")
+    parser.add_argument("--practice", action="store_true", help="instead, generate practice problems of every type")
     parser.set_defaults(execute=execute)
 
 
 def execute(args: argparse.Namespace) -> int:
     """Run the selected benchmark and return the exit code."""
+    if args.practice:
+        from app.bench.practice import main as generate
+
+        return generate()
     if args.against is not None:
         if args.grading is not None or args.program is not None:
             print_error("orbital-raft: --against goes with neither --grading nor --program")

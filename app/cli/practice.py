@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import argparse
 import json
+import sys
 from collections.abc import Iterator, Sequence
+from pathlib import Path
 from textwrap import fill, indent
 from typing import TYPE_CHECKING, Final
 
@@ -17,6 +19,7 @@ if TYPE_CHECKING:
 BAD_INPUT: Final = 2
 MAX_COUNT: Final = 10_000
 WIDTH: Final = 100
+WORKSHEET: Final = "worksheet.html"
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
@@ -31,8 +34,17 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     parser.add_argument("--seed", metavar="N", type=int, default=1, help="the seed of the first problem (default: 1)")
     parser.add_argument("--count", metavar="N", type=int, default=1, help="problems of each type (default: 1)")
     parser.add_argument("--level", type=int, choices=(1, 2, 3), help="the difficulty (default: all levels in turn)")
-    parser.add_argument("--format", choices=("text", "json"), default="text", help="json has one problem per line")
-    parser.add_argument("--out", metavar="PATH", help="write to this file instead of the standard output")
+    parser.add_argument(
+        "--format",
+        choices=("text", "json", "html"),
+        default="text",
+        help="json has one problem per line; html writes a worksheet and a separate answer key",
+    )
+    parser.add_argument(
+        "--out",
+        metavar="PATH",
+        help="the file to write instead of the standard output; for html, a file or a folder (default: worksheet.html)",
+    )
     parser.set_defaults(execute=execute)
 
 
@@ -43,21 +55,46 @@ def execute(args: argparse.Namespace) -> int:
         return 0
     try:
         keys = _keys(args)
-        check_writable(args.out)
-    except (ValueError, FileError) as error:
+    except ValueError as error:
         print_error(f"orbital-raft: {error}")
         return BAD_INPUT
-    pieces = (json.dumps(_record(key)) + "\n" for key in keys) if args.format == "json" else _text(keys)
-    if args.out is None:
-        for piece in pieces:
-            print(piece, end="")
-        return 0
     try:
-        write_text(args.out, "".join(pieces))
+        if args.format == "html":
+            _write_worksheet(keys, Path(args.out or WORKSHEET))
+        elif args.format == "json":
+            _output((json.dumps(_record(key)) + "\n" for key in keys), args.out)
+        else:
+            _output(_text(keys), args.out)
     except FileError as error:
         print_error(f"orbital-raft: {error}")
         return BAD_INPUT
     return 0
+
+
+def _output(pieces: Iterator[str], out: str | None) -> None:
+    if out is None:
+        sys.stdout.writelines(pieces)
+    else:
+        check_writable(out)
+        write_text(out, "".join(pieces))
+
+
+def _write_worksheet(keys: Sequence[ProblemKey], out: Path) -> None:
+    """Write a worksheet, and its answer key beside it. A path without an extension is a folder."""
+    from app.offline.worksheet import create_worksheet
+
+    if out.is_dir() or not out.suffix:
+        try:
+            out.mkdir(exist_ok=True)
+        except OSError as error:
+            raise FileError(f"cannot create the folder {out}: {error.strerror or error}") from None
+        out /= WORKSHEET
+    key = out.with_stem(f"{out.stem}-answers")
+    check_writable(str(out), str(key))
+    worksheet = create_worksheet(keys)
+    write_text(str(out), worksheet.problems)
+    write_text(str(key), worksheet.answers)
+    print(f"Wrote the worksheet {out} and the answer key {key}. Open them in a browser to print them.")
 
 
 def _list_types() -> None:
@@ -117,8 +154,9 @@ def _text(keys: Sequence[ProblemKey]) -> Iterator[str]:
         for position, (part, verdict) in enumerate(parts):
             yield indent(_question(part), "   ") + "\n\n"
             label = f"{number}{chr(ord('a') + position) if len(parts) > 1 else ''}. "
-            values = [field.describe(part.solution[field.name]) for field in part.fields if field.name in part.solution]
-            answers.append(f"{label}{'; '.join(values)}\n{indent(fill(' '.join(verdict.explanation), WIDTH), '   ')}\n")
+            answers.append(
+                f"{label}{part.describe(part.solution)}\n{indent(fill(' '.join(verdict.explanation), WIDTH), '   ')}\n"
+            )
     yield "Answers\n\n" + "\n".join(answers)
 
 

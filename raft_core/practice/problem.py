@@ -93,6 +93,10 @@ class Problem(ABC):
         """Return only whether a response is correct. Override this if a whole verdict is expensive."""
         return self.judge(response).correct
 
+    def describe(self, response: Response) -> str:
+        """Format a response in English, for an answer key."""
+        return "; ".join(field.describe(response[field.name]) for field in self.fields if field.name in response)
+
     def preview(self, response: Response) -> Json:
         """Return what a student may know about an unfinished response without submitting it, if anything."""
         return None

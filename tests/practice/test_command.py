@@ -75,3 +75,19 @@ def test_text_has_the_answers_after_all_problems(capsys, tmp_path):
 def test_bad_arguments_get_a_clear_error(capsys, arguments, message):
     assert main(["practice", *arguments]) == 2
     assert message in capsys.readouterr().err
+
+
+@pytest.mark.parametrize(
+    ("out", "sheet"),
+    [([], "worksheet.html"), (["--out", "exam.html"], "exam.html"), (["--out", "exam"], "exam/worksheet.html")],
+)
+def test_worksheet_has_neither_answers_nor_seeds(capsys, tmp_path, monkeypatch, out, sheet):
+    monkeypatch.chdir(tmp_path)
+    [record] = records(capsys, "who-can-win", "--seed", "987654")
+    assert sheet in printed(capsys, "who-can-win", "--seed", "987654", "--format", "html", *out).replace("\\", "/")
+    problems = (tmp_path / sheet).read_text(encoding="utf-8")
+    answers = (tmp_path / sheet.replace(".html", "-answers.html")).read_text(encoding="utf-8")
+    assert record["question"] in problems
+    for secret in ("987654", record["explanation"][-1]):
+        assert secret in answers
+        assert secret not in problems

@@ -137,6 +137,22 @@ def _fill_operation(problem: ProblemPage, _: Field, client) -> None:
     problem.picture.locator(f'[data-client="{client}"] .operation-pick').click()
 
 
+def _fill_side(problem: ProblemPage, _: Field, value) -> None:
+    problem.root.locator(f'input[name$="-answer"][value="{value}"]').check()
+
+
+def _fill_plan(problem: ProblemPage, field: Field, steps) -> None:
+    form = problem.field(field.name)
+    for step in steps:
+        form.locator(f'input[value="{step["verb"]}"]').check()
+        if step["verb"] == "reconfigure":
+            for name in field.servers:
+                form.locator(f'input[value="{name}"]').set_checked(name in step["servers"])
+            form.locator(".plan-targets button").click()
+        else:
+            form.get_by_role("button", name=step["servers"][0], exact=True).click()
+
+
 FILLERS: dict[str, Callable[[ProblemPage, Field, object], None]] = {
     "choice": _fill_choice,
     "entry": _fill_entry,
@@ -145,6 +161,8 @@ FILLERS: dict[str, Callable[[ProblemPage, Field, object], None]] = {
     "moments": _fill_moments,
     "number": _fill_number,
     "operation": _fill_operation,
+    "plan": _fill_plan,
     "reaction": _fill_reaction,
     "servers": _fill_servers,
+    "side": _fill_side,
 }

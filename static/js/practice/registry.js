@@ -7,13 +7,17 @@ import { createLine } from "./fields/line.js";
 import { createMoments } from "./fields/moments.js";
 import { createNumber } from "./fields/number.js";
 import { createOperation } from "./fields/operation.js";
+import { createPlan } from "./fields/plan.js";
 import { createReaction } from "./fields/reaction.js";
 import { createServers } from "./fields/servers.js";
+import { createSide } from "./fields/side.js";
 import { drawCode } from "./pictures/code.js";
 import { drawHistory } from "./pictures/history.js";
 import { drawLeases } from "./pictures/leases.js";
 import { drawLogs } from "./pictures/logs.js";
+import { drawMembers } from "./pictures/members.js";
 import { drawMetrics } from "./pictures/metrics.js";
+import { drawPartition } from "./pictures/partition.js";
 import { drawServer } from "./pictures/server.js";
 
 /**
@@ -33,8 +37,10 @@ export const WIDGETS = {
   moments: createMoments,
   number: createNumber,
   operation: createOperation,
+  plan: createPlan,
   reaction: createReaction,
   servers: createServers,
+  side: createSide,
 };
 
 /**
@@ -46,6 +52,8 @@ export const PICTURES = {
   history: drawHistory,
   leases: drawLeases,
   logs: drawLogs,
+  members: drawMembers,
   metrics: drawMetrics,
+  partition: drawPartition,
   server: drawServer,
 };

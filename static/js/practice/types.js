@@ -40,6 +40,7 @@
  * @property {Map<string, HTMLElement>} [servers] for each server, the element that gets its checkbox. A click anywhere in the nearest
  *   positioned ancestor toggles it.
  * @property {Map<string, HTMLElement[]>} [entries] for each server, the positioned elements of its entries
+ * @property {HTMLElement[]} [sides] the positioned boxes around the sides of a partition
  * @property {{node: HTMLElement, count: number}} [columns] an empty element that covers `count` equal columns, for indices 1 and up
  * @property {Map<string, OperationPlace>} [operations] for each client, the place of its operation
  * @property {() => void} [destroy]

@@ -1,0 +1,350 @@
+"""The student says which side of a partition commits, and then which entries survive the heal (5.2 to 5.4)."""
+
+from collections.abc import Sequence
+from functools import cached_property
+from itertools import pairwise
+from typing import Final
+
+from raft_core.explore.seeded_random import SeededRandom
+from raft_core.ids import ServerId, server_name, server_names
+from raft_core.phrase import Text, Texts
+from raft_core.practice.fields import ChoiceField, Option, Response, as_number
+from raft_core.practice.futures import has_prefix
+from raft_core.practice.histories import Terms, log_end
+from raft_core.practice.misconceptions.commitment import COUNTS_LEARNERS, TRUSTS_THE_BEST_LOG, WAITS_FOR_ALL
+from raft_core.practice.misconceptions.elections import COMPARES_LENGTHS, HALF_IS_A_MAJORITY
+from raft_core.practice.misconceptions.partitions import (
+    COUNTS_ONLY_RUNNING,
+    LARGEST_SIDE_COMMITS,
+    LEADERS_SIDE_COMMITS,
+    MERGES_LOGS,
+    UNCOMMITTED_IS_LOST,
+)
+from raft_core.practice.partitions.fates import DEPENDS, LOST, SURVIVES, Fates
+from raft_core.practice.partitions.form import PartitionPicture, SideField
+from raft_core.practice.partitions.split import Side, Split, heal, run_during_split, run_until_split, try_to_commit
+from raft_core.practice.pictures import Fact, LogRow
+from raft_core.practice.problem import Demonstration, Level, Mark, Misconception, Problem, ProblemType, Verdict
+from raft_core.practice.recorder import Recorder, ScriptFailedError
+from raft_core.quorum import majority
+
+
+class AfterThePartitionTexts(Texts):
+    """The texts of `after-the-partition`."""
+
+    title = Text("After the partition")
+    summary = Text("Say which side of a partition commits, and which entries survive the heal.")
+    level_1 = Text("Two sides: find the majority.")
+    level_2 = Text("Even sizes, a crashed server, and entries that are not committed yet.")
+    level_3 = Text("Three sides, and learners.")
+    leader = Text("leader")
+    candidate = Text("candidate")
+    learner = Text("learner")
+    crashed = Text("crashed")
+
+    sides_question = Text(
+        "The network has just split into {count} sides that cannot reach each other. No server crashes or restarts "
+        "while that lasts. Which side can commit new writes, after an election if it needs one?"
+    )
+    side_label = Text("Select the side that can commit, if there is one")
+    no_side = Text("No side")
+    needed_label = Text("How many servers, including the leader, must store a new entry to commit it?")
+    rule = Text("The cluster has {size} voters, so an election and a commit each need {needed} of them.")
+    crashed_counts = Text("{server} has crashed, but it is still one of the {size}.")
+    learners_do_not = Text("Learners do not count.")
+    keeps_leading = Text("The side of {servers} has {count} running voters, so {leader} keeps committing.")
+    elects = Text("The side of {servers} has {count} running voters, so it can elect a leader and commit.")
+    only_appends = Text(
+        "The side of {servers} has only {count:running voter|running voters}. {leader} can append entries there, but "
+        "cannot commit them."
+    )
+    cannot_elect = Text(
+        "The side of {servers} has only {count:running voter|running voters}, so it cannot elect a leader."
+    )
+    watch_sides = Text("Watch each side try")
+    sides_caption = Text("Each side in turn tries to commit a write. Only the side of {servers} succeeds.")
+    stuck_caption = Text("Each side in turn tries to commit a write. None has a majority.")
+
+    fates_question = Text(
+        "These are the logs some time later, with no message in flight. Now the partition heals, all servers run, and "
+        "clients keep writing. Any timeouts, delays and crashes may follow. What becomes of these entries?"
+    )
+    entry = Text("Entry {index} of term {term}")
+    survives = Text("Must survive")
+    depends = Text("It depends")
+    lost = Text("Must be lost")
+    is_committed = Text("{entry} is committed, so every future leader has it.")
+    is_guarded = Text(
+        "{entry} is not committed yet, but it must survive. Every majority includes one of {servers}, which refuse "
+        "every candidate that lacks it."
+    )
+    is_replaced = Text("{entry} must be lost. Every future leader has an entry of term {term} at that index.")
+    follows_replaced = Text(
+        "{entry} must be lost. Every future leader has entry {index} of term {term}, and overwrites the conflicting "
+        "entry and all that follow it."
+    )
+    is_open = Text(
+        "{entry} is not committed. It survives if {keeper} leads and replicates it. But {rival} lacks it, and can win "
+        "with the votes of {voters}."
+    )
+    mark_survives = Text("must survive")
+    mark_depends = Text("depends on the next leader")
+    mark_lost = Text("must be lost")
+    watch_kept = Text("Watch entry {index} of term {term} survive")
+    watch_lost = Text("Watch entry {index} of term {term} get lost")
+    kept_caption = Text("The partition heals, and {server} leads. Entry {index} of term {term} ends up in every log.")
+    lost_caption = Text("The partition heals, and {server} leads. Entry {index} of term {term} ends up in no log.")
+
+
+_TEXTS: Final = AfterThePartitionTexts
+_ABOUT_SIDES: Final = (
+    LEADERS_SIDE_COMMITS,
+    COUNTS_LEARNERS,
+    HALF_IS_A_MAJORITY,
+    COUNTS_ONLY_RUNNING,
+    LARGEST_SIDE_COMMITS,
+    WAITS_FOR_ALL,
+)
+_ABOUT_FATES: Final = (UNCOMMITTED_IS_LOST, TRUSTS_THE_BEST_LOG, MERGES_LOGS, COMPARES_LENGTHS)
+_FATES: Final = (Option(SURVIVES, _TEXTS.survives()), Option(DEPENDS, _TEXTS.depends()), Option(LOST, _TEXTS.lost()))
+_MARKS: Final = {SURVIVES: _TEXTS.mark_survives(), DEPENDS: _TEXTS.mark_depends(), LOST: _TEXTS.mark_lost()}
+_ASKED: Final = 3
+_ATTEMPTS: Final = 60
+_NO_SIDE: Final = 0
+
+
+def _level(summary: str, *exposed: Misconception) -> Level:
+    others = tuple(each for each in (*_ABOUT_SIDES, *_ABOUT_FATES) if each not in exposed)
+    return Level(summary, exposed, occasional=others)
+
+
+_LEVELS: Final = (
+    _level(_TEXTS.level_1(), LEADERS_SIDE_COMMITS, WAITS_FOR_ALL, MERGES_LOGS),
+    _level(_TEXTS.level_2(), LEADERS_SIDE_COMMITS, HALF_IS_A_MAJORITY, UNCOMMITTED_IS_LOST, TRUSTS_THE_BEST_LOG),
+    _level(_TEXTS.level_3(), LEADERS_SIDE_COMMITS, COUNTS_LEARNERS, UNCOMMITTED_IS_LOST, TRUSTS_THE_BEST_LOG),
+)
+
+
+def _picture(run: Recorder, split: Split, *, with_terms: bool) -> PartitionPicture:
+    def row(server: ServerId) -> LogRow:
+        node = run.node(server)
+        role: str = {"leader": _TEXTS.leader(), "candidate": _TEXTS.candidate()}.get(node.role_name, "")
+        if server in split.down:
+            role = _TEXTS.crashed()
+        elif server > split.size:
+            role = _TEXTS.learner()
+        facts = (Fact("currentTerm", node.current_term),) if with_terms else ()
+        return LogRow(node.name, run.log(server), role, facts)
+
+    return PartitionPicture(tuple(tuple(map(row, side)) for side in split.sides))
+
+
+class WhichEntriesSurvive(Problem):
+    """The second part: the logs at the end of the partition, and the fates of some of their entries."""
+
+    def __init__(self, run: Recorder, split: Split, fates: Fates, entries: Sequence[Terms]) -> None:
+        self._run, self._split, self._fates = run, split, fates
+        self._entries = {f"entry_{number}": entry for number, entry in enumerate(entries, 1)}
+        self._futures: dict[ServerId, Recorder] = {}
+
+        self.question = _TEXTS.fates_question()
+        self.picture = _picture(run, split, with_terms=True)
+        self.fields = tuple(
+            ChoiceField(name=name, label=_name(entry), options=_FATES) for name, entry in self._entries.items()
+        )
+        self.solution = {name: fates.fate(entry) for name, entry in self._entries.items()}
+
+    def respond_with(self, misconception: Misconception) -> Response:
+        logs = self._fates.voter_logs
+        kept = {
+            UNCOMMITTED_IS_LOST: [self._fates.committed],
+            TRUSTS_THE_BEST_LOG: [max(logs, key=log_end)],
+            MERGES_LOGS: logs,
+            COMPARES_LENGTHS: [max(logs, key=lambda log: (len(log), log_end(log)))],
+        }.get(misconception)
+        if kept is None:
+            return self.solution
+        return {
+            name: SURVIVES if any(has_prefix(log, entry) for log in kept) else LOST
+            for name, entry in self._entries.items()
+        }
+
+    def is_correct(self, response: Response) -> bool:
+        return response == self.solution
+
+    def judge(self, response: Response) -> Verdict:
+        entries = list(self._entries.values())
+        wrong = [entry for name, entry in self._entries.items() if response[name] != self.solution[name]]
+        shown = wrong[0] if wrong else max(entries, key=self._interest)
+        return Verdict(
+            not wrong,
+            tuple(map(self._explain, wrong or entries)),
+            tuple(self._show(shown, server, kept=kept) for kept, server in self._fates.winners(shown).items()),
+            self.diagnose(response, _ABOUT_FATES) if wrong else None,
+            tuple(map(self._mark, entries)),
+        )
+
+    def _interest(self, entry: Terms) -> tuple[bool, bool]:
+        return self._fates.fate(entry) == DEPENDS, not has_prefix(self._fates.committed, entry)
+
+    def _mark(self, entry: Terms) -> Mark:
+        holder = next(server for side in self._split.sides for server in side if server in self._fates.holders(entry))
+        return Mark(server_name(holder), _MARKS[str(self._fates.fate(entry))], len(entry))
+
+    def _explain(self, entry: Terms) -> str:
+        fates, name = self._fates, _name(entry)
+        if has_prefix(fates.committed, entry):
+            return _TEXTS.is_committed(name)
+        if has_prefix(fates.safe, entry):
+            return _TEXTS.is_guarded(entry=name, servers=server_names(fates.guards(fates.safe)))
+        if other := fates.conflict(entry):
+            if len(other) == len(entry):
+                return _TEXTS.is_replaced(entry=name, term=other[-1])
+            return _TEXTS.follows_replaced(entry=name, index=len(other), term=other[-1])
+        keeper, rival = fates.winners(entry)[True], fates.winners(entry)[False]
+        voters = [each for each, log in enumerate(fates.voter_logs, 1) if log_end(log) <= log_end(fates.logs[rival])]
+        return _TEXTS.is_open(
+            entry=name, keeper=server_name(keeper), rival=server_name(rival), voters=server_names(voters)
+        )
+
+    def _show(self, entry: Terms, winner: ServerId, *, kept: bool) -> Demonstration:
+        if winner not in self._futures:
+            self._futures[winner] = self._run.fork()
+            heal(self._futures[winner], self._split, winner)
+        run, index, term = self._futures[winner], len(entry), entry[-1]
+        if has_prefix(run.log(winner), entry) != kept:
+            raise ScriptFailedError(f"the simulator does not confirm the fate of {entry}:\n{run.script}")
+        title, caption = (_TEXTS.watch_kept, _TEXTS.kept_caption) if kept else (_TEXTS.watch_lost, _TEXTS.lost_caption)
+        return run.demonstration(
+            title(index=index, term=term),
+            caption(server=server_name(winner), index=index, term=term),
+            self._run.position,
+        )
+
+
+class WhichSideCommits(Problem):
+    """The first part: the cluster at the start of the partition."""
+
+    def __init__(self, run: Recorder, split: Split, second: WhichEntriesSurvive) -> None:
+        self._run, self._split, self._second = run, split, second
+        sides = [Option(number, server_names(side)) for number, side in enumerate(split.sides, 1)]
+        counts = tuple(Option(count, str(count)) for count in range(1, len(split.servers) + 1))
+
+        self.question = _TEXTS.sides_question(len(split.sides))
+        self.picture = _picture(run, split, with_terms=False)
+        self.fields = (
+            SideField(label=_TEXTS.side_label(), options=(*sides, Option(_NO_SIDE, _TEXTS.no_side()))),
+            ChoiceField(name="needed", label=_TEXTS.needed_label(), options=counts),
+        )
+        self.solution = self._response(split.committing, split.needed)
+
+    def respond_with(self, misconception: Misconception) -> Response:
+        split = self._split
+        if misconception is LEADERS_SIDE_COMMITS:
+            return self._response(next(side for side in split.sides if split.leader in side), split.needed)
+        if misconception is LARGEST_SIDE_COMMITS:
+            return self._response(max(split.sides, key=lambda side: (len(side), split.leader in side)), split.needed)
+        needed = {
+            COUNTS_LEARNERS: majority(len(split.servers)),
+            HALF_IS_A_MAJORITY: (split.size + 1) // 2,
+            COUNTS_ONLY_RUNNING: majority(split.size - len(split.down)),
+            WAITS_FOR_ALL: split.size,
+        }.get(misconception, split.needed)
+        counted = split.running if misconception is COUNTS_LEARNERS else split.running_voters
+        enough = [side for side in split.sides if len(counted(side)) >= needed]
+        return self._response(max(enough, key=lambda side: split.leader in side, default=None), needed)
+
+    def is_correct(self, response: Response) -> bool:
+        return response == self.solution
+
+    def judge(self, response: Response) -> Verdict:
+        split, chosen = self._split, as_number(response["answer"])
+        explanation = [_TEXTS.rule(size=split.size, needed=split.needed)]
+        explanation += [_TEXTS.crashed_counts(server=server_name(each), size=split.size) for each in split.down]
+        if len(split.servers) > split.size:
+            explanation.append(_TEXTS.learners_do_not())
+        sides = [
+            side
+            for number, side in enumerate(split.sides, 1)
+            if number == chosen or split.committing in {side, None} or split.leader in side
+        ]
+        sentences = (*explanation, *map(self._explain, sides))
+        if response == self.solution:
+            return Verdict(True, sentences, (self._demonstration,), next_part=self._second)
+        mistake = self.diagnose(response, _ABOUT_SIDES)
+        harm = (mistake.harm,) if mistake and mistake.harm else ()
+        return Verdict(False, sentences, (self._demonstration, *harm), mistake)
+
+    def _response(self, side: Side | None, needed: int) -> Response:
+        return {"answer": self._split.sides.index(side) + 1 if side else _NO_SIDE, "needed": needed}
+
+    def _explain(self, side: Side) -> str:
+        split = self._split
+        servers, count = server_names(side), len(split.running_voters(side))
+        if split.leader not in side:
+            return (_TEXTS.elects if side == split.committing else _TEXTS.cannot_elect)(servers=servers, count=count)
+        text = _TEXTS.keeps_leading if side == split.committing else _TEXTS.only_appends
+        return text(servers=servers, count=count, leader=server_name(split.leader))
+
+    @cached_property
+    def _demonstration(self) -> Demonstration:
+        run, split = self._run.fork(), self._split
+        for side in sorted(split.sides, key=lambda side: side == split.committing):
+            try_to_commit(run, split, side)
+        caption = _TEXTS.sides_caption(server_names(split.committing)) if split.committing else _TEXTS.stuck_caption()
+        return run.demonstration(_TEXTS.watch_sides(), caption, self._run.position)
+
+
+def _name(entry: Terms) -> str:
+    return _TEXTS.entry(index=len(entry), term=entry[-1])
+
+
+def _draw_split(random: SeededRandom, number: int) -> Split | None:
+    """Draw a partition in which every side has a running voter. Return None if the drawn features do not fit."""
+    size = random.pick(((3, 4, 5, 5, 5), (4, 4, 5, 6, 6), (3, 4, 5, 5, 5, 6))[number - 1])
+    learners = random.between(1, min(2, 7 - size)) if number == 3 and random.happens(80) else 0
+    count = 3 if number == 3 and size > 4 and random.happens(65) else 2
+    crashes = int(number > 1 and size > 3 and random.happens(35))
+    commits = number == 1 or random.happens(65)
+    stranded = random.happens(75)
+    for _ in range(_ATTEMPTS):
+        servers = random.shuffled(range(1, size + learners + 1))
+        cuts = [0, *sorted(random.shuffled(range(1, len(servers)))[: count - 1]), len(servers)]
+        sides = tuple(sorted(tuple(sorted(servers[start:end])) for start, end in pairwise(cuts)))
+        leader, *others = random.shuffled(range(1, size + 1))
+        split = Split(size, sides, leader, tuple(others[:crashes]))
+        fits = commits and (leader not in split.committing) == stranded if split.committing else not commits
+        if fits and all(map(split.running_voters, sides)):
+            return split
+    return None
+
+
+def _generate(random: SeededRandom, number: int) -> Problem | None:
+    if (split := _draw_split(random, number)) is None:
+        return None
+    start = run_until_split(random, split, lagging=number > 1)
+    end = start.fork()
+    run_during_split(random, end, split, lagging=number > 1)
+    fates = Fates(end, split)
+    entries = random.shuffled(fates.entries)
+    if len(entries) < _ASKED or not all(map(fates.fate, entries)):
+        return None
+    # Entries of one term on the same servers share their fate, so different kinds come first.
+    kinds = {(entry[-1], fates.holders(entry)): entry for entry in entries}
+    entries.sort(key=lambda entry: (entry not in kinds.values(), len(fates.holders(entry)) == len(split.servers)))
+    asked = entries[:_ASKED]
+    if number > 1 and all(has_prefix(fates.committed, entry) for entry in asked) and random.happens(50):
+        return None
+    return WhichSideCommits(start, split, WhichEntriesSurvive(end, split, fates, sorted(asked, key=len)))
+
+
+TYPE: Final = ProblemType(
+    name="after-the-partition",
+    title=_TEXTS.title(),
+    summary=_TEXTS.summary(),
+    outcomes=(6,),
+    scenario="both-sides-of-a-cut",
+    order=90,
+    levels=_LEVELS,
+    generate=_generate,
+)

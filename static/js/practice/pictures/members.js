@@ -1,0 +1,35 @@
+// The picture of a series of configurations: one row for each group of voters, and one column for each server.
+
+import { el, icon, setProperty } from "../../page/elements.js";
+import { members as words } from "../../words/en_quorums.js";
+
+/** @typedef {{label: string, seats: (keyof typeof words.seats|"")[], note: string, fails: boolean}} MembersRow */
+
+/**
+ * @param {{servers: string[], notes: string[], rows: MembersRow[]}} picture
+ * @returns {import("../types.js").PictureView}
+ */
+export function drawMembers({ servers, notes, rows }) {
+  const head = el(
+    "div",
+    { class: "members-row members-head", role: "row" },
+    el("span", { class: "members-label", role: "columnheader" }, el("span", { class: "vh" }, words.configuration)),
+    ...servers.map((name, i) => el("span", { role: "columnheader" }, el("b", {}, name), " ", el("small", {}, notes[i]))),
+  );
+  const node = el("div", { class: "members", role: "table", "aria-label": words.label }, head, ...rows.map(drawRow));
+  setProperty(node, "--columns", String(servers.length));
+  return { node };
+}
+
+/** @param {MembersRow} row */
+function drawRow({ label, seats, note, fails }) {
+  const count = note && el("small", {}, icon(fails ? "cross" : "check"), note);
+  return el(
+    "div",
+    { class: fails ? "members-row fails" : "members-row", role: "row" },
+    el("span", { class: "members-label", role: "rowheader" }, el("b", {}, label), " ", count),
+    ...seats.map((seat) =>
+      el("span", { class: "members-seat", role: "cell", "data-seat": seat }, seat ? words.seats[seat] : el("span", { class: "vh" }, words.outside))
+    ),
+  );
+}

@@ -1,0 +1,35 @@
+"""A plan checked by counting sets of names from the picture, without the simulator."""
+
+
+def works(picture, plan):
+    now, goal = (dict(zip(picture.servers, row.seats, strict=True)) for row in picture.rows)
+    voters, learners = {name for name, seat in now.items() if seat}, set()
+    down = {name for name, seat in now.items() if seat == "down"}
+    [leader] = [name for name, seat in now.items() if seat == "leader"]
+    ready = voters - down
+    for step in plan:
+        verb, named = step["verb"], set(step["servers"])
+        before = voters, learners
+        if verb == "transfer":
+            if not named <= (voters & ready) - {leader}:
+                return False
+            [leader] = named
+            continue
+        if verb == "promote" and not named <= learners - down:
+            return False
+        if verb == "learn":
+            learners = learners | (named - voters)
+        else:
+            voters = {"reconfigure": named, "remove": voters - named}.get(verb, voters | named)
+            learners = learners - named
+        if (voters, learners) == before or leader not in voters or 2 * len(voters & ready) <= len(voters):
+            return False
+        ready = (ready | named) - down
+    return not learners and voters == {name for name, seat in goal.items() if seat}
+
+
+def confirm(problem):
+    plan = problem.solution["answer"]
+    assert works(problem.picture, plan)
+    backwards = plan[::-1]
+    assert problem.is_correct({"answer": backwards}) == works(problem.picture, backwards)

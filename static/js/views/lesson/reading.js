@@ -133,6 +133,8 @@ function settle(text, end) {
  */
 export function keepLinesWhole(text, end, onSettled) {
   let userScrolled = false;
+  /** The position after the last realignment. Realigning it again could alternate between two adjacent options forever. */
+  let settledAt = 0;
   /** @type {ReturnType<typeof setTimeout>|undefined} */
   let waiting;
   const later = () => {
@@ -142,14 +144,18 @@ export function keepLinesWhole(text, end, onSettled) {
       const left = gliding.get(text);
       gliding.delete(text);
       if (left && !userScrolled) text.scrollBy({ top: left(), behavior: "instant" });
-      if (!userScrolled && text.scrollTop > 0) settle(text, end());
+      if (!userScrolled && text.scrollTop > 0 && text.scrollTop !== settledAt) settle(text, end());
+      settledAt = text.scrollTop;
       onSettled();
     }, SETTLE_MS);
   };
   for (const type of ["wheel", "touchmove"]) text.addEventListener(type, () => void (userScrolled = true), { passive: true });
   text.addEventListener("click", () => void (userScrolled = false));
   for (const type of ["scroll", GLIDES]) text.addEventListener(type, later, { passive: true });
-  const height = new ResizeObserver(later);
+  const height = new ResizeObserver(() => {
+    settledAt = 0;
+    later();
+  });
   for (const part of [text, ...text.children]) height.observe(part);
 }
 

@@ -16,7 +16,7 @@ LESSON = "Leader election"
 PRESENTER = "Dr. Okafor"
 CODE = re.compile(r"[A-Z0-9]{3}-[A-Z0-9]{3}")
 STANDS = re.compile("^Start an election")
-ASKS = re.compile("^Ask the others")
+ASKS = re.compile("^Ask whether any other")
 
 
 class Dashboard:

@@ -20,7 +20,7 @@ DESCRIBED: Final = (
     "Term 1. S2 leads, commit 2. S5 is down. S4 is paused. ",
     "messages are in flight.",
 )
-ORDER: Final = ["header", "Lesson", "Cluster", "Clients", "Logs", "Inspector", "Timeline"]
+ORDER: Final = ["header", "Lesson", "Cluster", "Faults and membership", "Clients", "Logs", "Inspector", "Timeline"]
 MANY: Final = 80
 
 

@@ -58,7 +58,7 @@ function createPlayback(board, { readings, evidence, symptoms }, treated_at_us) 
   const before = el("button", { class: "btn sm", type: "button", on: { click: () => showOnly(first) } }, words.before);
   const after = el("button", { class: "btn sm", type: "button", on: { click: play } }, words.after);
   const status = el("span");
-  /** @type {number|undefined} */
+  /** @type {ReturnType<typeof setTimeout>|undefined} */
   let timer;
 
   const stop = () => clearTimeout(timer);

@@ -24,6 +24,7 @@ from app.lessons.error import ScriptError
 from app.lessons.files import FOLDER
 from app.lessons.load import LESSON_FILE, SCENARIO_FILE, load, misnamed
 from app.lessons.model import BrokenLesson, Catalogue, Lesson, Scenario, TranslationReport
+from raft_core.practice import LEVELS, TYPES, ProblemKey, with_topic
 from raft_core.text import printable
 
 _SECOND: Final = 1_000_000
@@ -92,6 +93,7 @@ def check_scenario(scenario: Scenario, lesson: Lesson) -> Report:
     report.problems.extend(wording(scenario, lesson.works))
     report.problems.extend(wrong_recordings(scenario))
     report.problems.extend(misquoted_claims(scenario))
+    report.problems.extend(unknown_challenge(scenario))
     # Learners see the run that the actions produce. The solution stands in for it if the text has no actions.
     claims = None if can_be_rehearsed(scenario) else ClaimChecker(scenario)
     try:
@@ -112,6 +114,21 @@ def check_scenario(scenario: Scenario, lesson: Lesson) -> Report:
     if not report.problems and (count := sum(len(step.claims) for step in scenario.steps)):
         report.facts.append(f"{_many(count, 'claim')}: true when shown")
     return report
+
+
+def unknown_challenge(scenario: Scenario) -> Iterator[str]:
+    """Yield a problem if the scenario's challenge names a type, level or topic that does not exist."""
+    if (challenge := scenario.challenge) is None:
+        return
+    if challenge.type not in TYPES:
+        yield f"challenge: there is no problem type {challenge.type!r}; the types are {', '.join(TYPES)}"
+    elif challenge.level not in LEVELS:
+        yield f"challenge: there is no level {challenge.level}; the levels are {', '.join(map(str, LEVELS))}"
+    elif challenge.topic:
+        try:
+            with_topic(ProblemKey(challenge.type, challenge.level, 0), challenge.topic)
+        except ValueError as error:
+            yield f"challenge: {error}"
 
 
 def _as_written(report: Report) -> None:

@@ -50,6 +50,7 @@ def _entry(lesson: Lesson | BrokenLesson) -> dict[str, Any]:
                 "minutes": scenario.minutes,
                 "goals": len(scenario.goals),
                 "questions": len(scenario.questions),
+                "challenge": scenario.challenge is not None,
             }
             for scenario in lesson.scenarios
         ],
@@ -68,6 +69,7 @@ def lesson_document(lesson: Lesson, scenario: Scenario) -> dict[str, Any]:
             "number": scenario.number,
             "of": len(lesson.scenarios),
             "next": _next(lesson, scenario),
+            "challenge": scenario.challenge is not None,
             "steps": _steps(scenario.steps),
         },
     }

@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from app.lessons.blocks import outline
+from app.lessons.containers import html_of_all
 from app.lessons.error import LessonError, LessonProblems, Place, ScriptError, reason_of, shown
 from app.lessons.files import FOLDER, LessonFiles, numbered
 from app.lessons.front_matter import FrontMatter, split
@@ -153,8 +154,8 @@ def read_lesson(files: LessonFiles) -> Lesson | BrokenLesson:
 def _lesson(document: Document, number: int, slug: str, scenarios: tuple[Scenario, ...], folder: Path) -> Lesson:
     front, whole = document.front, document.whole
     for block in whole.blocks:
-        if block.kind != "notes":
-            raise LessonError(block.place, shown(block.kind), "notes; steps belong into a scenario.md")
+        if block.kind not in ("notes", "recap"):
+            raise LessonError(block.place, shown(block.kind), "recap or notes; steps belong into a scenario.md")
     return Lesson(
         slug,
         number,
@@ -166,10 +167,11 @@ def _lesson(document: Document, number: int, slug: str, scenarios: tuple[Scenari
         front.texts("leaves_out"),
         front.pairs("sources"),
         html_of(whole.prose),
-        "\n".join(html_of(block.prose) for block in whole.blocks),
+        html_of_all(whole, "notes"),
         scenarios,
         folder,
         front.mapping("rubric"),
+        recap=html_of_all(whole, "recap"),
     )
 
 

@@ -84,6 +84,15 @@ class Step:
 
 
 @dataclass(slots=True, frozen=True)
+class Challenge:
+    """The kind of practice problem that follows a scenario's last step. It is not graded."""
+
+    type: str
+    level: int = 1
+    topic: str = ""
+
+
+@dataclass(slots=True, frozen=True)
 class Scenario:
     """A cluster setup and its steps. `number` is 1-based within the lesson; `notes` are for the presenter.
 
@@ -106,6 +115,7 @@ class Scenario:
     folder: Path
     program: str = ""
     fingerprint: str = ""
+    challenge: Challenge | None = None
 
     @property
     def recordings(self) -> Mapping[str, Path]:
@@ -156,7 +166,8 @@ class Lesson:
 
     `rubric` has the grading settings (see `app.grading.rubric`). `languages` lists the available languages,
     `translations` maps each tag other than English to the translated lesson, and `reports` lists their problems.
-    `onward` links to the next lesson. `files` are the sources that the lesson was parsed from.
+    `onward` links to the next lesson. `files` are the sources that the lesson was parsed from. `recap` is the
+    HTML that learners read after the last scenario.
     """
 
     id: str
@@ -179,6 +190,7 @@ class Lesson:
     onward: Onward | None = None
     revision: Revision = field(default_factory=Revision)
     files: Mapping[str, str] = field(default_factory=dict, repr=False)
+    recap: str = ""
 
     @property
     def minutes(self) -> int:

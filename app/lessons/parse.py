@@ -26,7 +26,8 @@ from app.lessons.containers import (
     text_of,
 )
 from app.lessons.error import LessonError, Place, shown
-from app.lessons.model import MODES, Claim, Goal, Mode, Scenario, Step
+from app.lessons.front_matter import FrontMatter
+from app.lessons.model import MODES, Challenge, Claim, Goal, Mode, Scenario, Step
 from app.lessons.parse_question import KINDS, parse_question
 from app.lessons.question import Question
 from app.lessons.render import ACT, acts_in, html_of, plain
@@ -37,7 +38,7 @@ from raft_core.units import parse_duration
 IN_SCENARIO: Final = ("step", "notes")
 IN_STEP: Final = ("task", *KINDS, "goal", "hint", "reveal", "claim", "notes")
 
-SCENARIO_KEYS: Final = ("id", "title", "summary", "minutes", "outcomes", "teaches", "names", "program")
+SCENARIO_KEYS: Final = ("id", "title", "summary", "minutes", "outcomes", "teaches", "names", "program", "challenge")
 STEP_FIELDS: Final = ("title", "source", "remember", "pace", "shows", "begins")
 SLOWEST: Final = 0.1
 FASTEST: Final = 20.0
@@ -86,7 +87,21 @@ def parse_scenario(source: Source) -> Scenario:
         source.solution,
         source.folder,
         front.text("program") if "program" in front.values else "",
+        challenge=_challenge(front),
     )
+
+
+def _challenge(front: FrontMatter) -> Challenge | None:
+    """Parse the challenge. `lessons check` looks it up, so that a stored revision loads even if its type is gone."""
+    if "challenge" not in front.values:
+        return None
+    values = front.mapping("challenge")
+    name, level, topic = values.get("type"), values.get("level", 1), values.get("topic", "")
+    is_typed = isinstance(name, str) and type(level) is int and isinstance(topic, str)
+    if not is_typed or values.keys() - {"type", "level", "topic"}:
+        legal = "a type with an optional level and topic, such as {type: puzzle, level: 1, topic: two-leaders}"
+        raise LessonError(front.places["challenge"], shown(str(values)), legal, "challenge")
+    return Challenge(str(name), level, topic)
 
 
 def _step(block: Block, at: int, outer: Scope) -> Step:

@@ -131,8 +131,8 @@ def _lessons(catalogue: Catalogue) -> list[str]:
     return [lesson.id for lesson in catalogue.working]
 
 
-def _from_lesson(name: str, chosen: str | None, builder: _Builder) -> Room:
-    catalogue = builder.catalogue
+def look_up_scenario(catalogue: Catalogue, name: str, chosen: str | None = None) -> tuple[Lesson, LessonScenario]:
+    """Return a lesson and its chosen or first scenario. Raises RequestError, which lists the known ones."""
     for broken in catalogue.broken:
         if broken.id == name:
             reasons = reduce(lambda first, rest: Parts.lines(first=first, rest=rest), broken.reasons)
@@ -149,6 +149,11 @@ def _from_lesson(name: str, chosen: str | None, builder: _Builder) -> Room:
         legal = [candidate.id for candidate in lesson.scenarios]
         says = Errors.unknown_scenario(lesson=lesson.id, name=repr(chosen), scenarios=", ".join(legal))
         raise RequestError("unknown_scenario", says, where="scenario", legal=legal, status=404) from None
+    return lesson, scenario
+
+
+def _from_lesson(name: str, chosen: str | None, builder: _Builder) -> Room:
+    lesson, scenario = look_up_scenario(builder.catalogue, name, chosen)
     setup = parse(scenario.setup, f"{lesson.id}/{scenario.id}/setup.raft").scenario
     return builder.room(setup, scenario.title, (lesson, scenario))
 

@@ -23,6 +23,7 @@ from raft_core.practice import (
     ProblemType,
     UnknownTypeError,
     find_type,
+    with_topic,
 )
 
 T = TypeVar("T")
@@ -74,10 +75,17 @@ class Practice:
             self._started = True
             self._workers.submit(jobs.warm_up).add_done_callback(lambda job: job.cancelled() or job.exception())
 
-    async def draw(self, type_name: str, level: int, misconception: str | None = None) -> ProblemKey:
-        """Choose a random problem. With a misconception of that level, prefer one that it gets wrong."""
+    async def draw(
+        self, type_name: str, level: int, misconception: str | None = None, topic: str | None = None
+    ) -> ProblemKey:
+        """Choose a random problem, about `topic` if given. Prefer one that the misconception gets wrong."""
         keys = [ProblemKey(type_name, level, secrets.randbelow(RANDOM_SEEDS)) for _ in range(SEARCHED_SEEDS)]
         check_key(keys[0])
+        if topic is not None:
+            topics = TYPES[type_name].levels[level - 1].topics
+            if topic not in topics:
+                raise RequestError("bad_topic", PracticeErrors.bad_topic(), where="topic", legal=list(topics))
+            keys = [with_topic(key, topic) for key in keys]
         # A browser may remember a misconception that this version does not have.
         known = {each.name for each in TYPES[type_name].levels[level - 1].recognised}
         if misconception is None or misconception not in known:

@@ -8,6 +8,7 @@ class PracticeErrors(Texts):
 
     unknown_type = Text("There is no problem type {name}.")
     bad_level = Text("The level must be 1, 2 or 3.")
+    bad_topic = Text("This level has no such topic.")
     bad_seed = Text("The seed must be a whole number from 0 to {highest}.")
     changed = Text("The server was updated, and this problem has changed since you opened it. Reload the page.")
     busy = Text("The server is busy with other problems. Try again in a few seconds.")

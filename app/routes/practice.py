@@ -73,7 +73,7 @@ def practice_router(context: Context) -> APIRouter:
         query = request.query_params
         key = _parse_key(type_name, query)
         if "seed" not in query:
-            key = await context.practice.draw(key.type, key.level, query.get("misconception"))
+            key = await context.practice.draw(key.type, key.level, query.get("misconception"), query.get("topic"))
         return respond(request, await context.practice.pose(key) | {"seed": key.seed})
 
     @router.post("/api/practice/{type_name}/answers")

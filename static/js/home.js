@@ -1,13 +1,13 @@
 // Script of the text pages: the theme button, and the learner's locally saved progress in lessons and practice.
 
 import { listenToLanguage } from "./page/language.js";
-import { clearProgress, isUnderWay, listenToProgress, readProgress, underWay } from "./room/progress.js";
+import { clearProgress, completion, listenToProgress, readProgress, underWay } from "./room/progress.js";
 import { currentTheme, rememberTheme } from "./page/shell.js";
 import { clearPractice, listenToPractice, readPractice } from "./practice/progress.js";
 import { readSyllabus, showStandings } from "./practice/standings.js";
 import { catalogue as words } from "./words/en_pages.js";
 
-/** @import { Progress, Taken } from "./room/progress.js" */
+/** @import { Progress } from "./room/progress.js" */
 
 /** @param {string} name */
 const symbol = (name) => {
@@ -21,24 +21,28 @@ const symbol = (name) => {
 };
 
 /**
- * Mark a scenario in the catalogue as done, in progress or not started.
+ * Mark a scenario in the catalogue as done, seen, in progress or not started.
  * @param {HTMLElement} item
- * @param {Taken|undefined} taken
+ * @param {Progress} progress
  */
-function showScenario(item, taken) {
-  const dot = item.querySelector(".dot");
-  const says = item.querySelector(".tr-n");
-  const look = taken?.done ? "done" : isUnderWay(taken) ? "now" : "open";
-  if (!dot || !says) return;
-  item.dataset.plain ??= says.textContent ?? "";
-  item.className = look;
-  item.title = taken && look !== "open" ? words.score(taken) : "";
-  dot.replaceChildren(...(look === "done" ? [symbol("check")] : []));
-  const plain = item.dataset.plain;
-  says.textContent = look === "done" ? words.done(Number(item.dataset.minutes)) : look === "now" && taken ? words.stepOf(taken.step + 1, taken.steps) : plain;
+function showScenario(item, progress) {
+  const [dot, says, link] = [item.querySelector(".dot"), item.querySelector(".tr-n"), item.querySelector("a")];
+  if (!dot || !says || !link) return;
+  const { scenario = "", challenge, minutes } = item.dataset;
+  const taken = progress.scenarios[scenario];
+  const { state, skipped, needsChallenge } = completion(progress, scenario, challenge !== undefined);
+  const plain = item.dataset.plain ??= says.textContent ?? "";
+  const lab = item.dataset.lab ??= link.href;
+  item.className = state;
+  item.title = state === "open" ? "" : words.score(taken);
+  link.href = state === "seen" && skipped === 0 && challenge ? challenge : lab;
+  dot.replaceChildren(...(state === "done" ? [symbol("check")] : []));
+  if (state === "done") says.textContent = words.done(Number(minutes));
+  else if (state === "seen") says.textContent = words.seen(skipped, needsChallenge);
+  else says.textContent = state === "now" ? words.stepOf(taken.step + 1, taken.steps) : plain;
 }
 
-/** Show how many of a lesson's scenarios are done, once any of them has been started. @param {Element} row */
+/** Show how many of a lesson's scenarios are done, and link to its recap, once any of them has been started. @param {Element} row */
 function showCount(row) {
   const count = row.querySelector(".lr-c");
   const items = [...row.querySelectorAll("[data-scenario]")];
@@ -48,6 +52,7 @@ function showCount(row) {
   const begun = items.some((item) => item.className !== "open");
   count.textContent = begun ? `${done}/${items.length}` : count.dataset.plain;
   count.title = begun ? words.scenariosDone(done, items.length) : "";
+  row.querySelector(".lr-recap")?.toggleAttribute("hidden", !items.some((item) => item.matches(".seen, .done")));
 }
 
 /**
@@ -59,18 +64,18 @@ function showBegin(progress, items) {
   const button = document.querySelector("[data-does=begin]");
   const going = underWay(progress);
   const resumed = items.find((item) => item.dataset.scenario === going);
-  const item = resumed ?? items.find((one) => one.className === "open") ?? items[0];
+  const item = resumed ?? items.find((one) => one.className === "open") ?? items.find((one) => one.className === "seen") ?? items[0];
   const link = item?.querySelector("a");
   if (!(button instanceof HTMLAnchorElement) || !link) return;
   const title = item.querySelector("b")?.textContent ?? "";
   button.href = link.href;
-  button.replaceChildren(resumed ? words.resume(title) : words.begin(title), symbol("chevr"));
+  button.replaceChildren(resumed || item.className === "seen" ? words.resume(title) : words.begin(title), symbol("chevr"));
 }
 
 function showProgress() {
   const progress = readProgress();
   const items = /** @type {HTMLElement[]} */ ([...document.querySelectorAll("[data-scenario]")]);
-  for (const item of items) showScenario(item, progress.scenarios[item.dataset.scenario ?? ""]);
+  for (const item of items) showScenario(item, progress);
   for (const row of document.querySelectorAll(".lesson-row")) showCount(row);
   showBegin(progress, items);
   const { attempts } = readPractice();

@@ -218,3 +218,10 @@ def test_a_secret_seed_depends_on_the_signing_key_and_on_every_argument(tmp_path
     assert len({key.seed for key in keys}) == len(keys)
     assert all(0 <= key.seed <= MAX_SEED for key in keys)
     assert secret_key(Signer(tmp_path / "a"), *first[1:]) == secret_key(*first)
+
+
+def test_a_problem_can_be_drawn_on_a_topic(shared):
+    drawn = shared.get("/api/practice/puzzle?level=1&topic=two-leaders").json()
+    assert "two servers to believe that they lead" in drawn["question"]
+    refused = shared.get("/api/practice/puzzle?level=1&topic=stall").json()
+    assert (refused["code"], refused["legal"]) == ("bad_topic", list(TYPES["puzzle"].levels[0].topics))

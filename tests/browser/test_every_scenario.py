@@ -68,12 +68,14 @@ def test_a_scenario_can_be_completed_and_links_to_the_next(
     walk.expect_the_end()
     verdicts = {answer.correct for answer in walk.course.trial.progress.given}
     assert verdicts == {True, False} or len(scenario.questions) < 2
-    course = [each for every, each in (param.values for param in EVERY)]
-    following = course[course.index(scenario) + 1 :]
-    # Only the URL matters here, since the next scenario has its own test.
-    calm_page.route("**/lab?*", lambda route: route.fulfill(body="<!doctype html><title>next</title>"))
-    walk.leave("Next scenario" if following else "All lessons")
-    expect(calm_page).to_have_url(re.compile(rf"scenario={following[0].id}\b" if following else "/$"))
+    # Only the URL matters here, since test_challenges.py has the pages that follow.
+    calm_page.route(
+        re.compile(r"/(lab\?|challenge/|recap/)"),
+        lambda route: route.fulfill(body="<!doctype html><title>next</title>"),
+    )
+    is_last = scenario is lesson.scenarios[-1]
+    walk.leave("Take the challenge" if scenario.challenge else "Lesson recap" if is_last else "Next scenario")
+    expect(calm_page).to_have_title("next")
 
 
 def test_a_reload_stays_on_the_last_step(calm_page: Page, course_server: Server) -> None:

@@ -80,7 +80,7 @@ def test_a_completed_scenario_is_ticked_and_the_next_is_offered(page: Page, kind
     expect(lab.lesson.get_by_role("heading", name="Pick an entry")).to_be_visible()
     page.goto(kinds.url)
     done = page.get_by_role("listitem").filter(has_text="Pick a server")
-    expect(done).to_contain_text("Seen, 2 min")
+    expect(done).to_contain_text("Done, 2 min")
     expect(done).to_have_attribute("title", "1 of 1 goal, 2 of 2 points")
     expect(page.get_by_role("article").filter(has_text="Every kind of question")).to_contain_text("1/5")
     expect(page.get_by_role("link", name="Begin “Pick an entry”")).to_be_visible()

@@ -109,6 +109,7 @@ def test_catalogue_document_lists_every_scenario(tmp_path: Path) -> None:
                 "minutes": 3,
                 "goals": 5,
                 "questions": 1,
+                "challenge": False,
             }
         ],
     }

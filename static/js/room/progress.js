@@ -1,4 +1,4 @@
-// The learner's progress, saved in localStorage: scenarios, goals, points and the run to resume.
+// The learner's progress, saved in localStorage: scenarios, goals, answers, challenges and the run to resume.
 
 /** @import { Goal } from "../frames.js" */
 
@@ -8,8 +8,22 @@ const VERSION = 1;
 /** Maximum length of a saved trace. A longer run can only be resumed while its room exists. */
 const MAX_TRACE_LENGTH = 400_000;
 
+/** The results of a question, from worst to best. "answered" has no verdict yet. */
+const RESULTS = ["unanswered", "skipped", "answered", "wrong", "right"];
+
 /**
- * Progress in one scenario. `met`, `points` and `done` are the best results so far; the other fields describe the run to resume.
+ * The best result for a question. A missed one also has the texts that the lesson's recap shows.
+ * @typedef {object} Answered
+ * @property {"unanswered"|"skipped"|"answered"|"wrong"|"right"} result
+ * @property {number} step
+ * @property {string} [prompt] the question, or its step's title if it was never asked
+ * @property {string} [answer] the right answer
+ * @property {string} [feedback]
+ */
+
+/**
+ * Progress in one scenario. `met`, `points`, `questions` and `done` are the best results so far; the other fields describe the run to
+ * resume.
  * @typedef {object} Taken
  * @property {number} step the current lesson step, from 0; equal to `steps` when the run is finished
  * @property {number} steps
@@ -17,15 +31,27 @@ const MAX_TRACE_LENGTH = 400_000;
  * @property {number} goals
  * @property {number} points
  * @property {number} of
- * @property {boolean} done
+ * @property {Record<string, Answered>} questions by ID
+ * @property {boolean} done the learner has reached the end; `completion` says whether anything is missing
+ * @property {boolean} [exempt] the scenario was finished before answers and challenges were required
  * @property {number} at_ms the time of the last update
  * @property {{room: string, key: string}|null} seat
  */
 
-/** @typedef {{version: number, last: string|null, scenarios: Record<string, Taken>}} Progress */
+/**
+ * Scenarios are named `lesson/scenario`. `challenges` lists those whose challenge is solved, which is also possible from homework.
+ * @typedef {{version: number, last: string|null, scenarios: Record<string, Taken>, challenges: string[]}} Progress
+ */
+
+/**
+ * @typedef {object} Completion
+ * @property {"open"|"now"|"seen"|"done"} state
+ * @property {number} skipped the number of questions that were skipped or left unanswered
+ * @property {boolean} needsChallenge
+ */
 
 /** @returns {Progress} */
-const nothing = () => ({ version: VERSION, last: null, scenarios: {} });
+const nothing = () => ({ version: VERSION, last: null, scenarios: {}, challenges: [] });
 
 /**
  * Parse saved progress. Returns empty progress if the text is invalid or has another version.
@@ -37,7 +63,12 @@ export function progressIn(text) {
     const found = JSON.parse(text ?? "null");
     if (found?.version !== VERSION || typeof found.scenarios !== "object" || found.scenarios === null) return nothing();
     const scenarios = Object.entries(found.scenarios).filter(([, taken]) => isTaken(taken));
-    return { version: VERSION, last: typeof found.last === "string" ? found.last : null, scenarios: Object.fromEntries(scenarios) };
+    return {
+      version: VERSION,
+      last: typeof found.last === "string" ? found.last : null,
+      scenarios: Object.fromEntries(scenarios.map(([id, taken]) => [id, withQuestions(taken)])),
+      challenges: Array.isArray(found.challenges) ? found.challenges : [],
+    };
   } catch {
     return nothing();
   }
@@ -49,10 +80,19 @@ function isTaken(taken) {
   return taken !== null && typeof taken === "object" && numbers.every((name) => Number.isFinite(taken[name])) && Array.isArray(taken.met);
 }
 
+/** Drop damaged answers. Progress without any comes from an earlier version, and what was done there stays done. @param {Taken} taken */
+function withQuestions(taken) {
+  if (!taken.questions) return { ...taken, questions: {}, exempt: taken.done };
+  return { ...taken, questions: Object.fromEntries(Object.entries(taken.questions).filter(([, one]) => RESULTS.includes(one?.result))) };
+}
+
+/** @param {Answered|undefined} before @param {Answered} now */
+const better = (before, now) => before && RESULTS.indexOf(before.result) > RESULTS.indexOf(now.result) ? before : now;
+
 /**
  * Merge the state of a run into a scenario's saved progress, keeping the best results.
  * @param {Taken|undefined} before
- * @param {Pick<Taken, "step"|"steps"|"points"|"of"|"at_ms"|"seat"> & {all: Goal[]}} now
+ * @param {Pick<Taken, "step"|"steps"|"points"|"of"|"questions"|"at_ms"|"seat"> & {all: Goal[]}} now
  * @returns {Taken}
  */
 export function taken(before, { all, ...now }) {
@@ -63,8 +103,32 @@ export function taken(before, { all, ...now }) {
     met: [...known, ...met],
     goals: all.length,
     points: Math.max(now.points, before && before.of === now.of ? before.points : 0),
+    questions: Object.fromEntries(Object.entries(now.questions).map(([id, one]) => [id, better(before?.questions[id], one)])),
+    ...(before?.exempt && { exempt: true }),
     done: (before?.done ?? false) || (now.steps > 0 && now.step >= now.steps),
   };
+}
+
+/** Return the questions that were answered wrongly, skipped or left unanswered, in order. @param {Taken|undefined} one */
+export function missedQuestions(one) {
+  const missed = Object.values(one?.questions ?? {}).filter(({ result }) => result === "unanswered" ? one?.done && !one.exempt : result === "skipped" || result === "wrong");
+  return missed.sort((a, b) => a.step - b.step);
+}
+
+/**
+ * Return how far a scenario is completed. It is seen at its end, and done once every question has an answer and the challenge is solved.
+ * @param {Progress} progress
+ * @param {string} scenario
+ * @param {boolean} hasChallenge
+ * @returns {Completion}
+ */
+export function completion({ scenarios, challenges }, scenario, hasChallenge) {
+  const one = scenarios[scenario];
+  if (one?.exempt) return { state: "done", skipped: 0, needsChallenge: false };
+  const skipped = missedQuestions(one).filter(({ result }) => result !== "wrong").length;
+  const needsChallenge = hasChallenge && !challenges.includes(scenario);
+  const state = !one?.done ? (isUnderWay(one) ? "now" : "open") : skipped > 0 || needsChallenge ? "seen" : "done";
+  return { state, skipped, needsChallenge };
 }
 
 /** Return whether a scenario has a run that can be resumed. @param {Taken|undefined} one @returns {one is Taken} */
@@ -74,7 +138,7 @@ export function isUnderWay(one) {
 
 /**
  * Return the most recent scenario that was started and never finished. Revisiting an old branch of a finished scenario does not count.
- * @param {Progress} progress @returns {string|null}
+ * @param {Pick<Progress, "last"|"scenarios">} progress @returns {string|null}
  */
 export function underWay({ last, scenarios }) {
   const open = Object.entries(scenarios).filter(([, one]) => isUnderWay(one) && !one.done);

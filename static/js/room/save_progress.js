@@ -1,13 +1,33 @@
 // Saves the learner's progress as frames arrive, so that the lesson can be resumed later.
 
-/** @import { Goal, ServerFrame } from "../frames.js" */
+/** @import { Goal, Question, ServerFrame } from "../frames.js" */
 /** @import { Lab } from "../lab.js" */
+/** @import { Answered } from "./progress.js" */
 /** @import { Seat } from "./session.js" */
 
+import { enumeration } from "../words/en.js";
+import { words } from "../words/en_panels.js";
 import { saveProgress, saveRun, taken } from "./progress.js";
 
 /** Delay between a change and the download of the trace. Further changes do not postpone it. */
 const FETCH_AFTER_MS = 3000;
+
+/** Return the right answer to a decided question in words. A design has none, because only the chosen one was tried. @param {Question} question */
+function rightAnswer({ kind, came_true, options, unit }) {
+  if (came_true === null || kind === "design") return undefined;
+  if (kind === "number") return `${came_true} ${unit}`.trim();
+  const parts = came_true.split(",");
+  if (kind !== "pick") return parts.map((id) => options.find((option) => option.id === id)?.says).join(" → ");
+  return enumeration(parts.map((pick) => pick.split(":")).map(([server, index]) => index ? words.lesson.pick.entry(Number(index), server) : server));
+}
+
+/** Convert a question frame to its saved form. @param {Question} question @returns {Answered} */
+export function answered(question) {
+  const { state, chosen, stage: step, prompt, feedback } = question;
+  const result = state === "open" ? "unanswered" : chosen === null ? "skipped" : state === "locked" ? "answered" : state;
+  if (result === "right" || result === "answered") return { result, step };
+  return { result, step, prompt, answer: rightAnswer(question), feedback: feedback ?? undefined };
+}
 
 /**
  * @param {Lab} lab
@@ -20,14 +40,23 @@ export function createProgressSaver(lab, seat) {
   let scenario = "";
   let steps = 0;
   let over = false;
+  /** @type {Record<string, Answered>} */
+  let questions = {};
+  /** @type {Extract<ServerFrame, {type: "goals"}>|null} */
+  let lastGoals = null;
 
   /** @param {Extract<ServerFrame, {type: "welcome"}>} frame */
   function begin(frame) {
-    const found = /** @type {{id: string, steps: unknown[]}|undefined} */ (frame.lesson?.scenario);
+    const found = /** @type {{id: string, steps: {title: string, question: string|null}[]}|undefined} */ (frame.lesson?.scenario);
     // Replays and watched runs do not count as the user's progress.
     const own = frame.role === "control" && !frame.replay;
     scenario = own && frame.lesson && found ? `${frame.lesson.id}/${found.id}` : "";
     steps = found?.steps.length ?? 0;
+    lastGoals = null;
+    questions = {};
+    for (const [step, { title, question }] of found?.steps.entries() ?? []) {
+      if (question) questions[question] = { result: "unanswered", step, prompt: title };
+    }
   }
 
   /** @param {{goals: Goal[], step: number, points: number, possible_points: number}} frame */
@@ -35,7 +64,7 @@ export function createProgressSaver(lab, seat) {
     const { room, key } = seat;
     over = step >= steps;
     saveProgress((progress) => {
-      const now = taken(progress.scenarios[scenario], { all: goals, step, steps, points, of: possible_points, at_ms: Date.now(), seat: over ? null : { room, key } });
+      const now = taken(progress.scenarios[scenario], { all: goals, step, steps, points, of: possible_points, questions, at_ms: Date.now(), seat: over ? null : { room, key } });
       return { ...progress, last: scenario, scenarios: { ...progress.scenarios, [scenario]: now } };
     });
     if (over) saveRun(scenario, null);
@@ -51,7 +80,9 @@ export function createProgressSaver(lab, seat) {
   return (frame) => {
     if (frame.type === "welcome") begin(frame);
     if (!scenario) return;
-    if (frame.type === "goals") note(frame);
+    if (frame.type === "goals") lastGoals = frame;
+    if (frame.type === "question") questions[frame.id] = answered(frame);
+    if (lastGoals && (frame.type === "goals" || frame.type === "question")) note(lastGoals);
     if (frame.type === "accepted" || frame.type === "goals") timer ??= setTimeout(fetchRun, FETCH_AFTER_MS);
   };
 }

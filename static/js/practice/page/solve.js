@@ -1,19 +1,15 @@
-// Entry point of the page of one problem. Without a seed in the URL, the server draws a new problem, which counts towards mastery.
+// Entry point of the page of one practice problem.
 
-import { ApiError, ask } from "../../course/api.js";
 import { el, icon } from "../../page/elements.js";
 import { mastery, solving as words } from "../../words/en_practice.js";
 import { chooseNext, standing } from "../mastery.js";
-import { mountProblem } from "../problem.js";
-import { isSameProblem, listenToPractice, readPractice, savePractice, withDrawn, withResult } from "../progress.js";
-import { showInLab } from "../show_me.js";
+import { isSameProblem, listenToPractice, readPractice } from "../progress.js";
 import { describeChoice, drawResults, problemUrl, readSyllabus, showStandings } from "../standings.js";
-import { readFromTab, saveInTab } from "../tab_storage.js";
+import { loadAttempt } from "./attempt.js";
 
 /**
  * @import { ProblemType, Syllabus } from "../mastery.js"
  * @import { Drawn } from "../progress.js"
- * @import { Answer, Part, Result } from "../types.js"
  */
 
 const byId = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
@@ -49,72 +45,6 @@ function nextLinks(key) {
   return links;
 }
 
-/**
- * Return the verdicts on the answers that were given in this tab. The server judges them again, in the page's current language.
- * @param {unknown} answers
- * @param {(answers: Answer[]) => Promise<import("../types.js").Verdict>} judge
- * @returns {Promise<Result[]>}
- */
-async function restoreResults(answers, judge) {
-  if (!Array.isArray(answers)) return [];
-  try {
-    return await Promise.all(answers.map(async (each, i) => ({ response: each?.response, verdict: await judge(answers.slice(0, i + 1)) })));
-  } catch (error) {
-    // The problem has changed, or the saved answers are damaged.
-    if (error instanceof ApiError && [409, 422].includes(error.status)) return [];
-    throw error;
-  }
-}
-
-/** Fetch the problem that the URL asks for. A new one gets its seed in the URL, so that a reload returns to it. */
-async function fetchProblem() {
-  const query = new URLSearchParams(location.search);
-  /** @type {Part & {seed: number}} */
-  const problem = await ask("GET", `/practice/${type.name}?${query}`);
-  const key = { type: type.name, level, seed: problem.seed };
-  if (query.has("seed")) return { problem, key, isSaved: true };
-  history.replaceState(null, "", `?level=${level}&seed=${key.seed}`);
-  const isSaved = savePractice((practice) => withDrawn(practice, { ...key, review: query.get("misconception") ?? undefined }));
-  return { problem, key, isSaved };
-}
-
-async function start() {
-  const { problem, key, isSaved } = await fetchProblem();
-  const storageName = `answers.${key.type}.${level}.${key.seed}`;
-  const judge = (/** @type {Answer[]} */ answers) => ask("POST", `/practice/${key.type}/answers`, { level, seed: key.seed, answers });
-  const results = await restoreResults(readFromTab(storageName), judge);
-  const isFinished = results.at(-1)?.verdict.next_part === null;
-  const counts = readPractice().open.some((each) => isSameProblem(each, key));
-  byId("note").textContent = !isSaved ? words.notSaved : counts || isFinished ? "" : words.doesNotCount;
-
-  const mounted = mountProblem(container, problem, {
-    results,
-    async submit(answers) {
-      const verdict = await judge(answers);
-      saveInTab(storageName, answers);
-      const result = { correct: verdict.correct, misconception: verdict.misconception?.name };
-      if (!verdict.next_part) savePractice((practice) => withResult(practice, key, result));
-      showMastery();
-      return verdict;
-    },
-    showMe: showInLab,
-    footer: () => nextLinks(key),
-  });
-  mounted.focus();
-  byId("share").hidden = false;
-}
-
-/** Load the problem, or show why that failed. */
-async function load() {
-  try {
-    await start();
-  } catch (error) {
-    if (!(error instanceof ApiError)) throw error;
-    const retry = el("button", { class: "btn", type: "button", on: { click: load } }, words.retry);
-    container.replaceChildren(el("div", { class: "solving-error" }, el("p", { role: "alert" }, error.whole), retry));
-  }
-}
-
 byId("share").addEventListener("click", async () => {
   try {
     await navigator.clipboard.writeText(location.href);
@@ -126,4 +56,13 @@ byId("share").addEventListener("click", async () => {
 });
 showMastery();
 listenToPractice(showMastery);
-await load();
+await loadAttempt(container, {
+  type: type.name,
+  level,
+  onOpen({ isSaved, isIgnored }) {
+    byId("note").textContent = !isSaved ? words.notSaved : isIgnored ? words.doesNotCount : "";
+    byId("share").hidden = false;
+  },
+  onResult: showMastery,
+  footer: nextLinks,
+});

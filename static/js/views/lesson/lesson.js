@@ -1,6 +1,5 @@
 // The lesson panel: the current step's text, question, goals and hints. Without a lesson, it shows the sandbox or recording panel.
 
-import { at } from "../../page/base.js";
 import { isProjecting } from "../../page/projector.js";
 import { words } from "../../words/en_panels.js";
 import { el, icon, setAttribute, setText } from "../../page/elements.js";
@@ -8,6 +7,7 @@ import { createFold } from "../fold.js";
 import { markTargets, serversNamedIn } from "../pointing.js";
 import { LessonActs } from "./acts.js";
 import { Collapse } from "./collapse.js";
+import { afterLastStep, OptionalChallenge } from "./ending.js";
 import { drawGoals, drawPips } from "./goals.js";
 import { keepCommands, lightServers, linkServers } from "./names.js";
 import { linkWords, showTooltips } from "./words.js";
@@ -38,7 +38,7 @@ import { SandboxPanel } from "./sandbox.js";
  * @property {string[]} hints HTML, rendered like `html`
  * @property {string} [reveal] HTML, shown once the goals are met
  *
- * @typedef {{id: string, title: string, steps: LessonStep[], number?: number, of?: number, next?: {id: string, title: string, lesson?: string}|null}} Scenario
+ * @typedef {{id: string, title: string, steps: LessonStep[], number?: number, of?: number, challenge?: boolean, next?: {id: string, title: string, lesson?: string}|null}} Scenario
  */
 
 class LessonPanel {
@@ -70,6 +70,7 @@ class LessonPanel {
   /** The button at the bottom of the text, shown when important content is scrolled out of view. */
   #more = el("button", { class: "more", type: "button", hidden: true }, words.lesson.more, icon("chevd"));
   #links = new LessonLinks();
+  #challenge = new OptionalChallenge();
   /** The path of the scenario's recordings, or null on an offline page. @type {string|null} */
   #place = null;
   #question;
@@ -128,7 +129,7 @@ class LessonPanel {
     this.#body = el("div", { class: "lesson-body", tabindex: 0 }, this.#branchNotice, this.#timeNotice, this.#narrative, this.#question.node, this.#rest, this.#goalsHead, this.#goals, this.#late, this.#reveal, this.#hints, this.#again);
     this.#collapse = new Collapse(this.#body);
     this.#narrative.before(this.#collapse.node);
-    const nav = el("div", { class: "lesson-nav" }, this.#back, this.#pips, this.#next, this.#resumeButton, this.#why, this.#more);
+    const nav = el("div", { class: "lesson-nav" }, this.#challenge.node, this.#back, this.#pips, this.#next, this.#resumeButton, this.#why, this.#more);
     root.append(head, this.#body, nav);
     this.#back.addEventListener("click", () => this.#go(this.#at - 1));
     this.#next.addEventListener("click", () => this.#forward());
@@ -381,7 +382,7 @@ class LessonPanel {
       this.#go(this.#at + 1);
     }
     else if (this.#vm?.inClass) this.#vm.inClass.goOn?.();
-    else location.assign(scenario.next && this.#vm?.lesson ? at(`/lab?${new URLSearchParams({ lesson: scenario.next.lesson ?? this.#vm.lesson.id, scenario: scenario.next.id })}`) : at("/"));
+    else if (this.#vm?.lesson) location.assign(afterLastStep(this.#vm.lesson.id, scenario).href);
   }
 
   /** Return the first required goal that is unmet, or null. */
@@ -543,8 +544,11 @@ class LessonPanel {
     const inClass = this.#vm?.inClass;
     this.#resumeButton.hidden = done || !this.#acts.paused || Boolean(this.#vm?.held);
     this.#next.hidden = !this.#resumeButton.hidden || ((reads || Boolean(inClass && !inClass.goOn)) && last);
-    setText(this.#nextLabel, !last ? words.lesson.next : inClass?.goOnSays ?? (scenario.next || inClass ? words.lesson.nextScenario : words.lesson.finish));
-    setAttribute(this.#next, "title", last && scenario.next && !inClass?.goOnSays ? scenario.next.title : null);
+    const lesson = this.#vm?.lesson?.id ?? "";
+    const onward = inClass ? { label: inClass.goOnSays ?? words.lesson.nextScenario, title: inClass.goOnSays ? undefined : scenario.next?.title } : afterLastStep(lesson, scenario);
+    setText(this.#nextLabel, last ? onward.label : words.lesson.next);
+    setAttribute(this.#next, "title", last ? onward.title ?? null : null);
+    this.#challenge.update(lesson, scenario, last && done && Boolean(inClass));
     setAttribute(this.#next, "aria-disabled", done ? null : "true");
     this.#next.classList.toggle("ready", done);
     this.#next.classList.toggle("alone", !this.#body.querySelector(".act.next"));

@@ -1,0 +1,96 @@
+// A problem that fills a page. Without a seed in the URL, the server draws a new problem, which counts towards mastery.
+
+import { ApiError, ask } from "../../course/api.js";
+import { el } from "../../page/elements.js";
+import { solving as words } from "../../words/en_practice.js";
+import { mountProblem } from "../problem.js";
+import { isSameProblem, readPractice, savePractice, withDrawn, withResult } from "../progress.js";
+import { showInLab } from "../show_me.js";
+import { readFromTab, saveInTab } from "../tab_storage.js";
+
+/**
+ * @import { Drawn } from "../progress.js"
+ * @import { Answer, Part, Result, Verdict } from "../types.js"
+ */
+
+/**
+ * @typedef {object} Options
+ * @property {string} type
+ * @property {number} level
+ * @property {string} [topic]
+ * @property {(attempt: {isSaved: boolean, isIgnored: boolean}) => void} onOpen `isIgnored`: the problem is unanswered, but will not count
+ * @property {(correct: boolean) => void} onResult called after the last verdict on a problem that counts
+ * @property {(key: Drawn, correct: boolean) => Node} footer create what follows the last verdict
+ */
+
+/**
+ * Return the verdicts on the answers that were given in this tab. The server judges them again, in the page's current language.
+ * @param {unknown} answers
+ * @param {(answers: Answer[]) => Promise<Verdict>} judge
+ * @returns {Promise<Result[]>}
+ */
+async function restoreResults(answers, judge) {
+  if (!Array.isArray(answers)) return [];
+  try {
+    return await Promise.all(answers.map(async (each, i) => ({ response: each?.response, verdict: await judge(answers.slice(0, i + 1)) })));
+  } catch (error) {
+    // The problem has changed, or the saved answers are damaged.
+    if (error instanceof ApiError && [409, 422].includes(error.status)) return [];
+    throw error;
+  }
+}
+
+/** Fetch the problem that the URL asks for. A new one gets its seed in the URL, so that a reload returns to it. @param {Options} options */
+async function fetchProblem({ type, level, topic }) {
+  const query = new URLSearchParams(location.search);
+  query.set("level", String(level));
+  /** @type {Part & {seed: number}} */
+  const problem = await ask("GET", `/practice/${type}?${query}${topic ? `&topic=${topic}` : ""}`);
+  const key = { type, level, seed: problem.seed };
+  if (query.has("seed")) return { problem, key, isSaved: true };
+  const review = query.get("misconception") ?? undefined;
+  query.delete("misconception");
+  query.set("seed", String(key.seed));
+  history.replaceState(null, "", `?${query}`);
+  return { problem, key, isSaved: savePractice((practice) => withDrawn(practice, { ...key, review })) };
+}
+
+/** @param {HTMLElement} container @param {Options} options */
+async function start(container, options) {
+  const { problem, key, isSaved } = await fetchProblem(options);
+  const { type, level, seed } = key;
+  const storageName = `answers.${type}.${level}.${seed}`;
+  const judge = (/** @type {Answer[]} */ answers) => ask("POST", `/practice/${type}/answers`, { level, seed, answers });
+  const counts = () => readPractice().open.some((each) => isSameProblem(each, key));
+  const results = await restoreResults(readFromTab(storageName), judge);
+  let last = results.at(-1)?.verdict;
+
+  const mounted = mountProblem(container, problem, {
+    results,
+    async submit(answers) {
+      /** @type {Verdict} */
+      const verdict = last = await judge(answers);
+      saveInTab(storageName, answers);
+      if (!verdict.next_part && counts()) {
+        savePractice((practice) => withResult(practice, key, { correct: verdict.correct, misconception: verdict.misconception?.name }));
+        options.onResult(verdict.correct);
+      }
+      return verdict;
+    },
+    showMe: showInLab,
+    footer: () => options.footer(key, last?.correct ?? false),
+  });
+  mounted.focus();
+  options.onOpen({ isSaved, isIgnored: !counts() && last?.next_part !== null });
+}
+
+/** Load a problem into `container`, or show why that failed. @param {HTMLElement} container @param {Options} options */
+export async function loadAttempt(container, options) {
+  try {
+    await start(container, options);
+  } catch (error) {
+    if (!(error instanceof ApiError)) throw error;
+    const retry = el("button", { class: "btn", type: "button", on: { click: () => loadAttempt(container, options) } }, words.retry);
+    container.replaceChildren(el("div", { class: "solving-error" }, el("p", { role: "alert" }, error.whole), retry));
+  }
+}

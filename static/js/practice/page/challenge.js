@@ -1,0 +1,55 @@
+// Entry point of a scenario's challenge: a practice problem that also completes the scenario.
+
+import { el, icon } from "../../page/elements.js";
+import { completion, listenToProgress, readProgress, saveProgress } from "../../room/progress.js";
+import { challenge as words } from "../../words/en_pages.js";
+import { solving } from "../../words/en_practice.js";
+import { loadAttempt } from "./attempt.js";
+
+const container = /** @type {HTMLElement} */ (document.getElementById("problem"));
+const note = /** @type {HTMLElement} */ (document.getElementById("note"));
+const { scenarioId = "", type = "", level, topic } = container.dataset;
+// The page of a class or homework has none of these.
+const status = document.getElementById("completion");
+const [replay, onward] = ["replay", "onward"].map((id) => /** @type {HTMLAnchorElement|null} */ (document.getElementById(id)));
+
+/** Say whether the scenario is done, or else what is missing. */
+function showCompletion() {
+  if (!status || !replay) return;
+  const { state, skipped, needsChallenge } = completion(readProgress(), scenarioId, true);
+  if (state === "done") return status.replaceChildren(words.done);
+  const first = needsChallenge ? words.unsolved : words.solved;
+  if (state === "seen" && skipped === 0) return status.replaceChildren(first);
+  const link = el("a", { href: replay.href }, state === "seen" ? words.answerSkipped(skipped) : words.finishSteps);
+  status.replaceChildren(first, " ", link);
+}
+
+/** Return the links that follow the verdict. @param {unknown} _key @param {boolean} correct */
+function nextLinks(_key, correct) {
+  const query = new URLSearchParams(location.search);
+  query.delete("seed");
+  const { state, needsChallenge } = completion(readProgress(), scenarioId, true);
+  const isSolved = correct && !needsChallenge;
+  const links = document.createDocumentFragment();
+  if (isSolved) links.append(el("p", { class: "just-mastered" }, icon("flag"), state === "done" ? words.done : words.solved));
+  if (isSolved && onward) links.append(el("a", { class: "btn primary", href: onward.href, "data-does": "next" }, onward.textContent, icon("chevr")));
+  links.append(el("a", { class: isSolved ? "btn" : "btn primary", href: `?${query}`, "data-does": "another" }, words.another));
+  return links;
+}
+
+showCompletion();
+listenToProgress(showCompletion);
+addEventListener("pageshow", showCompletion);
+await loadAttempt(container, {
+  type,
+  level: Number(level),
+  topic,
+  onOpen({ isSaved, isIgnored }) {
+    note.textContent = !isSaved ? solving.notSaved : isIgnored ? words.doesNotCount : "";
+  },
+  onResult(correct) {
+    if (correct) saveProgress((progress) => ({ ...progress, challenges: [...new Set([...progress.challenges, scenarioId])] }));
+    showCompletion();
+  },
+  footer: nextLinks,
+});

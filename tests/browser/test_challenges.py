@@ -1,0 +1,100 @@
+"""A scenario ends with a challenge, and a lesson with a recap."""
+
+from __future__ import annotations
+
+import re
+import shutil
+from collections.abc import Iterator
+from pathlib import Path
+from urllib.parse import parse_qs, urlsplit
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from raft_core.practice import ProblemKey, pose
+from tests.browser.axe import violations
+from tests.browser.conftest import KINDS, Server
+from tests.browser.lab import Lab
+
+
+@pytest.fixture(scope="module")
+def short_course(chromium: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
+    """Start a server whose only lesson has a recap, and one scenario with a question and a challenge."""
+    assert chromium.exists()
+    folder = tmp_path_factory.mktemp("challenges")
+    lesson = folder / "lessons" / "01-every-kind"
+    shutil.copytree(KINDS / lesson.name, lesson, ignore=shutil.ignore_patterns("0[2-9]-*"))
+    scenario, about = lesson / "01-pick-a-server" / "scenario.md", lesson / "lesson.md"
+    scenario.write_text(
+        scenario.read_text("utf-8").replace("minutes:", "challenge: {type: who-votes}\nminutes:"), "utf-8"
+    )
+    about.write_text(about.read_text("utf-8") + "\n::: recap\nVoters compare logs.\n:::\n", "utf-8")
+    running = Server(folder, "--lessons-dir", lesson.parent, "--replace-course")
+    yield running
+    running.stop()
+
+
+def play(page: Page, *, skip: bool) -> Lab:
+    """Play the scenario to its end, and either skip its question or answer it rightly."""
+    lab = Lab(page)
+    lab.ready()
+    expect(lab.lesson.get_by_role("button", name="Skip")).to_be_enabled()
+    if not skip:
+        page.keyboard.press("1")
+    lab.lesson.get_by_role("button", name="Skip" if skip else "Lock in answer").click()
+    page.keyboard.press("3")
+    page.keyboard.press("e")
+    lab.play.click()
+    expect(lab.lesson.locator(".next.ready")).to_be_visible()
+    return lab
+
+
+def answer(page: Page, *, rightly: bool) -> None:
+    """Answer the challenge that the server has drawn."""
+    expect(page.locator(".problem")).to_have_attribute("data-state", "open")
+    seed = int(parse_qs(urlsplit(page.url).query)["seed"][0])
+    problem = pose(ProblemKey("who-votes", 1, seed))
+    right = problem.solution["answer"]
+    wrong = [name for name in problem.fields[0].options if name not in right] or right[:1]
+    for name in right if rightly else wrong:
+        page.locator(f'.problem input[value="{name}"]').check()
+    page.locator("[data-does=check]").click()
+    expect(page.locator(".problem-verdict")).to_have_attribute("data-verdict", "correct" if rightly else "wrong")
+
+
+def test_a_scenario_is_done_after_its_question_and_its_challenge(page: Page, short_course: Server) -> None:
+    page.goto(short_course.url)
+    entry = page.locator("[data-scenario]")
+    entry.get_by_role("link").click()
+    play(page, skip=True).lesson.get_by_role("button", name="Take the challenge").click()
+    answer(page, rightly=False)
+    expect(page.locator("#completion")).to_contain_text("Solve one problem")
+    page.get_by_role("link", name="Try another problem").click()
+    answer(page, rightly=True)
+    expect(page.locator("#completion")).to_contain_text("solved the challenge. You also need to replay the scenario")
+    assert violations(page) == []
+    attempts = page.evaluate("JSON.parse(localStorage['orbital-raft.practice']).attempts")
+    assert [each["correct"] for each in attempts] == [False, True]
+
+    page.goto(short_course.url)
+    expect(entry).to_contain_text("Seen. Replay it to answer 1 skipped question")
+    page.get_by_role("link", name="Recap and missed questions").click()
+    expect(page.get_by_text("Voters compare logs.")).to_be_visible()
+    missed = page.locator(".missed")
+    expect(missed).to_contain_text(re.compile("skipped.*Which server refuses.*Right answer: S1.*Only S1 has a log"))
+    assert violations(page) == []
+
+    missed.get_by_role("link", name="Try it again").click()
+    play(page, skip=False)
+    page.goto(short_course.url)
+    expect(entry).to_contain_text("Done, 2 min")
+    page.get_by_role("link", name="Recap and missed questions").click()
+    expect(page.locator("#summary")).to_contain_text("1 of 1 scenario done")
+    expect(missed).to_have_count(0)
+
+
+def test_a_problem_from_a_link_does_not_solve_the_challenge(page: Page, short_course: Server) -> None:
+    page.goto(f"{short_course.url}/challenge/every-kind/pick-a-server?seed=7")
+    expect(page.locator("#note")).to_contain_text("does not count")
+    answer(page, rightly=True)
+    expect(page.locator("#completion")).to_contain_text("Solve one problem")

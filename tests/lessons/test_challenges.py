@@ -1,0 +1,49 @@
+"""Tests for the challenge of a scenario and the recap of a lesson."""
+
+import pytest
+
+from app.lesson_tools.check import check_scenario
+from app.lessons import load
+from app.lessons.model import Challenge
+from tests.course import course
+from tests.lessons.samples import LESSON, SCENARIO, only_lesson, replaced, scenario_of, write_lesson
+
+
+def with_challenge(value):
+    return replaced(SCENARIO, "minutes: 3\n", f"minutes: 3\nchallenge: {value}\n")
+
+
+def test_a_challenge_is_optional_and_its_level_is_1_by_default(tmp_path):
+    assert scenario_of(tmp_path / "without").challenge is None
+    assert scenario_of(tmp_path / "with", with_challenge("{type: who-votes}")).challenge == Challenge("who-votes", 1)
+
+
+@pytest.mark.parametrize("value", ["puzzle", "{level: 1}", "{type: puzzle, level: one}", "{type: puzzle, seed: 1}"])
+def test_a_malformed_challenge_breaks_the_lesson(tmp_path, value):
+    (broken,) = load(write_lesson(tmp_path, scenario=with_challenge(value))).broken
+    assert "challenge" in broken.reasons[0]
+
+
+@pytest.mark.parametrize(
+    ("value", "problem"),
+    [
+        ("{type: riddle}", "there is no problem type 'riddle'"),
+        ("{type: puzzle, level: 4}", "there is no level 4"),
+        ("{type: puzzle, topic: stall}", "level 1 of puzzle has no topic 'stall'"),
+    ],
+)
+def test_the_check_reports_a_challenge_that_does_not_exist(tmp_path, value, problem):
+    lesson = only_lesson(load(write_lesson(tmp_path, scenario=with_challenge(value))))
+    assert f"challenge: {problem}" in "\n".join(check_scenario(lesson.scenarios[0], lesson).problems)
+
+
+def test_a_challenge_and_a_recap_keep_the_revision(tmp_path):
+    plain = only_lesson(load(write_lesson(tmp_path / "plain")))
+    recap = f"{LESSON}\n::: recap\nOne **vote**.\n:::\n"
+    ended = only_lesson(load(write_lesson(tmp_path / "ended", recap, with_challenge("{type: who-votes}"))))
+    assert (ended.recap, ended.notes) == ("<p>One <strong>vote</strong>.</p>", plain.notes)
+    assert ended.revision.id == plain.revision.id
+
+
+def test_every_built_in_lesson_has_a_recap():
+    assert [lesson.id for lesson in course().working if not lesson.recap] == []

@@ -150,6 +150,6 @@ class MembersPicture(Picture):
         table = [("", self.servers, ""), ("", self.notes, "")]
         table += [(row.label, tuple(seat or "-" for seat in row.seats), row.note) for row in self.rows]
         return [
-            (label.ljust(width) + "".join(cell.ljust(9) for cell in cells) + note).rstrip()
+            (label.ljust(width) + "".join(cell.ljust(11) for cell in cells) + note).rstrip()
             for label, cells, note in table
         ]

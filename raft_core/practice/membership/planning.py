@@ -27,6 +27,24 @@ class Task:
         """The present voters, and then the new ones."""
         return [*self.voters, *(server for server in self.goal if server not in self.voters)]
 
+    def seats(
+        self,
+        voters: Sequence[ServerId],
+        leader: ServerId,
+        learners: Sequence[ServerId] = (),
+        empty: Sequence[ServerId] = (),
+    ) -> tuple[str, ...]:
+        """Return the seats of a `MembersRow` for a group of voters."""
+
+        def seat(server: ServerId) -> str:
+            if server not in voters:
+                return "learner" if server in learners else ""
+            if server in self.down:
+                return "down"
+            return "empty" if server in empty else "leader" if server == leader else "voter"
+
+        return tuple(map(seat, self.servers))
+
     def is_reached_by(self, plan: Sequence[Change]) -> bool:
         """Return whether a plan ends with exactly the wanted members, provided that all its steps succeed."""
         configuration = Configuration(self.voters)

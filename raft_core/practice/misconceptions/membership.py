@@ -24,6 +24,11 @@ class MembershipMistakes(Texts):
         "You removed the leader. That is safe, but writes then wait for an election timeout. "
         "Transfer the leadership first (diss. 4.2.2)."
     )
+    outsider_title = Text("Only a server of the new configuration can be elected")
+    outsider_feedback = Text(
+        "You chose only servers of C_new. While a server's latest configuration is C_old,new, any voter of either "
+        "group can become the leader (§6)."
+    )
 
 
 RELIES_ON_EMPTY_VOTER: Final = Misconception(
@@ -44,5 +49,12 @@ REMOVES_THE_LEADER: Final = Misconception(
     name="removes-the-leader",
     title=MembershipMistakes.leader_title(),
     feedback=MembershipMistakes.leader_feedback(),
+    scenario="removing-the-leader",
+)
+
+ONLY_NEW_VOTERS_LEAD: Final = Misconception(
+    name="only-new-voters-lead",
+    title=MembershipMistakes.outsider_title(),
+    feedback=MembershipMistakes.outsider_feedback(),
     scenario="removing-the-leader",
 )

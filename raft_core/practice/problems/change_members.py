@@ -1,6 +1,7 @@
 """The student plans a membership change during which the cluster keeps committing (6, dissertation 4)."""
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from typing import Final
 
 from raft_core.configuration import ADD_LEARNER, ADD_VOTER, PROMOTE, RECONFIGURE, REMOVE, Change, Configuration
@@ -8,6 +9,7 @@ from raft_core.explore.seeded_random import SeededRandom
 from raft_core.ids import NOBODY, ServerId, server_name, server_names
 from raft_core.phrase import Text, Texts
 from raft_core.practice.fields import Response
+from raft_core.practice.membership import early_step_down
 from raft_core.practice.membership.form import (
     TRANSFER,
     Action,
@@ -34,7 +36,7 @@ class ChangeMembersTexts(Texts):
     summary = Text("Plan a membership change that stays available while a server is down.")
     level_1 = Text("Add or replace one server.")
     level_2 = Text("Several changes, which may include the leader.")
-    level_3 = Text("Few steps, with joint consensus.")
+    level_3 = Text("Joint consensus, and why a removed leader stays until the end.")
     question = Text(
         "Change the voters to {goal}, with {down} down the whole time. No write may have to wait for an election "
         "timeout, or for a new server to copy the log.\n"
@@ -93,7 +95,7 @@ _LEVELS: Final = (
     Level(
         _TEXTS.level_3(),
         (RELIES_ON_EMPTY_VOTER, REMOVES_THE_LEADER),
-        occasional=(ONE_JOINT_MAJORITY, CHANGES_IN_ANY_ORDER),
+        occasional=(ONE_JOINT_MAJORITY, CHANGES_IN_ANY_ORDER, *early_step_down.MISCONCEPTIONS),
     ),
 )
 _CLUSTERS: Final = ((3, 1), (3, 1), (3, 1), (3, 1), (5, 2), (5, 2), (5, 2), (4, 1), (5, 1))
@@ -102,10 +104,15 @@ _MAX_SERVERS: Final = 7
 
 
 class ChangeMembers(Problem):
-    """A task, and one plan that solves it. The simulator judges every plan by running it."""
+    """A task, and one plan that solves it. The simulator judges every plan by running it.
 
-    def __init__(self, task: Task, verbs: Sequence[str], plan: Sequence[Change], limit: int) -> None:
-        self._task, self._verbs, self._plan = task, verbs, plan
+    `sequel` is the situation of a second part, in which the leader is removed and steps down too early.
+    """
+
+    def __init__(
+        self, task: Task, verbs: Sequence[str], plan: Sequence[Change], limit: int, sequel: Task | None = None
+    ) -> None:
+        self._task, self._verbs, self._plan, self._sequel = task, verbs, plan, sequel
         self._start = start_cluster(task)
         self._trials: dict[tuple[Change, ...], tuple[Recorder, list[Outcome]]] = {}
 
@@ -131,7 +138,9 @@ class ChangeMembers(Problem):
         picture, last = self._picture(outcomes), outcomes[-1]
         if self.is_correct(response):
             joint = [_TEXTS.joint_works()] if any(each.configuration.is_joint for each in outcomes) else []
-            return Verdict(True, (_TEXTS.works(), *joint), (self._show(plan, _TEXTS.watch_yours()),), picture=picture)
+            second = early_step_down.EarlyStepDown(self._sequel) if self._sequel else None
+            yours = self._show(plan, _TEXTS.watch_yours())
+            return Verdict(True, (_TEXTS.works(), *joint), (yours,), picture=picture, next_part=second)
         if last.fails:
             explanation, shown = self._explain_failure(outcomes), self._show_failure(run, outcomes)
         else:
@@ -193,10 +202,10 @@ class ChangeMembers(Problem):
 
     def _picture(self, outcomes: Sequence[Outcome]) -> MembersPicture:
         task = self._task
-        rows = [MembersRow(_TEXTS.now(), self._seats(task.voters, task.leader))]
+        rows = [MembersRow(_TEXTS.now(), task.seats(task.voters, task.leader))]
         for number, outcome in enumerate(outcomes, 1):
             rows += self._rows(_TEXTS.numbered(number=number, step=describe_step(outcome.step)), outcome)
-        rows.append(MembersRow(_TEXTS.goal(), self._seats(task.goal, NOBODY)))
+        rows.append(MembersRow(_TEXTS.goal(), task.seats(task.goal, NOBODY)))
         notes = [
             _TEXTS.down() if each in task.down else "" if each in task.voters else _TEXTS.new() for each in task.servers
         ]
@@ -212,7 +221,7 @@ class ChangeMembers(Problem):
                 (_TEXTS.new_voters(label), configuration.voters),
             ]
         for name, voters in groups:
-            seats = self._seats(voters, outcome.leader, configuration.learners, outcome.empty)
+            seats = self._task.seats(voters, outcome.leader, configuration.learners, outcome.empty)
             ready, needed = self._ready(voters, outcome.empty), majority(len(voters))
             if outcome.refusal is not None:
                 yield MembersRow(name, seats, _TEXTS.refused(), fails=True)
@@ -222,22 +231,6 @@ class ChangeMembers(Problem):
                 yield MembersRow(
                     name, seats, _TEXTS.count(ready=ready, size=len(voters), needed=needed), ready < needed
                 )
-
-    def _seats(
-        self,
-        voters: Sequence[ServerId],
-        leader: ServerId,
-        learners: Sequence[ServerId] = (),
-        empty: Sequence[ServerId] = (),
-    ) -> tuple[str, ...]:
-        def seat(server: ServerId) -> str:
-            if server not in voters:
-                return "learner" if server in learners else ""
-            if server in self._task.down:
-                return "down"
-            return "empty" if server in empty else "leader" if server == leader else "voter"
-
-        return tuple(map(seat, self._task.servers))
 
 
 def _draw_task(random: SeededRandom, number: int) -> Task:
@@ -276,7 +269,9 @@ def _generate(random: SeededRandom, number: int) -> Problem | None:
         limit = min(limit, added + removed + transfers - 1)
     if not len(plan) <= limit <= 7:
         return None
-    return ChangeMembers(task, verbs, plan, limit)
+    if number < 3 or task.leader in task.goal:
+        return ChangeMembers(task, verbs, plan, limit)
+    return ChangeMembers(task, verbs, plan, limit, replace(task, down=()) if random.happens(60) else task)
 
 
 TYPE: Final = ProblemType(

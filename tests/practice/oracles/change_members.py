@@ -33,3 +33,14 @@ def confirm(problem):
     assert works(problem.picture, plan)
     backwards = plan[::-1]
     assert problem.is_correct({"answer": backwards}) == works(problem.picture, backwards)
+    if (second := problem.judge(problem.solution).next_part) is not None:
+        confirm_early_step_down(second)
+
+
+def confirm_early_step_down(part):
+    picture = part.picture
+    old, new = ({name for name, seat in zip(picture.servers, row.seats, strict=True) if seat} for row in picture.rows)
+    # The former leader and the servers that are down have a note, and give no vote.
+    willing = [name for name, note in zip(picture.servers, picture.notes, strict=True) if not note]
+    winners = willing if all(2 * len(group.intersection(willing)) > len(group) for group in (old, new)) else []
+    assert part.solution == {"answer": winners, "leavers": [name for name in winners if name not in new]}

@@ -3,13 +3,14 @@
 /** @import { Send, View } from "../../view_types.js" */
 
 import { el, setHidden } from "../../page/elements.js";
+import { createMajorities, createOldAndNew } from "./majorities.js";
 
 /**
  * The function that creates each picture, by name. app/lessons/views.py has the same names. A picture fills its root, and is updated
  * only while it is shown.
  * @type {Record<string, (root: HTMLElement, send: Send) => View>}
  */
-const PICTURES = {};
+const PICTURES = { majorities: createMajorities, "old-and-new": createOldAndNew };
 
 /**
  * @param {HTMLElement} root

@@ -1,0 +1,34 @@
+"""The picture of two majorities that the learner tries to pull apart."""
+
+from playwright.sync_api import expect
+
+from tests.browser.lab import Lab
+
+ADDRESS = "/lab?lesson=raft-in-practice&scenario=from-three-to-five"
+
+
+def test_only_a_direct_switch_is_pulled_apart_by_mouse_and_keyboard(new_context, server):
+    page = new_context(1280, 720).new_page()
+    lab = Lab(page).open(server.url + ADDRESS)
+    figure = page.locator(".majorities")
+    result = figure.get_by_role("status")
+    expect(figure).to_be_in_viewport(ratio=1)
+    for example, says in (("3 to 5, joint", "Group B is now too small"), ("3 to 5, direct", "Pulled apart")):
+        figure.get_by_text(example).click()
+        expect(result).to_contain_text("they share S2, S3, S4")
+        second = figure.get_by_role("slider", name="S2")
+        second.locator("b").drag_to(second, target_position={"x": 10, "y": 5})
+        for name in ("S3", "S4"):
+            figure.get_by_role("slider", name=name).press("ArrowLeft")
+        expect(result).to_contain_text(says)
+    assert lab.event() == 0
+
+
+def test_a_tap_moves_a_server_on_a_phone(new_context, server):
+    page = new_context(390, 844, has_touch=True).new_page()
+    Lab(page).open(server.url + ADDRESS)
+    figure = page.locator(".majorities")
+    figure.get_by_text("3 to 5, joint").tap()
+    expect(figure).to_be_in_viewport(ratio=1)
+    figure.get_by_role("slider", name="S3").tap(position={"x": 10, "y": 5})
+    expect(figure.get_by_role("slider", name="S3")).to_have_attribute("aria-valuetext", "only in group A")

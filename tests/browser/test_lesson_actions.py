@@ -161,7 +161,7 @@ def test_lesson_links_open_in_a_new_tab_and_recordings_are_ticked(page: Page, se
     expect(watch).to_have_class(re.compile(r"\bdone\b"))
     lab.open(server.url + WRITE_IT)
     with page.expect_popup() as opened:
-        lab.lesson.get_by_role("link", name="an election").click()
+        lab.lesson.get_by_role("link", name="leader election").click()
     expect(opened.value.get_by_role("heading", name="Leader election")).to_be_visible()
     expect(lab.lesson).to_be_visible()
 
@@ -268,7 +268,7 @@ def _hidden_below(end: Locator) -> float:
 
 
 def test_on_a_phone_the_verdict_is_shown_before_the_next_action(new_context: NewContext, server: Server) -> None:
-    lab = Lab(new_context(390, 700).new_page()).open(server.url + WRITE_IT)
+    lab = Lab(new_context(390, 620).new_page()).open(server.url + WRITE_IT)
     read_on(lab, steps=1)
     lab.lesson.get_by_role("button", name="Next", exact=True).click()
     lab.lesson.get_by_role("radio", name="S1 has to come back").check()

@@ -5,6 +5,7 @@ from __future__ import annotations
 import hashlib
 import hmac
 import os
+import re
 import secrets
 from collections.abc import Callable, Mapping
 from functools import lru_cache
@@ -17,7 +18,7 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 CONTENT_SECURITY_POLICY: Final = (
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; "
-    "font-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'"
+    "font-src 'self'; frame-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'"
 )
 
 POLICY_HEADER: Final = "Content-Security-Policy"
@@ -36,6 +37,8 @@ KEY_BYTES: Final = 32
 
 
 NO_FRAMES: Final = "frame-ancestors 'none'"
+_FRAMED: Final = re.compile(r"frame-ancestors (?!'none')")
+"""A policy that lets some origins frame a page. X-Frame-Options cannot list origins, so such a page omits it."""
 
 
 class SecurityHeaders:
@@ -53,6 +56,8 @@ class SecurityHeaders:
                     # Keep an existing policy: pages with inline scripts set their own.
                     if name != POLICY_HEADER or name not in headers:
                         headers[name] = value
+                if _FRAMED.search(headers[POLICY_HEADER]):
+                    del headers["X-Frame-Options"]
             await send(message)
 
         await self.app(scope, receive, guarded)
@@ -60,11 +65,8 @@ class SecurityHeaders:
 
 @lru_cache(maxsize=4)
 def _headers(framers: tuple[str, ...]) -> Mapping[str, str]:
-    """Return the security headers. X-Frame-Options cannot list origins, so it is omitted if framing is allowed."""
-    if not framers:
-        return HEADERS
-    kept = {name: value for name, value in HEADERS.items() if name != "X-Frame-Options"}
-    return {**kept, POLICY_HEADER: policy_for(framers)}
+    """Return the security headers for a server whose pages the given origins may frame."""
+    return {**HEADERS, POLICY_HEADER: policy_for(framers)} if framers else HEADERS
 
 
 def policy_for(framers: tuple[str, ...]) -> str:

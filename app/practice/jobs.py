@@ -78,6 +78,14 @@ def judge_answers(key: ProblemKey, answers: Sequence[Answer]) -> list[JudgedPart
     return judged
 
 
+def preview_answer(key: ProblemKey, answer: Answer) -> Document:
+    """Return what a student may know about an unfinished answer to the first part. Raises like `judge_answers`."""
+    problem = _pose(key)
+    if part_document(problem)["digest"] != answer.digest:
+        raise ProblemChangedError
+    return {"preview": problem.preview(parse_response(problem.fields, answer.response))}
+
+
 def find_exposing(keys: Sequence[ProblemKey], misconception: str) -> ProblemKey:
     """Return the first key whose problem the misconception gets wrong, or the last that there was time to try."""
     deadline = process_time() + SEARCH_S

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import secrets
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import BrokenExecutor
+from contextlib import contextmanager
 from http import HTTPStatus
 from typing import Final, TypeVar, TypeVarTuple, Unpack
 
@@ -101,12 +102,14 @@ class Practice:
     async def judge(self, key: ProblemKey, answers: Sequence[Answer]) -> list[JudgedPart]:
         """Judge the answers to a problem's parts so far. An answer that is refused must not count as an attempt."""
         check_key(key)
-        try:
+        with _refusing_bad_answers():
             return await self._run(jobs.judge_answers, key, answers)
-        except MalformedResponseError as error:
-            raise RequestError("malformed_answer", as_sentence(error.message), where="answers", status=422) from None
-        except ProblemChangedError:
-            raise RequestError("problem_changed", PracticeErrors.changed(), where="digest", status=409) from None
+
+    async def preview(self, key: ProblemKey, answer: Answer) -> Document:
+        """Describe an unfinished answer to the first part, such as a puzzle's run so far. This is not an attempt."""
+        check_key(key)
+        with _refusing_bad_answers():
+            return await self._run(jobs.preview_answer, key, answer)
 
     def close(self) -> None:
         """Stop the workers."""
@@ -130,6 +133,16 @@ class Practice:
             raise _unavailable()
         finally:
             self._pending -= 1
+
+
+@contextmanager
+def _refusing_bad_answers() -> Iterator[None]:
+    try:
+        yield
+    except MalformedResponseError as error:
+        raise RequestError("malformed_answer", as_sentence(error.message), where="answers", status=422) from None
+    except ProblemChangedError:
+        raise RequestError("problem_changed", PracticeErrors.changed(), where="digest", status=409) from None
 
 
 def _create_workers() -> Workers:

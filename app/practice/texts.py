@@ -11,6 +11,7 @@ class PracticeErrors(Texts):
     bad_topic = Text("This level has no such topic.")
     bad_seed = Text("The seed must be a whole number from 0 to {highest}.")
     changed = Text("The server was updated, and this problem has changed since you opened it. Reload the page.")
+    one_answer = Text("A preview takes exactly one answer.")
     busy = Text("The server is busy with other problems. Try again in a few seconds.")
     too_many = Text("Too many practice requests came from your address. Try again in {seconds:second|seconds}.")
     rate = Text("at most {count} requests a minute")

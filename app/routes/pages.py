@@ -20,7 +20,7 @@ from app.lessons.views import folded_panels, introduced_parts, needed_views
 from app.lessons.words import words
 from app.practice.documents import translate
 from app.practice.syllabus import syllabus_document
-from app.security import HEADERS
+from app.security import HEADERS, POLICY_HEADER, policy_for
 from app.texts import Errors, Legal, Pages, Parts
 from app.wire.validation import problem_of
 
@@ -48,6 +48,18 @@ def pages_router(context: Context) -> APIRouter:
             authoring=context.settings.authoring,
             layout=_first_layout(context, request.query_params),
         )
+
+    def render_framed(request: Request, template: str, framers: tuple[str, ...]) -> HTMLResponse:
+        page = context.templates.page(template, context.words(request))
+        if framers:
+            page.headers[POLICY_HEADER] = policy_for(framers)
+        return page
+
+    @router.get("/puzzle")
+    async def puzzle(request: Request) -> HTMLResponse:
+        """Render the lab in which a puzzle is played. The page of the problem shows it in a frame."""
+        # A browser checks every ancestor, and the problem may itself be framed by a learning platform.
+        return render_framed(request, "puzzle.html", ("'self'", *context.lti.platforms.origins))
 
     @router.get("/words")
     async def glossary(request: Request) -> HTMLResponse:

@@ -52,11 +52,13 @@ def practice_router(context: Context) -> APIRouter:
     """Create the routes that list, pose and judge problems."""
     router = APIRouter()
     requests = TokenBucket(REQUESTS_PER_MINUTE)
+    # Previews have their own limit, so that a class that plays puzzles can always submit.
+    previews = TokenBucket(REQUESTS_PER_MINUTE)
 
-    def check_rate(request: Request) -> None:
-        if wait_s := requests.take(address_of(request)):
+    def check_rate(request: Request, bucket: TokenBucket = requests) -> None:
+        if wait_s := bucket.take(address_of(request)):
             says = PracticeErrors.too_many(wait_s)
-            raise too_many("practice_limit", says, PracticeErrors.rate(requests.most), wait_s)
+            raise too_many("practice_limit", says, PracticeErrors.rate(bucket.most), wait_s)
 
     def respond(request: Request, document: Document) -> JSONResponse:
         return JSONResponse(translate(document, context.words(request)), headers={"Cache-Control": "no-store"})
@@ -89,6 +91,18 @@ def practice_router(context: Context) -> APIRouter:
         teacher = MISCONCEPTIONS[verdict["misconception"]["name"]] if verdict["misconception"] else TYPES[type_name]
         scenario = find_scenario(context.catalogue.spoken(context.words(request).tag), teacher.scenario)
         return respond(request, verdict | {"scenario": scenario})
+
+    @router.post("/api/practice/{type_name}/preview")
+    async def preview(request: Request, type_name: str) -> JSONResponse:
+        """Describe an unfinished answer to the first part without judging it, such as a puzzle's run so far."""
+        check_origin(request, context.settings, PracticeErrors.foreign_origin)
+        check_rate(request, previews)
+        check_type_name(type_name)
+        body = await _parse_submission(request)
+        if len(body.answers) != 1:
+            raise RequestError("malformed_answer", PracticeErrors.one_answer(), where="answers", status=422)
+        answer = Answer(body.answers[0].digest, body.answers[0].response)
+        return respond(request, await context.practice.preview(ProblemKey(type_name, body.level, body.seed), answer))
 
     return router
 

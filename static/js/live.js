@@ -3,11 +3,10 @@
 /** @import { Lab, Listeners, Source } from "./lab.js" */
 /** @import { Seat } from "./room/session.js" */
 
-import { at } from "./page/base.js";
 import { listenToDrops, pickFile } from "./input/files.js";
 import { createProgressSaver } from "./room/save_progress.js";
 import { landmark, openLab } from "./main.js";
-import { beginAnew, downloadUrl, reloadOnRoomChange, NoRoom, socketUrl, takeSeat } from "./room/session.js";
+import { beginAnew, downloadUrl, fetchRules, reloadOnRoomChange, NoRoom, socketUrl, takeSeat } from "./room/session.js";
 import { listenToLanguage } from "./page/language.js";
 import { offerLanguage } from "./room/reopening.js";
 import { setRulesLoader } from "./raft/rulebook.js";
@@ -64,12 +63,6 @@ const roomOf = (seat, attending) => (lab, listeners) => {
     pageActions: { copyScript, copyLink, pickFile, open, openLog, beginAnew: attending?.beginAnew ?? beginAnew },
   };
 };
-
-async function fetchRules() {
-  const answer = await fetch(at("/api/rules"));
-  if (!answer.ok) throw new Error(`the server answered ${answer.status}`);
-  return await answer.json();
-}
 
 async function start() {
   listenToLanguage();

@@ -17,9 +17,11 @@
  */
 
 /**
- * The target of a context menu: a selectable object, a network partition such as "S1,S5", or the whole cluster.
- * @typedef {Selection|{kind: "region", id: string}|{kind: "cluster", id: ClusterMenu}} MenuTarget
+ * The target of a context menu: a selectable object, a network partition such as "S1,S5", the whole cluster, or a puzzle's move.
+ * @typedef {Selection|{kind: "region", id: string}|{kind: "cluster", id: ClusterMenu}|{kind: "move", id: Move}} MenuTarget
  */
+
+/** @typedef {"cut"|"heal"|"timeout"|"heartbeat"|"crash"|"restart"|"remove"|"drop"|"delay"} Move a verb of Raft script that a puzzle may allow */
 
 /** @typedef {"links"|"servers"|"members"} ClusterMenu a menu of the bar of actions */
 
@@ -122,6 +124,7 @@
  * @property {boolean} [projector] projector mode: large text and few panels
  * @property {number} viewers
  * @property {InClass|null} [inClass]
+ * @property {readonly Move[]} [verbs] in a puzzle, the only actions that menus offer
  * @property {number} behind the number of received steps after `position` that have not been shown yet
  */
 

@@ -225,3 +225,17 @@ def test_a_problem_can_be_drawn_on_a_topic(shared):
     assert "two servers to believe that they lead" in drawn["question"]
     refused = shared.get("/api/practice/puzzle?level=1&topic=stall").json()
     assert (refused["code"], refused["legal"]) == ("bad_topic", list(TYPES["puzzle"].levels[0].topics))
+
+
+@pytest.mark.slow
+def test_preview_describes_a_run_without_its_verdict(shared):
+    puzzle = pose(ProblemKey("puzzle", 1, 7))
+
+    def preview(*runs):
+        answers = [vars(answer_to(puzzle, {"answer": run})) for run in runs]
+        return shared.post("/api/practice/puzzle/preview", json={"level": 1, "seed": 7, "answers": answers})
+
+    assert preview([]).json() == {"preview": {"moves": 0, "solved": False, "lost": False}}
+    assert preview(puzzle.solution["answer"]).json()["preview"]["solved"]
+    assert [each.status_code for each in (preview(["cluster S1"]), preview(), preview([], []))] == [422] * 3
+    assert shared.post("/api/practice/who-can-win/preview", json=body(pose(KEY).solution)).json() == {"preview": None}

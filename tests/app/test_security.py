@@ -89,3 +89,9 @@ def test_invalid_signing_key_is_not_overwritten(tmp_path: Path) -> None:
     with pytest.raises(ValueError, match="does not hold a signing key"):
         Signer(tmp_path)
     assert (tmp_path / "signing.key").read_bytes() == b"short"
+
+
+def test_only_own_pages_may_frame_the_lab_of_a_puzzle(client: Browser) -> None:
+    headers = client.get("/puzzle").headers
+    assert headers["Content-Security-Policy"].endswith("frame-ancestors 'self'")
+    assert "X-Frame-Options" not in headers

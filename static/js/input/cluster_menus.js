@@ -14,7 +14,7 @@ import { menuFor } from "./menus.js";
  * @param {ViewModel} vm @param {Selection} target @param {string} key @param {string} says
  * @returns {Item[]}
  */
-function itemOf(vm, target, key, says) {
+export function itemOf(vm, target, key, says) {
   const item = menuFor(target, vm)?.groups.flat().find((one) => one.key === key);
   return item ? [{ ...item, says, key: "" }] : [];
 }

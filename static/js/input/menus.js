@@ -364,13 +364,20 @@ function regionMenu(id, state) {
   };
 }
 
+/** Return whether a script is a single move with one of the verbs, on one target. @param {string} script @param {readonly string[]} verbs */
+export function isMove(script, verbs) {
+  const [verb, ...rest] = script.trim().split(/\s+/);
+  return verbs.includes(verb) && rest.length > 0 && !rest.includes("all") && !/[;\n]/.test(script);
+}
+
 /**
- * Keep only the read-only items of a menu, for recordings.
+ * Keep only some items of a menu.
  * @param {Menu|null} menu
+ * @param {(item: Item) => unknown} keeps
  * @returns {Menu|null}
  */
-function readOnly(menu) {
-  const groups = menu?.groups.map((group) => group.filter(({ action }) => action)).filter(({ length }) => length > 0) ?? [];
+function filtered(menu, keeps) {
+  const groups = menu?.groups.map((group) => group.filter(keeps)).filter(({ length }) => length > 0) ?? [];
   return menu && groups.length > 0 ? { ...menu, groups } : null;
 }
 
@@ -381,7 +388,9 @@ function readOnly(menu) {
  */
 export function menuFor(selection, vm) {
   const menu = fullMenu(selection, vm);
-  return vm.recorded ? readOnly(menu) : menu;
+  const { recorded, verbs } = vm;
+  if (recorded) return filtered(menu, ({ action }) => action);
+  return verbs ? filtered(menu, ({ script, prompt }) => isMove(script ?? prompt?.presets[0]?.script ?? "", verbs)) : menu;
 }
 
 /**

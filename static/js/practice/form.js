@@ -3,7 +3,7 @@
 import { el } from "../page/elements.js";
 import { PICTURES, WIDGETS } from "./registry.js";
 
-/** @import { Field, Part, Response, Verdict, Widget } from "./types.js" */
+/** @import { Field, Part, Response, Verdict, Widget, WidgetContext } from "./types.js" */
 
 let formCount = 0;
 
@@ -26,9 +26,9 @@ export function askedFields(fields, values) {
 
 /**
  * @param {Part} part
- * @param {{response: Response|null, verdict: Verdict|null, disabled: boolean, onChange?: () => void}} state
+ * @param {{response: Response|null, verdict: Verdict|null, disabled: boolean, onChange?: () => void} & Pick<WidgetContext, "preview"|"submit">} state
  */
-export function createForm(part, { response, verdict, disabled, onChange }) {
+export function createForm(part, { response, verdict, disabled, onChange, preview, submit }) {
   const id = `problem-${++formCount}`;
   const values = { ...response };
   const solution = verdict?.correct && response ? response : verdict?.solution;
@@ -56,7 +56,7 @@ export function createForm(part, { response, verdict, disabled, onChange }) {
       update();
       onChange?.();
     };
-    const context = { id: `${id}-${name}`, picture, value: values[name], disabled, solution: solution?.[name], verdict, change };
+    const context = { id: `${id}-${name}`, part, picture, value: values[name], disabled, solution: solution?.[name], verdict, change, preview, submit };
     return WIDGETS[field.kind](field, context);
   }
 

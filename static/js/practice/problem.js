@@ -13,6 +13,8 @@ import { drawVerdict } from "./verdict.js";
  * @property {(answers: Answer[]) => Promise<Verdict|null>} [submit] send the answers to all parts so far, and return the verdict on the
  *   last. Null means that the verdict comes later, through `reveal`. If it throws, the error's message is shown and the student can try
  *   again. Without `submit`, the problem is read-only.
+ * @property {(answer: Answer) => Promise<any>} [preview] ask the server about an unfinished answer to the first part, which is not an
+ *   attempt. Without it, a puzzle cannot say that its goal is reached until it is checked.
  * @property {Result[]} [results] the parts that were already judged
  * @property {(results: Result[]) => void} [onVerdict] called after each new verdict
  * @property {(demonstration: Demonstration) => void|Promise<void>} [showMe] open a demonstration, as `showInLab` does
@@ -25,7 +27,7 @@ import { drawVerdict } from "./verdict.js";
  * @param {Part} problem
  * @param {Options} [options]
  */
-export function mountProblem(element, problem, { submit, results: earlier = [], onVerdict, showMe, footer } = {}) {
+export function mountProblem(element, problem, { submit, preview, results: earlier = [], onVerdict, showMe, footer } = {}) {
   const results = [...earlier];
   const root = el("div", { class: "problem" });
   let position = Math.max(0, results.length - 1);
@@ -47,7 +49,14 @@ export function mountProblem(element, problem, { submit, results: earlier = [], 
     const error = el("p", { class: "problem-error", role: "alert" });
     const disabled = !submit || result !== undefined || sent !== null;
     const onChange = () => error.replaceChildren();
-    form = createForm(part, { response: result?.response ?? sent, verdict: result?.verdict ?? null, disabled, onChange });
+    form = createForm(part, {
+      response: result?.response ?? sent,
+      verdict: result?.verdict ?? null,
+      disabled,
+      onChange,
+      preview: preview && ((response) => preview({ digest: part.digest, response })),
+      submit: () => find("[data-does=check]")?.click(),
+    });
     const hasParts = position > 0 || result?.verdict.next_part;
     root.dataset.state = result ? "judged" : disabled ? "read-only" : "open";
     root.replaceChildren(el(

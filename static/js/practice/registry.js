@@ -5,6 +5,7 @@ import { createEntry } from "./fields/entry.js";
 import { createIndex } from "./fields/index.js";
 import { createLine } from "./fields/line.js";
 import { createMoments } from "./fields/moments.js";
+import { createMoves } from "./fields/moves.js";
 import { createNumber } from "./fields/number.js";
 import { createOperation } from "./fields/operation.js";
 import { createPlan } from "./fields/plan.js";
@@ -18,6 +19,7 @@ import { drawLogs } from "./pictures/logs.js";
 import { drawMembers } from "./pictures/members.js";
 import { drawMetrics } from "./pictures/metrics.js";
 import { drawPartition } from "./pictures/partition.js";
+import { drawPuzzle } from "./pictures/puzzle.js";
 import { drawServer } from "./pictures/server.js";
 
 /**
@@ -35,6 +37,7 @@ export const WIDGETS = {
   index: createIndex,
   line: createLine,
   moments: createMoments,
+  moves: createMoves,
   number: createNumber,
   operation: createOperation,
   plan: createPlan,
@@ -55,5 +58,6 @@ export const PICTURES = {
   members: drawMembers,
   metrics: drawMetrics,
   partition: drawPartition,
+  puzzle: drawPuzzle,
   server: drawServer,
 };

@@ -56,6 +56,7 @@
 /**
  * @typedef {object} WidgetContext
  * @property {string} id a prefix for element IDs and radio names that is unique in the page
+ * @property {Part} part
  * @property {PictureView} picture
  * @property {any} value the value to show, or undefined if there is none yet
  * @property {boolean} disabled the value cannot be changed: after the verdict, on the projector and in print
@@ -64,6 +65,8 @@
  * @property {Verdict|null} verdict
  * @property {(value: any) => void} change report a new value, or undefined while it is incomplete. A widget whose initial state is a
  *   valid answer calls this when it is created.
+ * @property {((response: Response) => Promise<any>)|undefined} preview ask the server about an unfinished response, if the host can
+ * @property {() => void} submit press Check
  */
 
 /**

@@ -73,6 +73,17 @@ export async function openRoom(wanted) {
   return { room: String(body.room), key: String(body.control) };
 }
 
+/** Delete a room that nobody will return to, even while the page unloads. If that fails, the room expires. @param {Seat} seat */
+export function releaseRoom({ room, key }) {
+  fetch(at(`/api/rooms/${encodeURIComponent(room)}?${new URLSearchParams({ key })}`), { method: "DELETE", keepalive: true }).catch(() => {});
+}
+
+export async function fetchRules() {
+  const answer = await fetch(at("/api/rules"));
+  if (!answer.ok) throw new Error(`the server answered ${answer.status}`);
+  return await answer.json();
+}
+
 /** @param {Seat} seat */
 const fragmentFor = ({ room, key }) => `#${new URLSearchParams({ room, key })}`;
 

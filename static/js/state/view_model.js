@@ -55,6 +55,7 @@ import { layoutOf } from "./layout.js";
  * @property {number} viewers
  * @property {number} seen the highest position shown so far
  * @property {import("../view_types.js").InClass|null} [inClass]
+ * @property {ViewModel["verbs"]} [verbs]
  */
 
 /**
@@ -178,6 +179,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     projector: uiState.projector,
     viewers: uiState.viewers,
     inClass: uiState.inClass,
+    verbs: uiState.verbs,
     behind: playhead.live ? 0 : Math.max(0, edge.position - uiState.seen),
   };
 }

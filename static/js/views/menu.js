@@ -6,10 +6,17 @@
 
 import { clusterMenu } from "../input/cluster_menus.js";
 import { matchesShortcut, menuFor } from "../input/menus.js";
+import { moveMenu } from "../input/move_menus.js";
 import { onPhone } from "../page/shell.js";
 import { menus as words } from "../words/en_actions.js";
 import { el, icon, setText } from "../page/elements.js";
 import { createPopup } from "../page/popup.js";
+
+/** @param {MenuTarget} target @param {ViewModel} vm */
+function menuOf(target, vm) {
+  if (target.kind === "cluster") return clusterMenu(target.id, vm);
+  return target.kind === "move" ? moveMenu(target.id, vm) : menuFor(target, vm);
+}
 
 class ContextMenu {
   #line = el("p", { class: "menu-script mono" });
@@ -28,7 +35,7 @@ class ContextMenu {
 
   /** @param {MenuTarget} target @param {{x: number, y: number}} at */
   open(target, at) {
-    const menu = this.#last && (target.kind === "cluster" ? clusterMenu(target.id, this.#last) : menuFor(target, this.#last));
+    const menu = this.#last && menuOf(target, this.#last);
     if (!menu) return;
     this.#target = target;
     this.#fill(menu);

@@ -77,6 +77,7 @@ async function start(container, options) {
       }
       return verdict;
     },
+    preview: (answer) => ask("POST", `/practice/${type}/preview`, { level, seed, answers: [answer] }).then(({ preview }) => preview),
     showMe: showInLab,
     footer: () => options.footer(key, last?.correct ?? false),
   });

@@ -1,0 +1,33 @@
+// The lab without its lesson and top bar, for a frame in another page. It saves no progress and joins no class.
+
+import { openLab } from "../main.js";
+import { downloadUrl, fetchRules, socketUrl } from "../room/session.js";
+import { setRulesLoader } from "../raft/rulebook.js";
+import { Socket } from "../room/socket.js";
+
+/**
+ * @import { ServerFrame } from "../frames.js"
+ * @import { Seat } from "../room/session.js"
+ * @import { View } from "../view_types.js"
+ */
+
+/**
+ * @param {Seat} seat
+ * @param {View[]} views
+ * @param {(frame: ServerFrame) => ServerFrame} [adapt] change a frame before the lab receives it
+ */
+export function openCompactLab(seat, views, adapt = (frame) => frame) {
+  setRulesLoader(fetchRules);
+  return openLab((lab, listeners) => {
+    const frame = (/** @type {ServerFrame} */ frame) => listeners.frame(adapt(frame));
+    const socket = new Socket(() => socketUrl(seat, lab.resumeFrom, lab.uiState.life), { ...listeners, frame });
+    return {
+      connect: () => socket.connect(),
+      retry: () => socket.retry(),
+      send: (frame) => socket.send(frame),
+      file: (format, branch) => ({ href: downloadUrl(seat, format, branch), name: "" }),
+      begins: seat.at ?? null,
+      pageActions: null,
+    };
+  }, null, views);
+}

@@ -1,0 +1,84 @@
+// The controls of a puzzle in the lab: a bar with the goal and the score, and a bar with the allowed moves.
+
+import { MOVE_ICONS } from "../input/move_menus.js";
+import { el, icon, setAttribute, setText } from "../page/elements.js";
+import { problem } from "../words/en_practice.js";
+import { moveNames, puzzle as words } from "../words/en_puzzle.js";
+
+/**
+ * @import { PuzzleHost } from "../practice/fields/moves.js"
+ * @import { Send } from "../view_types.js"
+ */
+
+/**
+ * @typedef {object} Situation
+ * @property {number} moves the number of moves made
+ * @property {number} inFlight the number of messages in flight
+ * @property {"solved"|"lost"|"running"|"waiting"|"spent"|"idle"} state
+ * @property {boolean} hasBegun whether the run has left the starting position
+ */
+
+/** @param {string} does @param {string} symbol @param {string} label @param {() => void} click */
+function button(does, symbol, label, click) {
+  const node = el("button", { class: "btn", type: "button", "data-does": does }, icon(symbol), el("span", {}, label));
+  node.addEventListener("click", () => node.ariaDisabled || click());
+  return node;
+}
+
+/** @param {HTMLElement} node @param {boolean} disabled */
+const setDisabled = (node, disabled) => setAttribute(node, "aria-disabled", disabled ? "true" : null);
+
+/**
+ * @param {{bar: HTMLElement, moves: HTMLElement}} roots
+ * @param {PuzzleHost} host
+ * @param {Send} send
+ * @param {() => void} check
+ */
+export function createPuzzleBar(roots, { goal, field: { verbs, par, limit }, hasTimers, close }, send, check) {
+  const title = el("h1", { tabindex: -1 }, goal);
+  const used = el("b", { class: "num" });
+  const status = el("p", { class: "puzzle-status", role: "status" });
+  const undoButton = button("undo", "stepb", words.undo, () => send({ type: "undo" }));
+  const againButton = button("again", "restart", words.again, () => send({ type: "begin_anew" }));
+  const checkButton = button("check", "check", words.check, check);
+  const closeButton = el("button", { class: "btn ghost icon", type: "button", "data-does": "close", "aria-label": words.close, title: words.close, on: { click: close } }, icon("cross"));
+  checkButton.title = problem.check;
+  roots.bar.append(
+    el("div", { class: "puzzle-goal" }, title, el("p", { class: "muted" }, words.rule(hasTimers))),
+    el("div", { class: "puzzle-tools" }, el("p", { class: "puzzle-score" }, used, " ", el("span", { class: "muted" }, words.par(par))), undoButton, againButton, checkButton),
+    closeButton,
+  );
+
+  const moveButtons = verbs.map((id) => {
+    const node = button(id, MOVE_ICONS[id], moveNames[id], () => {
+      const { left, bottom } = node.getBoundingClientRect();
+      // The menu lists the messages of this moment.
+      if (id === "drop" || id === "delay") send({ type: "pause" });
+      send({ type: "menu", target: { kind: "move", id }, at: { x: left, y: bottom + 4 } });
+    });
+    node.ariaHasPopup = "menu";
+    return node;
+  });
+  const timeButton = hasTimers
+    ? button("run", "stepf", words.nextEvent, () => send({ type: "step", by: 1 }))
+    : button("run", "play", words.deliver, () => send({ type: "play" }));
+  roots.moves.ariaLabel = words.allowed;
+  roots.moves.append(...moveButtons, timeButton, status);
+
+  return {
+    focus: () => title.focus(),
+    /** @param {Situation} situation */
+    update({ moves, inFlight, state, hasBegun }) {
+      const isOver = state === "solved" || state === "lost";
+      setText(used, words.used(moves, limit));
+      setText(status, words.status[state]({ moves, inFlight, hasTimers }));
+      setAttribute(document.body, "data-puzzle", state);
+      for (const node of moveButtons) setDisabled(node, isOver || moves >= limit);
+      setDisabled(timeButton, isOver || (!hasTimers && state !== "waiting"));
+      setDisabled(undoButton, moves === 0);
+      setDisabled(againButton, !hasBegun);
+      timeButton.classList.toggle("primary", state === "waiting");
+      checkButton.classList.toggle("primary", state === "solved");
+    },
+  };
+}

@@ -1,0 +1,32 @@
+// A student's run in a puzzle, as moves and as the lines of script that the server judges.
+
+/** @import { Step } from "../state_types.js" */
+
+/** Return the steps in which the student made a move. @param {Step[]} steps @param {number} start the position after the set-up */
+export const movesOf = (steps, start) => steps.filter(({ position, cause }) => position > start && cause.kind === "intervention");
+
+/**
+ * Return the lines that continue the set-up to the last of `steps`.
+ * @param {Step[]} steps
+ * @param {number} start
+ */
+export function scriptOf(steps, start) {
+  /** @type {string[]} */
+  const lines = [];
+  let written = start;
+  let time_us = 0;
+  let last = start;
+  const stepToLast = () => last > written && lines.push(`step ${last - written}`);
+  for (const step of steps) {
+    if (step.position > start && step.cause.kind === "intervention") {
+      stepToLast();
+      if (step.time_us > time_us) lines.push(`run ${step.time_us - time_us}us`);
+      lines.push(step.cause.directive ?? "");
+      written = step.position;
+    }
+    last = step.position;
+    time_us = step.time_us;
+  }
+  stepToLast();
+  return lines;
+}

@@ -1,0 +1,53 @@
+// The menus of a puzzle's moves. Each lists every server, link or message that one verb of Raft script can act on.
+
+/** @import { State } from "../state_types.js" */
+/** @import { Move, ViewModel } from "../view_types.js" */
+/** @import { Item, Menu } from "./menus.js" */
+
+import { pairsOf } from "../raft/links.js";
+import { moveNames, moves as words } from "../words/en_puzzle.js";
+import { actions } from "../words/en_views.js";
+import { itemOf } from "./cluster_menus.js";
+import { scriptTime } from "./menus.js";
+
+/** @typedef {(vm: ViewModel, state: State) => Item[]} ListItems */
+
+/** @type {Record<Move, string>} */
+export const MOVE_ICONS = { cut: "scissors", heal: "heal", timeout: "clock", heartbeat: "beat", crash: "power", restart: "restart", remove: "users", drop: "cross", delay: "clock" };
+
+/** @param {string} key @param {(id: string) => string} says @returns {ListItems} */
+const onServers = (key, says) => (vm, { servers }) => Object.keys(servers).flatMap((id) => itemOf(vm, { kind: "server", id }, key, says(id)));
+
+/** @param {string} key @param {(a: string, b: string) => string} says @returns {ListItems} */
+const onLinks = (key, says) => (vm, state) => pairsOf(state).flatMap(({ id, a, b }) => itemOf(vm, { kind: "link", id }, key, says(a, b))).filter(({ why }) => !why);
+
+/** @param {string} key @param {(item: Item, way: string, state: State) => Item} [adapt] @returns {ListItems} */
+const onMessages = (key, adapt = (item) => item) => (vm, state) =>
+  state.messages.flatMap(({ id, type, from, to, term }) =>
+    itemOf(vm, { kind: "message", id: String(id) }, key, words.message(type, from, to, term)).map((item) => adapt(item, `${from}>${to} ${type}`, state))
+  );
+
+/** @type {Record<Move, ListItems>} */
+const ITEMS = {
+  cut: onLinks("X", actions.cut),
+  heal: onLinks("H", actions.heal),
+  timeout: onServers("E", words.timeout),
+  heartbeat: onServers("⇧E", words.heartbeat),
+  crash: onServers("C", actions.crash),
+  restart: onServers("R", actions.restart),
+  remove: onServers("⇧V", actions.remove),
+  drop: onMessages("X"),
+  delay: onMessages("W", (item, way, state) => ({ ...item, prompt: undefined, script: `delay ${way} ${longestTimeout(state)}` })),
+};
+
+/** Return a delay after which a message is too late for its election. The message's own menu offers others. @param {State} state */
+const longestTimeout = ({ settings }) => scriptTime(settings.election_timeout[1]);
+
+/** @param {Move} move @param {ViewModel} vm @returns {Menu|null} */
+export function moveMenu(move, vm) {
+  if (!vm.state) return null;
+  const items = ITEMS[move](vm, vm.state);
+  const none = { icon: MOVE_ICONS[move], says: words.none, key: "", why: words.none };
+  const note = move === "delay" ? words.by(longestTimeout(vm.state)) : "";
+  return { title: moveNames[move], name: "", note, groups: [items.length > 0 ? items : [none]] };
+}

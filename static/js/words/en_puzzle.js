@@ -1,0 +1,55 @@
+// Text of puzzles: the field in a problem, and the controls in the lab.
+
+import { t, tc } from "./translate.js";
+
+/** @typedef {{moves: number, inFlight: number, hasTimers: boolean}} Counts */
+
+export const moveNames = {
+  cut: t("Cut a link"),
+  heal: t("Heal a link"),
+  timeout: tc("move", "Time out a server"),
+  heartbeat: tc("move", "Send heartbeats"),
+  crash: t("Crash a server"),
+  restart: t("Restart a server"),
+  remove: t("Remove a server"),
+  drop: t("Drop a message"),
+  delay: t("Delay a message"),
+};
+
+export const moves = {
+  timeout: (/** @type {string} */ id) => t("Make {id} time out", { id }),
+  heartbeat: (/** @type {string} */ id) => t("Make {id} send heartbeats", { id }),
+  message: (/** @type {string} */ type, /** @type {string} */ from, /** @type {string} */ to, /** @type {number} */ term) => `${from} → ${to} ${type}, T${term}`,
+  by: (/** @type {string} */ time) => tc("delay", "by {time}", { time }),
+  none: t("There is none at the moment"),
+};
+
+export const puzzle = {
+  lab: t("The puzzle in the lab"),
+  open: t("Solve it in the lab"),
+  resume: t("Continue in the lab"),
+  close: t("Back to the problem"),
+  yours: t("Your moves:"),
+  noMoves: t("You made no move."),
+  allowed: t("Allowed moves"),
+  notAllowed: t("This puzzle does not allow that move."),
+  rule: (/** @type {boolean} */ hasTimers) =>
+    hasTimers
+      ? t("Timers fire by themselves while time runs. Letting time run costs no move.")
+      : t("Timers fire only on your command. Messages arrive only when you let time run, which costs no move."),
+  used: (/** @type {number} */ used, /** @type {number} */ limit) => t("{used} of {limit:move|moves}", { used, limit }),
+  par: (/** @type {number} */ par) => t("par {par}", { par }),
+  undo: tc("puzzle", "Undo"),
+  again: tc("puzzle", "Start again"),
+  check: tc("puzzle", "Check"),
+  deliver: t("Let messages arrive"),
+  nextEvent: tc("puzzle", "Next event"),
+  status: {
+    solved: (/** @type {Counts} */ { moves }) => t("Goal reached in {moves:move|moves}. Press Check.", { moves }),
+    lost: () => t("An election succeeded. Step back, undo or start again."),
+    running: () => t("Time is running."),
+    waiting: (/** @type {Counts} */ { inFlight }) => t("Paused, with {inFlight:message|messages} in flight.", { inFlight }),
+    spent: () => t("No moves are left. Undo one, or start again."),
+    idle: (/** @type {Counts} */ { hasTimers }) => hasTimers ? t("Paused. No message is in flight.") : t("Nothing happens until you make a move."),
+  },
+};

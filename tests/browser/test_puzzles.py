@@ -1,0 +1,53 @@
+"""Puzzles, played in the lab with real clicks and keys."""
+
+import re
+
+from playwright.sync_api import expect
+
+from tests.browser.axe import violations
+from tests.browser.puzzle import PuzzlePage
+
+
+def test_puzzle_allows_only_its_moves_and_survives_closing_the_lab(server, page):
+    puzzle = PuzzlePage(page, server.url, "two-leaders")
+    first, *rest = puzzle.part.solution["answer"]
+    puzzle.open_lab()
+    assert violations(page) == []
+
+    page.keyboard.press("1")
+    page.keyboard.press("Enter")
+    expect(puzzle.lab.get_by_role("menuitem")).to_have_text([re.compile("time", re.IGNORECASE)])
+    page.keyboard.press("Escape")
+    page.keyboard.press("Shift+H")
+    expect(puzzle.lab.locator(".toasts")).to_contain_text("does not allow that move")
+
+    puzzle.play(["timeout S3", "settle", "timeout S1", "timeout S2"])
+    expect(puzzle.button("cut")).to_have_attribute("aria-disabled", "true")
+    puzzle.button("undo").click()
+    expect(puzzle.score).to_have_text("2 of 3 moves")
+    puzzle.button("again").click()
+    expect(puzzle.score).to_have_text("0 of 3 moves")
+
+    puzzle.move(first)
+    with page.expect_response(lambda response: response.request.method == "DELETE") as released:
+        puzzle.button("close").click()
+    assert released.value.status == 204
+    expect(puzzle.root.locator("[data-does=play-puzzle]")).to_be_focused()
+
+    puzzle.open_lab()
+    expect(puzzle.score).to_have_text("1 of 3 moves")
+    puzzle.play(rest)
+    expect(puzzle.status).to_contain_text("Goal reached in 2 moves")
+    assert puzzle.check_in_lab() == "correct"
+
+
+def test_wrong_run_on_a_phone_gets_the_solution(server, new_context):
+    puzzle = PuzzlePage(new_context(390, 844, has_touch=True).new_page(), server.url, "drop-a-write")
+    puzzle.open_lab()
+    expect(puzzle.status).to_contain_text("Paused, with 3 messages in flight")
+    for control in ("check", "drop", "run"):
+        expect(puzzle.button(control)).to_be_in_viewport(ratio=1)
+    puzzle.play([puzzle.part.solution["answer"][0], "settle"])
+    expect(puzzle.status).to_contain_text("Nothing happens until you make a move")
+    assert puzzle.check_in_lab() == "wrong"
+    expect(puzzle.verdict).to_contain_text("Your run ends before the goal is reached")

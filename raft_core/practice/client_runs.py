@@ -26,12 +26,19 @@ class Request:
     times_out: bool = False
 
 
-def plan_requests(random: SeededRandom, writes: int, reads: int, *, with_timeout: bool) -> list[Request]:
-    """Plan a run in which S3 falls behind for a while, and optionally one write times out at an isolated leader."""
+def plan_requests(
+    random: SeededRandom, writes: int, reads: int, *, with_timeout: bool, goes_back: bool
+) -> list[Request]:
+    """Plan a run in which S3 falls behind for a while, and optionally one write times out at an isolated leader.
+
+    With `goes_back`, S3 misses a write, and is read just after the leader was.
+    """
     ops = ["put", *random.shuffled(["put"] * (writes - 1) + ["get"] * (reads - 1)), "get"]
+    missed = [at for at in range(len(ops)) if goes_back and ops[at : at + 3] == ["put", "get", "get"]][:1]
+    servers = {at + step: server for at in missed for step, server in ((1, "S1"), (2, "S3"))}
     values = random.shuffled(range(1, 10))
     lost_at = random.pick([at for at, op in enumerate(ops) if op == "put"]) if with_timeout else -1
-    lags_from = random.below(len(ops) - 1)
+    lags_from = missed[0] if missed else random.below(len(ops) - 1)
     requests, leader, is_isolated = [], "S1", False
     for at, op in enumerate(ops):
         before = ["cut S1-S3"] if at == lags_from and leader == "S1" else []
@@ -49,6 +56,8 @@ def plan_requests(random: SeededRandom, writes: int, reads: int, *, with_timeout
             requests.append(Request(op, leader, values[at], tuple(before), (f"heartbeat {leader}",)))
         else:
             server = random.pick(("S2", "S3") if is_isolated else ("S1", "S2", "S3", "S3"))
+            if missed and not is_isolated:
+                server = servers.get(at, "S1")
             requests.append(Request(op, server, before=tuple(before)))
     return requests
 
@@ -75,9 +84,10 @@ def observe(random: SeededRandom, requests: Sequence[Request], max_delay: int) -
     every order of those operations can be shown.
     """
     events = []
-    for at in range(len(requests)):
+    for at, request in enumerate(requests):
+        max_wait = max_delay * 3 // 2 if request.op == "put" else max_delay * 2 // 3
         events.append((at * _SPACING - random.below(max_delay), at, False))
-        events.append((at * _SPACING + 1 + random.below(max_delay), at, True))
+        events.append((at * _SPACING + 1 + random.below(max_wait), at, True))
     starts: dict[int, int] = {}
     ends: dict[int, int] = {}
     slot = open_count = 0

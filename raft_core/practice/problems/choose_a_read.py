@@ -165,7 +165,7 @@ class ChooseARead(Problem):
         if misconception is FEARS_ANY_DRIFT:
             early = [each for each in cluster.followers if each in early or cluster.rates[each - 1] > cluster.rates[0]]
         elif misconception is IGNORES_LEADER_CLOCK:
-            early = _early_followers(replace(cluster, rates=(100, *cluster.rates[1:]), pause_ms=0))
+            early = _early_if_leader_is_correct(cluster)
         elif misconception is FEARS_ANY_PAUSE:
             early = _early_followers(replace(cluster, clock_stops=True))
         tolerated = len(cluster.servers) // 2 if misconception is MOST_CLOCKS_SUFFICE else 0
@@ -333,6 +333,10 @@ def _early_followers(cluster: Cluster) -> list[ServerId]:
     return [each for each in cluster.followers if cluster.real_ms(each) < cluster.real_ms(LEADER)]
 
 
+def _early_if_leader_is_correct(cluster: Cluster) -> list[ServerId]:
+    return _early_followers(replace(cluster, rates=(100, *cluster.rates[1:]), pause_ms=0))
+
+
 def _describe_situation(cluster: Cluster) -> str:
     if not cluster.noop:
         return ChooseAReadTexts.is_new()
@@ -360,7 +364,9 @@ def _draw_cluster(random: SeededRandom, number: int, twist: str) -> Cluster:
 
 def _generate(random: SeededRandom, number: int) -> Problem:
     twist = random.pick(("pause", "pause", "suspend", "suspend", "suspend", "new", "new")) if number == 3 else ""
-    at_follower, is_safe = not twist and random.happens(25), random.happens(35)
+    at_follower, is_safe = not twist and random.happens(20), random.happens(30)
+    max_early = 4 if random.happens(10) else 1 if number == 1 else 2
+    leader_matters = number > 1 and not is_safe and random.happens(85)
     while True:
         cluster = _draw_cluster(random, number, twist)
         early, lease_ms = _early_followers(cluster), cluster.real_ms(LEADER)
@@ -369,8 +375,8 @@ def _generate(random: SeededRandom, number: int) -> Problem:
         if is_safe:
             is_telling = not early and max(cluster.rates[1:]) > 100
         else:
-            is_telling = bool(early) and (len(early) <= len(cluster.servers) // 2 or random.happens(15))
-        if is_clear and is_telling:
+            is_telling = 0 < len(early) <= max_early
+        if is_clear and is_telling and not (leader_matters and early == _early_if_leader_is_correct(cluster)):
             break
     requirement = Requirement(random.pick(cluster.followers), random.happens(35)) if at_follower else Requirement()
     return ChooseARead(cluster, requirement, _LEVELS[number - 1])

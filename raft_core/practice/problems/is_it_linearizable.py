@@ -78,9 +78,9 @@ _LEVELS: Final = (
 )
 _SIZES: Final = (((2, 3),), ((2, 4), (3, 4)), ((3, 4), (3, 5)))
 """The numbers of writes and reads at each level."""
-_MAX_DELAYS: Final = (15, 22, 22)
-_RUNS: Final = 12
-_OBSERVATIONS: Final = 30
+_MAX_DELAYS: Final = (17, 25, 25)
+_RUNS: Final = 8
+_OBSERVATIONS: Final = 25
 
 
 class IsItLinearizable(Problem):
@@ -215,22 +215,23 @@ def _tell(text: Text, precedence: Precedence) -> str:
 def _generate(random: SeededRandom, number: int) -> Problem | None:
     level, is_valid = _LEVELS[number - 1], random.happens(45)
     # Each wrong rule is sometimes allowed to work, so that choosing the surprising answer is no strategy either.
-    exposed = [each for each in _ORDERS if random.happens(85 if is_valid else 50)]
-    if number > 1 and not is_valid and random.happens(65):
-        exposed.append(CHECKS_READS_ALONE)
+    exposed = [each for each in _ORDERS if random.happens(90 if is_valid else 55)]
+    goes_back = number > 1 and not is_valid and random.happens(65)
     if number == 3 and is_valid:
         exposed.append(random.pick(_TIMEOUTS))
     spares_last_read = random.happens(65)
 
     def count_flaws(problem: IsItLinearizable) -> int:
         wrong = [problem.respond_with(each) for each in exposed]
-        ambiguous = sum(each in wrong[:at] for at, each in enumerate(wrong))
+        ambiguous = len(exposed) > 1 and wrong[0] == wrong[1] and not problem.is_correct(wrong[0])
         is_easy = len(problem.culprits) > 2 or (spares_last_read and problem.reads[-1] in problem.culprits)
-        return 2 * sum(map(problem.is_correct, wrong)) + ambiguous + 3 * is_easy
+        is_missed = goes_back and not problem.needs_several_reads
+        return 2 * sum(map(problem.is_correct, wrong)) + 3 * (ambiguous + is_easy) + 4 * is_missed
 
     best: tuple[int, IsItLinearizable] | None = None
     for _ in range(_RUNS):
-        planned = plan_requests(random, *random.pick(_SIZES[number - 1]), with_timeout=number == 3)
+        writes, reads = random.pick(_SIZES[number - 1])
+        planned = plan_requests(random, writes, reads, with_timeout=number == 3, goes_back=goes_back)
         run, _, requests = run_requests(planned, [f"c{at + 1}" for at in range(len(planned))])
         if (
             run.holds("linearizable = yes") != is_valid

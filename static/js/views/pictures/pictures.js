@@ -3,6 +3,7 @@
 /** @import { Send, View } from "../../view_types.js" */
 
 import { el, setHidden } from "../../page/elements.js";
+import { createLeases } from "./leases.js";
 import { createMajorities, createOldAndNew } from "./majorities.js";
 
 /**
@@ -10,7 +11,7 @@ import { createMajorities, createOldAndNew } from "./majorities.js";
  * only while it is shown.
  * @type {Record<string, (root: HTMLElement, send: Send) => View>}
  */
-const PICTURES = { majorities: createMajorities, "old-and-new": createOldAndNew };
+const PICTURES = { leases: createLeases, majorities: createMajorities, "old-and-new": createOldAndNew };
 
 /**
  * @param {HTMLElement} root

@@ -63,7 +63,7 @@ _MOVES: Final[Mapping[str, Phrase]] = {
 _LEVELS: Final = (
     Level(PuzzleTexts.level_1(), (IGNORES_LOGS,), topics=("two-leaders", "elect-the-straggler")),
     Level(PuzzleTexts.level_2(), (IGNORES_LOGS,), topics=("lose-a-write", "drop-a-write", "shrink")),
-    Level(PuzzleTexts.level_3(), (IGNORES_LOGS,), topics=("three-leaders", "forgotten-vote", "stall")),
+    Level(PuzzleTexts.level_3(), (IGNORES_LOGS,), topics=("three-leaders", "forgotten-vote", "lost-tail", "stall")),
 )
 _MIN_PAR: Final = (2, 2, 3)
 _SPARE_MOVES: Final = 1

@@ -6,6 +6,7 @@ from typing import Final
 
 from raft_core.explore.seeded_random import SeededRandom
 from raft_core.ids import ServerId, server_name, server_names
+from raft_core.node import Node
 from raft_core.phrase import Text, Texts
 from raft_core.practice.histories import History, electable, hold_election, random_histories, replicate
 from raft_core.practice.puzzles.puzzle import Puzzle
@@ -53,6 +54,14 @@ class Goals(Texts):
         "Any two majorities share a server, so one server must vote twice. "
         "It does if a restart makes it forget its vote, which is why votedFor is persistent (Figure 2)."
     )
+    lost_tail = Text(
+        "In this Raft, a server loses its last entry when it restarts. {leader} has committed x = 1 at index {index}. "
+        "Elect a leader that lacks that entry."
+    )
+    tail_idea = Text(
+        "Every majority includes a server that stored the committed entry, and that server refuses candidates without "
+        "it. Once it has lost the entry it votes for them, so a server with a damaged log must not rejoin (§5.4.1)."
+    )
     stall = Text("Keep every election from succeeding until term {term} begins, by delaying messages only.")
     stall_idea = Text(
         "A vote that arrives after the next timeout is useless, and a candidate with an old log needs no help to lose. "
@@ -74,10 +83,10 @@ def _cluster(history: History, settings: str) -> Recorder:
     return Recorder("\n".join([*lines, "client c1 retry=off timeout=600s"]))
 
 
-def _elect(random: SeededRandom, size: int) -> tuple[Recorder, ServerId, list[ServerId]]:
+def _elect(random: SeededRandom, size: int, settings: str = "") -> tuple[Recorder, ServerId, list[ServerId]]:
     """Return a cluster whose new leader has repaired no log yet, that leader, and the followers in random order."""
     history = _history(random, size)
-    run = _cluster(history, f"{BY_HAND} latency=400ms noop=off")
+    run = _cluster(history, f"{BY_HAND} latency=400ms noop=off {settings}")
     leader = random.pick(electable(history.logs))
     hold_election(run, leader)
     return run, leader, random.shuffled([server for server in range(1, size + 1) if server != leader])
@@ -145,7 +154,7 @@ def _erase(run: Recorder, leader: ServerId, goal: Text, verbs: tuple[str, ...]) 
         setup=run.script,
         goal=goal(leader=server_name(leader), index=index),
         verbs=verbs,
-        is_solved=lambda world: all(each.node.log.term_at(index) != term for each in world.members()),
+        is_solved=lambda world: not any(_has_write(each.node, index, term) for each in world.members()),
         claim=f"committed.x = none and {server_name(leader)}.last_term > {term}",
         idea=Goals.write_idea(),
     )
@@ -218,6 +227,26 @@ def _forgotten_vote(random: SeededRandom) -> Puzzle | None:
     )
 
 
+def _lost_tail(random: SeededRandom) -> Puzzle:
+    run, leader, followers = _elect(random, 3, "variant=loses_log_tail")
+    run.do(f"client c1 put x 1 to={server_name(leader)}")
+    index, term = len(run.log(leader)), run.node(leader).current_term
+    replicate(run, leader, followers[0], index)
+    run.do("expect committed.x = 1")
+    return Puzzle(
+        setup=_hand_over(run),
+        goal=Goals.lost_tail(leader=server_name(leader), index=index),
+        verbs=("crash", "restart", "timeout"),
+        is_solved=lambda world: any(not _has_write(each.node, index, term) for each in leaders(world)),
+        claim="violated.leader_completeness",
+        idea=Goals.tail_idea(),
+    )
+
+
+def _has_write(node: Node, index: int, term: int) -> bool:
+    return node.log.term_at(index) == term
+
+
 def _stall(random: SeededRandom) -> Puzzle:
     history = _history(random, 3)
     timing = "timing=classroom election_timeout=3s..6s latency=600ms..900ms fsync=0us"
@@ -242,5 +271,6 @@ SITUATIONS: Final[Mapping[str, Callable[[SeededRandom], Puzzle | None]]] = {
     "shrink": _shrink,
     "three-leaders": _three_leaders,
     "forgotten-vote": _forgotten_vote,
+    "lost-tail": _lost_tail,
     "stall": _stall,
 }

@@ -16,6 +16,7 @@ def confirm(problem):
         "drop_write": ("expect {leader}.last_index = {index}; never committed.x = 1", ""),
         "shrink": ("", "client c2 put y 1; run until committed.y = 1; expect not {leader}.up"),
         "forgotten_vote": ("expect violations = 0", "expect violated.election_safety"),
+        "lost_tail": ("expect committed.x = 1 and violations = 0", "expect violated.leader_completeness"),
         "stall": ("never leaders > 0", "expect max_term = {term}"),
     }[goal]
     outcome = run(parse("\n".join([script, before, *problem.solution["answer"], after]).format(**values)))

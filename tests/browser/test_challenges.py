@@ -13,6 +13,7 @@ from playwright.sync_api import Page, expect
 
 from raft_core.practice import ProblemKey, pose
 from tests.browser.axe import violations
+from tests.browser.class_states import ask
 from tests.browser.conftest import KINDS, Server
 from tests.browser.lab import Lab
 
@@ -98,3 +99,18 @@ def test_a_problem_from_a_link_does_not_solve_the_challenge(page: Page, short_co
     expect(page.locator("#note")).to_contain_text("does not count")
     answer(page, rightly=True)
     expect(page.locator("#completion")).to_contain_text("Solve one problem")
+
+
+def test_homework_offers_the_challenge_without_points(page: Page, short_course: Server) -> None:
+    url = short_course.url
+    ask(page.request, url, "/api/instructor", {"key": short_course.instructor_key})
+    code = ask(page.request, url, "/api/homework", {"title": "Week 3", "lesson": "every-kind"})["code"]
+    own = ask(page.request, url, "/api/homework/begin", {"code": code, "identity": "Amara", "sure": True})
+    page.goto(f"{url}/lab?homework={own['homework']}&scenario=pick-a-server")
+    lab = play(page, skip=False)
+    expect(lab.lesson.get_by_role("button", name="Take the challenge")).to_have_count(0)
+    with page.expect_popup() as opened:
+        lab.lesson.get_by_role("link", name="Optional challenge (no points)").click()
+    expect(opened.value.get_by_text("carries no points")).to_be_visible()
+    expect(opened.value.locator(".problem")).to_have_attribute("data-state", "open")
+    expect(opened.value.get_by_role("link", name="Lesson recap")).to_have_count(0)

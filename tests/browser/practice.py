@@ -153,6 +153,13 @@ def _fill_plan(problem: ProblemPage, field: Field, steps) -> None:
             form.get_by_role("button", name=step["servers"][0], exact=True).click()
 
 
+def _fill_order(problem: ProblemPage, field: Field, order) -> None:
+    items = problem.field(field.name).locator("li")
+    for place, item in enumerate(order):
+        if items.nth(place).get_attribute("data-item") != item:
+            problem.field(field.name).locator(f'[data-item="{item}"]').drag_to(items.nth(place))
+
+
 FILLERS: dict[str, Callable[[ProblemPage, Field, object], None]] = {
     "choice": _fill_choice,
     "entry": _fill_entry,
@@ -162,6 +169,7 @@ FILLERS: dict[str, Callable[[ProblemPage, Field, object], None]] = {
     "number": _fill_number,
     "operation": _fill_operation,
     "plan": _fill_plan,
+    "order": _fill_order,
     "reaction": _fill_reaction,
     "servers": _fill_servers,
     "side": _fill_side,

@@ -5,7 +5,8 @@ import { choiceOf, pickableIn, pickedBy, pickingOf, pickLook } from "../../stati
 import { openQuestion } from "../../static/js/state/view_model.js";
 import { isPast } from "../../static/js/views/question/decided.js";
 import { parseNumber } from "../../static/js/views/question/number.js";
-import { groupsOf, inPlace, moved } from "../../static/js/views/question/order.js";
+import { groupsOf, inPlace } from "../../static/js/views/question/order.js";
+import { moved } from "../../static/js/views/question/order_items.js";
 import { pickWords } from "../../static/js/views/question/pick.js";
 
 /** @import { Question } from "../../static/js/frames.js" */

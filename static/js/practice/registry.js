@@ -9,6 +9,7 @@ import { createMoves } from "./fields/moves.js";
 import { createNumber } from "./fields/number.js";
 import { createOperation } from "./fields/operation.js";
 import { createPlan } from "./fields/plan.js";
+import { createOrder } from "./fields/order.js";
 import { createReaction } from "./fields/reaction.js";
 import { createServers } from "./fields/servers.js";
 import { createSide } from "./fields/side.js";
@@ -21,6 +22,7 @@ import { drawMetrics } from "./pictures/metrics.js";
 import { drawPartition } from "./pictures/partition.js";
 import { drawPuzzle } from "./pictures/puzzle.js";
 import { drawServer } from "./pictures/server.js";
+import { drawWrite } from "./pictures/write.js";
 
 /**
  * To add a widget, write `fields/KIND.js` with a `CreateWidget` function (see types.js; `fields/choice.js` is the shortest), and list it
@@ -41,6 +43,7 @@ export const WIDGETS = {
   number: createNumber,
   operation: createOperation,
   plan: createPlan,
+  order: createOrder,
   reaction: createReaction,
   servers: createServers,
   side: createSide,
@@ -60,4 +63,5 @@ export const PICTURES = {
   partition: drawPartition,
   puzzle: drawPuzzle,
   server: drawServer,
+  write: drawWrite,
 };

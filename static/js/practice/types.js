@@ -43,6 +43,7 @@
  * @property {HTMLElement[]} [sides] the positioned boxes around the sides of a partition
  * @property {{node: HTMLElement, count: number}} [columns] an empty element that covers `count` equal columns, for indices 1 and up
  * @property {Map<string, OperationPlace>} [operations] for each client, the place of its operation
+ * @property {Map<string, {says: string, isWrong: boolean}>} [items] after the verdict, a remark on each item of an order
  * @property {() => void} [destroy]
  */
 

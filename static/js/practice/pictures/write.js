@@ -1,0 +1,32 @@
+// The picture of a write: a table of link and disk times and, after the verdict, the lessons' waterfall.
+
+import { el } from "../../page/elements.js";
+import { drawWaterfall } from "../../views/pictures/waterfall_chart.js";
+import { order, speeds as words, waterfall as chartWords } from "../../words/en_writes.js";
+
+/** @typedef {{server: string, role: "leader"|"follower"|"down", link_ms: number, disk_ms: number}} Speed */
+
+/**
+ * @param {{speeds: Speed[], crash_ms: number, waterfall: import("../../views/pictures/waterfall_chart.js").Waterfall|null,
+ *   times_ms: Record<string, number>, misplaced: string|null}} picture a `WritePicture` of raft_core/practice/writes/picture.py
+ * @returns {import("../types.js").PictureView}
+ */
+export function drawWrite({ speeds, crash_ms, waterfall, times_ms, misplaced }) {
+  /** @param {string} title @param {(speed: Speed) => number} timeOf */
+  const row = (title, timeOf) =>
+    el("tr", {}, el("th", { scope: "row" }, title), ...speeds.map((speed) => el("td", { class: "num" }, timeOf(speed) ? chartWords.ms(timeOf(speed)) : "–")));
+  const heads = speeds.map(({ server, role }) => el("th", { scope: "col", "data-role": role }, server, " ", el("small", {}, words.roles[role])));
+  const table = el(
+    "table",
+    { class: "write-speeds" },
+    el("thead", {}, el("tr", {}, el("td"), ...heads)),
+    el("tbody", {}, row(words.link, ({ link_ms }) => link_ms), row(words.disk, ({ disk_ms }) => disk_ms)),
+  );
+  const servers = speeds.map(({ server, role }) => ({ id: server, isDown: role === "down" }));
+  const chart = waterfall && drawWaterfall(waterfall, { servers, crash_us: crash_ms * 1000 });
+  const items = Object.entries(times_ms).map(([step, ms]) => {
+    const isWrong = step === misplaced;
+    return /** @type {const} */ ([step, { isWrong, says: isWrong ? order.tooEarly(chartWords.ms(ms)) : chartWords.ms(ms) }]);
+  });
+  return { node: el("div", { class: "write-picture" }, table, chart), items: new Map(items) };
+}

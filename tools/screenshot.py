@@ -117,6 +117,17 @@ def space_time(site: Site, path: Path) -> None:
     page.locator("#stage").screenshot(path=path)
 
 
+def practice(site: Site, path: Path) -> None:
+    """Show the verdict on a student who compares the lengths of logs."""
+    page = site.new_user(width=1000, height=860)
+    page.goto("/practice/who-can-win?level=2&seed=1")
+    for server in ("S2", "S3"):
+        page.locator(f'.problem-picture input[value="{server}"]').check()
+    page.get_by_role("button", name="Check").click()
+    page.locator(".verdict-feedback").wait_for()
+    page.locator("main").screenshot(path=path)
+
+
 def dashboard(site: Site, path: Path) -> None:
     """Show a class during a vote, with one hand raised."""
     page = site.new_instructor(height=1040)
@@ -181,6 +192,7 @@ def answer(student: Page, option: str) -> None:
 SCREENSHOTS: Final[Mapping[str, Callable[[Site, Path], None]]] = {
     "lab": lab,
     "space-time": space_time,
+    "practice": practice,
     "dashboard": dashboard,
     "homework": homework,
 }

@@ -12,10 +12,25 @@ from app.assets.linker import link_standalone
 from app.data import data_folder
 from app.languages import ENGLISH, Languages
 from app.practice.documents import Document, part_document, verdict_document
-from app.templates import Templates
+from app.templates import Templates, TranslatedTexts
+from raft_core.phrase import Text, Texts
 from raft_core.practice import TYPES, Problem, ProblemKey, Verdict, pose, solve
 
 ENTRY: Final = "practice/page/worksheet.js"
+
+
+class WorksheetTexts(Texts):
+    """The headings and labels of a worksheet and its key."""
+
+    title = Text("Raft worksheet {code}")
+    key_title = Text("Raft worksheet {code}: answer key")
+    name = Text("Name")
+    heading = Text("{number}. {title}")
+    follow_up = Text("follow-up, not on the worksheet")
+    reasons = Text("Answer and reasons")
+    answer = Text("Answer: {answer}")
+    mistakes = Text("Typical wrong answers")
+    mistake = Text("“{rule}”: {answer}")
 
 
 @dataclass(frozen=True)
@@ -36,7 +51,7 @@ def create_worksheet(keys: Sequence[ProblemKey]) -> Worksheet:
     answers: list[Document] = []
     for number, key in enumerate(keys, 1):
         parts = solve(pose(key))
-        heading: Document = {"title": TYPES[key.type].title, "level": key.level}
+        heading: Document = {"title": TYPES[key.type].title}
         problems.append(heading | _question(parts[0][0]) | {"number": str(number)})
         for position, (part, verdict) in enumerate(parts):
             label = f"{number}{chr(ord('a') + position)}" if position else str(number)
@@ -44,7 +59,12 @@ def create_worksheet(keys: Sequence[ProblemKey]) -> Worksheet:
             answers.append(heading | place | _question(part) | _answer(key, part, verdict))
     code = sha256("".join(each["part"]["digest"] for each in problems).encode()).hexdigest()[:4].upper()
     templates = Templates(data_folder("templates"), Languages(data_folder("templates") / "words"))
-    shared = {"code": code, "script": worksheet_script(), "style": lambda name: _read(f"css/{name}.css")}
+    shared = {
+        "code": code,
+        "sheet": TranslatedTexts(WorksheetTexts, ENGLISH),
+        "script": worksheet_script(),
+        "style": lambda name: _read(f"css/{name}.css"),
+    }
     return Worksheet(
         templates.text("worksheet.html", ENGLISH, items=problems, is_key=False, **shared),
         templates.text("worksheet.html", ENGLISH, items=answers, is_key=True, **shared),
@@ -68,8 +88,12 @@ def _answer(key: ProblemKey, part: Problem, verdict: Verdict) -> Document:
         response = part.respond_with(misconception)
         if not part.is_correct(response):
             mistakes.setdefault(part.describe(response), misconception.title)
-    document = verdict_document(part, verdict) | {"demonstrations": [], "next_part": None}
-    return {"key": key, "verdict": document, "mistakes": mistakes}
+    return {
+        "arguments": f"{key.type} --level {key.level} --seed {key.seed}",
+        "solution": part.describe(part.solution),
+        "verdict": verdict_document(part, verdict) | {"demonstrations": [], "next_part": None},
+        "mistakes": mistakes,
+    }
 
 
 def _read(path: str) -> str:

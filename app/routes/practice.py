@@ -111,7 +111,7 @@ def practice_pages_router(context: Context) -> APIRouter:
     """Create the routes for the practice pages."""
     router = APIRouter(default_response_class=HTMLResponse)
 
-    def render(request: Request, template: str, **values: Any) -> HTMLResponse:
+    def render(request: Request, template: str, **values: object) -> HTMLResponse:
         context.practice.warm_up()
         words = context.words(request)
         return context.templates.page(template, words, syllabus=translate(syllabus_document(), words), **values)

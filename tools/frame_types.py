@@ -50,7 +50,7 @@ NOT_RELIED_ON: Final[Mapping[type, Sequence[str]]] = {
     server.Why: ("played",),
     server.Goal: ("late", "missed_at_position", "missed_at_us"),
     server.Question: ("decided_on",),
-    classroom.Head: ("refused", "low_limits"),
+    classroom.Head: ("refused", "low_limits", "problem", "demonstration"),
     EVENT_MODELS["EntriesApplied"]: ("repeated",),
     EVENT_MODELS["ClientCompleted"]: ("server",),
 }

@@ -42,6 +42,9 @@ async def explore(
     check_role(member, "learner")
     if session.state.frozen:
         raise RequestError("frozen", FROZEN, legal=Legal.when_class_resumes(), status=409)
+    if session.state.round.demonstration is not None:
+        # The position is in the demonstration's run, but a private room is a copy of the scenario's.
+        branch = position = None
     async with session.lock_of(member):
         if not anew and (own := await session.own_room(member)) is not None:
             return session.seat(member, own.id), False
@@ -108,6 +111,9 @@ async def reveal(session: ClassSession, question: str, revealed: bool) -> Split:
         if poll is None:
             says = Errors.question_not_asked()
             raise RequestError("unknown_question", says, where="question", legal=list(polls), status=404)
+        if revealed and poll.problem is not None and not poll.closed:
+            # The reveal includes the solution.
+            session.close(poll)
         await session.log.write("revealed", question=question, revealed=revealed)
     session.subscribers.stir_all()
     return documents.split(snapshot_of(session), poll)
@@ -195,7 +201,7 @@ def member_of(session: ClassSession, identity: str, *, may_be_removed: bool = Fa
 
 def _update_viewers(session: ClassSession) -> None:
     """Give the viewers of the presenter's room the rights that they have now."""
-    room = session.known_room(session.state.round.room)
+    room = session.known_room(session.state.round.shown_room)
     for viewer in room.viewers if room is not None else ():
         member = session.member(viewer.member)
         role = session.role_in(room.id, member) if room is not None and member is not None else None

@@ -10,7 +10,7 @@ from app.classroom.capacity import low_limits
 from app.classroom.names import initials, shown_code
 from app.classroom.snapshot import ClassSnapshot
 from app.classroom.standing import looks
-from app.classroom.state import Member, Poll, Private
+from app.classroom.state import ClassState, Member, Poll, Private
 from app.lessons import Scenario
 from app.lessons.document import question_options
 from app.wire.classroom import (
@@ -30,6 +30,7 @@ from app.wire.classroom import (
     Presence,
     Present,
     Row,
+    ShownProblem,
     Split,
 )
 from app.wire.server import Option
@@ -88,10 +89,20 @@ def head(snapshot: ClassSnapshot) -> Head:
         hands=sum(student.hand is not None for student in state.students),
         refused=sum(student.id in snapshot.live.refused for student in state.students),
         low_limits=low_limits(state, snapshot.live.settings),
-        asks=next((_asked(poll) for poll in polls if poll.own), None),
+        asks=next((_asked(poll) for poll in polls if poll.own and poll.problem is None), None),
+        problem=_shown_problem(state),
+        demonstration=state.round.demonstration,
         rounds=[each.title for each in state.rounds],
         closing=next((Closing(question=name, until_ms=at) for name, at in until.items() if at is not None), None),
     )
+
+
+def _shown_problem(state: ClassState) -> ShownProblem | None:
+    poll = state.round.shown_problem
+    if poll is None:
+        return None
+    answered = sum(student.id in poll.votes for student in state.students)
+    return ShownProblem(question=poll.id, closed=poll.closed, revealed=poll.revealed, answered=answered)
 
 
 def _asked(poll: Poll) -> Asked:
@@ -146,7 +157,7 @@ def me(snapshot: ClassSnapshot, member: Member) -> Me:
         role=member.role,
         where=snapshot.wheres[member.id],
         control=member.presents or state.control == member.id,
-        room=live.seat(member, state.round.room),
+        room=live.seat(member, state.round.shown_room),
         own=live.seat(member, own) if own is not None else None,
         earlier=live.seat(member, before) if before is not None and member.own is None else None,
         ballots=[
@@ -212,7 +223,7 @@ def row(snapshot: ClassSnapshot, member: Member) -> Row:
         hand=member.hand,
         missed={
             poll.id: missed_by(poll, member)
-            for poll in snapshot.round.polls.values()
+            for poll in snapshot.round.question_polls
             if poll.closed and poll.id not in answers
         },
     )
@@ -224,7 +235,7 @@ def answers_of(snapshot: ClassSnapshot, member: Member) -> dict[str, Given]:
     alone = standing.answers if standing is not None else {}
     ballots = {
         poll.id: Given(choice=vote.choice, right=vote.right)
-        for poll in snapshot.round.polls.values()
+        for poll in snapshot.round.question_polls
         if (vote := poll.votes.get(member.id)) is not None
     }
     return {**alone, **ballots}
@@ -239,8 +250,7 @@ def missed_by(poll: Poll, member: Member) -> Missed:
 
 def splits(snapshot: ClassSnapshot, presents: bool) -> dict[str, Split]:
     """How the class answered: presenters see everything, the others what was revealed."""
-    polls = snapshot.round.polls
-    return {poll.id: split(snapshot, poll) for poll in polls.values() if presents or poll.revealed}
+    return {poll.id: split(snapshot, poll) for poll in snapshot.round.question_polls if presents or poll.revealed}
 
 
 def split(snapshot: ClassSnapshot, poll: Poll) -> Split:
@@ -255,7 +265,7 @@ def split(snapshot: ClassSnapshot, poll: Poll) -> Split:
     # The options of an order are what is put in order, and no answers.
     listed = list(says) if any(choice in says for choice in counts) or not votes else []
     others = [choice for choice, _ in counts.most_common() if choice is not None and choice not in listed]
-    skipped: list[str | None] = [None] if counts[None] else []
+    skipped: list[str | None] = [None] if counts[None] and poll.problem is None else []
     return Split(
         question=poll.id,
         prompt=poll.prompt,

@@ -8,6 +8,7 @@ from time import time
 
 from app.classroom.capability import seat_key
 from app.classroom.countdowns import Countdowns
+from app.classroom.judging import CachedJudge
 from app.classroom.state import ClassState, Member
 from app.errors import RequestError
 from app.live.room import Room
@@ -30,6 +31,9 @@ class LiveClass:
         self.clock = clock
         self.countdowns = Countdowns(clock)
         self.view: View | None = None
+        self.scenario_view: View | None = None
+        """The view to which the class returns after a demonstration."""
+        self.judge: CachedJudge | None = None
         self.refused: set[str] = set()
         """The members who were refused a room in this scenario, and have not entered one of their own since."""
         self._signer = signer
@@ -65,7 +69,7 @@ class LiveClass:
         """What a member may do in a room now; None when it is not for them."""
         if any(private.room == room for private in member.rooms):
             return "control"
-        if any(each.room == room for each in self.state.rounds):
-            has_it = member.presents or (self.state.control == member.id and room == self.state.round.room)
+        if any(room == each.room or room in each.demonstration_rooms for each in self.state.rounds):
+            has_it = member.presents or (self.state.control == member.id and room == self.state.round.shown_room)
             return "control" if has_it else "watch"
         return "watch" if member.presents else None

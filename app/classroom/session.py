@@ -102,8 +102,9 @@ class ClassSession(LiveClass, Lecture):
         self.subscribers.stir(member)
 
     def is_presenting_in(self, room: str) -> bool:
-        """Return whether a room is the one that the class currently follows."""
-        return not self.state.ended and bool(self.state.rounds) and room == self.state.round.room
+        """Return whether a room is that of the class's current scenario or demonstration."""
+        state = self.state
+        return not state.ended and bool(state.rounds) and room in (state.round.room, state.round.shown_room)
 
     def lock_of(self, member: Member) -> asyncio.Lock:
         """A lock for each member, so that pressing a button twice makes one room."""

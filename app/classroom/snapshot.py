@@ -68,7 +68,7 @@ def snapshot_of(live: LiveClass) -> ClassSnapshot:
     scenario = guide.scenario if guide is not None else None
     return ClassSnapshot(
         live,
-        _wheres(live, room, own, earlier),
+        _wheres(live, live.known_room(state.round.shown_room), own, earlier),
         room,
         own,
         earlier,

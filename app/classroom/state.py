@@ -4,13 +4,19 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, Final
 
 from app.classroom.class_list import Named, free_names, without
 from app.classroom.fold import Fold
 from app.classroom.place import Place
 from app.grading.people import Person
-from app.wire.classroom import Cell, Given, Role
+from app.practice.attempts import Attempt
+from app.wire.classroom import Cell, Demonstration, Given, Role
+from raft_core.practice import ProblemKey, Response
+
+CORRECT: Final = "correct"
+OTHER: Final = "other"
+"""The groups of answers to a problem that are not named after a misconception."""
 
 
 @dataclass(slots=True)
@@ -91,12 +97,30 @@ class Vote:
     alone: bool = False
 
 
+@dataclass(slots=True, frozen=True)
+class ProblemAnswer:
+    """What the class needs of an attempt. `group` is CORRECT, the name of a misconception, or OTHER."""
+
+    response: Response
+    group: str
+
+
+@dataclass(slots=True)
+class PosedProblem:
+    """A practice problem with the answers by member. `key` is secret. `pending` members are being judged."""
+
+    key: ProblemKey
+    digest: str
+    answers: dict[str, ProblemAnswer] = field(default_factory=dict)
+    pending: set[str] = field(default_factory=set)
+
+
 @dataclass(slots=True)
 class Poll:
     """A question that the class was asked, as it was worded then, and everybody's answers.
 
     `own` is one that the presenter made up: the run knows nothing of it. `asked` are the members of the class when it
-    was closed, `away` those of them who were not here.
+    was closed, `away` those of them who were not here. The votes on a `problem` only record who has answered.
     """
 
     id: str
@@ -110,6 +134,7 @@ class Poll:
     own: bool = False
     asked: frozenset[str] = frozenset()
     away: frozenset[str] = frozenset()
+    problem: PosedProblem | None = None
 
 
 @dataclass(slots=True)
@@ -127,6 +152,19 @@ class Round:
     polls: dict[str, Poll] = field(default_factory=dict)
     standings: dict[str, Standing] = field(default_factory=dict)
     revision: str = ""
+    shown_problem: Poll | None = None
+    demonstration: Demonstration | None = None
+    demonstration_rooms: list[str] = field(default_factory=list)
+
+    @property
+    def shown_room(self) -> str:
+        """The room that the class follows: that of the demonstration while there is one."""
+        return self.demonstration.room if self.demonstration is not None else self.room
+
+    @property
+    def question_polls(self) -> list[Poll]:
+        """The polls other than practice problems."""
+        return [poll for poll in self.polls.values() if poll.problem is None]
 
 
 class ClassState(Fold):
@@ -180,7 +218,7 @@ class ClassState(Fold):
     def room_names(self) -> list[str]:
         """Every room that the class ever had."""
         private = [private.room for member in self.members.values() for private in member.rooms]
-        return [*(each.room for each in self.rounds), *private]
+        return [*(room for each in self.rounds for room in (each.room, *each.demonstration_rooms)), *private]
 
     @property
     def presenter(self) -> Member | None:
@@ -280,6 +318,8 @@ class ClassState(Fold):
             each.standings.pop(member, None)
             for poll in each.polls.values():
                 poll.votes.pop(member, None)
+                if poll.problem is not None:
+                    poll.problem.answers.pop(member, None)
 
     # Its questions.
 
@@ -291,6 +331,8 @@ class ClassState(Fold):
         if known is not None:
             poll.votes, poll.revealed = known.votes, known.revealed
         polls[poll.id] = poll
+        if poll.own:
+            self.round.shown_problem = None
 
     def _on_voted(self, data: Mapping[str, Any]) -> None:
         poll = self._poll(data)
@@ -309,6 +351,34 @@ class ClassState(Fold):
 
     def _on_revealed(self, data: Mapping[str, Any]) -> None:
         self._poll(data).revealed = data["revealed"]
+
+    # Its practice problems.
+
+    def _on_posed(self, data: Mapping[str, Any]) -> None:
+        problem = PosedProblem(ProblemKey(**data["key"]), data["digest"])
+        poll = Poll(data["question"], "", 0, [], own=True, problem=problem)
+        self.round.polls[poll.id] = self.round.shown_problem = poll
+
+    def _on_attempted(self, data: Mapping[str, Any]) -> None:
+        poll, attempt, member = self._poll(data), Attempt.from_json(data["attempt"]), self.members[data["member"]]
+        # `Attempt.correct` needs all parts, but a lecture poses only the first.
+        first = attempt.parts[0]
+        group = CORRECT if first.verdict["correct"] else attempt.misconception or OTHER
+        if poll.problem is not None:
+            poll.problem.answers[member.id] = ProblemAnswer(first.response, group)
+        poll.votes[member.id] = Vote(None, 0, data["at"])
+        member.last_act = data["at"]
+
+    def _on_dismissed(self, _: Mapping[str, Any]) -> None:
+        self.round.shown_problem = None
+
+    def _on_demonstrated(self, data: Mapping[str, Any]) -> None:
+        self.round.demonstration = Demonstration(**{name: data[name] for name in Demonstration.model_fields})
+        self.round.demonstration_rooms.append(data["room"])
+        self.control = None
+
+    def _on_returned(self, _: Mapping[str, Any]) -> None:
+        self.round.demonstration = None
 
     # A record can be written while the class moves to another room, and then comes after the record of the move.
 

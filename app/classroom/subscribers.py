@@ -208,7 +208,7 @@ class Subscribers:
         live, state = self._live, self._live.state
         rooms, members, everything = self._rooms, self._members, self._all
         self._rooms, self._members, self._all = set(), set(), False
-        if state.round.room in rooms:
+        if state.round.room in rooms or state.round.shown_room in rooms:
             everything = True
         owners = {member.own.room: member for member in state.students if member.own is not None}
         for name in rooms:

@@ -26,7 +26,7 @@ async def close_vote(session: ClassSession, question: str) -> None:
 
     Raises RequestError for one that is not open.
     """
-    poll = _open(session, question)
+    poll = open_poll(session, question)
     if poll.own:
         async with session.lock:
             session.close(poll)
@@ -42,7 +42,7 @@ async def close_vote(session: ClassSession, question: str) -> None:
 
 def count_down(session: ClassSession, question: str, seconds: int | None) -> None:
     """Close a vote in so many seconds; None lets it stay open. Raises RequestError for none that is open."""
-    poll = _open(session, question)
+    poll = open_poll(session, question)
     if seconds is None:
         session.countdowns.stop(poll.id)
     else:
@@ -53,13 +53,9 @@ def count_down(session: ClassSession, question: str, seconds: int | None) -> Non
 async def ask_class(session: ClassSession, prompt: str, options: Sequence[str]) -> Poll:
     """Ask the class a question that the presenter wrote. It stays open until it is closed, or another one is asked."""
     polls = session.state.round.polls
-    if sum(poll.own for poll in polls.values()) >= MOST_QUESTIONS:
-        says = Errors.too_many_own_questions()
-        raise RequestError("questions_limit", says, legal=Legal.at_most(MOST_QUESTIONS), status=409)
+    check_question_limit(session)
     async with session.lock:
-        for poll in polls.values():
-            if poll.own and not poll.closed:
-                session.close(poll)
+        close_own_polls(session)
         identity = f"own-{secrets.token_hex(4)}"
         given = [[str(number), says] for number, says in enumerate(options, 1)]
         await session.log.write("asked", question=identity, prompt=prompt, step=0, options=given, own=True)
@@ -69,7 +65,7 @@ async def ask_class(session: ClassSession, prompt: str, options: Sequence[str]) 
 
 async def answer_class(session: ClassSession, member: Member, question: str, choice: str) -> None:
     """Answer a question that the presenter made up. Raises RequestError: closed, answered already, no such answer."""
-    poll = _open(session, question)
+    poll = open_poll(session, question)
     legal = [option for option, _ in poll.options]
     if not poll.own or choice not in legal:
         raise RequestError("bad_answer", Errors.no_such_answer(), where="choice", legal=legal)
@@ -81,7 +77,22 @@ async def answer_class(session: ClassSession, member: Member, question: str, cho
     session.subscribers.stir_all()
 
 
-def _open(session: ClassSession, question: str) -> Poll:
+def check_question_limit(session: ClassSession) -> None:
+    """Raise RequestError if the presenter may ask no more questions or problems in this scenario."""
+    if sum(poll.own for poll in session.state.round.polls.values()) >= MOST_QUESTIONS:
+        says = Errors.too_many_own_questions()
+        raise RequestError("questions_limit", says, legal=Legal.at_most(MOST_QUESTIONS), status=409)
+
+
+def close_own_polls(session: ClassSession) -> None:
+    """Close the presenter's open question or problem, to make way for the next."""
+    for poll in session.state.round.polls.values():
+        if poll.own and not poll.closed:
+            session.close(poll)
+
+
+def open_poll(session: ClassSession, question: str) -> Poll:
+    """Return a poll that takes answers. Raises RequestError if it is unknown or closed."""
     poll = session.state.round.polls.get(question)
     if poll is None or poll.closed:
         raise RequestError("vote_closed", Errors.question_not_open(), where="question", status=409)

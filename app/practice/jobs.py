@@ -86,6 +86,12 @@ def preview_answer(key: ProblemKey, answer: Answer) -> Document:
     return {"preview": problem.preview(parse_response(problem.fields, answer.response))}
 
 
+def judge_solution(key: ProblemKey) -> JudgedPart:
+    """Return the first part of a problem, answered with its solution."""
+    part = _pose(key)
+    return JudgedPart(part_document(part), part.solution, verdict_document(part, part.judge(part.solution)))
+
+
 def find_exposing(keys: Sequence[ProblemKey], misconception: str) -> ProblemKey:
     """Return the first key whose problem the misconception gets wrong, or the last that there was time to try."""
     deadline = process_time() + SEARCH_S

@@ -111,6 +111,11 @@ class Practice:
         with _refusing_bad_answers():
             return await self._run(jobs.preview_answer, key, answer)
 
+    async def solve(self, key: ProblemKey) -> JudgedPart:
+        """Return the solution of a problem's first part, with its verdict."""
+        check_key(key)
+        return await self._run(jobs.judge_solution, key)
+
     def close(self) -> None:
         """Stop the workers."""
         self._workers.close()

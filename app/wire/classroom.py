@@ -73,6 +73,24 @@ class Asked(Document):
     options: list[Option]
 
 
+class ShownProblem(Document):
+    """The practice problem on the class's screens. Members fetch its content, which depends on role and language."""
+
+    question: str
+    closed: bool
+    revealed: bool
+    answered: int
+
+
+class Demonstration(Document):
+    """A run that the class watches instead of its scenario, from position `start` on."""
+
+    room: str
+    title: str
+    caption: str
+    start: int
+
+
 class Closing(Document):
     """A vote that closes on its own at `until_ms`, in milliseconds since 1970 on the server's clock."""
 
@@ -103,6 +121,8 @@ class Head(Document):
     asks: Asked | None = None
     closing: Closing | None = None
     rounds: list[str] = Field(default_factory=list, description="what the class has done, the newest last")
+    problem: ShownProblem | None = None
+    demonstration: Demonstration | None = None
 
 
 class Ballot(Document):
@@ -330,6 +350,7 @@ class Show(BrowserFrame):
     opened: list[Annotated[str, Field(max_length=40)]] | None = Field(
         None, max_length=16, description="the panels opened in that step"
     )
+    room: str | None = Field(None, max_length=40, description="the view is ignored if the class has left this room")
 
 
 AnyClassFrame: TypeAlias = ClassDocument | ClassChanges | ClassView | ClassCall | ClassOver

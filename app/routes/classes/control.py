@@ -16,6 +16,7 @@ from app.classroom.names import read_title
 from app.classroom.snapshot import earlier_scene, snapshot_of
 from app.context import Context
 from app.errors import RequestError
+from app.routes.classes.problems import demonstrations_router, problems_router
 from app.routes.classes.requests import (
     NO_STORE,
     Answering,
@@ -64,8 +65,8 @@ def class_router(context: Context, classes: Classes) -> APIRouter:
         """Return the key to the presenter's room, so that the student can follow again."""
         await asking.body(request, Nothing)
         session, member = asking.member(request, identity)
-        room = await session.room()
-        return JSONResponse({"seat": session.seat(member, room.id).model_dump()})
+        await session.room()
+        return JSONResponse({"seat": session.seat(member, session.state.round.shown_room).model_dump()})
 
     @router.post("/leave")
     async def leave(request: Request, identity: str) -> JSONResponse:
@@ -223,4 +224,4 @@ def members_router(context: Context, classes: Classes) -> APIRouter:
     return router
 
 
-ROUTERS: Final = (class_router, presenting_router, members_router)
+ROUTERS: Final = (class_router, presenting_router, members_router, problems_router, demonstrations_router)

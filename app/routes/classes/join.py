@@ -201,7 +201,7 @@ def _welcome(request: Request, classes: Classes, joined: Joined) -> JSONResponse
         "role": member.role,
         "name": member.name,
         "renamed": joined.renamed,
-        "seat": session.seat(member, session.state.round.room).model_dump(),
+        "seat": session.seat(member, session.state.round.shown_room).model_dump(),
     }
     answer = JSONResponse(document, 201 if joined.is_new else 200, headers=NO_STORE)
     give(request, answer, cookie_of(session.state.id), *classes.token(session, member))

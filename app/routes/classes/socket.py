@@ -118,5 +118,6 @@ def show(session: ClassSession, watcher: Watcher, text: str | bytes) -> None:
         where = ".".join(["view", *map(str, found["loc"])])
         says = invalid_field(where, found)
         raise RequestError("bad_field", says, where=where, legal=list(Show.model_fields)) from None
-    session.view = View.model_validate(frame.model_dump(exclude={"type"}))
-    session.subscribers.show()
+    if frame.room in (None, session.state.round.shown_room):
+        session.view = View.model_validate(frame.model_dump(exclude={"type", "room"}))
+        session.subscribers.show()

@@ -62,6 +62,24 @@
  */
 
 /**
+ * The practice problem on the class's screens. Members fetch its content, which depends on role and language.
+ * @typedef {object} ShownProblem
+ * @property {string} question
+ * @property {boolean} closed
+ * @property {boolean} revealed
+ * @property {number} answered
+ */
+
+/**
+ * A run that the class watches instead of its scenario, from position `start` on.
+ * @typedef {object} Demonstration
+ * @property {string} room
+ * @property {string} title
+ * @property {string} caption
+ * @property {number} start
+ */
+
+/**
  * A vote that closes on its own at `until_ms`, in milliseconds since 1970 on the server's clock.
  * @typedef {object} Closing
  * @property {string} question
@@ -91,6 +109,8 @@
  * @property {Asked|null} asks
  * @property {Closing|null} closing
  * @property {string[]} rounds
+ * @property {ShownProblem|null} [problem]
+ * @property {Demonstration|null} [demonstration]
  */
 
 /**

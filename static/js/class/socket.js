@@ -65,8 +65,8 @@ export class ClassSocket {
     this.#tries += 1;
   }
 
-  /** @param {Looked} view */
-  show(view) {
-    if (this.#socket?.readyState === WebSocket.OPEN) this.#socket.send(JSON.stringify({ type: "view", ...view }));
+  /** @param {Looked} view @param {string} room the room that the view is of */
+  show(view, room) {
+    if (this.#socket?.readyState === WebSocket.OPEN) this.#socket.send(JSON.stringify({ type: "view", ...view, room }));
   }
 }

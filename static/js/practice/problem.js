@@ -15,6 +15,8 @@ import { drawVerdict } from "./verdict.js";
  *   again. Without `submit`, the problem is read-only.
  * @property {(answer: Answer) => Promise<any>} [preview] ask the server about an unfinished answer to the first part, which is not an
  *   attempt. Without it, a puzzle cannot say that its goal is reached until it is checked.
+ * @property {string} [submitLabel] the text of the button that submits
+ * @property {Response|null} [sent] a response that was sent earlier, and still waits for its verdict
  * @property {Result[]} [results] the parts that were already judged
  * @property {(results: Result[]) => void} [onVerdict] called after each new verdict
  * @property {(demonstration: Demonstration) => void|Promise<void>} [showMe] open a demonstration, as `showInLab` does
@@ -27,12 +29,10 @@ import { drawVerdict } from "./verdict.js";
  * @param {Part} problem
  * @param {Options} [options]
  */
-export function mountProblem(element, problem, { submit, preview, results: earlier = [], onVerdict, showMe, footer } = {}) {
+export function mountProblem(element, problem, { submit, submitLabel = words.check, sent = null, preview, results: earlier = [], onVerdict, showMe, footer } = {}) {
   const results = [...earlier];
   const root = el("div", { class: "problem" });
   let position = Math.max(0, results.length - 1);
-  /** The response that waits for its verdict. @type {Response|null} */
-  let sent = null;
   /** @type {ReturnType<typeof createForm>|null} */
   let form = null;
   let destroyed = false;
@@ -83,7 +83,7 @@ export function mountProblem(element, problem, { submit, preview, results: earli
 
   /** @param {HTMLElement} error */
   function checkButton(error) {
-    const button = el("button", { class: "btn primary", type: "button", "data-does": "check", on: { click } }, words.check);
+    const button = el("button", { class: "btn primary", type: "button", "data-does": "check", on: { click } }, submitLabel);
     async function click() {
       if (!form || !submit || button.ariaDisabled) return;
       const missing = form.missing();
@@ -97,7 +97,7 @@ export function mountProblem(element, problem, { submit, preview, results: earli
       } catch (failure) {
         error.textContent = failure instanceof Error ? failure.message : String(failure);
         button.ariaDisabled = null;
-        button.textContent = words.check;
+        button.textContent = submitLabel;
       }
     }
     return button;

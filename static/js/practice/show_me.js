@@ -28,15 +28,26 @@ export async function showInLab({ title, caption, script, start }) {
 }
 
 /**
+ * What a class provides for a demonstration that it watches together.
+ * @typedef {object} Shared
+ * @property {string} title
+ * @property {string} caption
+ * @property {HTMLElement[]} exits the buttons that replace the link back to the problem
+ * @property {boolean} follows somebody else controls the playback
+ * @property {(play: () => void) => void} onReady called once the start is on the screen. `play` does nothing if playback has begun.
+ */
+
+/**
  * Create the panel that replaces the sandbox's introduction. Call `begin` once the lab is open.
  * @param {HTMLElement} root the lesson's section
  * @param {string} room
  * @param {number} start the position of the problem's situation
+ * @param {Shared} [shared]
  * @returns {Promise<View & {begin: (lab: Lab) => void}>}
  */
-export async function createDemonstration(root, room, start) {
+export async function createDemonstration(root, room, start, shared) {
   await fetchSheet("demonstration");
-  const { title = words.untitled, caption = "", back = at("/practice") } = readFromTab(`demonstration.${room}`) ?? {};
+  const { title = words.untitled, caption = "", back = at("/practice") } = shared ?? readFromTab(`demonstration.${room}`) ?? {};
   const playButton = el("button", { class: "btn primary", type: "button", "data-does": "watch", on: { click: toggle } }, words.button.ready);
   const backLink = el("a", { class: "btn", href: back, "data-does": "back" }, icon("chevl"), words.back);
   const bar = el("div", { class: "demonstration-bar", "aria-hidden": "true" });
@@ -51,11 +62,11 @@ export async function createDemonstration(root, room, start) {
     el("span", { class: "eyebrow" }, words.eyebrow),
     el("h1", {}, title),
     el("p", { class: "narr", id: "demonstration-caption" }, caption),
-    el("div", { class: "demonstration-buttons" }, playButton, backLink),
+    !shared?.follows && el("div", { class: "demonstration-buttons" }, playButton, ...shared?.exits ?? [backLink]),
     bar,
     harm,
     story,
-    status,
+    !shared?.follows && status,
   );
   /** @type {Lab|null} */
   let lab = null;
@@ -91,9 +102,10 @@ export async function createDemonstration(root, room, start) {
     const { playhead, uiState } = lab;
     // The rest of the run is not news, so the lab must not offer to skip it.
     uiState.seen = lab.joined;
-    if (playhead.edge.time_us - playhead.time_us < SHORT_US) lab.send({ type: "speed", value: 0.5 });
+    if (!shared?.follows && playhead.edge.time_us - playhead.time_us < SHORT_US) lab.send({ type: "speed", value: 0.5 });
     lab.send({ type: "panel", panel: "lesson" });
     playButton.focus();
+    shared?.onReady(() => state === "ready" && toggle());
     return { branch: playhead.branch, position: lab.joined };
   }
 

@@ -299,6 +299,31 @@ export const inventing = {
   cancel: t("Cancel"),
 };
 
+/** Practice problems in a lecture. */
+export const lecture = {
+  problem: t("Practice problem"),
+  pose: t("Pose a problem"),
+  type: t("Type of problem"),
+  levelLabel: tc("problem", "Level"),
+  level: (/** @type {number} */ number) => t("Level {number}", { number }),
+  notGraded: t("Each student answers once. It is not graded, and the answers are shown without names."),
+  firstPart: t("Of a problem with several parts, the class gets the first."),
+  show: t("Show it to the class"),
+  titled: (/** @type {string} */ title, /** @type {number} */ level) => t("{title} · level {level}", { title, level }),
+  joinAt: (/** @type {string} */ address) => t("Join at {address}", { address }),
+  send: t("Send my answer"),
+  closed: t("The vote is closed. Wait for the presenter to reveal the answer."),
+  groups: t("The answers, grouped by misconception"),
+  typical: t("The picture shows the most frequent answer of the selected group."),
+  solution: t("Nobody gave the right answer. The picture shows it."),
+  another: t("Another like this"),
+  chooseAnother: t("Choose another"),
+  backToAnswers: t("Back to the answers"),
+  backToScenario: t("Back to the scenario"),
+  hide: tc("problem", "Hide"),
+  reopen: t("Show the problem"),
+};
+
 export const inLab = {
   quick: t("The presenter's question"),
   putAway: t("Close"),

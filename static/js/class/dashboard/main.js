@@ -5,7 +5,7 @@
 
 import { at } from "../../page/base.js";
 import { el } from "../../page/elements.js";
-import { dash as words, moving } from "../../words/en_class.js";
+import { dash as words, lecture, moving } from "../../words/en_class.js";
 import { ask, dashboardOf, labOf, ofClass, ApiError } from "../../course/api.js";
 import { setClock } from "../countdown.js";
 import { showCode, showTicket } from "../../course/link_dialog.js";
@@ -16,6 +16,8 @@ import { createHead } from "./header.js";
 import { openQuestionDialog } from "./question_dialog.js";
 import { ClassSocket } from "../socket.js";
 import { openMove } from "../move_dialog.js";
+import { openProblemChooser } from "../problem/chooser.js";
+import { createProblemPanel } from "../problem/panel.js";
 import { createNotes } from "./notes.js";
 import { createPace } from "./progress.js";
 import { createPolls } from "./polls.js";
@@ -101,6 +103,7 @@ async function runAction(action) {
     },
     close: () => ask("POST", ofClass(id, "/vote"), { question: "question" in action ? action.question : "", seconds: "seconds" in action ? action.seconds : null }),
     invent: () => openQuestionDialog(id),
+    pose: () => openProblemChooser(id),
     hand: () => ask("POST", ofClass(id, `${member}/hand`), { up: false }),
     move: () => known && openMove(id, known),
     grades: () => openGrades(ofClass(id)),
@@ -145,7 +148,9 @@ function createViews() {
   const notes = el("section", { class: "notes", "aria-label": words.notesLabel, hidden: true });
   const grid = el("section", { class: "gridsec", id: "students", "aria-label": words.students, tabindex: 0 });
   const bar = el("div", { class: "sg-tools" });
-  page.replaceChildren(head, trouble, notes, top, bar, grid);
+  const panel = createProblemPanel(id, { isPrivate: true });
+  const problem = el("section", { class: "dashboard-problem", "aria-label": lecture.problem, hidden: true });
+  page.replaceChildren(head, trouble, problem, notes, top, bar, grid);
   const tools = createTools(bar, draw, (round) => void showRound(round));
   const [answers, table] = [createPolls(polls, runAction), createGrid(grid, runAction)];
   return [
@@ -154,6 +159,13 @@ function createViews() {
     { update: (dash) => void (pace.hidden = dash.steps === 0) },
     createPace(pace),
     createDeletionNotice(head.querySelector(".cl-save") ?? head, id),
+    {
+      update() {
+        problem.hidden = !known || !panel.update(known);
+        if (problem.hidden) panel.node.remove();
+        else if (!panel.node.isConnected) problem.append(panel.node);
+      },
+    },
     createNotes(notes),
     tools,
     {

@@ -4,7 +4,7 @@
 
 import { drawBar } from "../answer_bar.js";
 import { el } from "../../page/elements.js";
-import { dash as words } from "../../words/en_class.js";
+import { dash as words, lecture } from "../../words/en_class.js";
 import { createVote } from "../vote.js";
 
 /** @param {HTMLElement} root @param {Ask} ask @returns {DashView} */
@@ -22,7 +22,8 @@ export function createPolls(root, ask) {
     if (poll) ask({ type: "close", question: poll.id, seconds });
   });
   const invent = el("button", { class: "btn", type: "button", title: words.inventSays, "aria-haspopup": "dialog", on: { click: () => ask({ type: "invent" }) } }, words.invent);
-  root.append(el("h2", {}, head, answered), prompt, bars, missed, vote.node, el("div", { class: "dist-f" }, reveal, invent, hide, picker));
+  const pose = el("button", { class: "btn", type: "button", "aria-haspopup": "dialog", on: { click: () => ask({ type: "pose" }) } }, lecture.pose);
+  root.append(el("h2", {}, head, answered), prompt, bars, missed, vote.node, el("div", { class: "dist-f" }, reveal, invent, pose, hide, picker));
   /** The ID of the selected question, or null for the newest. @type {string|null} */
   let picked = null;
   /** @type {Dash|null} */
@@ -75,7 +76,7 @@ export function createPolls(root, ask) {
         draw(shown());
         drawPicker(dash);
       }
-      invent.hidden = dash.over;
+      invent.hidden = pose.hidden = dash.over;
       hide.textContent = dash.hidden ? words.showNames : words.hideNames;
     },
   };

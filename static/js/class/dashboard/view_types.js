@@ -85,7 +85,7 @@
  * An action that a dashboard view can send.
  * @typedef {(
  *   {type: "follow", on: boolean} | {type: "freeze", on: boolean} | {type: "lock", on: boolean} | {type: "hide_names", on: boolean} |
- *   {type: "control", member: string|null} | {type: "reveal", question: string, on: boolean} | {type: "end"} | {type: "close", question: string, seconds: number|null} | {type: "invent"} | {type: "hand", member: string} | {type: "move"} | {type: "grades"} | {type: "call"} |
+ *   {type: "control", member: string|null} | {type: "reveal", question: string, on: boolean} | {type: "end"} | {type: "close", question: string, seconds: number|null} | {type: "invent"} | {type: "pose"} | {type: "hand", member: string} | {type: "move"} | {type: "grades"} | {type: "call"} |
  *   {type: "ticket", member: string} | {type: "present", member: string, on: boolean} | {type: "remove", member: string} | {type: "forget", member: string} | {type: "delete"}
  * )} DashAction
  */

@@ -22,6 +22,9 @@ import { statusOf } from "./status.js";
 import { applyFrame, scenarioTitle, presents } from "../document.js";
 import { setClock } from "../countdown.js";
 import { createCustomQuestion } from "./custom_question.js";
+import { createClassDemonstration } from "./demonstration.js";
+import { createProblemOverlay } from "./problem_overlay.js";
+import { openProblemChooser } from "../problem/chooser.js";
 import { createVote } from "../vote.js";
 import { saveFlashMessage, takeFlashMessage } from "./flash_message.js";
 
@@ -59,6 +62,12 @@ export class Attending {
   #bar = null;
   /** @type {ReturnType<typeof createCustomQuestion>|null} */
   #quick = null;
+  /** @type {ReturnType<typeof createProblemOverlay>|null} */
+  #problem = null;
+  /** @type {Awaited<ReturnType<typeof createClassDemonstration>>|null} */
+  #demonstration = null;
+  /** The number of scenarios that the class had begun when this page was loaded. */
+  #rounds;
   #vote = createVote((seconds) => void this.#ask("/vote", { question: this.#shownVote?.question ?? "", seconds }));
   /**
    * The current vote. It keeps its identity until the question changes.
@@ -76,7 +85,9 @@ export class Attending {
     this.known = known;
     const own = alone ? (known.me.own ?? known.me.earlier) : null;
     this.alone = own !== null;
-    this.seat = own ?? known.me.room;
+    /** @type {import("../../room/session.js").Seat} */
+    this.seat = { ...own ?? known.me.room };
+    this.#rounds = known.head.rounds.length;
     this.line = new ClassSocket(id, { frame: (frame) => this.#onFrame(frame), line: (state, code) => this.#onConnection(state, code) });
   }
 
@@ -151,6 +162,19 @@ export class Attending {
   /** Not available in a class, where the presenter restarts a scenario by moving the class to it. @type {(() => void)|undefined} */
   beginAnew = undefined;
 
+  /** Load the panel of the demonstration that the class is watching, if there is one. Call this before the lab opens. */
+  async loadDemonstration() {
+    const { head: { demonstration }, view } = this.known;
+    if (!demonstration || this.alone) return;
+    this.seat.at = view?.position ?? demonstration.start;
+    this.#demonstration = await createClassDemonstration(this.known, demonstration, {
+      // Preparing the playback is not an action of the user, so this lab keeps following the presenter's other labs.
+      onReady: () => (this.#hasActed = false),
+      run: (request) => withErrorNotice(this.#lab, request),
+    });
+    this.views.push(this.#demonstration);
+  }
+
   /** @param {Lab} lab */
   begin(lab) {
     this.#lab = lab;
@@ -158,7 +182,9 @@ export class Attending {
     this.#send = lab.send;
     lab.send = (action) => this.#act(action);
     const top = /** @type {HTMLElement} */ (document.getElementById("top"));
-    this.#badge = createBadge(top, this.id);
+    this.#badge = createBadge(top, this.id, () => withErrorNotice(lab, () => openProblemChooser(this.id)));
+    this.#problem = createProblemOverlay(this.id);
+    this.#demonstration?.begin(lab);
     this.#quick = createCustomQuestion((question, choice) => void this.#ask("/answer", { question, choice }), (question, seconds) => void this.#ask("/vote", { question, seconds }));
     this.#bar = createBar(top);
     this.#pending = this.alone ? null : this.known.view;
@@ -168,10 +194,11 @@ export class Attending {
     if (says) lab.notify({ says });
   }
 
-  /** Reload after the class has moved to another room. */
+  /** Reload after the class has moved to another scenario, or to or from a demonstration. */
   #followMove() {
-    const title = scenarioTitle(this.known.lesson);
-    saveFlashMessage(presents(this.known) ? moving.moved(title) : words.cameAlong(this.known.head.presenter, title));
+    const { head, lesson } = this.known;
+    const title = scenarioTitle(lesson);
+    if (head.rounds.length !== this.#rounds) saveFlashMessage(presents(this.known) ? moving.moved(title) : words.cameAlong(head.presenter, title));
     location.reload();
   }
 
@@ -252,7 +279,7 @@ export class Attending {
     this.known = { ...this.known, view: looked };
     this.#sendTimer ??= setTimeout(() => {
       this.#sendTimer = undefined;
-      if (this.#leads && this.known.view) this.line.show(this.known.view);
+      if (this.#leads && this.known.view) this.line.show(this.known.view, this.seat.room);
     }, LOOK_EVERY_MS);
   }
 
@@ -285,6 +312,7 @@ export class Attending {
     this.#ballots?.refresh(this.#votes);
     this.#badge?.update(this.known);
     this.#quick?.update(this.known);
+    this.#problem?.update(this.known, !this.#over);
     if (standing && this.#bar?.update(standing)) lab.speak(`${standing.title}. ${standing.text}`);
     else if (!standing) this.#bar?.update(null);
     lab.changed();
@@ -357,7 +385,9 @@ export async function attendClass(id, fields) {
   try {
     const known = await ask("GET", ofClass(id));
     setClock(known.now_ms);
-    return new Attending(id, known, fields.has("alone"));
+    const attending = new Attending(id, known, fields.has("alone"));
+    await attending.loadDemonstration();
+    return attending;
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
     const says = error.whole;

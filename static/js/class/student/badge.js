@@ -1,17 +1,18 @@
-// The presence badge in the lab's top bar: the initials of the presenter and two others, and a count. Presenters also see the join code.
+// The presence badge in the lab's top bar: the initials of the presenter and two others, and a count. Presenters also see the join code,
+// and the button that poses a problem.
 
 /** @import { ClassDocument } from "../frames.js" */
 
 import { presents } from "../document.js";
-import { el, icon, setAttribute } from "../../page/elements.js";
-import { dash, inLab as words } from "../../words/en_class.js";
+import { el, icon, setAttribute, setHidden } from "../../page/elements.js";
+import { dash, inLab as words, lecture } from "../../words/en_class.js";
 import { dashboardOf } from "../../course/api.js";
 import { initials } from "../initials.js";
 
 const OTHERS = 2;
 
-/** @param {HTMLElement} top the bar @param {string} id of the class */
-export function createBadge(top, id) {
+/** @param {HTMLElement} top the bar @param {string} id of the class @param {() => void} chooseProblem */
+export function createBadge(top, id, chooseProblem) {
   const code = el("span", { class: "code" });
   const faces = el("span", { class: "faces", "aria-hidden": "true" });
   const count = el("b", { class: "num" });
@@ -20,12 +21,13 @@ export function createBadge(top, id) {
   const inside = [polled, label, code, faces, count];
   const link = el("a", { class: "codeb", href: dashboardOf(id), title: words.dashboard });
   const node = el("div", { class: "session klass", role: "group", "aria-label": words.presence });
-  top.insertBefore(node, top.querySelector(".tools"));
+  const pose = el("button", { class: "btn sm pose-problem", type: "button", "aria-haspopup": "dialog", on: { click: chooseProblem } }, lecture.pose);
+  for (const each of [pose, node]) top.insertBefore(each, top.querySelector(".tools"));
   let drawn = "";
   return {
     /** @param {ClassDocument} known */
     update(known) {
-      const open = known.splits.findLast(({ closed }) => !closed);
+      const open = known.head.demonstration ? undefined : known.splits.findLast(({ closed }) => !closed);
       const look = JSON.stringify([known.head.code, known.presence, known.head.ended, known.me.role, open?.answered, open?.of]);
       if (look === drawn) return;
       drawn = look;
@@ -47,6 +49,7 @@ export function createBadge(top, id) {
         node.replaceChildren(link);
       } else node.replaceChildren(icon("users"), ...inside, el("span", { class: "vh" }, words.here(here)));
       node.hidden = known.head.ended;
+      setHidden(pose, !teaches || known.head.ended);
     },
   };
 }

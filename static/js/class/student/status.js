@@ -47,7 +47,7 @@ export function statusOf(known, place, over, ways) {
   if (me.control) return { key: "yours", title: words.yours, text: words.yoursSays, button: { says: words.giveBack, does: ways.giveBack } };
   const button = { says: words.explore, does: ways.explore };
   const leads = head.control_name ?? head.presenter;
-  const explores = me.role === "learner" ? button : undefined;
+  const explores = me.role === "learner" && !head.demonstration ? button : undefined;
   const more = me.role === "learner" ? { says: me.hand ? words.lower : words.raise, does: ways.hand, on: me.hand } : undefined;
   if (!head.follow_me) return { key: `free ${leads}`, title: words.free(head.presenter), text: words.freeSays, button: explores, more };
   return { key: `following ${leads}`, title: words.following(leads), text: words.paused, button: explores, more };

@@ -1,0 +1,58 @@
+// The class's practice problem, shown in front of the lab.
+
+/** @import { ClassDocument } from "../frames.js" */
+
+import { el, setHidden } from "../../page/elements.js";
+import { lecture as words } from "../../words/en_class.js";
+import { presents } from "../document.js";
+import { createProblemPanel } from "../problem/panel.js";
+
+/** The text of a projected problem is at most this share of the window's height. */
+const MAX_TEXT_SHARE = 1 / 28;
+const MIN_TEXT_PX = 13;
+
+/** @param {string} id of the class */
+export function createProblemOverlay(id) {
+  const hide = el("button", { class: "btn ghost", type: "button", on: { click: () => dialog.close() } }, words.hide);
+  const panel = createProblemPanel(id, { isPrivate: false, onDraw: fit, extra: hide });
+  const dialog = el("dialog", { class: "problem-overlay", "aria-labelledby": "class-problem-title", on: { close: offerReopening } }, panel.node);
+  const reopen = el("button", { class: "btn primary problem-reopen", type: "button", hidden: true, on: { click: open } }, words.reopen);
+  addEventListener("resize", fit);
+  /** The problem and whether it is revealed, or "" if there is none. A hidden overlay opens again when this changes. */
+  let stage = "";
+
+  function open() {
+    if (!dialog.isConnected) document.body.append(dialog, reopen);
+    if (!dialog.open) dialog.showModal();
+    panel.body.focus();
+    offerReopening();
+    fit();
+  }
+
+  function offerReopening() {
+    setHidden(reopen, stage === "" || dialog.open);
+  }
+
+  /** Choose the largest text with which a projected problem needs no scrolling. */
+  function fit() {
+    const { body } = panel;
+    if (!dialog.open || !dialog.classList.contains("projected")) return body.style.removeProperty("--problem-text");
+    for (let size = Math.round(innerHeight * MAX_TEXT_SHARE); size >= MIN_TEXT_PX; size--) {
+      body.style.setProperty("--problem-text", `${size}px`);
+      if (body.scrollHeight <= body.clientHeight && body.scrollWidth <= body.clientWidth) return;
+    }
+  }
+
+  return {
+    /** @param {ClassDocument} known @param {boolean} isMember */
+    update(known, isMember) {
+      const { problem, demonstration } = known.head;
+      const before = stage;
+      stage = isMember && !demonstration && panel.update(known) ? `${problem?.question} ${problem?.revealed}` : "";
+      dialog.classList.toggle("projected", (presents(known) || known.me.role === "viewer") && innerWidth > 1000);
+      if (stage === "") dialog.close();
+      else if (stage !== before) open();
+      offerReopening();
+    },
+  };
+}

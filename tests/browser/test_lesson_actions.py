@@ -39,7 +39,9 @@ def test_the_first_scenario_can_be_completed_with_its_buttons(page: Page, server
     expect(lab.leaders()).to_be_attached()
     assert read_on(lab) == page.locator("#lesson .steps i").count()
     expect(lab.time).to_be_visible()
-    lab.lesson.get_by_role("button", name="Next scenario").click()
+    lab.lesson.get_by_role("button", name="Take the challenge").click()
+    expect(page.locator(".problem")).to_have_attribute("data-state", "open")
+    page.get_by_role("link", name="Next scenario").click()
     expect(lab.lesson.get_by_role("heading", name="Manual failover: the runbook")).to_be_visible()
 
 

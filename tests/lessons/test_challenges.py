@@ -2,7 +2,7 @@
 
 import pytest
 
-from app.lesson_tools.check import check_scenario
+from app.lesson_tools.check import check_scenario, unknown_challenge
 from app.lessons import load
 from app.lessons.model import Challenge
 from tests.course import course
@@ -47,3 +47,10 @@ def test_a_challenge_and_a_recap_keep_the_revision(tmp_path):
 
 def test_every_built_in_lesson_has_a_recap():
     assert [lesson.id for lesson in course().working if not lesson.recap] == []
+
+
+def test_every_built_in_scenario_has_a_challenge_that_exists():
+    scenarios = [scenario for lesson in course().working for scenario in lesson.scenarios]
+    assert [each.id for each in scenarios if each.challenge is None or list(unknown_challenge(each))] == []
+    # These are the puzzles in which a learner cuts a link, drops a message and changes the membership.
+    assert {"two-leaders", "drop-a-write", "shrink"} <= {each.challenge.topic for each in scenarios}

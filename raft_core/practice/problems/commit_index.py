@@ -72,7 +72,7 @@ class CommitIndexTexts(Texts):
         "term, which {leader} has not heard of. After that, replies of term {term} arrived and left {leader} with "
         "these matchIndex values. What is its commitIndex now?"
     )
-    label = Text("Move the line to the leader's commitIndex")
+    label = Text("Mark the leader's commitIndex")
     leader = Text("leader")
     successor = Text("leader of term {term}")
     learner = Text("learner")

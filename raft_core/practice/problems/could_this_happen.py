@@ -36,7 +36,7 @@ class CouldThisHappenTexts(Texts):
     yes = Text("Yes")
     no = Text("No")
     proof_label = Text("If not, select an entry that is part of the contradiction")
-    elected_label = Text("If so, move the line to the last index that the leader of term {term} had when it won")
+    elected_label = Text("If so, mark the last index that the leader of term {term} had when it won")
     possible = Text("These logs are possible. Here is one way.")
     wrote = Text("In term {term}, {leader} appends {count:entry|entries}.")
     wrote_and_sent = Text("In term {term}, {leader} appends {count:entry|entries}, and replicates to {followers}.")

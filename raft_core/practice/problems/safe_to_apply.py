@@ -56,7 +56,7 @@ class SafeToApplyTexts(Texts):
         "All {count} servers are followers, and no message is in flight. Any number of elections and crashes may "
         "follow. Up to which index are the entries safe to apply, because every future leader will have them?"
     )
-    label = Text("Move the line to the last safe entry, or to 0 if none is safe")
+    label = Text("Mark the last safe entry, or 0 if none is safe")
     on_all = Text("Entry {index} is safe: it is on every server, so every leader has it.")
     guarded = Text(
         "Entry {index} of term {term} is safe. Every majority includes one of {servers}, which refuse every candidate "

@@ -121,8 +121,8 @@ def practice(site: Site, path: Path) -> None:
     """Show the verdict on a student who compares the lengths of logs."""
     page = site.new_user(width=1000, height=860)
     page.goto("/practice/who-can-win?level=2&seed=1")
-    for server in ("S2", "S3"):
-        page.locator(f'.problem-picture input[value="{server}"]').check()
+    for name in ("S2", "S3"):
+        page.locator(f'.problem-picture input[value="{name}"]').check()
     page.get_by_role("button", name="Check").click()
     page.locator(".verdict-feedback").wait_for()
     page.locator("main").screenshot(path=path)

@@ -14,6 +14,8 @@ from typing import Any, Final
 from playwright.sync_api import Browser, Page, sync_playwright
 
 from app.bench.server import server
+from raft_core.practice import MISCONCEPTIONS, ProblemKey, pose
+from raft_core.practice.fields import as_names
 from tools import browser
 from tools.environment import ROOT
 
@@ -121,7 +123,8 @@ def practice(site: Site, path: Path) -> None:
     """Show the verdict on a student who compares the lengths of logs."""
     page = site.new_user(width=1000, height=860)
     page.goto("/practice/who-can-win?level=2&seed=1")
-    for name in ("S2", "S3"):
+    mistaken = pose(ProblemKey("who-can-win", 2, 1)).respond_with(MISCONCEPTIONS["compares-lengths"])
+    for name in as_names(mistaken["answer"]):
         page.locator(f'.problem-picture input[value="{name}"]').check()
     page.get_by_role("button", name="Check").click()
     page.locator(".verdict-feedback").wait_for()

@@ -25,6 +25,7 @@ CLASS_DAYS: Final = 60
 GRADE_DAYS: Final = 366
 
 _PATH: Final = re.compile(r"(?:/[A-Za-z0-9._~-]+)+")
+_ORIGIN: Final = re.compile(r"https?://(?:\*\.)?[a-z0-9-]+(?:\.[a-z0-9-]+)*(?::[0-9]{1,5})?")
 
 
 def default_data_dir(environment: Mapping[str, str] = os.environ) -> Path:
@@ -78,6 +79,9 @@ class Settings(BaseModel):
         le=36_500,
         description=f"days that classes and homework are kept; {GRADE_DAYS}, or class_days if that was changed",
     )
+    embed_origins: tuple[str, ...] = Field(
+        (), description="sites that may show embedded figures, such as https://course.example"
+    )
 
     @property
     def grade_retention_days(self) -> int:
@@ -92,7 +96,7 @@ class Settings(BaseModel):
         """The lesson folders other than the built-in course."""
         return tuple(map(Path, str(self.lessons_dir).split(os.pathsep))) if self.lessons_dir is not None else ()
 
-    @field_validator("origins", "trusted_proxies", mode="before")
+    @field_validator("origins", "embed_origins", "trusted_proxies", mode="before")
     @classmethod
     def _split(cls, value: object) -> object:
         return tuple(value.replace(",", " ").split()) if isinstance(value, str) else value
@@ -104,6 +108,14 @@ class Settings(BaseModel):
         if path and not _PATH.fullmatch(path):
             raise ValueError("expected a path of letters, digits and . _ ~ - that begins with a slash: /raft")
         return path
+
+    @field_validator("embed_origins")
+    @classmethod
+    def _plain_origins(cls, value: tuple[str, ...]) -> tuple[str, ...]:
+        origins = tuple(each.lower().removesuffix("/") for each in value)
+        if not all(map(_ORIGIN.fullmatch, origins)):
+            raise ValueError("expected origins without a path, such as https://course.example or https://*.school.example")
+        return origins
 
     @field_validator("trusted_proxies")
     @classmethod

@@ -46,6 +46,7 @@ def pages_router(context: Context) -> APIRouter:
             "lab.html",
             context.words(request),
             authoring=context.settings.authoring,
+            embed_origins=_figure_framers(context),
             layout=_first_layout(context, request.query_params),
         )
 
@@ -61,6 +62,11 @@ def pages_router(context: Context) -> APIRouter:
         # A browser checks every ancestor, and the problem may itself be framed by a learning platform.
         return render_framed(request, "puzzle.html", ("'self'", *context.lti.platforms.origins))
 
+    @router.get("/embed")
+    async def embed(request: Request) -> HTMLResponse:
+        """Render a figure for another site. Its JavaScript creates a room from the run in the URL fragment."""
+        return render_framed(request, "embed.html", _figure_framers(context))
+
     @router.get("/words")
     async def glossary(request: Request) -> HTMLResponse:
         """Render the glossary and the works that the lessons cite."""
@@ -75,6 +81,11 @@ def pages_router(context: Context) -> APIRouter:
         )
 
     return router
+
+
+def _figure_framers(context: Context) -> tuple[str, ...]:
+    """Return the origins that may frame a figure. Learning platforms may frame every page."""
+    return tuple(dict.fromkeys((*context.settings.embed_origins, *context.lti.platforms.origins)))
 
 
 def _first_layout(context: Context, query: Mapping[str, str]) -> dict[str, str]:

@@ -10,7 +10,7 @@ import { beginAnew, downloadUrl, fetchRules, reloadOnRoomChange, NoRoom, socketU
 import { listenToLanguage } from "./page/language.js";
 import { offerLanguage } from "./room/reopening.js";
 import { setRulesLoader } from "./raft/rulebook.js";
-import { copyLink, copyScript, open, openLog } from "./room/sharing.js";
+import { copyLink, copyScript, embed, open, openLog } from "./room/sharing.js";
 import { Socket } from "./room/socket.js";
 import { goneOn } from "./words/en.js";
 import { showNoRoom } from "./views/no_room.js";
@@ -60,7 +60,7 @@ const roomOf = (seat, attending) => (lab, listeners) => {
     send: (frame) => socket.send(frame),
     file: (format, branch) => ({ href: downloadUrl(seat, format, branch), name: "" }),
     begins: seat.at ?? null,
-    pageActions: { copyScript, copyLink, pickFile, open, openLog, beginAnew: attending?.beginAnew ?? beginAnew },
+    pageActions: { copyScript, copyLink, embed, pickFile, open, openLog, beginAnew: attending?.beginAnew ?? beginAnew },
   };
 };
 

@@ -161,7 +161,7 @@
  *   {type: "answer", question: string, choice: string|null} |
  *   {type: "menu", target: MenuTarget, at: {x: number, y: number}} |
  *   {type: "export", format: FileFormat} |
- *   {type: "copy", text: string} | {type: "copy_script"} | {type: "copy_link"} | {type: "pick_file"} | {type: "begin_anew"} |
+ *   {type: "copy", text: string} | {type: "copy_script"} | {type: "copy_link"} | {type: "embed"} | {type: "pick_file"} | {type: "begin_anew"} |
  *   {type: "open", wanted: Record<string, string>, failed: (says: string) => void} |
  *   {type: "open_log", file: File, failed: (says: string) => void} | {type: "theme"} | {type: "help"} | {type: "palette"} |
  *   {type: "describe"} | {type: "projector"} | {type: "keys", on: boolean} | {type: "sound", on: boolean} | {type: "motion", calm: boolean} |

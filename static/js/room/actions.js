@@ -88,6 +88,7 @@ export function createSend(lab) {
     copy: ({ text }) => void copy(lab, text, share.copied),
     copy_script: () => void lab.source.pageActions?.copyScript(lab),
     copy_link: () => void lab.source.pageActions?.copyLink(lab),
+    embed: () => void lab.source.pageActions?.embed(lab),
     begin_anew: () => lab.source.pageActions?.beginAnew(),
     pick_file: () => lab.source.pageActions?.pickFile(lab.send),
     open: ({ wanted, failed }) => void lab.source.pageActions?.open(wanted, failed),

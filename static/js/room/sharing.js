@@ -1,4 +1,4 @@
-// Copies the run as a script or a link, and opens other rooms and imported logs.
+// Copies the run as a script, a link or a figure, and opens other rooms and imported logs.
 
 /** @import { Lab } from "../lab.js" */
 
@@ -32,6 +32,14 @@ export async function copyLink(lab) {
   const link = `${location.origin}${at("/lab")}${await fragmentOf(script, lab.uiState.edition.own, position < playhead.edge.position ? position : null)}`;
   if (link.length > MAX_LINK_LENGTH) return lab.notify({ says: words.tooLong(link.length) });
   await copy(lab, link, words.linkCopied(position));
+}
+
+/** Show the HTML that embeds this run in another site. @param {Lab} lab */
+export async function embed(lab) {
+  // The dialog counts events, so the run must not move on.
+  if (lab.uiState.role === "control" && lab.uiState.pace.playing && !lab.uiState.inClass) lab.send({ type: "pause" });
+  const script = await scriptOf(lab);
+  if (script !== null) await (await import("./embedding.js")).showEmbedDialog(lab, script);
 }
 
 /**

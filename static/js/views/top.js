@@ -80,6 +80,7 @@ export function createTop(root, send) {
     const items = [
       ...entries(played ? OF_PROGRAMS : offline ? FROM_OFFLINE : SAVED),
       ...(offline ? [] : [entry("copy", words.copyScript, "", { type: "copy_script" }), entry("link", words.copyLink, "", { type: "copy_link" })]),
+      ...(offline || played ? [] : [entry("cast", words.embed, "", { type: "embed" })]),
     ];
     const head = el("p", { class: "menu-h" }, el("b", {}, words.exportTrace), el("span", { class: "faint" }, words.steps(steps)));
     const lists = [el("ul", { role: "none" }, ...items), offline || played ? null : el("ul", { role: "group", "aria-label": words.exportTools }, ...entries(FOR_TOOLS))];

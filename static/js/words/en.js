@@ -193,6 +193,7 @@ export const top = {
   exportTools: t("For other programs"),
   copyScript: t("Copy as script"),
   copyLink: t("Copy a link to this moment"),
+  embed: t("Embed in a page or slides…"),
   steps: (/** @type {number} */ n) => t("{n:step|steps}", { n }),
   theme: (/** @type {"light"|"dark"} */ next) => (next === "dark" ? t("Change to the dark theme") : t("Change to the light theme")),
   help: t("Help and keyboard shortcuts"),

@@ -13,6 +13,9 @@ import { createMajorities, createOldAndNew } from "./majorities.js";
  */
 const PICTURES = { leases: createLeases, majorities: createMajorities, "old-and-new": createOldAndNew };
 
+/** @param {string} name */
+export const isPicture = (name) => Object.hasOwn(PICTURES, name);
+
 /**
  * @param {HTMLElement} root
  * @param {Send} send

@@ -1,0 +1,78 @@
+// Entry point of a figure in another site. Its URL fragment has the run, and each reader gets a room of their own.
+
+import { landmark } from "../main.js";
+import { at } from "../page/base.js";
+import { el, icon } from "../page/elements.js";
+import { parseFigure } from "../room/figure.js";
+import { NoRoom, openRoom, releaseRoom } from "../room/session.js";
+import { BadLink, fragmentOf, sharedIn } from "../room/share.js";
+import { panelOf, TABS } from "../state/layout.js";
+import { isPicture } from "../views/pictures/pictures.js";
+import { noRoom } from "../words/en.js";
+import { figure as words } from "../words/en_embed.js";
+import { openCompactLab } from "./compact_lab.js";
+
+/**
+ * @import { Lab } from "../lab.js"
+ * @import { Figure } from "../room/figure.js"
+ * @import { Seat } from "../room/session.js"
+ */
+
+/** Show the cluster, and beside it the most important other view that needs a panel. @param {Lab} lab @param {Figure} figure */
+function arrange(lab, { views, targets }) {
+  const side = views.find((view) => view === "logs" || TABS.some((tab) => tab === view) || isPicture(view)) ?? "logs";
+  const stage = views.includes("spacetime") ? "spacetime" : "stage";
+  // There is room for one strip.
+  const strip = views.includes("clients") && !views.includes("actions") ? "clients" : "actions";
+  Object.assign(document.body.dataset, { side: panelOf(side), strip });
+  lab.send({ type: "shows", parts: null, needs: { step: "figure", views: [stage, side, strip], targets } });
+}
+
+/** @param {Seat} seat @param {Figure} figure */
+function showFigure(seat, figure) {
+  let isReady = false;
+  let hasEnded = false;
+  const lab = openCompactLab(seat, [{
+    update({ state, edge, position, playing, branch }) {
+      if (!state || (!isReady && (lab.requestedPosition !== null || edge.position < lab.joined))) return;
+      if (!isReady) {
+        isReady = true;
+        // The rest of the run is not news, so the lab must not offer to skip it.
+        lab.uiState.seen = lab.joined;
+        lab.send({ type: "speed", value: figure.speed });
+        hasEnded = position >= Math.min(figure.to, lab.joined);
+      }
+      if (hasEnded || branch !== "main") return;
+      // Pause once at the end of the figure. After that, Play lets the cluster run on.
+      if (playing) lab.resumeAtEdge = false;
+      hasEnded = position >= Math.min(figure.to, lab.joined);
+      if (hasEnded && playing) lab.send({ type: "pause" });
+    },
+  }]);
+  arrange(lab, figure);
+}
+
+async function start() {
+  const figure = parseFigure(location.hash);
+  const again = el("button", { class: "btn sm ghost", type: "button", on: { click: () => location.reload() } }, icon("restart"), el("span", {}, words.again));
+  landmark("bar").append(el("h1", {}, figure.title || "Orbital Raft"), again);
+  const shared = await sharedIn(location.hash);
+  if (!shared) throw new NoRoom(words.noRun);
+  const { script, edition } = shared;
+  const href = at("/lab") + await fragmentOf(script, edition, shared.at);
+  landmark("bar").append(el("a", { class: "btn sm ghost", href, target: "_blank", rel: "noopener" }, icon("export"), el("span", {}, words.openLab)));
+  const seat = await openRoom({ script, edition });
+  addEventListener("pagehide", () => releaseRoom(seat));
+  // A page that Back restores has lost its room.
+  addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
+  showFigure({ ...seat, at: shared.at }, figure);
+}
+
+addEventListener("hashchange", () => location.reload());
+try {
+  await start();
+} catch (error) {
+  if (!(error instanceof NoRoom || error instanceof BadLink)) throw error;
+  const says = error instanceof BadLink ? noRoom.badLink[error.why] : error.message;
+  landmark("stage").append(el("div", { class: "empty noroom", role: "alert" }, el("b", {}, noRoom.title), el("span", {}, says)));
+}

@@ -1,0 +1,86 @@
+// The Embed dialog, which gives the HTML of a live figure for another site.
+
+import { at } from "../page/base.js";
+import { el, icon } from "../page/elements.js";
+import { fetchSheet } from "../page/load_stylesheet.js";
+import { embed as words } from "../words/en_embed.js";
+import { figureFragment, snippetOf } from "./figure.js";
+
+/**
+ * @import { Lab } from "../lab.js"
+ * @import { Scenario } from "../views/lesson/lesson.js"
+ * @import { Figure } from "./figure.js"
+ */
+
+/** @typedef {{label: string, figure: Figure}} Choice */
+
+/** Return the parts of the current run that can be embedded, the likeliest first. @param {Lab} lab @returns {Choice[]} */
+function listChoices({ uiState: { lesson, needs, began, title, pace }, playhead }) {
+  const end = playhead.edge.position;
+  const run = { title, from: 0, to: end, speed: pace.speed, views: [], targets: [] };
+  /** @type {Choice[]} */
+  const choices = [{ label: words.wholeRun, figure: run }];
+  if (playhead.position > 0) choices.push({ label: words.fromEvent(playhead.position), figure: { ...run, from: playhead.position } });
+  const steps = /** @type {Scenario|undefined} */ (lesson?.scenario)?.steps ?? [];
+  const index = steps.findIndex(({ id }) => id === needs?.step);
+  if (index < 0 || index >= began.length) return choices;
+  const { title: stepTitle, views, targets } = steps[index];
+  const figure = { ...run, title: stepTitle || title, from: began[index], to: began[index + 1] ?? end, views, targets };
+  return [{ label: words.step(figure.title), figure }, ...choices];
+}
+
+/** Say which sites may show the figure. */
+function drawSites() {
+  const sites = document.body.dataset.embedOrigins?.split(" ").filter(Boolean) ?? [];
+  if (sites.length > 0) return el("p", { class: "muted" }, words.sites(sites.join(", ")));
+  return el("p", { class: "embed-warning", role: "note" }, icon("alert"), el("span", {}, words.noSites, " ", el("code", {}, "--embed-origins https://course.example")));
+}
+
+/** @param {Lab} lab @param {string} script the current branch */
+export async function showEmbedDialog(lab, script) {
+  const choices = listChoices(lab);
+  const urls = await Promise.all(choices.map(async ({ figure }) => location.origin + at("/embed") + await figureFragment(script, lab.uiState.edition.own, figure)));
+  if (!document.querySelector("link[href$='/embed_dialog.css']")) await fetchSheet("embed_dialog");
+  const code = el("textarea", { class: "input mono", readonly: true, rows: 5, "aria-label": words.html, on: { focus: () => code.select() } });
+  const preview = el("a", { class: "btn", target: "_blank", rel: "noopener" }, words.preview);
+  const status = el("span", { class: "muted", role: "status" });
+  const note = el("p", { class: "muted" });
+
+  /** @param {number} index */
+  function choose(index) {
+    const { title, from, to } = choices[index].figure;
+    code.value = snippetOf(urls[index], title);
+    preview.href = urls[index];
+    note.textContent = to > from ? words.replays(to - from) : words.replaysNothing;
+    status.textContent = "";
+  }
+
+  async function copy() {
+    try {
+      await navigator.clipboard.writeText(code.value);
+      status.textContent = words.copied;
+    } catch {
+      // Pages without HTTPS have no clipboard.
+      code.focus();
+      status.textContent = words.copyByHand;
+    }
+  }
+
+  const options = choices.map(({ label }, index) =>
+    el("label", {}, el("input", { type: "radio", name: "embed", checked: index === 0, on: { change: () => choose(index) } }), label)
+  );
+  const close = el("button", { class: "btn ghost icon", type: "button", "aria-label": words.close, on: { click: () => dialog.close() } }, icon("cross"));
+  const dialog = el(
+    "dialog",
+    { class: "embed-dialog", "aria-labelledby": "embed-title", on: { close: () => dialog.remove() } },
+    el("header", {}, el("h2", { id: "embed-title" }, words.title), close),
+    el("p", {}, words.about),
+    drawSites(),
+    el("fieldset", {}, el("legend", {}, words.shows), ...options, note),
+    code,
+    el("footer", {}, el("button", { class: "btn primary", type: "button", on: { click: copy } }, icon("copy"), words.copy), preview, status),
+  );
+  choose(0);
+  document.body.append(dialog);
+  dialog.showModal();
+}

@@ -114,7 +114,9 @@ class Settings(BaseModel):
     def _plain_origins(cls, value: tuple[str, ...]) -> tuple[str, ...]:
         origins = tuple(each.lower().removesuffix("/") for each in value)
         if not all(map(_ORIGIN.fullmatch, origins)):
-            raise ValueError("expected origins without a path, such as https://course.example or https://*.school.example")
+            raise ValueError(
+                "expected origins without a path, such as https://course.example or https://*.school.example"
+            )
         return origins
 
     @field_validator("trusted_proxies")

@@ -36,7 +36,8 @@ def test_origins_are_normalised():
 
 
 @pytest.mark.parametrize(
-    "origin", ["*", "https://*", "course.example", "https://course.example/raft", "https://a.example;script-src", "https:"]
+    "origin",
+    ["*", "https://*", "course.example", "https://course.example/raft", "https://a.example;script-src", "https:"],
 )
 def test_anything_but_an_origin_is_refused(origin):
     with pytest.raises(ValueError, match=r"--embed-origins.*such as https://course\.example"):

@@ -12,7 +12,7 @@ from playwright.sync_api import expect
 
 from tests.browser.conftest import TIMEOUT_MS, Server
 
-LESSON = "/lab?lesson=the-raft-algorithm&scenario=an-election"
+LESSON = "/lab?lesson=the-raft-algorithm&scenario=log-repair"
 
 
 @pytest.fixture
@@ -33,7 +33,7 @@ def open_dialog(page):
 
 def test_dialog_says_when_no_site_is_listed(server, page):
     page.goto(server.url + LESSON)
-    expect(page.locator(".step-title")).to_be_visible()
+    expect(page.locator(".lesson .narr").first).to_be_visible()
     dialog = open_dialog(page)
     expect(dialog).to_contain_text("No site may show the figure yet")
     expect(dialog.get_by_label("This step")).to_be_checked()

@@ -2,7 +2,7 @@
 
 import { landmark } from "../main.js";
 import { at } from "../page/base.js";
-import { el, icon } from "../page/elements.js";
+import { el, icon, setHidden } from "../page/elements.js";
 import { parseFigure } from "../room/figure.js";
 import { NoRoom, openRoom, releaseRoom } from "../room/session.js";
 import { BadLink, fragmentOf, sharedIn } from "../room/share.js";
@@ -25,6 +25,7 @@ function arrange(lab, { views, targets }) {
   // There is room for one strip.
   const strip = views.includes("clients") && !views.includes("actions") ? "clients" : "actions";
   Object.assign(document.body.dataset, { side: panelOf(side), strip });
+  document.body.toggleAttribute("data-wide", side === views[0] || isPicture(side));
   lab.send({ type: "shows", parts: null, needs: { step: "figure", views: [stage, side, strip], targets } });
 }
 
@@ -32,6 +33,9 @@ function arrange(lab, { views, targets }) {
 function showFigure(seat, figure) {
   let isReady = false;
   let hasEnded = false;
+  const next = el("button", { class: "btn sm primary", type: "button", hidden: true }, icon("stepf"), el("span", {}, words.nextEvent));
+  next.addEventListener("click", () => lab.send({ type: "step", by: 1 }));
+  landmark("bar").querySelector("h1")?.after(next);
   const lab = openCompactLab(seat, [{
     update({ state, edge, position, playing, branch }) {
       if (!state || (!isReady && (lab.requestedPosition !== null || edge.position < lab.joined))) return;
@@ -42,6 +46,8 @@ function showFigure(seat, figure) {
         lab.send({ type: "speed", value: figure.speed });
         hasEnded = position >= Math.min(figure.to, lab.joined);
       }
+      // Messages that were delivered by hand take no time, so Play would show them all at once.
+      setHidden(next, state.settings.network !== "manual" || position >= edge.position);
       if (hasEnded || branch !== "main") return;
       // Pause once at the end of the figure. After that, Play lets the cluster run on.
       if (playing) lab.resumeAtEdge = false;

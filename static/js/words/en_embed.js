@@ -23,6 +23,7 @@ export const embed = {
 
 export const figure = {
   again: tc("puzzle", "Start again"),
+  nextEvent: tc("puzzle", "Next event"),
   openLab: t("Open in the lab"),
   noRun: t("This address has no figure. Get one with Embed in the lab."),
 };

@@ -6,6 +6,7 @@ import threading
 from contextlib import ExitStack, closing
 from functools import partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
+from time import monotonic
 
 import pytest
 from playwright.sync_api import expect
@@ -46,7 +47,7 @@ def test_listed_site_shows_a_live_figure_but_not_the_lab(browser, site, tmp_path
         page = stack.enter_context(closing(browser.new_page(reduced_motion="reduce")))
         page.set_default_timeout(TIMEOUT_MS)
         errors = []
-        page.on("pageerror", errors.append)
+        page.on("pageerror", lambda error: errors.append(str(error)))
         page.goto(f"{server.url}/lab")
         for number in (1, 2, 3):
             page.locator(".tgroup button").nth(3).click()
@@ -74,6 +75,8 @@ def test_listed_site_shows_a_live_figure_but_not_the_lab(browser, site, tmp_path
         assert page.context.cookies() == []
 
         page.evaluate("document.querySelector('iframe').remove()")
+        deadline = monotonic() + TIMEOUT_MS / 1000
         while page.request.get(f"{server.url}/healthz").json()["rooms"] > 1:
+            assert monotonic() < deadline, "the figure did not release its room"
             page.wait_for_timeout(100)
         assert errors == []

@@ -41,7 +41,8 @@ def test_the_first_scenario_can_be_completed_with_its_buttons(page: Page, server
     expect(lab.time).to_be_visible()
     lab.lesson.get_by_role("button", name="Take the challenge").click()
     expect(page.locator(".problem")).to_have_attribute("data-state", "open")
-    page.get_by_role("link", name="Next scenario").click()
+    page.get_by_role("link", name="Lesson recap").click()
+    page.get_by_role("link", name="Next lesson").click()
     expect(lab.lesson.get_by_role("heading", name="Manual failover: the runbook")).to_be_visible()
 
 

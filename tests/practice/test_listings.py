@@ -13,6 +13,7 @@ from raft_core.explore.seeded_random import SeededRandom
 from raft_core.practice.listings import elections, replication
 from raft_core.practice.listings.languages import FIELD_NAMES
 from raft_core.practice.listings.listing import Handler, Listing
+from raft_core.practice.problems.find_the_bug import FindTheBug
 from tests.practice.listing_runs import CASES, cases_of, encode, expected_results, method_name, run_python
 
 HANDLERS = [each for module in (elections, replication) for each in vars(module).values() if isinstance(each, Handler)]
@@ -53,6 +54,17 @@ def test_python_listings_behave_like_the_engine():
     for listing in every_listing("python"):
         check(listing, run_python(listing))
         assert any(line.is_wrong for line in listing.lines()) == (listing.fault is not None)
+
+
+def test_other_line_that_can_fix_a_fault_is_accepted():
+    listings = [each for each in every_listing("python") if each.fault and each.fault.also_at]
+    assert listings
+    for listing in listings:
+        ((number, line),) = [(number, line) for number, line in enumerate(listing.lines(), 1) if line.can_fix]
+        assert not line.is_wrong
+        verdict = FindTheBug(listing).judge({"answer": number})
+        assert verdict.correct
+        assert verdict.explanation[1].startswith(f"Line {number} counts too")
 
 
 def rust_program(listings):

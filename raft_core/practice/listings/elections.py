@@ -45,7 +45,7 @@ ONE_VOTE: Final = Step(
             $ok = $ok and self.$vote == Some($req.candidate_id)
         """,
         Fault(VOTES_TWICE, "$req.term == self", "$req.term < self"),
-        Fault(REFUSES_REPEATED_REQUEST, "$ok and self.$vote == Some($req.candidate_id)", "False"),
+        Fault(REFUSES_REPEATED_REQUEST, "$ok and self.$vote == Some($req.candidate_id)", "False", also_at="!= None"),
     ),
     Form(
         """
@@ -93,7 +93,7 @@ ELECTION_RESTRICTION: Final = Step(
         if ($req.last_log_term, $req.last_log_index) < (self.term_at($i), $i):
             $ok = False
         """,
-        Fault(COMPARES_WITH_COMMIT_INDEX, "self.last_index()", "self.$commit"),
+        Fault(COMPARES_WITH_COMMIT_INDEX, "self.last_index()", "self.$commit", also_at="self.term_at($i)"),
     ),
     Form(
         """
@@ -169,7 +169,7 @@ VOTE_REPLY: Final = Handler(
                     return
                 self.votes.append($reply.sender)
                 """,
-                Fault(COUNTS_VOTES_TWICE, "$reply.sender in self.votes", "$reply.sender == self.id"),
+                Fault(COUNTS_VOTES_TWICE, "$reply.sender in self.votes", "$reply.sender == self.id", also_at="append"),
             ),
             Form(
                 """
@@ -178,7 +178,12 @@ VOTE_REPLY: Final = Handler(
                     return
                 self.votes.append($reply.sender)
                 """,
-                Fault(COUNTS_VOTES_TWICE, "$reply.sender in self.votes", "self.$vote == Some($reply.sender)"),
+                Fault(
+                    COUNTS_VOTES_TWICE,
+                    "$reply.sender in self.votes",
+                    "self.$vote == Some($reply.sender)",
+                    also_at="append",
+                ),
             ),
         ),
         Step(

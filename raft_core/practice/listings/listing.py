@@ -12,11 +12,15 @@ from raft_core.practice.problem import Misconception
 
 @dataclass(frozen=True)
 class Fault:
-    """A replacement in a form, after which the code behaves like the misconception's variant."""
+    """A replacement in a form, after which the code behaves like the misconception's variant.
+
+    `also_at` is part of another line of the form, if it is just as natural to fix the fault there.
+    """
 
     misconception: Misconception
     old: str
     new: str
+    also_at: str = ""
 
 
 class Form:
@@ -68,13 +72,15 @@ class Handler:
 class Line:
     """A line of code. `step` is None for the signature and for closing braces.
 
-    `prevents` has the wrong rules that the code would follow if this line were different.
+    `prevents` has the wrong rules that the code would follow if this line were different. `can_fix` marks a line that
+    is not the wrong one, but where a change also fixes the fault.
     """
 
     text: str
     step: Step | None = None
     is_wrong: bool = False
     prevents: tuple[Misconception, ...] = ()
+    can_fix: bool = False
 
 
 @dataclass(frozen=True)
@@ -117,10 +123,11 @@ class Listing:
 
 def _annotate(step: Step, form: Form, fault: Fault | None) -> list[Line]:
     correct, shown = form.lines(), form.lines(fault)
-    if shown != correct:
+    if fault is not None and shown != correct:
         # A missing statement has no line of its own, so any line of its step counts.
         wrong = _changed(shown, correct) or range(len(shown))
-        return [Line(text, step, at in wrong) for at, text in enumerate(shown)]
+        others = [at for at, text in enumerate(shown) if fault.also_at and fault.also_at in text]
+        return [Line(text, step, at in wrong, can_fix=at in others) for at, text in enumerate(shown)]
     changes = [(each.misconception, _changed(correct, form.lines(each))) for each in form.faults]
     return [
         Line(text, step, prevents=tuple(dict.fromkeys(each for each, changed in changes if at in changed)))

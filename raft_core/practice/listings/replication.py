@@ -132,7 +132,9 @@ STORE_ENTRIES: Final = Handler(
                 let known = self.last_index() - $req.prev_log_index
                 self.log.extend($req.entries[known:])
                 """,
-                Fault(TRUNCATES_ALWAYS, "keep = self.last_index()", "keep = $req.prev_log_index"),
+                Fault(
+                    TRUNCATES_ALWAYS, "keep = self.last_index()", "keep = $req.prev_log_index", also_at="truncate_after"
+                ),
                 Fault(KEEPS_CONFLICTING_ENTRIES, "min(", "max("),
             ),
             Form(
@@ -158,7 +160,7 @@ STORE_ENTRIES: Final = Handler(
                 let $n = min($req.leader_commit, $i)
                 self.$commit = max(self.$commit, $n)
                 """,
-                Fault(TRUSTS_LEADER_COMMIT, "min($req.leader_commit, $i)", "$req.leader_commit"),
+                Fault(TRUSTS_LEADER_COMMIT, "min($req.leader_commit, $i)", "$req.leader_commit", also_at="max("),
                 Fault(LOWERS_COMMIT_INDEX, "max(self.$commit, $n)", "$n"),
             ),
             Form(
@@ -168,7 +170,7 @@ STORE_ENTRIES: Final = Handler(
                     self.$commit = $n
                 """,
                 Fault(TRUSTS_LEADER_COMMIT, "min($i, ", "max(self.$commit, "),
-                Fault(LOWERS_COMMIT_INDEX, " > ", " != "),
+                Fault(LOWERS_COMMIT_INDEX, " > ", " != ", also_at="self.$commit = $n"),
             ),
             Form(
                 """
@@ -214,7 +216,7 @@ APPEND_REPLY: Final = Handler(
                     self.advance_commit_index()
                 self.next_index[$peer] = max(self.$match[$peer] + 1, $reply.prev_log_index)
                 """,
-                Fault(COUNTS_REFUSALS, "$n = 0", "$n = $reply.prev_log_index"),
+                Fault(COUNTS_REFUSALS, "$n = 0", "$n = $reply.prev_log_index", also_at="if $n >"),
             ),
             Form(
                 """
@@ -224,7 +226,7 @@ APPEND_REPLY: Final = Handler(
                     self.advance_commit_index()
                 self.next_index[$peer] = max(self.$match[$peer] + 1, $reply.prev_log_index)
                 """,
-                Fault(LOWERS_MATCH_INDEX, "$n > self", "$n != self"),
+                Fault(LOWERS_MATCH_INDEX, "$n > self", "$n != self", also_at="[$peer] = $n"),
             ),
         ),
     ),

@@ -41,6 +41,7 @@ class FindTheBugTexts(Texts):
     is_right = Text("Line {number} is right.")
     is_wrong = Text("Line {number} is wrong.")
     are_wrong = Text("The bug is in lines {first} to {last}.")
+    also_at = Text("Line {number} counts too, because the bug can also be fixed there.")
     follows = Text("The code follows a wrong rule: “{title}”.")
     all_right = Text("The code is correct.")
     watch_bug = Text("Watch this bug do harm")
@@ -135,7 +136,11 @@ class FindTheBug(_CodeProblem):
         answers = [number for number, line in enumerate(listing.lines(), 1) if line.is_wrong]
         super().__init__(listing, _T.review_label(), _T.no_bug(), answers)
         self._followed = listing.fault.misconception if listing.fault else None
+        self._alternatives = [number for number, line in self._lines.items() if line.can_fix]
         self.question = _T.review_question(_LANGUAGE_NAMES[listing.language])
+
+    def is_correct(self, response: Response) -> bool:
+        return super().is_correct(response) or response["answer"] in self._alternatives
 
     def respond_with(self, misconception: Misconception) -> Response:
         """Return the first line that looks wrong to a student who follows a wrong rule."""
@@ -166,7 +171,9 @@ class FindTheBug(_CodeProblem):
             return (_T.all_right(),), shown
         first, last = self._answers[0], self._answers[-1]
         place = _T.is_wrong(first) if first == last else _T.are_wrong(first=first, last=last)
-        return (place, _T.follows(self._followed.title), *self._rule_of(first)), _harm(self._followed, _T.watch_bug())
+        alternatives = (_T.also_at(number) for number in self._alternatives)
+        explanation = place, *alternatives, _T.follows(self._followed.title), *self._rule_of(first)
+        return explanation, _harm(self._followed, _T.watch_bug())
 
 
 def _harm(misconception: Misconception, title: str) -> tuple[Demonstration, ...]:

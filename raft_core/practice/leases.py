@@ -51,7 +51,12 @@ class LeasesPicture(Picture):
             promise = f"promise {each.lasts_ms / 1000:g} s on its clock"
             trip = f"round trip to {leader.server} {each.round_trip_ms} ms"
             lines.append(f"{each.server}  clock rate {each.rate / 100:<5g} {promise}, {trip}")
-        return lines
+        return [
+            *lines,
+            "",
+            "After each heartbeat, a follower promises to ignore candidates for a time.",
+            "A clock with rate 2 runs twice as fast as real time.",
+        ]
 
 
 @dataclass(frozen=True)

@@ -48,7 +48,8 @@ class TraceAWriteTexts(Texts):
     )
     some_crash = Text(
         "Now suppose that a crash stops {servers} at {ms} ms. Messages in flight are lost, and the client does not "
-        "retry. Every stopped server restarts, and there is no further crash. Can the write be lost?"
+        "retry. Then every server that is down restarts, including any that was down before, and there is no further "
+        "crash. Can the write be lost?"
     )
     safe = Text("No, every future leader has it")
     either = Text("Yes, depending on who is elected")

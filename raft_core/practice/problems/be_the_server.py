@@ -333,6 +333,9 @@ class BeTheServer(Problem):
             return (_T.reply_rule(),)
         if aspect == "role" and self._right.state.role == "follower":
             rules = ()
+        if aspect == "commit_index" and self._right.state.role == "leader":
+            # The rule only reports on the index that a majority has, which may be below the student's.
+            return (*self._explain(rules), general)
         return self._explain(rules) or (general,)
 
     def _explain(self, rules: Sequence[str]) -> tuple[str, ...]:

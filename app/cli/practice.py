@@ -152,8 +152,10 @@ def _text(keys: Sequence[ProblemKey]) -> Iterator[str]:
         parts = solve(pose(key))
         yield f"{number}. {TYPES[key.type].title} ({key.type}, level {key.level}, seed {key.seed})\n\n"
         for position, (part, verdict) in enumerate(parts):
-            yield indent(_question(part), "   ") + "\n\n"
             label = f"{number}{chr(ord('a') + position) if len(parts) > 1 else ''}. "
+            if len(parts) > 1:
+                yield f"   {label}{'Follow-up, which may reveal earlier answers' if position else 'First part'}\n\n"
+            yield indent(_question(part), "   ") + "\n\n"
             answers.append(
                 f"{label}{part.describe(part.solution)}\n{indent(fill(' '.join(verdict.explanation), WIDTH), '   ')}\n"
             )

@@ -62,6 +62,12 @@ def test_text_has_the_answers_after_all_problems(capsys, tmp_path):
     assert "would vote for it" in " ".join(answers.split())
 
 
+def test_text_labels_the_parts_like_their_answers(capsys):
+    problems, answers = printed(capsys, "after-the-partition").split("\nAnswers\n")
+    assert "1b. Follow-up, which may reveal earlier answers" in problems
+    assert all(label in text for label in ("1a. ", "1b. ") for text in (problems, answers))
+
+
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [

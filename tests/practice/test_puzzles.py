@@ -21,6 +21,11 @@ def test_each_topic_has_its_own_goal():
     assert len({puzzle(topic).question.key for topic in TOPICS}) == len(TOPICS)
 
 
+def test_answer_key_is_a_script_that_solves_the_puzzle():
+    problem = puzzle("elect-the-straggler")
+    assert submit(problem, {"answer": problem.describe(problem.solution).split("; ")}).correct
+
+
 def test_unknown_topic_lists_the_known_ones():
     with pytest.raises(ValueError, match="two-leaders, elect-the-straggler"):
         with_topic(ProblemKey("puzzle", 1, 1), "stall")

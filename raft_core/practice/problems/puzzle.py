@@ -15,6 +15,7 @@ from raft_core.practice.puzzles.form import MovesField, PuzzlePicture
 from raft_core.practice.puzzles.puzzle import Play, Puzzle, referee
 from raft_core.practice.puzzles.shortest import shortest_solution
 from raft_core.practice.puzzles.situations import SITUATIONS
+from raft_core.practice.recorder import PAUSE
 from raft_core.script import parse, parse_directive, run
 from raft_core.sim.intervention import Intervention
 from raft_core.sim.world import World
@@ -105,6 +106,10 @@ class PuzzleProblem(Problem):
     def respond_with(self, misconception: Misconception) -> Response:
         imagined = self._imagine(misconception)
         return {"answer": _search(imagined, _start(imagined)) or self._solution}
+
+    def describe(self, response: Response) -> str:
+        """Format a run with its waits, because the moves alone do not work if they are made at once."""
+        return "; ".join(line for line in as_names(response["answer"]) if line != PAUSE)
 
     def preview(self, response: Response) -> Json:
         play = referee(self._puzzle, self._start.position, as_names(response["answer"]))

@@ -1,6 +1,6 @@
 // The outcomes of client requests, newest first.
 
-/** @import { Operation, State, Step } from "../state_types.js" */
+/** @import { Client, Operation, State, Step } from "../state_types.js" */
 
 import { holding } from "./quorum.js";
 import { describeTally } from "./quorum_sentences.js";
@@ -16,8 +16,14 @@ import { client as words } from "../words/en.js";
  * @property {Operation} operation
  */
 
+/** The clients of the background load, as in raft_core/sim/load.py. */
+const LOAD_CLIENTS = new Set(["c901", "c902", "c903", "c904"]);
+
+/** Return the clients by name, without those of the background load. @param {State} state @returns {[string, Client][]} */
+export const foregroundClients = ({ clients }) => Object.entries(clients).filter(([name]) => !LOAD_CLIENTS.has(name));
+
 /** @param {Operation} operation */
-function what({ op, key, value, result, outcome }) {
+export function describeOperation({ op, key, value, result, outcome }) {
   if (op === "get") return outcome === "ok" ? words.readGave(key, String(result ?? words.noValue)) : words.toRead(key);
   if (op === "delete") return words.deleted(key);
   if (op === "append") return `${key}+=${value}`;
@@ -87,6 +93,12 @@ function classify(client, operation, state) {
   return { kind: "okk", note: [index === null ? "" : words.index(index), took(operation)].filter(Boolean).join(", ") };
 }
 
+/** @param {string} client @param {Operation} operation @param {State} state @returns {Outcome} */
+export function outcomeOf(client, operation, state) {
+  const key = `${client} ${operation.serial} ${operation.invoked_at_us}`;
+  return { key, client, what: describeOperation(operation), operation, ...classify(client, operation, state) };
+}
+
 /**
  * @param {State} state
  * @param {number} atMost
@@ -97,8 +109,8 @@ export function outcomesOf(state, atMost) {
   const found = new Map();
   for (const [client, { operation, recent }] of Object.entries(state.clients)) {
     for (const one of operation ? [operation, ...recent] : recent) {
-      const key = `${client} ${one.serial} ${one.invoked_at_us}`;
-      if (!found.has(key)) found.set(key, { key, client, what: what(one), operation: one, ...classify(client, one, state) });
+      const outcome = outcomeOf(client, one, state);
+      if (!found.has(outcome.key)) found.set(outcome.key, outcome);
     }
   }
   // Break ties by client order.

@@ -1,4 +1,4 @@
-// Text of the waterfall of a write, and of the practice problem that traces one.
+// Text of the waterfall of a write, of the practice problem that traces one, and of the clients on the stage.
 
 import { t, tc } from "./translate.js";
 
@@ -29,11 +29,18 @@ export const waterfall = {
     apply: tc("waterfall", "applied"),
     crash: tc("waterfall", "crash"),
   },
+  lostKey: tc("waterfall", "lost"),
   commit: tc("waterfall", "commit"),
   at: (/** @type {string} */ what, /** @type {string} */ time) => t("{what} at {time}", { what, time }),
   span: (/** @type {string} */ what, /** @type {string} */ from, /** @type {string} */ until) => t("{what}: from {from} to {until}", { what, from, until }),
   open: (/** @type {string} */ what, /** @type {string} */ from) => t("{what}: since {from}", { what, from }),
   lost: (/** @type {string} */ what, /** @type {string} */ until) => t("{what}: interrupted at {until}", { what, until }),
+};
+
+export const stageClient = {
+  searches: t("looks for the leader"),
+  stale: (/** @type {string} */ value) => t("{value}, stale", { value }),
+  replies: { okk: waterfall.marks.ok, unk: waterfall.marks.timeout, refusal: waterfall.marks.refused, gone: t("OK, but lost"), disputed: t("OK, but disputed") },
 };
 
 export const speeds = {

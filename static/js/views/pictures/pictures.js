@@ -5,13 +5,14 @@
 import { el, setHidden } from "../../page/elements.js";
 import { createLeases } from "./leases.js";
 import { createMajorities, createOldAndNew } from "./majorities.js";
+import { createWaterfall } from "./waterfall.js";
 
 /**
  * The function that creates each picture, by name. app/lessons/views.py has the same names. A picture fills its root, and is updated
  * only while it is shown.
  * @type {Record<string, (root: HTMLElement, send: Send) => View>}
  */
-const PICTURES = { leases: createLeases, majorities: createMajorities, "old-and-new": createOldAndNew };
+const PICTURES = { leases: createLeases, majorities: createMajorities, "old-and-new": createOldAndNew, waterfall: createWaterfall };
 
 /** @param {string} name */
 export const isPicture = (name) => Object.hasOwn(PICTURES, name);

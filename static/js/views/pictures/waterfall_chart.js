@@ -82,6 +82,7 @@ export function drawWaterfall({ client, leader, spans, commit_us, marks = [] }, 
   const distance = tickDistance(length);
   const ticks = Array.from({ length: Math.floor(length * 0.96 / distance) + 1 }, (_, i) => place(el("span", {}, i ? words.time(i * distance) : "0"), i * distance));
   const key = /** @type {const} */ (["append", "disk", "ack"]).map((kind) => el("span", {}, el("i", { "data-kind": kind }), words.kinds[kind]));
+  if (spans.some(({ isLost }) => isLost)) key.push(el("span", {}, el("i", { "data-lost": true }), words.lostKey));
   const lines = el(
     "div",
     { class: "fall-lines" },

@@ -4,6 +4,7 @@
 /** @import { ViewModel } from "../../view_types.js" */
 /** @import { Point, Ring, Way } from "./layout.js" */
 /** @import { Pair } from "../../raft/links.js" */
+/** @import { Box } from "./tag_places.js" */
 
 import { createJoin } from "../keyed.js";
 import { along, crossing, wayBetween } from "./layout.js";
@@ -93,6 +94,17 @@ function parts({ pair, way, outlines }) {
   return [line(way, "ln")];
 }
 
+/** Return the boxes of a link's cut mark or label. @param {Drawing} drawing @param {Ring} ring @returns {Box[]} */
+function markBoxes({ pair, way, outlines }, ring) {
+  const around = (/** @type {Point} */ { x, y }, half = 4) => ({ left: x - half, right: x + half, top: y - 4, bottom: y + 4 });
+  if (pair.look === "oneway") return [around(along(way, 0.3)), around(along(way, 0.7))];
+  if (pair.look === "cut") return [around(along(way, cutPart(way, outlines)))];
+  const text = ring.size === "phone" ? "" : labelOf(pair);
+  if (!text) return [];
+  const { x, y } = labelPlace(way, text, ring);
+  return [around({ x, y: y - 4 }, textWidth(text, ring.words.small) / 2)];
+}
+
 /**
  * Return the ID of the link to highlight: that of the selected message, or of the message that caused the current step.
  * @param {ViewModel} vm @param {State} state @param {string[]} ids
@@ -161,6 +173,8 @@ export function createLinks(layer, labels) {
   let shownRing = null;
   /** @type {unknown} */
   let shownLinks = null;
+  /** @type {Box[]} */
+  let marks = [];
 
   return {
     /**
@@ -168,6 +182,7 @@ export function createLinks(layer, labels) {
      * @param {State} state
      * @param {Ring} ring
      * @param {Point[][]} outlines
+     * @returns {Box[]} the cut marks and labels
      */
     update(vm, state, ring, outlines) {
       const ids = Object.keys(state.servers);
@@ -175,7 +190,7 @@ export function createLinks(layer, labels) {
       const crowded = ids.length >= CROWDED;
       const roles = crowded ? ids.map((id) => state.servers[id].role).join() + (vm.hover?.id ?? "") : "";
       const as = `${hot} ${vm.selection?.kind} ${vm.selection?.id} ${roles}`;
-      if (shownAs === as && shownRing === ring && shownLinks === state.links) return;
+      if (shownAs === as && shownRing === ring && shownLinks === state.links) return marks;
       if (shownRing !== ring) ringKey += 1;
       shownAs = as;
       shownRing = ring;
@@ -193,6 +208,8 @@ export function createLinks(layer, labels) {
         const text = ring.size === "phone" ? "" : labelOf(pair);
         return text ? [{ id: pair.id, text, at: labelPlace(way, text, ring) }] : [];
       }));
+      marks = drawings.flatMap((drawing) => markBoxes(drawing, ring));
+      return marks;
     },
   };
 }

@@ -1,4 +1,4 @@
-// The cluster stage. Its layers, from bottom to top, are the orbit, regions, links, hub, messages and servers.
+// The cluster stage. Its layers, from bottom to top, are the orbit, regions, links, hub, clients, messages and servers.
 
 /** @import { State } from "../../state_types.js" */
 /** @import { Send, ViewModel } from "../../view_types.js" */
@@ -10,6 +10,7 @@ import { stage as words } from "../../words/en.js";
 import { el, icon, setAttribute, setHidden, setText, svg } from "../../page/elements.js";
 import { showNoRoom } from "../no_room.js";
 import { markTargets } from "../pointing.js";
+import { Clients } from "./clients.js";
 import { Flow } from "./flow.js";
 import { createHeader } from "./header.js";
 import { Hub } from "./hub.js";
@@ -61,17 +62,18 @@ function loading() {
 }
 
 class Stage {
-  #layers = ["regions", "links", "flows", "center", "messages", "count", "nodes", "labels", "notes"].map((name) => svg("g", { class: name }));
+  #layers = ["regions", "links", "flows", "center", "clients", "messages", "count", "nodes", "labels", "notes"].map((name) => svg("g", { class: name }));
   #orbit = svg("ellipse", { class: "orbit" });
   #drawing = svg("svg", { class: "stage-svg", role: "group", hidden: true }, hatch(), this.#orbit, ...this.#layers);
   #wait = loading();
   #description = el("p", { class: "vh" });
   #regions = createRegions(this.#layers[0]);
-  #links = createLinks(this.#layers[1], this.#layers[8]);
+  #links = createLinks(this.#layers[1], this.#layers[9]);
   #flow = new Flow(this.#layers[2]);
-  #hub = new Hub(this.#layers[3], this.#layers[5]);
-  #messages = new Messages(this.#layers[4], this.#layers[7]);
-  #servers = new Servers(this.#layers[6]);
+  #hub = new Hub(this.#layers[3], this.#layers[6]);
+  #messages = new Messages(this.#layers[5], this.#layers[8]);
+  #servers = new Servers(this.#layers[7]);
+  #clients = new Clients(this.#layers[4]);
   #empty;
   #header;
   #send;
@@ -149,11 +151,12 @@ class Stage {
     const held = this.#drawing.contains(document.activeElement) ? document.activeElement : null;
     const ring = this.#layOut(state, vm);
     const { outlines, labels } = this.#regions.update(vm, state, ring);
-    this.#links.update(vm, state, ring, outlines);
+    const marks = this.#links.update(vm, state, ring, outlines);
     this.#hub.update(state, ring);
     const manner = this.#messages.update(vm, state, ring, labels);
     this.#flow.update(vm, ring, manner.flow);
     this.#servers.update(vm, state, ring);
+    this.#clients.update(vm, state, ring, [...labels, ...marks]);
     this.#layers[3].classList.toggle("away", this.#empty.update(vm) || ring.spots.size === 1);
     this.#setTabStop(vm);
     markTargets(this.#drawing, vm);

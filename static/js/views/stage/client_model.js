@@ -1,0 +1,46 @@
+// The clients that the stage shows: those that wait for a reply, or have just received one.
+
+/** @import { State } from "../../state_types.js" */
+/** @import { Outcome } from "../../raft/outcomes.js" */
+
+import { describeOperation, foregroundClients, outcomeOf } from "../../raft/outcomes.js";
+import { client as clientWords } from "../../words/en.js";
+import { stageClient as words } from "../../words/en_writes.js";
+
+/**
+ * @typedef {object} ActiveClient
+ * @property {string} id
+ * @property {string|null} server null while the client pauses between attempts
+ * @property {Outcome["kind"]} kind
+ * @property {boolean} isAnswered
+ * @property {string} request
+ * @property {string} status
+ */
+
+const MAX_CLIENTS = 3;
+
+/** @param {Outcome} outcome */
+function describeStatus({ kind, what, note, operation: { server, redirects } }) {
+  if (kind === "pend" || kind === "redirected") return !server ? words.searches : redirects > 0 ? clientWords.redirected(server) : clientWords.asks(server);
+  return { ...words.replies, read: what, stale: words.stale(what), differs: note }[kind];
+}
+
+/**
+ * Return the clients that were active last, in the order of their names. A reply stays for the longest election timeout.
+ * @param {State} state
+ * @param {number} time_us
+ * @returns {ActiveClient[]}
+ */
+export function activeClients(state, time_us) {
+  const since_us = time_us - state.settings.election_timeout[1];
+  const active = foregroundClients(state).flatMap(([id, { operation }], order) =>
+    operation && (operation.completed_at_us ?? time_us) >= since_us ? [{ id, operation, order, at_us: operation.completed_at_us ?? operation.invoked_at_us }] : []
+  );
+  const latest = active.sort((one, two) => one.at_us - two.at_us).slice(-MAX_CLIENTS).sort((one, two) => one.order - two.order);
+  return latest.map(({ id, operation }) => {
+    const outcome = outcomeOf(id, operation, state);
+    const request = operation.op === "get" ? clientWords.toRead(operation.key) : describeOperation({ ...operation, result: null });
+    const isAnswered = operation.outcome === "ok" || operation.outcome === "refused";
+    return { id, server: operation.server, kind: outcome.kind, isAnswered, request, status: describeStatus(outcome) };
+  });
+}

@@ -1,0 +1,102 @@
+// The active clients, each as a card with an arrow: towards its server for a request, and back for the reply. Requests and replies take
+// no simulated time, so a dot runs along the arrow once, in real time.
+
+/** @import { State } from "../../state_types.js" */
+/** @import { ViewModel } from "../../view_types.js" */
+/** @import { ActiveClient } from "./client_model.js" */
+/** @import { Place } from "./client_places.js" */
+/** @import { Ring } from "./layout.js" */
+/** @import { Box } from "./tag_places.js" */
+
+import { svg } from "../../page/elements.js";
+import { activeClients } from "./client_model.js";
+import { arrowBox, placeClient } from "./client_places.js";
+import { textWidth } from "./measure.js";
+import { isPlain, tagBox, tagOf } from "./tags.js";
+
+const TRAVEL_MS = 350;
+const PADDING = 7;
+const MAX_CHARACTERS = 22;
+/** The area of the key to the messages, which only the full size shows. @type {Box} */
+const MESSAGE_KEY = { left: 0, right: 230, top: 0, bottom: 74 };
+
+/** @param {string} text */
+const shorten = (text) => text.length > MAX_CHARACTERS ? `${text.slice(0, MAX_CHARACTERS - 1)}…` : text;
+
+/** @param {Place} place @param {boolean} isAnswered @param {boolean} moves */
+function drawArrow({ atCard, atServer }, isAnswered, moves) {
+  const [from, to] = isAnswered ? [atServer, atCard] : [atCard, atServer];
+  const length = Math.hypot(to.x - from.x, to.y - from.y);
+  const degrees = Math.atan2(to.y - from.y, to.x - from.x) * 180 / Math.PI;
+  const dot = moves && svg("circle", { r: 4, opacity: 0 });
+  if (dot) dot.animate({ transform: ["translateX(0)", `translateX(${length}px)`], opacity: [1, 1] }, TRAVEL_MS);
+  const head = svg("path", { d: `M${length},0l-7,-4v8z` });
+  return svg("g", { class: "client-arrow", transform: `translate(${from.x},${from.y}) rotate(${degrees})` }, svg("line", { x2: length - 6 }), head, dot);
+}
+
+export class Clients {
+  #layer;
+  /** The card of each client in the previous drawing. @type {Map<string, {look: string, server: string}>} */
+  #cards = new Map();
+  #shown = "";
+  /** @type {Ring|null} */
+  #ring = null;
+  /** @type {State|null} */
+  #state = null;
+
+  /** @param {SVGGElement} layer */
+  constructor(layer) {
+    this.#layer = layer;
+  }
+
+  /** @param {ViewModel} vm @param {State} state @param {Ring} ring @param {Box[]} labels to keep clear */
+  update(vm, state, ring, labels) {
+    if (state === this.#state && ring === this.#ring) return;
+    this.#state = state;
+    const clients = vm.shown && !vm.shown.has("clients") ? [] : activeClients(state, state.time_us);
+    const taken = clients.length > 0 ? [...this.#tagBoxes(vm, state, ring), ...labels] : [];
+    const wanted = JSON.stringify([clients, taken]);
+    if (wanted === this.#shown && ring === this.#ring) return;
+    this.#shown = wanted;
+    this.#ring = ring;
+    if (ring.size === "full" && !isPlain(vm)) taken.push(MESSAGE_KEY);
+    const before = this.#cards;
+    this.#cards = new Map();
+    this.#layer.replaceChildren(...clients.flatMap((client) => {
+      const look = JSON.stringify(client);
+      const previous = before.get(client.id);
+      // A client that pauses between attempts stays where it was.
+      const server = client.server ?? previous?.server ?? Object.keys(state.servers)[0];
+      this.#cards.set(client.id, { look, server });
+      return this.#draw(client, server, ring, taken, !vm.calm && look !== previous?.look) ?? [];
+    }));
+  }
+
+  /** @param {ViewModel} vm @param {State} state @param {Ring} ring */
+  #tagBoxes(vm, state, ring) {
+    return [...ring.spots.values()].flatMap((spot) => tagBox(tagOf(spot.id, vm, state.servers[spot.id]), spot, ring) ?? []);
+  }
+
+  /**
+   * Draw a client and add its boxes to `taken`. A client without a free place is left out; the client strip still lists it.
+   * @param {ActiveClient} client @param {string} server @param {Ring} ring @param {Box[]} taken @param {boolean} isNew
+   */
+  #draw(client, server, ring, taken, isNew) {
+    const size = ring.size === "phone" ? ring.words.small : ring.words.label;
+    const lines = [shorten(`${client.id}: ${client.request}`), shorten(client.status)];
+    const leading = size + 3;
+    const card = { width: Math.max(...lines.map((line) => textWidth(line, size, 620))) + 2 * PADDING, height: 2 * leading + 6 };
+    const spot = ring.spots.get(server);
+    const place = spot && placeClient(spot, card, taken, ring);
+    if (!place) return null;
+    taken.push(place.box, arrowBox(place));
+    const { left, top } = place.box;
+    return svg(
+      "g",
+      { class: "stage-client", "data-client": client.id, "data-kind": client.kind, "data-answered": client.isAnswered, "font-size": size, "aria-hidden": "true" },
+      client.server !== null && drawArrow(place, client.isAnswered, isNew && client.kind !== "unk"),
+      svg("rect", { x: left, y: top, ...card, rx: 6 }),
+      ...lines.map((line, i) => svg("text", { x: left + PADDING, y: top + (i + 1) * leading }, line)),
+    );
+  }
+}

@@ -1,0 +1,62 @@
+// The clients on the stage: which ones are shown, what their cards say, and where they stand.
+
+import assert from "node:assert/strict";
+import { activeClients } from "../../static/js/views/stage/client_model.js";
+import { placeClient } from "../../static/js/views/stage/client_places.js";
+import { ringLayout } from "../../static/js/views/stage/layout.js";
+import { boxOf, overlaps, touches, widthOf } from "../../static/js/views/stage/tag_places.js";
+import { initialState } from "./fixtures/cluster_story.js";
+
+/** @import { Operation, State } from "../../static/js/state_types.js" */
+
+const PENDING = { serial: 1, op: "put", key: "x", value: "1", invoked_at_us: 0, completed_at_us: null, outcome: "pending", index: null, server: "S1", redirects: 0 };
+
+/** @param {Record<string, Partial<Operation>>} operations @returns {State} */
+function stateWith(operations) {
+  const clients = Object.entries(operations).map(([name, fields]) => [name, { operation: { ...PENDING, ...fields }, recent: [] }]);
+  return { ...initialState(), clients: Object.fromEntries(clients) };
+}
+
+Deno.test("a card states the reply, and its arrow returns only if there was one", () => {
+  /** @type {[Partial<Operation>, string, boolean][]} */
+  const cases = [
+    [{}, "waits for S1", false],
+    [{ server: null }, "looks for the leader", false],
+    [{ redirects: 1, server: "S2", index: 1 }, "redirected to S2", false],
+    [{ outcome: "timeout", completed_at_us: 0 }, "timed out", false],
+    [{ outcome: "refused", completed_at_us: 0 }, "refused", true],
+    [{ outcome: "ok", completed_at_us: 0 }, "OK", true],
+    [{ outcome: "ok", completed_at_us: 0, op: "get", result: "7" }, "x is 7", true],
+    [{ outcome: "ok", completed_at_us: 0, op: "get", result: "7", stale: true }, "x is 7, stale", true],
+  ];
+  for (const [operation, ...expected] of cases) {
+    const [{ status, isAnswered }] = activeClients(stateWith({ c1: operation }), 0);
+    assert.deepEqual([status, isAnswered], expected);
+  }
+});
+
+Deno.test("old replies and the background load are not shown, and at most three clients are", () => {
+  const ids = (/** @type {State} */ state, time_us = 0) => activeClients(state, time_us).map(({ id }) => id);
+  const state = stateWith({ c1: { outcome: "ok", completed_at_us: 0 }, c2: {}, c901: {} });
+  assert.deepEqual(ids(state), ["c1", "c2"]);
+  assert.deepEqual(ids(state, state.settings.election_timeout[1] + 1), ["c2"]);
+  assert.deepEqual(ids(stateWith({ c1: { invoked_at_us: 1 }, c2: {}, c3: {}, c4: {} }), 1), ["c1", "c3", "c4"]);
+});
+
+Deno.test("every server has a place for a card that covers no server and no tag", () => {
+  for (const [width, height] of [[800, 345], [908, 272], [390, 320]]) {
+    for (const count of [3, 5]) {
+      const ids = Array.from({ length: count }, (_, i) => `S${i + 1}`);
+      const widths = { role: 66, name: 100, lines: [122, 128] };
+      const ring = ringLayout(ids, width, height, new Map(ids.map((id) => [id, widths])));
+      const spots = [...ring.spots.values()];
+      const tags = spots.flatMap((spot) => spot.tag.form ? [boxOf(spot, spot.tag, widthOf(spot.tag.form, widths), ring.words)] : []);
+      for (const spot of spots) {
+        const box = placeClient(spot, { width: 90, height: 34 }, tags, ring)?.box;
+        assert.ok(box, `${spot.id} of ${count} at ${width}x${height}`);
+        assert.ok(box.left >= 0 && box.right <= width && box.top >= ring.head && box.bottom <= height);
+        assert.ok(!spots.some((other) => touches(box, other, ring.timer)) && !tags.some((tag) => overlaps(box, tag)));
+      }
+    }
+  }
+});

@@ -201,7 +201,7 @@ def test_demonstration_leaves_the_scenario_and_its_points_unchanged(serve, known
 
     def results():
         row = row_of(owner, ada)
-        gradebook = owner.client.get(f"{owner.path}/gradebook").text
+        gradebook = owner.client.get(f"{owner.path}/gradebook").raise_for_status().text
         return row["answers"], row["missed"], row["points"], owner.whole()["splits"], gradebook
 
     before, wanted = results(), {"type": "who-can-win", "level": 1}

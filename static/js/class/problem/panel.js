@@ -141,7 +141,7 @@ export function createProblemPanel(id, { isPrivate, onDraw, extra }) {
     groupList.hidden = !group;
     groupList.replaceChildren(...(groups && group ? drawGroups(groups, group, select, problem.revealed ? play : null) : []));
     onDraw?.();
-    if (hadFocus || verdict) mounted.focus();
+    if (hadFocus || (verdict && known.me.role === "learner")) mounted.focus();
   }
 
   /** @param {ClassDocument} known @param {ShownProblem} problem */

@@ -70,7 +70,8 @@ function keyframe(lab, frame) {
   store.addKeyframe(frame.branch, frame.state, frame.time_us);
   if (lab.requestedPosition === frame.position) {
     lab.requestedPosition = null;
-    playhead.seek(frame.position);
+    // On joining, the keyframe may arrive before the steps that follow it.
+    playhead.seek(frame.position, { past: frame.position < lab.joined });
     // The position precedes the history sent on joining, so request the steps that follow it.
     if (!store.stepAt(frame.branch, frame.position + 1)) {
       ask(lab, { type: "resume", branch: frame.branch, position: frame.position });

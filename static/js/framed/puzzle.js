@@ -6,7 +6,7 @@ import { at } from "../page/base.js";
 import { puzzle as words } from "../words/en_puzzle.js";
 import { openCompactLab } from "./compact_lab.js";
 import { createPuzzleBar } from "./puzzle_bar.js";
-import { movesOf, scriptOf } from "./puzzle_run.js";
+import { electedAt, movesOf, scriptOf } from "./puzzle_run.js";
 
 /**
  * @import { ServerFrame } from "../frames.js"
@@ -78,8 +78,13 @@ class PuzzleLab {
     const { start, field: { verbs, limit } } = this.#host;
     const { live, target } = this.#lab.playhead;
     if (!isMove(text, verbs) || (!live && target < start)) return words.notAllowed;
-    const made = movesOf(this.#steps, start).filter(({ position }) => live || position <= target);
-    return made.length >= limit ? words.status.spent() : null;
+    return this.#countMoves() >= limit ? words.status.spent() : null;
+  }
+
+  /** Count the moves up to the position on screen. */
+  #countMoves() {
+    const { live, target } = this.#lab.playhead;
+    return movesOf(this.#steps, this.#host.start).filter(({ position }) => live || position <= target).length;
   }
 
   /** Ask the server whether the goal is reached. During playback, only an interesting step is worth a request. @param {ViewModel} vm */
@@ -95,6 +100,7 @@ class PuzzleLab {
     this.#preview = { ...result, branch, position };
     this.#isPreviewing = false;
     if (this.#outcome && (result.solved || result.lost) && this.#lab.uiState.pace.playing) this.#lab.send({ type: "pause" });
+    if (this.#outcome && result.lost) this.#lab.send({ type: "seek", position: electedAt(steps, start) });
     this.#lab.changed();
   }
 
@@ -111,10 +117,12 @@ class PuzzleLab {
     this.#reported = `${branch} ${edge.position}`;
     this.#refreshPreview(vm);
     const outcome = this.#outcome;
-    const moves = outcome?.solved ? outcome.moves : movesOf(steps, start).length;
+    // A student who steps back can make another move there.
+    const isLost = outcome?.lost && vm.position >= electedAt(steps, start);
+    const moves = outcome?.solved ? outcome.moves : this.#countMoves();
     const atRest = moves >= field.limit && !hasTimers ? "spent" : "idle";
-    const now = outcome?.solved ? "solved" : outcome?.lost ? "lost" : playing ? "running" : inFlight > 0 ? "waiting" : atRest;
-    this.#bar.update({ moves, inFlight, state: now, hasBegun: edge.position > start });
+    const now = outcome?.solved ? "solved" : isLost ? "lost" : playing ? "running" : inFlight > 0 ? "waiting" : atRest;
+    this.#bar.update({ moves, inFlight, state: now, hasBegun: edge.position > start, canUndo: movesOf(steps, start).length > 0 });
   }
 }
 

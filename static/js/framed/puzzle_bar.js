@@ -15,6 +15,7 @@ import { moveNames, puzzle as words } from "../words/en_puzzle.js";
  * @property {number} moves the number of moves made
  * @property {number} inFlight the number of messages in flight
  * @property {"solved"|"lost"|"running"|"waiting"|"spent"|"idle"} state
+ * @property {boolean} canUndo
  * @property {boolean} hasBegun whether the run has left the starting position
  */
 
@@ -68,14 +69,14 @@ export function createPuzzleBar(roots, { goal, field: { verbs, par, limit }, has
   return {
     focus: () => title.focus(),
     /** @param {Situation} situation */
-    update({ moves, inFlight, state, hasBegun }) {
+    update({ moves, inFlight, state, hasBegun, canUndo }) {
       const isOver = state === "solved" || state === "lost";
       setText(used, words.used(moves, limit));
       setText(status, words.status[state]({ moves, inFlight, hasTimers }));
       setAttribute(document.body, "data-puzzle", state);
       for (const node of moveButtons) setDisabled(node, isOver || moves >= limit);
       setDisabled(timeButton, isOver || (!hasTimers && state !== "waiting"));
-      setDisabled(undoButton, moves === 0);
+      setDisabled(undoButton, !canUndo);
       setDisabled(againButton, !hasBegun);
       timeButton.classList.toggle("primary", state === "waiting");
       checkButton.classList.toggle("primary", state === "solved");

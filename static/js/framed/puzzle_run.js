@@ -5,6 +5,10 @@
 /** Return the steps in which the student made a move. @param {Step[]} steps @param {number} start the position after the set-up */
 export const movesOf = (steps, start) => steps.filter(({ position, cause }) => position > start && cause.kind === "intervention");
 
+/** Return the position at which the first leader of the student's run was elected. @param {Step[]} steps @param {number} start */
+export const electedAt = (steps, start) =>
+  steps.find(({ position, events }) => position > start && events.some(({ kind }) => kind === "BecameLeader"))?.position ?? start;
+
 /**
  * Return the lines that continue the set-up to the last of `steps`.
  * @param {Step[]} steps

@@ -58,6 +58,12 @@ def test_other_moves_do_not_solve_a_puzzle(move):
     assert "does not allow" in explanation(problem, lines)
 
 
+def test_replay_stops_at_a_move_that_is_not_allowed():
+    problem = puzzle("two-leaders")
+    lines = ["set heartbeat=1ms", *problem.solution["answer"]]
+    assert problem.preview({"answer": lines}) == {"moves": 1, "solved": False, "lost": False}
+
+
 def test_waiting_for_ever_loses_the_stalling_puzzle():
     assert explanation(puzzle("stall"), ["run 3000s"]) == "An election succeeded in your run."
 

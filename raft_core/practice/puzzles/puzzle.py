@@ -39,7 +39,7 @@ class Puzzle:
 
 @dataclass
 class Play:
-    """The result of a student's run, up to the moment at which it was solved or lost."""
+    """The result of a student's run, up to the moment at which it was solved or lost, or broke the rules."""
 
     moves: list[Intervention]
     world: World
@@ -66,6 +66,9 @@ def referee(puzzle: Puzzle, start: int, lines: Sequence[str]) -> Play:
         play, record = plays[0], branch.recorded.get(branch.last_position)
         if record is not None and record.intervention is not None:
             play.moves.append(record.intervention)
+            # The run has failed, and a move such as `set heartbeat=1us` would make the rest of it expensive.
+            if not puzzle.allows(record.intervention):
+                raise _Finished
         play.world, play.is_solved = world, puzzle.is_solved(world)
         play.is_lost = puzzle.is_lost is not None and puzzle.is_lost(world)
         if play.is_solved or play.is_lost or branch.last_position > start + MAX_STEPS:

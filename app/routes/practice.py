@@ -111,10 +111,10 @@ def practice_pages_router(context: Context) -> APIRouter:
     """Create the routes for the practice pages."""
     router = APIRouter(default_response_class=HTMLResponse)
 
-    def render(request: Request, template: str, **values: object) -> HTMLResponse:
+    def render(request: Request, template: str, key: ProblemKey | None = None) -> HTMLResponse:
         context.practice.warm_up()
         words = context.words(request)
-        return context.templates.page(template, words, syllabus=translate(syllabus_document(), words), **values)
+        return context.templates.page(template, words, syllabus=translate(syllabus_document(), words), key=key)
 
     @router.get("/practice")
     async def overview(request: Request) -> HTMLResponse:

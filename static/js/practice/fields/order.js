@@ -24,7 +24,7 @@ export function createOrder({ label, options }, context) {
       return el("li", { "data-outcome": note?.isWrong ? "wrong" : null }, el("span", {}, says(id)), remark);
     });
     // A worksheet has empty boxes in place of the numbers.
-    return { node: el("ol", { class: `order fixed${given ? "" : " blank"}` }, ...items) };
+    return { node: el("ol", { class: `order fixed${given ? "" : " unnumbered"}` }, ...items) };
   }
 
   const list = el("ol", { class: "order", "aria-label": label });

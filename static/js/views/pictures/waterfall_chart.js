@@ -70,9 +70,11 @@ export function drawWaterfall({ client, leader, spans, commit_us, marks = [] }, 
 
   /** @param {"commit"|"crash"} kind @param {string} says @param {number} at_us @param {number|null|undefined} other_us */
   function drawLine(kind, says, at_us, other_us) {
-    // Of two labels, the earlier one extends to the left, so that they cannot overlap.
-    const isLeft = typeof other_us === "number" ? at_us < other_us : at_us > length / 2;
-    return place(el("span", { class: "fall-line", "data-kind": kind, "data-left": isLeft }, el("span", {}, words.at(says, words.time(at_us)))), at_us);
+    // Of two labels, the earlier one extends to the left and the later one is raised, so that neither crosses the other's line.
+    const isEarlier = typeof other_us === "number" && at_us < other_us;
+    const isRaised = typeof other_us === "number" && !isEarlier;
+    const attributes = { class: "fall-line", "data-kind": kind, "data-left": isEarlier || at_us > length / 2, "data-raised": isRaised };
+    return place(el("span", attributes, el("span", {}, words.at(says, words.time(at_us)))), at_us);
   }
 
   const lanes = servers.flatMap(({ id, isDown }) => {
@@ -91,7 +93,7 @@ export function drawWaterfall({ client, leader, spans, commit_us, marks = [] }, 
   );
   return el(
     "div",
-    { class: "fall", role: "group", "aria-label": words.label },
+    { class: "fall", "data-crash": crash_us !== undefined, role: "group", "aria-label": words.label },
     el("div", { class: "fall-lanes" }, drawLane(client, false, el("b", {}, client), ` ${words.client}`), ...lanes, lines),
     el("div", { class: "fall-axis num", "aria-hidden": "true" }, ...ticks),
     el("p", { class: "fall-key" }, title && el("b", { class: "mono" }, title), ...key),

@@ -6,8 +6,7 @@ import asyncio
 import os
 from collections.abc import Callable
 from concurrent.futures import ProcessPoolExecutor
-from multiprocessing import get_context, parent_process
-from multiprocessing.connection import wait
+from multiprocessing import connection, get_context, parent_process
 from threading import Thread
 from typing import TypeVar, TypeVarTuple, Unpack
 
@@ -33,10 +32,10 @@ class Workers:
             self._pool = ProcessPoolExecutor(self.count, get_context("spawn"), _initialize)
         return asyncio.wrap_future(self._pool.submit(work, *args))
 
-    def close(self) -> None:
-        """Cancel pending work without waiting for running work to finish."""
+    def close(self, wait: bool = False) -> None:
+        """Cancel pending work. With `wait`, also wait for running work, so that the pool releases its semaphores."""
         if self._pool is not None:
-            self._pool.shutdown(wait=False, cancel_futures=True)
+            self._pool.shutdown(wait=wait, cancel_futures=True)
             self._pool = None
 
 
@@ -48,4 +47,4 @@ def _initialize() -> None:
     tune_garbage_collector()
     server = parent_process()
     if server is not None:
-        Thread(target=lambda: (wait([server.sentinel]), os._exit(1)), daemon=True).start()
+        Thread(target=lambda: (connection.wait([server.sentinel]), os._exit(1)), daemon=True).start()

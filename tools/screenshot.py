@@ -121,14 +121,14 @@ def space_time(site: Site, path: Path) -> None:
 
 def practice(site: Site, path: Path) -> None:
     """Show the verdict on a student who compares the lengths of logs."""
-    page = site.new_user(width=1000, height=860)
+    page = site.new_user(width=1000, height=1100)
     page.goto("/practice/who-can-win?level=2&seed=1")
     mistaken = pose(ProblemKey("who-can-win", 2, 1)).respond_with(MISCONCEPTIONS["compares-lengths"])
     for name in as_names(mistaken["answer"]):
         page.locator(f'.problem-picture input[value="{name}"]').check()
     page.get_by_role("button", name="Check").click()
     page.locator(".verdict-feedback").wait_for()
-    page.locator("main").screenshot(path=path)
+    page.locator(".problem").screenshot(path=path)
 
 
 def dashboard(site: Site, path: Path) -> None:

@@ -117,8 +117,8 @@ class Practice:
         return await self._run(jobs.judge_solution, key)
 
     def close(self) -> None:
-        """Stop the workers."""
-        self._workers.close()
+        """Stop the workers, whose jobs are short."""
+        self._workers.close(wait=True)
 
     async def _run(self, job: Callable[[Unpack[Ts]], T], *args: *Ts) -> T:
         if self._pending >= self._max_pending:

@@ -56,7 +56,7 @@ class WhoCanWinTexts(Texts):
     )
     wins = Text("{server} can win: {voters} would vote for it, and it needs {needed} votes.")
     loses = Text("{server} cannot win: only {voters} would vote for it, and it needs {needed} votes.")
-    refusal = Text("{voter} refuses {server}, because {reason}.")
+    refusal = Text("{server} does not get the vote of {voter}, because {reason}.")
     watch_win = Text("Watch {server} win")
     watch_loss = Text("Watch {server} lose")
     caption = Text("{server} times out and asks every server for its vote.")
@@ -132,7 +132,7 @@ class WhoCanWin(Problem):
         server = (extra or missed)[0]
         misconception = self.diagnose(response, self._misconceptions)
         demonstrations = (self._show(server), *self._show_harm(misconception, extra))
-        return Verdict(False, self._explain(server), demonstrations, misconception, marks)
+        return Verdict(False, self._explain(server, misconception), demonstrations, misconception, marks)
 
     @property
     def _needed(self) -> int:
@@ -142,8 +142,8 @@ class WhoCanWin(Problem):
         text = WhoCanWinTexts.can_win if node.id in self._winners else WhoCanWinTexts.cannot_win
         return Mark(node.name, text(votes=len(_voters(self._nodes, node)), count=len(self._nodes)))
 
-    def _explain(self, server: ServerId) -> tuple[str, ...]:
-        """Count a candidate's votes. If it loses, add the rule's reason for the closest refusal."""
+    def _explain(self, server: ServerId, misconception: Misconception | None = None) -> tuple[str, ...]:
+        """Count a candidate's votes. If it loses, add the reason for a refusal that the student did not expect."""
         candidate = self._nodes[server - 1]
         voters = _voters(self._nodes, candidate)
         text = WhoCanWinTexts.wins if server in self._winners else WhoCanWinTexts.loses
@@ -151,7 +151,9 @@ class WhoCanWin(Problem):
         if server in self._winners:
             return (count,)
         refusing = [node for node in self._nodes if node.id not in voters]
-        voter = min(refusing, key=lambda node: (node.log.last_term, node.log.last_index))
+        rules = _WRONG_RULES.get(misconception, RAFT) if misconception else RAFT
+        expected = _voters(self._nodes, candidate, rules)
+        voter = min(refusing, key=lambda node: (node.id not in expected, node.log.last_term, node.log.last_index))
         reason = RAFT.may_grant_vote.explain(voter, _request(candidate, voter)).clauses[-1].says
         return count, WhoCanWinTexts.refusal(voter=voter.name, server=candidate.name, reason=reason)
 

@@ -33,7 +33,7 @@ function listChoices({ uiState: { lesson, needs, began, title, pace }, playhead 
 function drawSites() {
   const sites = document.body.dataset.embedOrigins?.split(" ").filter(Boolean) ?? [];
   if (sites.length > 0) return el("p", { class: "muted" }, words.sites(sites.join(", ")));
-  return el("p", { class: "embed-warning", role: "note" }, icon("alert"), el("span", {}, words.noSites, " ", el("code", {}, "--embed-origins https://course.example")));
+  return el("p", { class: "embed-warning", role: "note" }, icon("alert"), el("span", {}, words.noSites, " ", el("code", {}, "orbital-raft serve --embed-origins SITE")));
 }
 
 /** @param {Lab} lab @param {string} script the current branch */

@@ -85,6 +85,12 @@ def test_the_digest_does_not_depend_on_the_language(shared):
     assert english["digest"] == chinese["digest"]
 
 
+@pytest.mark.parametrize(("path", "current"), [("/practice", 0), ("/practice/who-votes?level=2", 1)])
+def test_only_the_page_of_a_problem_has_a_current_level(shared, path, current):
+    response = shared.get(path)
+    assert (response.status_code, response.text.count('aria-current="true"><span class="vh">')) == (200, current)
+
+
 @pytest.mark.parametrize("path", ["/api/practice/nothing", "/practice/nothing"])
 def test_an_unknown_type_lists_the_known_ones(shared, path):
     response = shared.get(path)

@@ -1,6 +1,6 @@
 """Puzzles accept any run that reaches the goal with the allowed moves."""
 
-from itertools import combinations, product
+from itertools import combinations, permutations, product
 
 import pytest
 
@@ -13,12 +13,16 @@ def puzzle(topic, seed=1):
     return pose(with_topic(ProblemKey("puzzle", TOPICS[topic], seed), topic))
 
 
+def goal(problem):
+    return problem.question.values.get("goal", problem.question)
+
+
 def explanation(problem, lines):
     return submit(problem, {"answer": lines}).explanation[0]
 
 
 def test_each_topic_has_its_own_goal():
-    assert len({puzzle(topic).question.key for topic in TOPICS}) == len(TOPICS)
+    assert len({goal(puzzle(topic)).key for topic in TOPICS}) == len(TOPICS)
 
 
 def test_answer_key_is_a_script_that_solves_the_puzzle():
@@ -40,7 +44,7 @@ def test_one_spare_move_is_allowed_and_two_are_not():
 
 def test_refused_moves_and_moves_after_the_goal_are_free():
     problem = puzzle("two-leaders")
-    refused = f"timeout {problem.question.values['leader']}"
+    refused = f"timeout {goal(problem).values['leader']}"
     assert "which is par" in explanation(problem, [refused, *problem.solution["answer"], "heal", "crash S1"])
 
 
@@ -62,6 +66,15 @@ def test_replay_stops_at_a_move_that_is_not_allowed():
     problem = puzzle("two-leaders")
     lines = ["set heartbeat=1ms", *problem.solution["answer"]]
     assert problem.preview({"answer": lines}) == {"moves": 1, "solved": False, "lost": False}
+
+
+def test_puzzle_about_dropping_cannot_be_solved_without_a_drop():
+    problem = puzzle("drop-a-write")
+    pairs = permutations([f"timeout {name}" for name in problem.fields[0].servers], 2)
+    races = [[one, other, "settle", one] for one, other in pairs]
+    said = {explanation(problem, race) for race in races}
+    assert "You reached the goal, but this puzzle asks you to drop a message on the way." in said
+    assert not any("solved" in sentence for sentence in said)
 
 
 def test_waiting_for_ever_loses_the_stalling_puzzle():

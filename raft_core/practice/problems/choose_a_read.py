@@ -372,10 +372,8 @@ def _generate(random: SeededRandom, number: int) -> Problem:
         early, lease_ms = _early_followers(cluster), cluster.real_ms(LEADER)
         is_clear = all(abs(cluster.real_ms(each) - lease_ms) >= _MARGIN_MS for each in cluster.followers)
         # A safe lease has a fast clock to tempt the student, and an unsafe one usually has mostly good clocks.
-        if is_safe:
-            is_telling = not early and max(cluster.rates[1:]) > 100
-        else:
-            is_telling = 0 < len(early) <= max_early
+        is_tempting = not early and max(cluster.rates[1:]) > 100
+        is_telling = is_tempting if is_safe else 0 < len(early) <= max_early
         if is_clear and is_telling and not (leader_matters and early == _early_if_leader_is_correct(cluster)):
             break
     requirement = Requirement(random.pick(cluster.followers), random.happens(35)) if at_follower else Requirement()

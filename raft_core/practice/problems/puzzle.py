@@ -43,6 +43,8 @@ class PuzzleTexts(Texts):
     at_par = Text("You solved it in {moves:move|moves}, which is par.")
     below_par = Text("You solved it in {moves:move|moves}, which beats the par of {par}.")
     not_allowed = Text("This puzzle does not allow the move “{move}”.")
+    requirement = Text("{goal} You must {move} at least once.")
+    not_used = Text("You reached the goal, but this puzzle asks you to {move} on the way.")
     too_many = Text("You reached the goal with {moves:move|moves}, but only {limit} are allowed.")
     not_reached = Text("Your run ends before the goal is reached.")
     lost = Text("An election succeeded in your run.")
@@ -84,6 +86,10 @@ def _count_moves(lines: list[str]) -> int:
     return sum(isinstance(parse_directive(line), Intervention) for line in lines)
 
 
+def _uses_required_move(puzzle: Puzzle, lines: list[str]) -> bool:
+    return not puzzle.required or any(line.split()[0] == puzzle.required for line in lines)
+
+
 class PuzzleProblem(Problem):
     """A puzzle with its shortest known solution. Any run that reaches the goal within the limit is correct."""
 
@@ -99,6 +105,8 @@ class PuzzleProblem(Problem):
             limit=limit,
         )
         self.question = puzzle.goal
+        if puzzle.required:
+            self.question = PuzzleTexts.requirement(goal=puzzle.goal, move=_MOVES[puzzle.required])
         self.picture = PuzzlePicture.of(puzzle.setup, start)
         self.fields = (self._field,)
         self.solution = {"answer": solution}
@@ -136,7 +144,7 @@ class PuzzleProblem(Problem):
         """Return the first misconception under whose rule the student's moves would have worked."""
         for misconception in misconceptions:
             imagined = self._imagine(misconception)
-            if self._objection(self._finish(imagined, _start(imagined), response)) is None:
+            if self._finish(imagined, _start(imagined), response).is_solved:
                 return misconception
         return None
 
@@ -157,6 +165,8 @@ class PuzzleProblem(Problem):
                 return PuzzleTexts.not_allowed(move.directive)
         if not play.is_solved:
             return PuzzleTexts.lost() if play.is_lost else PuzzleTexts.not_reached()
+        if not _uses_required_move(self._puzzle, [move.directive for move in play.moves]):
+            return PuzzleTexts.not_used(_MOVES[self._puzzle.required])
         if len(play.moves) > self._field.limit:
             return PuzzleTexts.too_many(moves=len(play.moves), limit=self._field.limit)
         return None
@@ -169,7 +179,7 @@ def _generate(random: SeededRandom, number: int) -> Problem | None:
             continue
         start = _start(puzzle)
         solution = _search(puzzle, start)
-        if solution is not None and _count_moves(solution) >= _MIN_PAR[number - 1]:
+        if solution and _count_moves(solution) >= _MIN_PAR[number - 1] and _uses_required_move(puzzle, solution):
             return PuzzleProblem(puzzle, start, solution)
     return None
 

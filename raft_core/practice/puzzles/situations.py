@@ -1,6 +1,7 @@
 """The kinds of puzzle. Each function draws a starting situation, or returns None if the draw does not suit its goal."""
 
 from collections.abc import Callable, Iterable, Mapping
+from dataclasses import replace
 from itertools import combinations
 from typing import Final
 
@@ -111,6 +112,7 @@ def _rivals(run: Recorder, count: int, goal: str) -> Puzzle:
         is_solved=lambda world: len(leaders(world)) >= count,
         claim=f"leaders = {count}",
         idea=Goals.leaders_idea(),
+        required="cut",
     )
 
 
@@ -178,7 +180,7 @@ def _drop_a_write(random: SeededRandom) -> Puzzle:
         replicate(run, leader, follower, len(run.log(leader)))
     _hand_over(run)
     run.do(f"client c1 put x 1 to={server_name(leader)}")
-    return _erase(run, leader, Goals.drop_write, ("drop", "timeout"))
+    return replace(_erase(run, leader, Goals.drop_write, ("drop", "timeout")), required="drop")
 
 
 def _shrink(random: SeededRandom) -> Puzzle:

@@ -4,7 +4,8 @@ from raft_core import parse, run
 
 
 def confirm(problem):
-    goal, values, script = problem.question.key.removeprefix("goals."), problem.question.values, problem.picture.script
+    question = problem.question.values.get("goal", problem.question)
+    goal, values, script = question.key.removeprefix("goals."), question.values, problem.picture.script
     moves = [line for line in problem.solution["answer"] if line.split()[0] not in ("run", "step", "settle")]
     assert len(moves) == problem.fields[0].par < problem.fields[0].limit
     assert {move.split()[0] for move in moves} <= set(problem.fields[0].verbs)

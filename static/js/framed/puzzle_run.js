@@ -20,17 +20,17 @@ export function scriptOf(steps, start) {
   let written = start;
   let time_us = 0;
   let last = start;
-  const stepToLast = () => last > written && lines.push(`step ${last - written}`);
+  const wait = (/** @type {"step"|"run"} */ verb, /** @type {number} */ amount, unit = "") => amount > 0 && lines.push(`${verb} ${amount}${unit}`);
   for (const step of steps) {
     if (step.position > start && step.cause.kind === "intervention") {
-      stepToLast();
-      if (step.time_us > time_us) lines.push(`run ${step.time_us - time_us}us`);
+      wait("step", last - written);
+      wait("run", step.time_us - time_us, "us");
       lines.push(step.cause.directive ?? "");
       written = step.position;
     }
     last = step.position;
     time_us = step.time_us;
   }
-  stepToLast();
+  wait("step", last - written);
   return lines;
 }

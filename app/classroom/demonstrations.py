@@ -7,7 +7,7 @@ from app.live.room import Room
 from app.wire.classroom import Demonstration, View
 
 
-async def start(session: ClassSession, room: Room, demonstration: Demonstration) -> None:
+async def start(session: ClassSession, room: Room, demonstration: Demonstration, tab: str | None) -> None:
     """Pause the scenario, and bring the whole class to the start of a demonstration in a new room."""
     session.rooms.attach(room.id, session)
     await session.rooms.keep(room)
@@ -15,7 +15,7 @@ async def start(session: ClassSession, room: Room, demonstration: Demonstration)
         if session.state.round.demonstration is None:
             session.scenario_view = session.view
         await session.log.write("demonstrated", **demonstration.model_dump())
-        session.view = View(branch=room.branch.id, position=demonstration.start, selection=None, tab=None, view=None)
+        session.view = View(branch=room.branch.id, position=demonstration.start, selection=None, tab=tab, view=None)
     if (scenario := session.known_room(session.state.round.room)) is not None:
         scenario.clock.pause()
     session.subscribers.call()

@@ -18,12 +18,14 @@ class Demonstration:
     """A run for *Show me*. The lab opens it at position `start`, where the problem's situation is.
 
     The script's `expect` lines state what it demonstrates. `title` labels the button, and `caption` says what to watch.
+    `tab` names the tab of the inspector to open, if the caption needs one.
     """
 
     title: str
     caption: str
     script: str
     start: int = 0
+    tab: str | None = None
 
 
 @dataclass(frozen=True)

@@ -19,3 +19,7 @@ def test_the_metrics_respond_to_the_treatment(page, server):
 
     problem.picture.get_by_role("button", name="Before the treatment").click()
     expect(lost).to_have_text("100%(abnormal)")
+
+    problem.show_me()
+    expect(page.get_by_role("tab", name="Metrics")).to_have_attribute("aria-selected", "true")
+    expect(page.locator("#inspector").get_by_role("tabpanel")).to_be_in_viewport()

@@ -99,7 +99,7 @@ def demonstrations_router(context: Context, classes: Classes) -> APIRouter:
         room = await open_room(wanted, context.catalogue, context.settings, context.metrics, context.workers, words)
         title, caption = str(words(found["title"])), str(words(found["caption"]))
         shown = Demonstration(room=room.id, title=title, caption=caption, start=found["start"])
-        await demonstrations.start(session, room, shown)
+        await demonstrations.start(session, room, shown, found["tab"])
         return JSONResponse({"seat": session.seat(member, room.id).model_dump()}, 201)
 
     @router.delete("/demonstration")

@@ -66,7 +66,7 @@ class OnCallTexts(Texts):
     watch_yours = Text("Watch your treatment in the lab")
     watch_run = Text("Watch the cluster in the lab")
     watch_cure = Text("Watch the cure in the lab")
-    caption = Text("The run starts where the charts do. Open the Metrics tab to follow it.")
+    caption = Text("The run starts where the charts do. Follow it in the Metrics tab.")
 
 
 _MISCONCEPTIONS: Final = (READS_ONLY_THE_CLUSTER, BLAMES_THE_TIMEOUTS, BLAMES_THE_LEADER, RESTARTS_FIRST)
@@ -202,7 +202,7 @@ class OnCall(Problem):
     def _show(self, run: MeteredRun, title: str) -> Demonstration:
         cluster = run.reading.cluster
         expect = f"expect metrics.elections = {cluster.elections} and metrics.commits = {cluster.commits}"
-        return Demonstration(title, OnCallTexts.caption(), "\n".join([*run.lines, expect, ""]), self._start)
+        return Demonstration(title, OnCallTexts.caption(), "\n".join([*run.lines, expect, ""]), self._start, "metrics")
 
 
 def _names(servers: list[ServerId] | tuple[ServerId, ...]) -> list[str]:

@@ -21,9 +21,9 @@ const MAX_SENTENCES = 6;
  * Open a demonstration in a new room, and navigate to it. The current page must show the same verdict when its URL is opened again.
  * @param {import("./types.js").Demonstration} demonstration
  */
-export async function showInLab({ title, caption, script, start }) {
+export async function showInLab({ title, caption, script, start, tab }) {
   const { room, key } = await openRoom({ script });
-  saveInTab(`demonstration.${room}`, { title, caption, back: location.href });
+  saveInTab(`demonstration.${room}`, { title, caption, tab, back: location.href });
   location.assign(at(`/lab?demonstration=${start}#${new URLSearchParams({ room, key })}`));
 }
 
@@ -47,7 +47,7 @@ export async function showInLab({ title, caption, script, start }) {
  */
 export async function createDemonstration(root, room, start, shared) {
   await fetchSheet("demonstration");
-  const { title = words.untitled, caption = "", back = at("/practice") } = shared ?? readFromTab(`demonstration.${room}`) ?? {};
+  const { title = words.untitled, caption = "", tab = null, back = at("/practice") } = shared ?? readFromTab(`demonstration.${room}`) ?? {};
   const playButton = el("button", { class: "btn primary", type: "button", "data-does": "watch", on: { click: toggle } }, words.button.ready);
   const backLink = el("a", { class: "btn", href: back, "data-does": "back" }, icon("chevl"), words.back);
   const bar = el("div", { class: "demonstration-bar", "aria-hidden": "true" });
@@ -103,6 +103,7 @@ export async function createDemonstration(root, room, start, shared) {
     // The rest of the run is not news, so the lab must not offer to skip it.
     uiState.seen = lab.joined;
     if (!shared?.follows && playhead.edge.time_us - playhead.time_us < SHORT_US) lab.send({ type: "speed", value: 0.5 });
+    if (tab) lab.send({ type: "tab", tab });
     lab.send({ type: "panel", panel: "lesson" });
     playButton.focus();
     shared?.onReady(() => state === "ready" && toggle());

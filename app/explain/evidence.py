@@ -84,6 +84,7 @@ class Evidence(Texts):
     refused = Text("“{directive}” was refused: {reason}")
     changed_rule = Text("{finding} The changed rule decided at event {position}: {headline}")
     quiet = Text("{headline} No other message is in flight.")
+    measured = Text("Decided by the metrics at {seconds} s.")
 
 
 def refusal_evidence(session: Session, branch: Branch, directive: str, t: Words = ENGLISH) -> Decided | None:
@@ -100,13 +101,18 @@ def evidence(
     session: Session, branch: Branch, position: int, condition: Predicate | None, t: Words = ENGLISH
 ) -> Decided:
     """Describe the event that made `condition` true, which was observed at `position`."""
+    names = condition.names if condition is not None else ()
+    is_measured = any(name.field == "metrics" for name in names)
     run = _Run(session, branch)
-    if condition is not None:
+    if condition is not None and not is_measured:
         position = run.became_true(condition, position)
     step = session.timeline.step(branch, position)
     if step is None:
         return Decided(branch=branch.id, position=position, headline=t(Steps.begins()), verdict=None)
-    names = condition.names if condition is not None else ()
+    if is_measured:
+        # A metric covers a window of time, so the event at which it is read did not cause its value.
+        measured = t(Evidence.measured(seconds=step.time_us // 1_000_000))
+        return Decided(branch=branch.id, position=position, headline=measured, verdict=None, is_event=False)
     found = run.violation(step, names)
     if found is None:
         step, event = run.deciding_event(step, names)

@@ -46,7 +46,10 @@ def test_evidence_is_about_what_the_condition_reads(scenario):
         changed = [name for name in condition.names if name.value(before) != name.value(after)]
         assert changed, (answer.question.id, found.headline)
         assert condition.holds(after), answer.question.id
-        if all(name.owner for name in changed):
+        if any(name.field == "metrics" for name in condition.names):
+            assert found.headline.startswith("Decided by the metrics at "), (answer.question.id, found.headline)
+            assert (found.is_event, found.verdict) == (False, None)
+        elif all(name.owner for name in changed):
             assert any(name.owner in found.headline for name in changed), (answer.question.id, found.headline)
         if any(name.field == "violated" for name in changed):
             assert any(finding.says in found.headline for finding in after.checks.findings), answer.question.id

@@ -109,7 +109,8 @@ Deno.test("a missed question is saved with its right answer in words", () => {
   const options = [{ id: "a", says: "Append" }, { id: "b", says: "Commit" }];
   const base = { kind: "predict", stage: 1, prompt: "?", options, unit: "", state: "wrong", chosen: "a", came_true: "b", feedback: "Because." };
   const saved = (/** @type {Partial<Question>} */ own) => answered(/** @type {Question} */ ({ ...base, ...own }));
-  assert.deepEqual(saved({}), { result: "wrong", step: 1, prompt: "?", answer: "Commit", feedback: "Because." });
+  assert.deepEqual(saved({}), { result: "wrong", step: 1, prompt: "?", answer: "Commit", feedback: "You said: “Append”. Because." });
+  assert.equal(saved({ chosen: null }).feedback, "Because.");
   assert.equal(saved({ kind: "order", came_true: "a,b" }).answer, "Append → Commit");
   assert.equal(saved({ kind: "number", came_true: "3", unit: "votes" }).answer, "3 votes");
   assert.equal(saved({ kind: "pick", came_true: "S1,S2" }).answer, "S1, S2");

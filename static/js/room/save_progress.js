@@ -26,7 +26,10 @@ export function answered(question) {
   const { state, chosen, stage: step, prompt, feedback } = question;
   const result = state === "open" ? "unanswered" : chosen === null ? "skipped" : state === "locked" ? "answered" : state;
   if (result === "right" || result === "answered") return { result, step };
-  return { result, step, prompt, answer: rightAnswer(question), feedback: feedback ?? undefined };
+  // The feedback starts by correcting the chosen option, so it would seem to contradict the right answer without it.
+  const mistake = question.kind === "predict" && question.options.find(({ id }) => id === chosen);
+  const said = mistake ? words.lesson.youSaid(mistake.says) : "";
+  return { result, step, prompt, answer: rightAnswer(question), feedback: feedback ? said + feedback : undefined };
 }
 
 /**

@@ -128,7 +128,8 @@ export class SafetyTab {
     this.#shown = key;
     const names = new Set(vm.violations.map((violation) => violation.property));
     if (vm.state.linearizable === "no") names.add("linearizability");
-    if (broken !== this.#broken) this.#blocks.replaceChildren(...vm.violations.map((violation) => this.#block(violation)));
+    // Newest first, so that earlier violations never push the current one out of view.
+    if (broken !== this.#broken) this.#blocks.replaceChildren(...vm.violations.map((violation) => this.#block(violation)).reverse());
     this.#broken = broken;
     this.#drawSummary(vm, names);
     // Close calls are irrelevant once a property is violated.

@@ -40,7 +40,10 @@ class LinearizableTexts(Texts):
     level_1 = Text("Five operations, with some overlap.")
     level_2 = Text("Six or seven operations, and reads that must agree with each other.")
     level_3 = Text("Seven or eight operations, including a write with an unknown outcome.")
-    question = Text("At first x is {value}. Then {count} clients each write or read it once.")
+    question = Text(
+        "At first x is {value}. Then {count} clients each write or read it once. The history is linearizable if "
+        "each operation can take effect at one moment between its start and its end."
+    )
     label = Text("Is this history linearizable?")
     yes = Text("Yes")
     no = Text("No")

@@ -29,7 +29,7 @@ class PuzzleTexts(Texts):
     level_1 = Text("Decide who leads.")
     level_2 = Text("Make a write disappear, or rescue a shrinking cluster.")
     level_3 = Text("Be the adversary: stall elections, and exploit a bug.")
-    label = Text("You have {limit:move|moves}. The allowed moves are: {moves}.")
+    label = Text("You have {limit:move|moves}. You may {moves}.")
     cut = Text("cut a link")
     heal = Text("heal a link")
     timeout = Text("make a server time out")

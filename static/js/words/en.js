@@ -79,7 +79,7 @@ export const stage = {
   onDisk: (/** @type {number} */ index) => (index ? t("on disk to index {index}", { index }) : t("nothing on disk")),
   empty: t("empty"),
   diskLost: t("lost its disk"),
-  standing: { voter: "", learner: t("no vote"), joining: t("new only"), leaving: t("old only"), outside: t("in no configuration") },
+  standing: { voter: "", learner: t("no vote"), joining: t("new only"), leaving: t("old only"), outside: t("not a current member") },
   standingShort: { voter: "", learner: t("no vote"), joining: t("new only"), leaving: t("old only"), outside: t("outside") },
   lease: (/** @type {number} */ us) => t("lease {duration}", { duration: lasting(us) }),
   handsOver: (/** @type {string} */ id) => t("hands over to {id}", { id }),

@@ -97,6 +97,7 @@ class Pages(Texts):
     clients = Text("Clients")
     logs = Text("Logs")
     inspector = Text("Inspector")
+    picture = Text("Picture")
     timeline = Text("Timeline")
     panels = Text("Panels")
     line = Text("Line {line}")

@@ -27,7 +27,7 @@ from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch
 
 MAX_STEPS_BACK: Final = 300
-"""How far back to search for an earlier cause. Each step is replayed."""
+"""The search limit for an earlier cause. Each step is replayed."""
 
 Kinds = tuple[type[Any], ...]
 

@@ -21,7 +21,7 @@ COUNTERS: Final = 12
 
 
 class Interval:
-    """What happened from `from_us` to `until_us`. It is not modified after that time.
+    """The activity from `from_us` to `until_us`. It is not modified after that time.
 
     `counts` has `COUNTERS` counters for each server number. `latencies_us` has the latency of each commit.
     """

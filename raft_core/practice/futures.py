@@ -1,4 +1,4 @@
-"""What future leaders can do to a cluster's logs: which entries are safe, and how the others can be lost.
+"""A search over future leaders for the entries that are safe, and for runs that lose the others.
 
 All servers are voting followers, and no message is in flight. A prefix of a log is *safe* if every future leader has
 it. It is not enough that every server that can win now has it. A leader that repairs a conflicting log may stop after

@@ -184,7 +184,7 @@ def play_term(run: Recorder, leadership: Leadership, *, crash: bool = True) -> N
 
 
 def hold_election(run: Recorder, candidate: ServerId, voters: Sequence[ServerId] = ()) -> bool:
-    """Let a server time out and ask `voters`, or else all running voters. Return whether it becomes the leader."""
+    """Run an election among `voters`, or else all running voters. Return whether it becomes the leader."""
     electors = run.node(candidate).configuration.electors
     others = voters or [each for each in electors if each != candidate and run.world.server(each).up]
     run.do(PAUSE, f"timeout {server_name(candidate)}", PAUSE)
@@ -197,7 +197,7 @@ def hold_election(run: Recorder, candidate: ServerId, voters: Sequence[ServerId]
 
 
 def append_entries(run: Recorder, leader: ServerId, count: int) -> None:
-    """Let clients send `count` writes to the leader."""
+    """Send `count` client writes to the leader."""
     for _ in range(count):
         # A client waits for its response, so each write needs a new one.
         client = len(run.world.clients) + 1

@@ -94,7 +94,7 @@ def _decreasing_terms(logs: Logs) -> Iterator[Proof]:
 def _disagreements(logs: Logs) -> Iterator[Proof]:
     """Yield a proof for each two logs that have entries of one term after different prefixes."""
     for (one, first), (other, second) in combinations(enumerate(logs, 1), 2):
-        names = {"one": server_name(one), "other": server_name(other)}
+        name, other_name = server_name(one), server_name(other)
         for term in sorted(set(first) & set(second)):
             starts = first.index(term), second.index(term)
             if first[: starts[0]] == second[: starts[1]]:
@@ -105,10 +105,14 @@ def _disagreements(logs: Logs) -> Iterator[Proof]:
             entries = {(server, index) for server in (one, other) for index in differing}
             entries |= {place for place in _entries_of(logs, term) if place[0] in (one, other)}
             if shared:
-                says = ProofTexts.log_matching(term=term, index=shared[0], differing=differing[0], **names)
+                says = ProofTexts.log_matching(
+                    term=term, index=shared[0], differing=differing[0], one=name, other=other_name
+                )
                 yield Proof(Rule.LOG_MATCHING, (other, shared[0]), frozenset(entries), (says,))
             else:
-                says = ProofTexts.two_leaders(term=term, first=starts[0] + 1, second=starts[1] + 1, **names)
+                says = ProofTexts.two_leaders(
+                    term=term, first=starts[0] + 1, second=starts[1] + 1, one=name, other=other_name
+                )
                 yield Proof(Rule.ONE_LEADER, (other, starts[1] + 1), frozenset(entries), (says,))
 
 

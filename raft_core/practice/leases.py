@@ -12,9 +12,9 @@ from raft_core.trace.extensions import extension_fields
 LEADER: Final = 1
 FSYNC_MS: Final = 5
 _LAST_MOMENT_MS: Final = 10
-"""How long before the end of the lease the read arrives."""
+"""The time from the read's arrival to the end of the lease."""
 _PAUSE_AFTER_MS: Final = 200
-"""How long after its last heartbeat the leader is paused. All replies have arrived by then."""
+"""The time from the leader's last heartbeat to its pause. All replies have arrived by then."""
 
 
 @dataclass(frozen=True)
@@ -148,7 +148,7 @@ class LeaseRun:
         self.elected_ms = self.written_ms = self.read_ms = 0
 
     def attack(self, candidate: ServerId, read: str = "lease") -> bool:
-        """Let a follower campaign as soon as its promise ends, and write x = 2 through it. Read x from S1 meanwhile.
+        """Start a follower's election when its promise ends, and write x = 2 through it. Read x from S1 meanwhile.
 
         A lease read arrives at the last moment of the lease, and any other after the write. Return whether it is stale.
         """

@@ -164,7 +164,7 @@ class _Run:
                 self.run.do(f"deliver {link} newest")
 
     def _find_offer(self) -> _Offer | None:
-        """Let the other servers act until an input is instructive enough, and return the best one."""
+        """Run the other servers until an input is instructive enough, and return the best one."""
         for moves in range(_MAX_MOVES + 1):
             scored = [(self._score(offer.cause), offer) for offer in self.random.shuffled(list(self._offers()))]
             score, best = max(scored, key=lambda pair: pair[0], default=(-1, None))
@@ -205,7 +205,7 @@ class _Run:
         if self.level < 3:
             return score if repeats else score + 2 * (right.state != before) + 6 * (right.state.log != before.log)
         if before.role != "follower" and right.state.role == "follower":
-            # Stepping down ends the story, unless the player can stand again.
+            # Stepping down ends the problem, unless the player can stand again.
             return score + _WANTED if self.turns_left == 1 or self.must_yield else -1
         if self.turns_left == 1 and before.role != "follower":
             return 0
@@ -287,7 +287,7 @@ class _Run:
             self.run.do(f"timeout {server_name(server)}")
 
     def _elect_other(self) -> None:
-        """Let another server ask everyone but the player for a vote."""
+        """Run another server's election without asking the player."""
         leaders = self._leaders()
         logs = tuple(self.run.log(server) for server in range(1, len(self.others) + 2))
         hopeful = [each for each in electable(logs) if each != self.player and each not in leaders]

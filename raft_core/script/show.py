@@ -32,11 +32,12 @@ def show_cluster(world: World) -> list[str]:
 
 
 def show_server(world: World, server: ServerId) -> list[str]:
-    """Return a line for each field of a server that predicates can read."""
+    """Return a line for each field of a server that predicates can read. A correct clock is omitted."""
     machine = world.servers[server]
     if machine is None:
         return [f"there is no {SERVER_NAMES[server]}"]
-    lines = [f"{machine.node.name}.{field} = {written(ask.read(machine))}" for field, ask in SERVER_FIELDS.items()]
+    fields = {name: ask for name, ask in SERVER_FIELDS.items() if name != "clock" or machine.clock_percent != 100}
+    lines = [f"{machine.node.name}.{name} = {written(ask.read(machine))}" for name, ask in fields.items()]
     for key in sorted(machine.node.machine.values):
         lines.append(f"{machine.node.name}.kv.{quoted(key)} = {written(machine.node.machine.values[key])}")
     role = machine.node.role

@@ -113,7 +113,7 @@ def test_a_wrong_answer_is_diagnosed_and_shown_in_the_lab(new_context, server):
 
     panel.get_by_role("link", name="Back to the problem").click()
     expect(problem.verdict).to_contain_text(COMPARES_LENGTHS.feedback)
-    assert page.evaluate(SAVED)["attempts"] == []
+    assert page.evaluate(SAVED) is None
 
 
 def test_drawn_problems_count_once_and_lead_to_mastery(page, server):

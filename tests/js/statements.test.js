@@ -1,4 +1,4 @@
-// What the lab says about commits, requests and messages.
+// The lab's statements about commits, requests and messages.
 
 import assert from "node:assert/strict";
 import { narrate } from "../../static/js/raft/narrate.js";

@@ -1,4 +1,4 @@
-"""What the browser says about quorums and commits is what the engine does, in random runs with and without variants.
+"""The browser's statements about quorums and commits match the engine, in random runs with and without variants.
 
 deno applies the deltas and reports the browser's statements. Each is then tried out on a copy of the server.
 """

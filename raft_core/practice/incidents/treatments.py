@@ -1,4 +1,4 @@
-"""What an operator can do, and the run that follows."""
+"""An operator's treatments, and the run that follows each."""
 
 from collections.abc import Collection, Sequence
 from typing import Final

@@ -4,7 +4,7 @@ from raft_core.phrase import Text, Texts
 
 
 class HandlerTexts(Texts):
-    """What the handlers may assume, and what their steps must do."""
+    """The assumptions of the handlers, and the purpose of each step."""
 
     disk_note = Text(
         "persist() returns when the term, the vote and the log are on disk. send() sends at once. "

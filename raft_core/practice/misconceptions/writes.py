@@ -67,8 +67,8 @@ COUNTS_OWN_MEMORY: Final = Misconception(
     ),
 )
 
-UNCOMMITTED_IS_LOST: Final = Misconception(
-    name="uncommitted-is-lost",
+CRASH_DISCARDS: Final = Misconception(
+    name="crash-discards-uncommitted",
     title=WriteMistakes.discarded_title(),
     feedback=WriteMistakes.discarded_feedback(),
     scenario=_SCENARIO,

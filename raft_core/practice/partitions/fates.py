@@ -1,4 +1,4 @@
-"""What can become of each entry after a partition heals.
+"""The possible fates of each entry after a partition heals.
 
 An entry is identified by the prefix of a log that ends with it. Its fate is decided only with a proof:
 

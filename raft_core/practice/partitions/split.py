@@ -62,7 +62,7 @@ def leaders(run: Recorder) -> list[ServerId]:
 
 
 def run_until_split(random: SeededRandom, split: Split, *, lagging: bool) -> Recorder:
-    """Let the leader commit entries, and split the network. With `lagging`, its last entry may be on few servers."""
+    """Commit some entries, and split the network. With `lagging`, its last entry may be on few servers."""
     voters = range(1, split.size + 1)
     earlier = [Leadership(random.pick(voters), 1, dict.fromkeys(voters, 1))] if random.happens(50) else []
     run = replay(History.of(split.size, earlier), split.servers[split.size :])
@@ -98,7 +98,7 @@ def try_to_commit(run: Recorder, split: Split, side: Side) -> None:
 
 
 def run_during_split(random: SeededRandom, run: Recorder, split: Split, *, lagging: bool) -> None:
-    """Let every side elect a leader and replicate writes as far as it can. With `lagging`, it may stop halfway."""
+    """Elect a leader and replicate writes on each side, where possible. With `lagging`, it may stop halfway."""
     for side in split.sides:
         leader = split.leader
         if leader not in side:

@@ -120,7 +120,7 @@ _MAX_MS: Final = 999
 
 @dataclass(frozen=True)
 class Requirement:
-    """What the application needs. `server` must answer if it is a follower; otherwise any server may."""
+    """The application's requirement. `server` must answer if it is a follower; otherwise any server may."""
 
     server: ServerId = LEADER
     allows_stale: bool = False
@@ -183,7 +183,7 @@ class ChooseARead(Problem):
         demonstrations = self._show(way), self._show(self._best), *([self._attack[1]] if self._at_leader else [])
         misconception = None
         if not correct:
-            # Whoever reads locally or through the log has not relied on the other fields.
+            # A student who reads locally or through the log has not relied on the other fields.
             by_way = {"local": TRUSTS_OWN_STATE, "log": READS_NEED_THE_LOG}.get(way) if way != self._best else None
             misconception = by_way or self.diagnose(response, self._level.occasional)
         shown = tuple(dict.fromkeys(filter(None, demonstrations)))[:2]

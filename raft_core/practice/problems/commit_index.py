@@ -336,7 +336,7 @@ def _settled_leader(
 
 
 def _joint_leader(random: SeededRandom) -> tuple[Recorder, ServerId]:
-    """Let a leader of three voters append a joint configuration. One learner stays a learner."""
+    """Append a joint configuration on a leader of three voters. One learner stays a learner."""
     staying, added = random.pick(((0, 3), (0, 3), (1, 2), (1, 2), (1, 3), (2, 3)))
     learners = list(range(4, 5 + added))
     run, leader = _settled_leader(random, 3, learners)

@@ -187,8 +187,8 @@ class SafeToApply(Problem):
         for repair in repairs:
             logs = repair.apply(logs, 0)
             [follower] = repair.replicated
-            names = {"leader": server_name(repair.leader), "follower": server_name(follower)}
-            sentences.append(SafeToApplyTexts.repair(log=_written(logs[follower - 1]), **names))
+            leader, log = server_name(repair.leader), _written(logs[follower - 1])
+            sentences.append(SafeToApplyTexts.repair(leader=leader, follower=server_name(follower), log=log))
         voters = [server for server, log in enumerate(logs, 1) if log_end(log) <= log_end(logs[last.leader - 1])]
         text = SafeToApplyTexts.wins_then if repairs else SafeToApplyTexts.wins_now
         return *sentences, text(server=server_name(last.leader), voters=server_names(voters))

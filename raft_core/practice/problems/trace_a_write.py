@@ -11,9 +11,9 @@ from raft_core.practice.misconceptions.commitment import COUNTS_UNACKNOWLEDGED, 
 from raft_core.practice.misconceptions.durability import ACKNOWLEDGES_BEFORE_FSYNC
 from raft_core.practice.misconceptions.writes import (
     COUNTS_OWN_MEMORY,
+    CRASH_DISCARDS,
     ONE_COPY_IS_SAFE,
     ONLY_COMMITTED_IS_SAFE,
-    UNCOMMITTED_IS_LOST,
     WAITS_FOR_OWN_DISK,
 )
 from raft_core.practice.order_field import OrderField
@@ -92,8 +92,8 @@ class TraceAWriteTexts(Texts):
 _SAFE: Final = "safe"
 _EITHER: Final = "either"
 _LOST: Final = "lost"
-_COMMON: Final = (ACKNOWLEDGES_BEFORE_FSYNC, COUNTS_UNACKNOWLEDGED, UNCOMMITTED_IS_LOST)
-_ABOUT_CRASHES: Final = (UNCOMMITTED_IS_LOST, ONLY_COMMITTED_IS_SAFE, ONE_COPY_IS_SAFE)
+_COMMON: Final = (ACKNOWLEDGES_BEFORE_FSYNC, COUNTS_UNACKNOWLEDGED, CRASH_DISCARDS)
+_ABOUT_CRASHES: Final = (CRASH_DISCARDS, ONLY_COMMITTED_IS_SAFE, ONE_COPY_IS_SAFE)
 _OCCASIONAL: Final = (LEADER_DOES_NOT_COUNT, ONLY_COMMITTED_IS_SAFE, ONE_COPY_IS_SAFE)
 _LEVELS: Final = (
     Level(TraceAWriteTexts.level_1(), (*_COMMON, WAITS_FOR_ALL), occasional=_OCCASIONAL),
@@ -149,7 +149,7 @@ class TraceAWrite(Problem):
     def respond_with(self, misconception: Misconception) -> Response:
         fate = self._fate
         is_committed = self._schedule.times[COMMIT] < self._crash_ms
-        if misconception is UNCOMMITTED_IS_LOST and not is_committed:
+        if misconception is CRASH_DISCARDS and not is_committed:
             fate = _LOST
         elif misconception is ONLY_COMMITTED_IS_SAFE and not is_committed and self._holders:
             fate = _EITHER

@@ -19,7 +19,7 @@ export const REVIEW_GAP = 2;
 const MAX_FAILURES = 3;
 
 /**
- * Return how a student stands in one level. Later mistakes do not undo mastery.
+ * Return a student's progress in one level. Later mistakes do not undo mastery.
  * @param {Attempt[]} attempts oldest first
  * @param {ProblemType} type
  * @param {number} level

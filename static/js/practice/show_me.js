@@ -28,7 +28,7 @@ export async function showInLab({ title, caption, script, start, tab }) {
 }
 
 /**
- * What a class provides for a demonstration that it watches together.
+ * A class's callbacks and texts for a demonstration that it watches together.
  * @typedef {object} Shared
  * @property {string} title
  * @property {string} caption

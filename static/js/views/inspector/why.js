@@ -27,7 +27,7 @@ export class WhyTab {
   #shown = null;
   /** The explanation whose long chain the user has expanded. @type {Why|null} */
   #unfolded = null;
-  /** What the selected message was drawn from, or empty if an explanation is shown. @type {unknown[]} */
+  /** The inputs of the selected message's card, or empty if an explanation is shown. @type {unknown[]} */
   #opened = [];
 
   /** @param {Send} send */

@@ -1,4 +1,4 @@
-// What follows a scenario's last step. The challenge and the recap are pages of their own.
+// The links after a scenario's last step. The challenge and the recap are pages of their own.
 
 import { at } from "../../page/base.js";
 import { el } from "../../page/elements.js";

@@ -8,7 +8,7 @@ import { countUpTo, createFold } from "../fold.js";
 import { entryAt, isConflicting, lastIndex } from "./model.js";
 
 /**
- * What a server has committed, from a position on.
+ * A server's committed entries, from a position on.
  * @typedef {object} Commitment
  * @property {number} position
  * @property {number} committed the highest index in its log that it has committed

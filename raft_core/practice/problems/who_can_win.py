@@ -4,7 +4,7 @@ from itertools import islice
 from typing import Final
 
 from raft_core.explore.seeded_random import SeededRandom
-from raft_core.ids import ServerId, server_name, server_names, server_number
+from raft_core.ids import NOBODY, ServerId, server_name, server_names, server_number
 from raft_core.messages import RequestVote
 from raft_core.node import Node
 from raft_core.phrase import Text, Texts
@@ -76,13 +76,14 @@ _CANDIDATES: Final = 80
 _WRONG_RULES: Final = {each: rules_for((each.variant,)) for each in _LEVELS[2].misconceptions if each.variant}
 
 
-def _request(candidate: Node, voter: Node) -> RequestVote:
+def _request(candidate: Node) -> RequestVote:
     log = candidate.log
-    return RequestVote(candidate.id, voter.id, candidate.current_term + 1, log.last_index, log.last_term, False)
+    return RequestVote(candidate.id, NOBODY, candidate.current_term + 1, log.last_index, log.last_term, False)
 
 
 def _voters(nodes: list[Node], candidate: Node, rules: Rules = RAFT) -> list[ServerId]:
-    return [voter.id for voter in nodes if rules.may_grant_vote.holds(voter, _request(candidate, voter))]
+    request, grants = _request(candidate), rules.may_grant_vote.holds
+    return [voter.id for voter in nodes if grants(voter, request)]
 
 
 def _winners(nodes: list[Node], misconception: Misconception | None = None) -> list[ServerId]:
@@ -154,7 +155,7 @@ class WhoCanWin(Problem):
         rules = _WRONG_RULES.get(misconception, RAFT) if misconception else RAFT
         expected = _voters(self._nodes, candidate, rules)
         voter = min(refusing, key=lambda node: (node.id not in expected, node.log.last_term, node.log.last_index))
-        reason = RAFT.may_grant_vote.explain(voter, _request(candidate, voter)).clauses[-1].says
+        reason = RAFT.may_grant_vote.explain(voter, _request(candidate)).clauses[-1].says
         return count, WhoCanWinTexts.refusal(voter=voter.name, server=candidate.name, reason=reason)
 
     def _show(self, server: ServerId) -> Demonstration:

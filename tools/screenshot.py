@@ -174,7 +174,7 @@ def homework(site: Site, path: Path) -> None:
         if option == RIGHT and hands_in:
             student.get_by_role("button", name="Next", exact=True).click()
             student.get_by_role("button", name="Crash S1, S2 and S3").click()
-            student.get_by_role("radio", name="nobody leads").wait_for()
+            student.get_by_role("radio", name="nobody wins").wait_for()
         if hands_in:
             student.get_by_role("button", name="Hand in", exact=True).click()
             student.get_by_text("Your work is handed in.").first.wait_for()

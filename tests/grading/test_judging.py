@@ -30,7 +30,7 @@ def test_wrong_answer_scores_zero_and_gets_feedback() -> None:
     assert first.choice == "Ask whether any other station still hears from a leader"
     assert first.right_says == "Start an election and vote for itself"
     assert first.feedback.startswith("That is PreVote, an extension in lesson 3.")
-    assert "It increments its term" in first.feedback
+    assert "S4 increments its term" in first.feedback
 
 
 def test_unanswered_questions_are_marked_as_skipped() -> None:

@@ -17,7 +17,7 @@ from typing import Annotated, Any, Final, Literal, Union, get_args, get_origin, 
 
 from pydantic import BaseModel
 
-from app.wire import browser, classroom, homework, metrics, server, state, step
+from app.wire import browser, classroom, courses, homework, metrics, server, state, step
 from app.wire.events import EVENT_MODELS
 from app.wire.fields import Shape
 from app.wire.schema import frame_type
@@ -29,12 +29,15 @@ SOURCES: Final[Mapping[str, Sequence[ModuleType]]] = {
     "frames.js": (server,),
     "class/frames.js": (classroom,),
     "homework/documents.js": (homework,),
+    "course/documents.js": (courses,),
 }
 """The modules whose models each generated file contains."""
 ALIASES: Final[Mapping[str, Mapping[str, Any]]] = {
     "state_types.js": {"Role": state.Role, "Range": tuple[int, int]},
     "class/frames.js": {"Role": classroom.Role, "Missed": classroom.Missed},
+    "course/documents.js": {"KindName": courses.KindName, "Status": courses.Status, "Action": courses.Action},
 }
+BASE_CLASSES: Final = (server.ServerFrame, courses.CourseRequest)
 RENAMED: Final[Mapping[type, str]] = {classroom.View: "Looked", state.Read: "WaitingRead"}
 BROWSER_FIELDS: Final[Mapping[type, Sequence[str]]] = {
     server.Why: ("{boolean} [bare] the verdicts are omitted, as for most events of a long recording",),
@@ -157,9 +160,9 @@ class TypeFile:
 
 
 def _models(module: ModuleType) -> Iterator[type]:
-    """Yield the models that a module defines for the server to send."""
+    """Yield the models that a module defines, except the frames that the browser sends."""
     for value in vars(module).values():
-        if not isinstance(value, type) or value.__module__ != module.__name__ or value is server.ServerFrame:
+        if not isinstance(value, type) or value.__module__ != module.__name__ or value in BASE_CLASSES:
             continue
         if is_typeddict(value) or (issubclass(value, BaseModel) and not issubclass(value, browser.BrowserFrame)):
             yield value
@@ -175,7 +178,8 @@ def _fields(model: type[Any]) -> Iterator[tuple[str, Any, bool]]:
     for name, field in model.model_fields.items():
         key = field.alias or name
         optional = field.default_factory is NoneType or key in NOT_RELIED_ON.get(model, ())
-        yield key, field.rebuild_annotation(), optional
+        has_default = issubclass(model, courses.CourseRequest) and not field.is_required()
+        yield key, field.rebuild_annotation(), optional or has_default
 
 
 def generate() -> dict[Path, str]:

@@ -1,0 +1,497 @@
+"""The requests and JSON responses of the course routes. Times are Unix timestamps in seconds."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any, Final, Literal, TypedDict
+
+from pydantic import BaseModel, ConfigDict, Field
+
+LATEST: Final = 32_503_680_000
+"""The year 3000, the latest accepted time."""
+MAX_POINTS: Final = 10_000
+
+KindName = Literal["lecture", "homework", "practice", "quiz", "project"]
+StaffRole = Literal["owner", "assistant"]
+Asks = Literal["name", "id", "email"]
+Status = Literal["none", "started", "missing", "grading", "graded", "failed"]
+"""The state of a grade.
+
+`none` and `started`: nothing is submitted, and there is still time. `missing`: nothing was submitted by the due date.
+`grading`: the points, if any, are about to be updated. `failed`: the work could not be graded, and is tried again.
+"""
+AssignmentState = Literal["scheduled", "open", "closed"]
+Action = Literal[
+    "course_created",
+    "course_changed",
+    "staff_invited",
+    "staff_changed",
+    "staff_revoked",
+    "roster_updated",
+    "student_added",
+    "student_changed",
+    "student_released",
+    "student_deleted",
+    "link_issued",
+    "work_deleted",
+    "assignment_added",
+    "assignment_changed",
+    "assignment_deleted",
+    "extended",
+    "corrected",
+    "scores_imported",
+]
+
+Time = Annotated[int, Field(ge=0, le=LATEST)]
+Points = Annotated[float, Field(ge=0, le=MAX_POINTS)]
+Percent = Annotated[float, Field(ge=0, le=100)]
+Line = Annotated[str, Field(max_length=200)]
+Comment = Annotated[str, Field(max_length=4_000)]
+
+
+class CourseRequest(BaseModel):
+    """The base class of request bodies. Validation is strict and rejects unknown fields."""
+
+    model_config = ConfigDict(extra="forbid", strict=True)
+
+
+class NewCourse(CourseRequest):
+    """A request to create a course. `owner` is the creator's name, and `roster` a CSV file or pasted table.
+
+    `asks` is how students identify themselves. With `self_enrol`, students who are not on the roster may join; by
+    default they may if there is no roster.
+    """
+
+    title: Line
+    owner: Line
+    ends: Time
+    asks: Asks = "name"
+    self_enrol: bool | None = None
+    roster: str = ""
+
+
+class CourseChange(CourseRequest):
+    """A request to change a course. Omitted fields are unchanged. Only owners may change `ends`."""
+
+    title: Line | None = None
+    ends: Time | None = None
+    asks: Asks | None = None
+    self_enrol: bool | None = None
+
+
+class NewStaff(CourseRequest):
+    """An invitation. `login` is the user name or e-mail address that a sign-on proxy sends."""
+
+    name: Line
+    role: StaffRole = "assistant"
+    login: Line = ""
+
+
+class StaffChange(CourseRequest):
+    """A request to change a staff member. Omitted fields are unchanged."""
+
+    name: Line | None = None
+    role: StaffRole | None = None
+    login: Line | None = None
+
+
+class SignIn(CourseRequest):
+    """The token from the personal link of a student or a staff member."""
+
+    token: str = Field(max_length=1_000)
+
+
+class RosterUpload(CourseRequest):
+    """A new roster. `drop` marks the students who are not in it as dropped. A `preview` changes nothing."""
+
+    text: str
+    drop: bool = False
+    preview: bool = False
+
+
+class NewStudent(CourseRequest):
+    """A request to add one student. `sis_id` is the school's student ID."""
+
+    name: Line
+    sis_id: Line = ""
+    login: Line = ""
+    email: Line = ""
+
+
+class StudentChange(CourseRequest):
+    """A request to change a roster entry. Omitted fields are unchanged."""
+
+    name: Line | None = None
+    sis_id: Line | None = None
+    login: Line | None = None
+    email: Line | None = None
+    dropped: bool | None = None
+
+
+class Identify(CourseRequest):
+    """A student's name, ID or e-mail address. `sure` confirms one that is not on the roster."""
+
+    identity: str = Field(max_length=400)
+    sure: bool = False
+
+
+class Release(CourseRequest):
+    """A request to free a wrongly chosen name. If work was done under it, `delete_work` must confirm its deletion."""
+
+    delete_work: bool = False
+
+
+class NewAssignment(CourseRequest):
+    """A request to add an assignment. Omitted `weights` get the defaults of the kind.
+
+    `options` depend on the kind. Lecture: `lesson`, `scenario`. Homework: `lesson`, `scenarios`, `unsigned`. Project:
+    `stages`, and `source`, which is "report" or "gradescope".
+    """
+
+    kind: KindName
+    title: Line
+    opens: Time | None = None
+    due: Time | None = None
+    closes: Time | None = None
+    late_per_day: Percent = 0
+    weights: dict[str, Points] = Field(default_factory=dict, max_length=20)
+    options: dict[str, Any] = Field(default_factory=dict, max_length=20)
+
+
+class AssignmentChange(CourseRequest):
+    """A request to change an assignment. Omitted fields are unchanged, and null removes a date or a weight."""
+
+    title: Line | None = None
+    opens: Time | None = None
+    due: Time | None = None
+    closes: Time | None = None
+    late_per_day: Percent | None = None
+    weights: dict[str, Points | None] | None = Field(None, max_length=20)
+    options: dict[str, Any] | None = Field(None, max_length=20)
+
+
+class Move(CourseRequest):
+    """A request to move a stand-alone class or homework, with the ID `target`, into the course."""
+
+    kind: Literal["lecture", "homework"]
+    target: Line
+
+
+class NewExtension(CourseRequest):
+    """A later due date for one student. Null removes the extension."""
+
+    due: Time | None
+    reason: Comment = ""
+
+
+class NewCorrection(CourseRequest):
+    """A score that replaces the computed one, and a comment for the student. Null points keep the computed score."""
+
+    points: Points | None
+    comment: Comment = ""
+
+
+class Upload(CourseRequest):
+    """The text of a file: a report of `orbital-raft test --json`, or the scores that Gradescope exports."""
+
+    text: str
+
+
+class Export(CourseRequest):
+    """A request for the gradebook as a file, with all assignments unless `assignments` names some.
+
+    `gradebook` is a Canvas export to fill in. `columns` has column names by assignment ID; the default is the title.
+    Missing work is exported as 0 or left blank.
+    """
+
+    form: Literal["csv", "canvas-csv", "moodle-csv"]
+    assignments: list[Line] | None = None
+    columns: dict[str, Line] = Field(default_factory=dict)
+    missing: Literal["zero", "blank"] = "zero"
+    gradebook: str | None = None
+
+
+class CourseSummary(TypedDict):
+    """A course. All its data is deleted at `expires_at`; `expires_soon` is true when pages should warn of that."""
+
+    id: str
+    title: str
+    ends: int
+    expires_at: int
+    expires_soon: bool
+
+
+class ListedCourse(CourseSummary):
+    """A course in the list, with the client's role in it."""
+
+    role: Literal["owner", "assistant", "student"]
+    students: int
+    assignments: int
+
+
+class CourseList(TypedDict):
+    """The client's courses, the newest first. `may_create` is true with the instructor key."""
+
+    courses: list[ListedCourse]
+    may_create: bool
+
+
+class Staff(TypedDict):
+    """A staff member. `joined` is false until the invitation is used. The instructor key has the ID ""."""
+
+    id: str
+    name: str
+    role: StaffRole
+    login: str
+    joined: bool
+
+
+class PersonalLink(TypedDict):
+    """A personal link. `path` is relative to the server's base, and has the token in its fragment."""
+
+    token: str
+    path: str
+
+
+class Invitation(PersonalLink):
+    """A staff member's personal link."""
+
+    staff: Staff
+
+
+class SignedIn(TypedDict):
+    """The person whose link was used."""
+
+    role: Literal["owner", "assistant", "student"]
+    name: str
+
+
+class Assignment(TypedDict):
+    """An assignment. `target` is the ID of its class or homework; a lecture has none until it is first presented.
+
+    Students see it from `opens`, and can submit until `closes`. `late_per_day` is a percentage. `revision` is that of
+    its lesson. A lecture is `open` while its class runs.
+    """
+
+    id: str
+    kind: KindName
+    title: str
+    state: AssignmentState
+    opens: int | None
+    due: int | None
+    closes: int | None
+    late_per_day: float
+    weights: dict[str, float]
+    options: dict[str, Any]
+    revision: str
+    target: str
+    possible: float
+
+
+class AssignmentSummary(Assignment):
+    """An assignment with the number of students who have a score, are missing, or are being graded."""
+
+    graded: int
+    missing: int
+    grading: int
+    mean: float | None
+
+
+class Course(CourseSummary):
+    """A course as its staff see it. `sign_on` is true if a proxy identifies users."""
+
+    you: Staff
+    asks: Asks
+    self_enrol: bool
+    sign_on: bool
+    staff: list[Staff]
+    students: int
+    joined: int
+    assignments: list[AssignmentSummary]
+
+
+class Student(TypedDict):
+    """A roster entry. `label` is the name, made distinct for namesakes. `joined` is true once someone has claimed it.
+
+    `listed` is false for students who enrolled themselves. `deletions` has the times at which their work was deleted.
+    """
+
+    id: str
+    name: str
+    label: str
+    sis_id: str
+    login: str
+    email: str
+    joined: bool
+    listed: bool
+    dropped: bool
+    deletions: list[int]
+
+
+class RosterUpdate(TypedDict):
+    """The effect of a roster upload, as names. `absent` students are in the course but not in the upload."""
+
+    added: list[str]
+    changed: list[str]
+    absent: list[str]
+    unchanged: int
+
+
+class Cell(TypedDict):
+    """A grade in the gradebook. `points` are final, after penalties and corrections. `late` is in days."""
+
+    status: Status
+    points: float | None
+    late: int
+    extended: bool
+    corrected: bool
+    self_reported: bool
+
+
+class Row(Student):
+    """A student's grades, in the order of the assignments. `total` is out of the gradebook's `possible`."""
+
+    cells: list[Cell]
+    total: float
+
+
+class Gradebook(TypedDict):
+    """All stored grades, with the students sorted by name."""
+
+    assignments: list[AssignmentSummary]
+    students: list[Row]
+    possible: float
+
+
+class Reason(TypedDict):
+    """One line of a grade's explanation. `group` is the title of its scenario or stage, and `says` the feedback."""
+
+    group: str
+    title: str
+    points: float
+    possible: float
+    says: str
+
+
+class Extension(TypedDict):
+    """A student's own due date, with the name of the staff member who granted it."""
+
+    due: int
+    reason: str
+    by: str
+    at: int
+
+
+class Correction(TypedDict):
+    """A corrected score or a comment, with the name of its author."""
+
+    points: float | None
+    comment: str
+    by: str
+    at: int
+
+
+class Grade(Cell):
+    """One student's grade for an assignment. `due` and `state` include their extension.
+
+    `computed` is the score before a correction. While `withheld`, the student sees neither points nor reasons.
+    """
+
+    assignment: Assignment
+    state: AssignmentState
+    due: int | None
+    possible: float
+    computed: float | None
+    submitted_at: int | None
+    withheld: bool
+    has_report: bool
+    extension: Extension | None
+    correction: Correction | None
+
+
+class GradeDetails(Grade):
+    """A grade with its explanation. `notes` describe work that did not count in full."""
+
+    reasons: list[Reason]
+    notes: list[str]
+
+
+class StudentPage(TypedDict):
+    """A student's grades, for the student or for staff. `may_release` is false if a platform or proxy named them."""
+
+    course: CourseSummary
+    student: Student
+    grades: list[Grade]
+    total: float
+    possible: float
+    may_release: bool
+
+
+class Welcome(TypedDict):
+    """What a visitor needs to identify themselves. `you` is the label of a student who already has.
+
+    `names` are the unclaimed names, if the course asks for names. With `sign_on`, only the proxy or a personal link
+    identifies students, and `user` is the name that the proxy sent.
+    """
+
+    id: str
+    title: str
+    asks: Asks
+    self_enrol: bool
+    names: list[str]
+    you: str | None
+    is_staff: bool
+    sign_on: bool
+    user: str | None
+
+
+class Destination(TypedDict):
+    """The page on which an assignment continues, relative to the server's base."""
+
+    path: str
+
+
+class Movable(TypedDict):
+    """A stand-alone class or homework that can be moved into a course."""
+
+    kind: Literal["lecture", "homework"]
+    target: str
+    title: str
+    created: int
+    students: int
+
+
+class Change(TypedDict):
+    """An entry in the record of changes. `by`, `student` and `assignment` are names, or "" if they do not apply.
+
+    `before` and `after` have the values that changed.
+    """
+
+    at: int
+    by: str
+    action: Action
+    student: str
+    assignment: str
+    before: dict[str, Any]
+    after: dict[str, Any]
+
+
+class History(TypedDict):
+    """The record of changes, the newest first. `total` counts all that match the request."""
+
+    changes: list[Change]
+    total: int
+
+
+class ImportedScores(TypedDict):
+    """The number of imported scores, and the names in the file that are not on the roster."""
+
+    imported: int
+    unknown: list[str]
+
+
+class ExportedFile(TypedDict):
+    """A file with its content in base64, and warnings about anything that was left out."""
+
+    name: str
+    content: str
+    notes: list[str]

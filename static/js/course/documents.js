@@ -1,0 +1,501 @@
+// Generated from app/wire/courses.py by `make frame-types`. Do not edit.
+
+/** @typedef {"lecture"|"homework"|"practice"|"quiz"|"project"} KindName */
+
+/** @typedef {"none"|"started"|"missing"|"grading"|"graded"|"failed"} Status */
+
+/** @typedef {"course_created"|"course_changed"|"staff_invited"|"staff_changed"|"staff_revoked"|"roster_updated"|"student_added"|"student_changed"|"student_released"|"student_deleted"|"link_issued"|"work_deleted"|"assignment_added"|"assignment_changed"|"assignment_deleted"|"extended"|"corrected"|"scores_imported"} Action */
+
+/**
+ * A request to create a course. `owner` is the creator's name, and `roster` a CSV file or pasted table.
+ *
+ * `asks` is how students identify themselves. With `self_enrol`, students who are not on the roster may join; by
+ * default they may if there is no roster.
+ * @typedef {object} NewCourse
+ * @property {string} title
+ * @property {string} owner
+ * @property {number} ends
+ * @property {"name"|"id"|"email"} [asks]
+ * @property {boolean|null} [self_enrol]
+ * @property {string} [roster]
+ */
+
+/**
+ * A request to change a course. Omitted fields are unchanged. Only owners may change `ends`.
+ * @typedef {object} CourseChange
+ * @property {string|null} [title]
+ * @property {number|null} [ends]
+ * @property {"name"|"id"|"email"|null} [asks]
+ * @property {boolean|null} [self_enrol]
+ */
+
+/**
+ * An invitation. `login` is the user name or e-mail address that a sign-on proxy sends.
+ * @typedef {object} NewStaff
+ * @property {string} name
+ * @property {"owner"|"assistant"} [role]
+ * @property {string} [login]
+ */
+
+/**
+ * A request to change a staff member. Omitted fields are unchanged.
+ * @typedef {object} StaffChange
+ * @property {string|null} [name]
+ * @property {"owner"|"assistant"|null} [role]
+ * @property {string|null} [login]
+ */
+
+/**
+ * The token from the personal link of a student or a staff member.
+ * @typedef {object} SignIn
+ * @property {string} token
+ */
+
+/**
+ * A new roster. `drop` marks the students who are not in it as dropped. A `preview` changes nothing.
+ * @typedef {object} RosterUpload
+ * @property {string} text
+ * @property {boolean} [drop]
+ * @property {boolean} [preview]
+ */
+
+/**
+ * A request to add one student. `sis_id` is the school's student ID.
+ * @typedef {object} NewStudent
+ * @property {string} name
+ * @property {string} [sis_id]
+ * @property {string} [login]
+ * @property {string} [email]
+ */
+
+/**
+ * A request to change a roster entry. Omitted fields are unchanged.
+ * @typedef {object} StudentChange
+ * @property {string|null} [name]
+ * @property {string|null} [sis_id]
+ * @property {string|null} [login]
+ * @property {string|null} [email]
+ * @property {boolean|null} [dropped]
+ */
+
+/**
+ * A student's name, ID or e-mail address. `sure` confirms one that is not on the roster.
+ * @typedef {object} Identify
+ * @property {string} identity
+ * @property {boolean} [sure]
+ */
+
+/**
+ * A request to free a wrongly chosen name. If work was done under it, `delete_work` must confirm its deletion.
+ * @typedef {object} Release
+ * @property {boolean} [delete_work]
+ */
+
+/**
+ * A request to add an assignment. Omitted `weights` get the defaults of the kind.
+ *
+ * `options` depend on the kind. Lecture: `lesson`, `scenario`. Homework: `lesson`, `scenarios`, `unsigned`. Project:
+ * `stages`, and `source`, which is "report" or "gradescope".
+ * @typedef {object} NewAssignment
+ * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
+ * @property {string} title
+ * @property {number|null} [opens]
+ * @property {number|null} [due]
+ * @property {number|null} [closes]
+ * @property {number} [late_per_day]
+ * @property {{[key: string]: number}} [weights]
+ * @property {{[key: string]: unknown}} [options]
+ */
+
+/**
+ * A request to change an assignment. Omitted fields are unchanged, and null removes a date or a weight.
+ * @typedef {object} AssignmentChange
+ * @property {string|null} [title]
+ * @property {number|null} [opens]
+ * @property {number|null} [due]
+ * @property {number|null} [closes]
+ * @property {number|null} [late_per_day]
+ * @property {{[key: string]: number|null}|null} [weights]
+ * @property {{[key: string]: unknown}|null} [options]
+ */
+
+/**
+ * A request to move a stand-alone class or homework, with the ID `target`, into the course.
+ * @typedef {object} Move
+ * @property {"lecture"|"homework"} kind
+ * @property {string} target
+ */
+
+/**
+ * A later due date for one student. Null removes the extension.
+ * @typedef {object} NewExtension
+ * @property {number|null} due
+ * @property {string} [reason]
+ */
+
+/**
+ * A score that replaces the computed one, and a comment for the student. Null points keep the computed score.
+ * @typedef {object} NewCorrection
+ * @property {number|null} points
+ * @property {string} [comment]
+ */
+
+/**
+ * The text of a file: a report of `orbital-raft test --json`, or the scores that Gradescope exports.
+ * @typedef {object} Upload
+ * @property {string} text
+ */
+
+/**
+ * A request for the gradebook as a file, with all assignments unless `assignments` names some.
+ *
+ * `gradebook` is a Canvas export to fill in. `columns` has column names by assignment ID; the default is the title.
+ * Missing work is exported as 0 or left blank.
+ * @typedef {object} Export
+ * @property {"csv"|"canvas-csv"|"moodle-csv"} form
+ * @property {string[]|null} [assignments]
+ * @property {{[key: string]: string}} [columns]
+ * @property {"zero"|"blank"} [missing]
+ * @property {string|null} [gradebook]
+ */
+
+/**
+ * A course. All its data is deleted at `expires_at`; `expires_soon` is true when pages should warn of that.
+ * @typedef {object} CourseSummary
+ * @property {string} id
+ * @property {string} title
+ * @property {number} ends
+ * @property {number} expires_at
+ * @property {boolean} expires_soon
+ */
+
+/**
+ * A course in the list, with the client's role in it.
+ * @typedef {object} ListedCourse
+ * @property {string} id
+ * @property {string} title
+ * @property {number} ends
+ * @property {number} expires_at
+ * @property {boolean} expires_soon
+ * @property {"owner"|"assistant"|"student"} role
+ * @property {number} students
+ * @property {number} assignments
+ */
+
+/**
+ * The client's courses, the newest first. `may_create` is true with the instructor key.
+ * @typedef {object} CourseList
+ * @property {ListedCourse[]} courses
+ * @property {boolean} may_create
+ */
+
+/**
+ * A staff member. `joined` is false until the invitation is used. The instructor key has the ID "".
+ * @typedef {object} Staff
+ * @property {string} id
+ * @property {string} name
+ * @property {"owner"|"assistant"} role
+ * @property {string} login
+ * @property {boolean} joined
+ */
+
+/**
+ * A personal link. `path` is relative to the server's base, and has the token in its fragment.
+ * @typedef {object} PersonalLink
+ * @property {string} token
+ * @property {string} path
+ */
+
+/**
+ * A staff member's personal link.
+ * @typedef {object} Invitation
+ * @property {string} token
+ * @property {string} path
+ * @property {Staff} staff
+ */
+
+/**
+ * The person whose link was used.
+ * @typedef {object} SignedIn
+ * @property {"owner"|"assistant"|"student"} role
+ * @property {string} name
+ */
+
+/**
+ * An assignment. `target` is the ID of its class or homework; a lecture has none until it is first presented.
+ *
+ * Students see it from `opens`, and can submit until `closes`. `late_per_day` is a percentage. `revision` is that of
+ * its lesson. A lecture is `open` while its class runs.
+ * @typedef {object} Assignment
+ * @property {string} id
+ * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
+ * @property {string} title
+ * @property {"scheduled"|"open"|"closed"} state
+ * @property {number|null} opens
+ * @property {number|null} due
+ * @property {number|null} closes
+ * @property {number} late_per_day
+ * @property {{[key: string]: number}} weights
+ * @property {{[key: string]: unknown}} options
+ * @property {string} revision
+ * @property {string} target
+ * @property {number} possible
+ */
+
+/**
+ * An assignment with the number of students who have a score, are missing, or are being graded.
+ * @typedef {object} AssignmentSummary
+ * @property {string} id
+ * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
+ * @property {string} title
+ * @property {"scheduled"|"open"|"closed"} state
+ * @property {number|null} opens
+ * @property {number|null} due
+ * @property {number|null} closes
+ * @property {number} late_per_day
+ * @property {{[key: string]: number}} weights
+ * @property {{[key: string]: unknown}} options
+ * @property {string} revision
+ * @property {string} target
+ * @property {number} possible
+ * @property {number} graded
+ * @property {number} missing
+ * @property {number} grading
+ * @property {number|null} mean
+ */
+
+/**
+ * A course as its staff see it. `sign_on` is true if a proxy identifies users.
+ * @typedef {object} Course
+ * @property {string} id
+ * @property {string} title
+ * @property {number} ends
+ * @property {number} expires_at
+ * @property {boolean} expires_soon
+ * @property {Staff} you
+ * @property {"name"|"id"|"email"} asks
+ * @property {boolean} self_enrol
+ * @property {boolean} sign_on
+ * @property {Staff[]} staff
+ * @property {number} students
+ * @property {number} joined
+ * @property {AssignmentSummary[]} assignments
+ */
+
+/**
+ * A roster entry. `label` is the name, made distinct for namesakes. `joined` is true once someone has claimed it.
+ *
+ * `listed` is false for students who enrolled themselves. `deletions` has the times at which their work was deleted.
+ * @typedef {object} Student
+ * @property {string} id
+ * @property {string} name
+ * @property {string} label
+ * @property {string} sis_id
+ * @property {string} login
+ * @property {string} email
+ * @property {boolean} joined
+ * @property {boolean} listed
+ * @property {boolean} dropped
+ * @property {number[]} deletions
+ */
+
+/**
+ * The effect of a roster upload, as names. `absent` students are in the course but not in the upload.
+ * @typedef {object} RosterUpdate
+ * @property {string[]} added
+ * @property {string[]} changed
+ * @property {string[]} absent
+ * @property {number} unchanged
+ */
+
+/**
+ * A grade in the gradebook. `points` are final, after penalties and corrections. `late` is in days.
+ * @typedef {object} Cell
+ * @property {"none"|"started"|"missing"|"grading"|"graded"|"failed"} status
+ * @property {number|null} points
+ * @property {number} late
+ * @property {boolean} extended
+ * @property {boolean} corrected
+ * @property {boolean} self_reported
+ */
+
+/**
+ * A student's grades, in the order of the assignments. `total` is out of the gradebook's `possible`.
+ * @typedef {object} Row
+ * @property {string} id
+ * @property {string} name
+ * @property {string} label
+ * @property {string} sis_id
+ * @property {string} login
+ * @property {string} email
+ * @property {boolean} joined
+ * @property {boolean} listed
+ * @property {boolean} dropped
+ * @property {number[]} deletions
+ * @property {Cell[]} cells
+ * @property {number} total
+ */
+
+/**
+ * All stored grades, with the students sorted by name.
+ * @typedef {object} Gradebook
+ * @property {AssignmentSummary[]} assignments
+ * @property {Row[]} students
+ * @property {number} possible
+ */
+
+/**
+ * One line of a grade's explanation. `group` is the title of its scenario or stage, and `says` the feedback.
+ * @typedef {object} Reason
+ * @property {string} group
+ * @property {string} title
+ * @property {number} points
+ * @property {number} possible
+ * @property {string} says
+ */
+
+/**
+ * A student's own due date, with the name of the staff member who granted it.
+ * @typedef {object} Extension
+ * @property {number} due
+ * @property {string} reason
+ * @property {string} by
+ * @property {number} at
+ */
+
+/**
+ * A corrected score or a comment, with the name of its author.
+ * @typedef {object} Correction
+ * @property {number|null} points
+ * @property {string} comment
+ * @property {string} by
+ * @property {number} at
+ */
+
+/**
+ * One student's grade for an assignment. `due` and `state` include their extension.
+ *
+ * `computed` is the score before a correction. While `withheld`, the student sees neither points nor reasons.
+ * @typedef {object} Grade
+ * @property {"none"|"started"|"missing"|"grading"|"graded"|"failed"} status
+ * @property {number|null} points
+ * @property {number} late
+ * @property {boolean} extended
+ * @property {boolean} corrected
+ * @property {boolean} self_reported
+ * @property {Assignment} assignment
+ * @property {"scheduled"|"open"|"closed"} state
+ * @property {number|null} due
+ * @property {number} possible
+ * @property {number|null} computed
+ * @property {number|null} submitted_at
+ * @property {boolean} withheld
+ * @property {boolean} has_report
+ * @property {Extension|null} extension
+ * @property {Correction|null} correction
+ */
+
+/**
+ * A grade with its explanation. `notes` describe work that did not count in full.
+ * @typedef {object} GradeDetails
+ * @property {"none"|"started"|"missing"|"grading"|"graded"|"failed"} status
+ * @property {number|null} points
+ * @property {number} late
+ * @property {boolean} extended
+ * @property {boolean} corrected
+ * @property {boolean} self_reported
+ * @property {Assignment} assignment
+ * @property {"scheduled"|"open"|"closed"} state
+ * @property {number|null} due
+ * @property {number} possible
+ * @property {number|null} computed
+ * @property {number|null} submitted_at
+ * @property {boolean} withheld
+ * @property {boolean} has_report
+ * @property {Extension|null} extension
+ * @property {Correction|null} correction
+ * @property {Reason[]} reasons
+ * @property {string[]} notes
+ */
+
+/**
+ * A student's grades, for the student or for staff. `may_release` is false if a platform or proxy named them.
+ * @typedef {object} StudentPage
+ * @property {CourseSummary} course
+ * @property {Student} student
+ * @property {Grade[]} grades
+ * @property {number} total
+ * @property {number} possible
+ * @property {boolean} may_release
+ */
+
+/**
+ * What a visitor needs to identify themselves. `you` is the label of a student who already has.
+ *
+ * `names` are the unclaimed names, if the course asks for names. With `sign_on`, only the proxy or a personal link
+ * identifies students, and `user` is the name that the proxy sent.
+ * @typedef {object} Welcome
+ * @property {string} id
+ * @property {string} title
+ * @property {"name"|"id"|"email"} asks
+ * @property {boolean} self_enrol
+ * @property {string[]} names
+ * @property {string|null} you
+ * @property {boolean} is_staff
+ * @property {boolean} sign_on
+ * @property {string|null} user
+ */
+
+/**
+ * The page on which an assignment continues, relative to the server's base.
+ * @typedef {object} Destination
+ * @property {string} path
+ */
+
+/**
+ * A stand-alone class or homework that can be moved into a course.
+ * @typedef {object} Movable
+ * @property {"lecture"|"homework"} kind
+ * @property {string} target
+ * @property {string} title
+ * @property {number} created
+ * @property {number} students
+ */
+
+/**
+ * An entry in the record of changes. `by`, `student` and `assignment` are names, or "" if they do not apply.
+ *
+ * `before` and `after` have the values that changed.
+ * @typedef {object} Change
+ * @property {number} at
+ * @property {string} by
+ * @property {"course_created"|"course_changed"|"staff_invited"|"staff_changed"|"staff_revoked"|"roster_updated"|"student_added"|"student_changed"|"student_released"|"student_deleted"|"link_issued"|"work_deleted"|"assignment_added"|"assignment_changed"|"assignment_deleted"|"extended"|"corrected"|"scores_imported"} action
+ * @property {string} student
+ * @property {string} assignment
+ * @property {{[key: string]: unknown}} before
+ * @property {{[key: string]: unknown}} after
+ */
+
+/**
+ * The record of changes, the newest first. `total` counts all that match the request.
+ * @typedef {object} History
+ * @property {Change[]} changes
+ * @property {number} total
+ */
+
+/**
+ * The number of imported scores, and the names in the file that are not on the roster.
+ * @typedef {object} ImportedScores
+ * @property {number} imported
+ * @property {string[]} unknown
+ */
+
+/**
+ * A file with its content in base64, and warnings about anything that was left out.
+ * @typedef {object} ExportedFile
+ * @property {string} name
+ * @property {string} content
+ * @property {string[]} notes
+ */
+
+export {};

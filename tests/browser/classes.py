@@ -102,9 +102,9 @@ def close_vote(presenter: Person) -> None:
 
 def present(page: Page) -> Person:
     """Open the presenter's lab in a new tab of the dashboard's context."""
-    address = page.get_by_role("link", name="Open the lab").get_attribute("href")
-    lab = page.context.new_page()
-    lab.goto(re.sub(r"/class#.*", "", page.url) + (address or ""))
+    with page.context.expect_page() as opened:
+        page.get_by_role("link", name="Open the lab").click()
+    lab = opened.value
     person = Person(lab, Lab(lab), PRESENTER)
     person.lab.ready()
     return person

@@ -45,6 +45,13 @@ def test_the_dashboard_shows_and_exports_grades(
     assert (row["ID number"], row["The Raft algorithm"], row["Maximum grade"]) == ("S7", "1", "15")
 
 
+def test_a_long_name_leaves_the_points_visible(page: Page, new_context: NewContext, server: Server) -> None:
+    student(new_context, server, open_class(page, server).code, "W" * 60)
+    page.get_by_role("button", name="Grades", exact=True).click()
+    points = page.get_by_role("dialog", name="Grades").get_by_role("row", name="WWW").get_by_role("cell").last
+    expect(points).to_be_in_viewport(ratio=0.99, timeout=GRADING_MS)
+
+
 def test_grades_explain_a_run_that_does_not_count(page: Page, own_server: Server) -> None:
     open_class(page, own_server)
     api = f"{own_server.url}/api/homework"

@@ -35,7 +35,7 @@ function save({ name, content }) {
 function table({ students }, lesson) {
   const rows = students.filter((one) => one.lesson === lesson).sort((a, b) => a.student.localeCompare(b.student));
   const cells = rows.map(({ student, id, score, possible }) =>
-    el("tr", {}, el("th", { scope: "row" }, student), el("td", {}, id), el("td", { class: "num" }, words.points(score, possible))),
+    el("tr", {}, el("th", { scope: "row", title: student }, student), el("td", {}, id), el("td", { class: "num" }, words.points(score, possible))),
   );
   const head = el("tr", {}, ...[words.student, words.id, words.score].map((title) => el("th", { scope: "col" }, title)));
   return el("table", {}, el("thead", {}, head), el("tbody", {}, ...cells));

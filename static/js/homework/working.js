@@ -44,6 +44,7 @@ export class Working {
     this.#lab = lab;
     this.#bar = createBar(/** @type {HTMLElement} */ (document.getElementById("top")), words.bar);
     lab.uiState.inClass = { votes: false, whyNot: "", begins: "", splits: new Map(), goOn: () => location.assign(this.#onward()), goOnSays: this.#next ? undefined : words.overview };
+    lab.uiState.inClass.parents = [{ title: this.own.title, href: this.#overview() }];
     this.#tell();
   }
 

@@ -19,10 +19,16 @@ function tool(name, label, does) {
   return el("button", { class: "btn ghost icon", type: "button", "aria-label": label, on: { click: does } }, icon(name));
 }
 
-/** @param {ViewModel} vm @returns {string[]} */
-function crumbs(vm) {
-  if (!vm.lesson) return [vm.title || words.lab];
-  return vm.title && vm.title !== vm.lesson.title ? [vm.lesson.title, vm.title] : [vm.lesson.title];
+/**
+ * Return the breadcrumbs. A class or assignment never links to the catalogue, whose copy of the lesson does not count.
+ * @param {ViewModel} vm
+ * @returns {{title: string, href?: string}[]}
+ */
+function crumbs({ lesson, title, inClass, recorded }) {
+  const current = { title: title || lesson?.title || words.lab };
+  if (inClass?.parents) return [...inClass.parents, current];
+  if (!lesson || lesson.title === current.title) return [current];
+  return [{ title: lesson.title, href: recorded || inClass ? undefined : at("/") }, current];
 }
 
 /**
@@ -98,10 +104,11 @@ export function createTop(root, send) {
       if (look === drawn) return;
       drawn = look;
       const parts = crumbs(vm);
-      trail.replaceChildren(...parts.map((text, i) =>
-        el("li", {}, i === parts.length - 1 ? el("span", { "aria-current": "page" }, text) : vm.recorded ? text : el("a", { href: at("/") }, text))
+      trail.replaceChildren(...parts.map(({ title, href }, i) =>
+        el("li", {}, i === parts.length - 1 ? el("span", { "aria-current": "page" }, title) : href ? el("a", { href }, title) : title)
       ));
-      document.title = `${parts.at(-1)} | Orbital Raft`;
+      if (vm.inClass?.parents) root.querySelector("a.brand")?.setAttribute("href", vm.inClass.parents[0].href);
+      document.title = `${parts.at(-1)?.title} | Orbital Raft`;
       setAttribute(session, "data-state", vm.connection.state);
       said.replaceChildren(...sessionStatus(vm));
       setAttribute(session, "data-recorded", vm.recorded ? (vm.recorded.difference || vm.recorded.imported?.findings ? "differs" : "verified") : null);

@@ -309,6 +309,7 @@ export class Attending {
       vote: this.#openVote(),
       goOn: teaches && !head.ended ? this.#actions.goOn : null,
     };
+    document.body.toggleAttribute("data-voting", Boolean(lab.uiState.inClass.vote));
     this.#ballots?.refresh(this.#votes);
     this.#badge?.update(this.known);
     this.#quick?.update(this.known);

@@ -8,12 +8,12 @@ from starlette.requests import HTTPConnection
 
 from app.assets.static_files import Files
 from app.classroom.classes import Classes
-from app.homework.studies import Studies
+from app.homework.registry import HomeworkRegistry
 from app.journal import Journal
 from app.languages import COOKIE, Languages, Words
 from app.lessons import Catalogue, Library
 from app.live.rooms import Rooms
-from app.lti.course import Courses
+from app.lti.grade_sync import GradeSync
 from app.lti.tool import Tool
 from app.monitoring.metrics import Metrics
 from app.own_raft.live import GuestProgram
@@ -42,9 +42,9 @@ class Context:
     workers: Workers
     journal: Journal
     classes: Classes
-    studies: Studies
+    homework: HomeworkRegistry
     lti: Tool
-    courses: Courses
+    grade_sync: GradeSync
     guest: GuestProgram | None = None
     practice: Practice = field(default_factory=Practice)
 

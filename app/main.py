@@ -16,7 +16,7 @@ from app.assets.static_files import Files
 from app.classroom.classes import Classes
 from app.context import Context
 from app.data import data_folder
-from app.homework.studies import Studies
+from app.homework.registry import HomeworkRegistry
 from app.http.forwarded import ProxyMiddleware
 from app.journal import Journal, SqliteJournal
 from app.journal.copy import BACKUP_NOTE, open_backup
@@ -26,7 +26,7 @@ from app.lessons import Library
 from app.lessons.history import packaged_files
 from app.live.rooms import Rooms
 from app.live.saving.room_store import RoomStore
-from app.lti.course import Courses
+from app.lti.grade_sync import GradeSync
 from app.lti.tool import Tool
 from app.monitoring.logging_json import RequestLog
 from app.monitoring.loop_lag import measure_loop_lag
@@ -128,8 +128,8 @@ def build_context(settings: Settings) -> Context:
     rooms = Rooms(settings, metrics, store)
     classes = Classes(settings, rooms, signer, journal)
     classes.restore()
-    studies = Studies(settings, rooms, signer, journal, library.history)
-    studies.restore()
+    homework = HomeworkRegistry(settings, rooms, signer, journal, library.history)
+    homework.restore()
     tool = Tool(settings, signer)
     pages = Templates(templates, languages, settings.root_path, lambda: files.address)
     return Context(
@@ -144,9 +144,9 @@ def build_context(settings: Settings) -> Context:
         workers,
         journal,
         classes,
-        studies,
+        homework,
         tool,
-        Courses(tool, studies, signer, workers),
+        GradeSync(tool, homework, signer, workers),
     )
 
 
@@ -158,8 +158,8 @@ async def housekeeping(context: Context) -> AsyncIterator[None]:
         asyncio.create_task(context.rooms.sweep_forever()),
         asyncio.create_task(context.rooms.save_forever()),
         asyncio.create_task(context.classes.tidy_forever()),
-        asyncio.create_task(context.studies.tidy_forever()),
-        asyncio.create_task(context.courses.run_forever()),
+        asyncio.create_task(context.homework.tidy_forever()),
+        asyncio.create_task(context.grade_sync.run_forever()),
         asyncio.create_task(measure_loop_lag(context.metrics)),
     ]
     yield

@@ -18,7 +18,7 @@ from app.texts import ClassRoles, Errors, Legal
 from app.wire.classroom import ClassOver, Head, Role, Seat, Split
 from app.wire.server import Error
 
-MOST_PRIVATE: Final = 12
+MAX_PRIVATE_ROOMS: Final = 12
 """Private rooms that one member may begin in one class; each is kept for the export."""
 PRESENTING: Final[tuple[Role, ...]] = ("owner", "presenter")
 
@@ -48,8 +48,8 @@ async def explore(
     async with session.lock_of(member):
         if not anew and (own := await session.own_room(member)) is not None:
             return session.seat(member, own.id), False
-        if len(member.rooms) >= MOST_PRIVATE:
-            says = Errors.own_rooms_limit(MOST_PRIVATE)
+        if len(member.rooms) >= MAX_PRIVATE_ROOMS:
+            says = Errors.own_rooms_limit(MAX_PRIVATE_ROOMS)
             raise RequestError("rooms_limit", says, legal=Legal.room_of_yours(), status=409)
         source = await session.room()
         here = source.broadcast.stream(branch).branch if branch is not None else source.branch
@@ -73,7 +73,7 @@ async def explore(
             time_us=start.now_us,
         )
     session.room_changed(room)
-    session.subscribers.stir(member.id)
+    session.subscribers.mark_changed(member.id)
     return session.seat(member, room.id), True
 
 
@@ -84,7 +84,7 @@ async def switch(session: ClassSession, **switches: Any) -> None:  # noqa: ANN40
     if switches.get("frozen"):
         for room in session.all_rooms():
             room.clock.pause()
-    session.subscribers.stir_all()
+    session.subscribers.mark_all_changed()
     session.subscribers.show()
 
 
@@ -100,7 +100,7 @@ async def hand(session: ClassSession, by: Member, identity: str | None) -> None:
     if identity is not None:
         session.subscribers.call(identity)
     _update_viewers(session)
-    session.subscribers.stir_all()
+    session.subscribers.mark_all_changed()
 
 
 async def reveal(session: ClassSession, question: str, revealed: bool) -> Split:
@@ -115,7 +115,7 @@ async def reveal(session: ClassSession, question: str, revealed: bool) -> Split:
             # The reveal includes the solution.
             session.close(poll)
         await session.log.write("revealed", question=question, revealed=revealed)
-    session.subscribers.stir_all()
+    session.subscribers.mark_all_changed()
     return documents.split(snapshot_of(session), poll)
 
 
@@ -124,7 +124,7 @@ async def raise_hand(session: ClassSession, member: Member, up: bool) -> None:
     if (member.hand is not None) != up:
         async with session.lock:
             await session.log.write("hand", member=member.id, up=up)
-        session.subscribers.stir_all()
+        session.subscribers.mark_all_changed()
 
 
 async def set_role(session: ClassSession, identity: str, role: Role) -> None:
@@ -137,7 +137,7 @@ async def set_role(session: ClassSession, identity: str, role: Role) -> None:
         if session.state.control == identity:
             await session.log.write("handed", member=None)
     _update_viewers(session)
-    session.subscribers.stir_all()
+    session.subscribers.mark_all_changed()
 
 
 async def remove(
@@ -156,7 +156,7 @@ async def remove(
                 viewer.reply(Error(code="not_a_member", says=says))
                 viewer.end()
     session.subscribers.end(ClassOver(code="removed", says=says), identity)
-    session.subscribers.stir_all()
+    session.subscribers.mark_all_changed()
 
 
 async def move(session: ClassSession, room: Room, lesson: str | None, scenario: str | None) -> None:
@@ -173,7 +173,7 @@ async def move(session: ClassSession, room: Room, lesson: str | None, scenario: 
     session.view = None
     session.refused.clear()
     session.catch_up()
-    session.subscribers.stir_all()
+    session.subscribers.mark_all_changed()
     session.subscribers.show()
 
 

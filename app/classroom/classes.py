@@ -12,15 +12,8 @@ from time import time
 from typing import Final
 
 from app.classroom import actions
-from app.classroom.capability import Capability, class_scope, seal, unseal
-from app.classroom.class_list import by_shown_names, entry_of
-from app.classroom.class_log import PREFIX
 from app.classroom.forgetting import forget_class
 from app.classroom.instructor import Instructor
-from app.classroom.login_throttle import Guesses
-from app.classroom.names import LONGEST_NAME, distinct, new_code, new_pseudonym, read_code, read_name, read_title
-from app.classroom.place import Place
-from app.classroom.retention import Retention
 from app.classroom.session import ClassSession
 from app.classroom.state import ClassState, Member
 from app.errors import RequestError
@@ -29,6 +22,13 @@ from app.journal import Journal
 from app.live.room import Room
 from app.live.rooms import Rooms
 from app.monitoring.logging_json import LOGGER
+from app.roster.class_list import by_shown_names, entry_of
+from app.roster.event_log import PREFIX
+from app.roster.login_throttle import LoginThrottle
+from app.roster.names import MAX_NAME_LENGTH, distinct, new_code, new_pseudonym, read_code, read_name, read_title
+from app.roster.resource_link import ResourceLink
+from app.roster.retention import Retention
+from app.roster.tokens import Capability, class_scope, seal, unseal
 from app.security import Signer
 from app.settings import DAY_S, Settings
 from app.texts import Errors, Legal
@@ -72,7 +72,7 @@ class Classes:
     ) -> None:
         """Raises OSError or ValueError when the instructor key cannot be read or made."""
         self.instructor = Instructor(settings.data_dir)
-        self.guesses = Guesses()
+        self.throttle = LoginThrottle()
         self.settings = settings
         self._rooms = rooms
         self._signer = signer
@@ -111,23 +111,27 @@ class Classes:
         room: Room,
         lesson: str | None,
         scenario: str | None,
-        place: Place | None = None,
+        resource_link: ResourceLink | None = None,
         account: Account | None = None,
     ) -> Joined:
         """Open a class in a new room. The person who opens it owns it."""
         title, name = read_title(title), read_name(name)
         state = ClassState(secrets.token_hex(8))
         session = self._session(state)
-        more = {"place": asdict(place)} if place is not None else {}
+        more = {"place": asdict(resource_link)} if resource_link is not None else {}
         await session.log.write("opened", code=self._free_code(), title=title, **more)
         joined = await self._add(session, name, "owner", account=account)
         await actions.move(session, room, lesson, scenario)
         self._sessions[state.id] = session
         return joined
 
-    def at(self, place: Place) -> ClassSession | None:
+    def at(self, resource_link: ResourceLink) -> ClassSession | None:
         """The class behind a link of a course, if one is going on."""
-        going_on = [session for session in self.sessions if session.state.place == place and self._goes_on(session)]
+        going_on = [
+            session
+            for session in self.sessions
+            if session.state.resource_link == resource_link and self._goes_on(session)
+        ]
         return max(going_on, key=lambda session: session.state.opened, default=None)
 
     def restore(self) -> None:
@@ -183,12 +187,12 @@ class Classes:
 
     def look(self, typed: str, address: str) -> ClassSession:
         """The class of a code. Raises RequestError: for a wrong one, always in the same words, and too many of them."""
-        self.guesses.check(address)
+        self.throttle.check(address)
         code = read_code(typed)
         for session in self.sessions:
             if session.state.code == code and self._goes_on(session):
                 return session
-        self.guesses.count(address)
+        self.throttle.count(address)
         says = Errors.no_such_code()
         raise RequestError("unknown_code", says, where="code", legal=Legal.class_code(), status=404)
 
@@ -203,14 +207,14 @@ class Classes:
             return Joined(session, member, is_new=False)
         state = session.state
         person = by_shown_names(state.class_list).get(typed) if picked else None
-        name = read_name(person.name[:LONGEST_NAME] if person is not None else typed)
+        name = read_name(person.name[:MAX_NAME_LENGTH] if person is not None else typed)
         async with session.lock:
             self._check_room_for_another(session)
             own = distinct(name, [other.name for other in state.present_members])
             joined = await self._add(session, own, role, renamed=own != name)
             if person is not None:
                 await session.log.write("identified", member=joined.member.id, entry=entry_of(person))
-        session.subscribers.stir_all()
+        session.subscribers.mark_all_changed()
         return joined
 
     async def admit(self, session: ClassSession, account: Account, role: Role) -> Joined:
@@ -221,10 +225,10 @@ class Classes:
             if known is not None:
                 return Joined(session, known, is_new=False)
             self._check_room_for_another(session)
-            name = read_name(account.person.name[:LONGEST_NAME])
+            name = read_name(account.person.name[:MAX_NAME_LENGTH])
             own = distinct(name, [other.name for other in state.present_members])
             joined = await self._add(session, own, role, renamed=own != name, account=account)
-        session.subscribers.stir_all()
+        session.subscribers.mark_all_changed()
         return joined
 
     def member(self, session: ClassSession, token: str) -> Member | None:
@@ -250,11 +254,11 @@ class Classes:
 
     def come_back(self, session: ClassSession, ticket: str, address: str) -> Joined:
         """Be the member of a ticket. Raises RequestError for one that is used up, forged or expired."""
-        self.guesses.check(address)
+        self.throttle.check(address)
         capability = unseal(ticket, f"ticket {session.state.id}", self._signer, self._clock())
         member = session.member(capability.member) if capability is not None else None
         if capability is None or member is None or ticket in self._used_tickets:
-            self.guesses.count(address)
+            self.throttle.count(address)
             says = Errors.ticket_used()
             raise RequestError("bad_ticket", says, where="ticket", status=403)
         now = int(self._clock())
@@ -266,9 +270,9 @@ class Classes:
 
     def instructor_token(self, key: str, address: str) -> str:
         """A token in return for the instructor key. Raises RequestError for a wrong key."""
-        self.guesses.check(address)
+        self.throttle.check(address)
         if not self.instructor.holds(key):
-            self.guesses.count(address)
+            self.throttle.count(address)
             says = Errors.wrong_instructor_key()
             raise RequestError("bad_instructor_key", says, where="key", status=403)
         expires = int(self._clock()) + INSTRUCTOR_S

@@ -19,7 +19,7 @@ async def start(session: ClassSession, room: Room, demonstration: Demonstration,
     if (scenario := session.known_room(session.state.round.room)) is not None:
         scenario.clock.pause()
     session.subscribers.call()
-    session.subscribers.stir_all()
+    session.subscribers.mark_all_changed()
     session.subscribers.show()
 
 
@@ -33,5 +33,5 @@ async def stop(session: ClassSession) -> None:
         session.view = session.scenario_view
     if (room := session.known_room(demonstration.room)) is not None:
         room.clock.pause()
-    session.subscribers.stir_all()
+    session.subscribers.mark_all_changed()
     session.subscribers.show()

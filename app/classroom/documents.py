@@ -7,12 +7,12 @@ from itertools import islice
 from typing import Any, Final
 
 from app.classroom.capacity import low_limits
-from app.classroom.names import initials, shown_code
 from app.classroom.snapshot import ClassSnapshot
 from app.classroom.standing import looks
 from app.classroom.state import ClassState, Member, Poll, Private
 from app.lessons import Scenario
 from app.lessons.document import question_options
+from app.roster.names import format_code, initials
 from app.wire.classroom import (
     Asked,
     Ballot,
@@ -35,7 +35,7 @@ from app.wire.classroom import (
 )
 from app.wire.server import Option
 
-MOST_PRESENT: Final = 3
+MAX_SHOWN_PRESENT: Final = 3
 
 
 def class_document(snapshot: ClassSnapshot, member: Member) -> ClassDocument:
@@ -73,7 +73,7 @@ def head(snapshot: ClassSnapshot) -> Head:
     until = {poll.id: snapshot.live.countdowns.until(poll.id) for poll in polls}
     return Head(
         id=state.id,
-        code=shown_code(state.code),
+        code=format_code(state.code),
         title=state.title,
         presenter=presenter.name if presenter is not None else "",
         locked=state.locked,
@@ -179,7 +179,7 @@ def presence(snapshot: ClassSnapshot) -> Presence:
     others = () if state.names_hidden else (member for member in here if member.role == "learner")
     return Presence(
         presenter=_present(presenter) if presenter is not None else None,
-        others=[_present(member) for member in islice(others, MOST_PRESENT)],
+        others=[_present(member) for member in islice(others, MAX_SHOWN_PRESENT)],
         count=len(here),
     )
 

@@ -22,7 +22,7 @@ async def forget_member(session: ClassSession, member: Member) -> None:
     await _forget_rooms(session, [private.room for private in member.rooms])
     async with session.lock:
         await session.log.forget_member(member.id, member.name)
-    session.subscribers.stir_all()
+    session.subscribers.mark_all_changed()
 
 
 async def forget_class(session: ClassSession) -> None:

@@ -8,7 +8,6 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from app.classroom.archive import Job, archive
-from app.classroom.class_list import first_of_each, known_people, who_is_who
 from app.classroom.session import ClassSession
 from app.classroom.state import Round
 from app.grading.assignment import Assignment
@@ -25,6 +24,7 @@ from app.grading.work import grade_all
 from app.lessons import Lesson
 from app.lessons.history import LessonHistory
 from app.lessons.revision import LAST_UNNAMED_EDITION, Revision
+from app.roster.class_list import first_of_each, known_people, who_is_who
 from app.security import Signer
 from app.workers import Workers
 

@@ -7,7 +7,7 @@ import os
 from pathlib import Path
 from typing import Final
 
-from app.classroom.names import new_instructor_key
+from app.roster.names import new_instructor_key
 from app.security import same_token
 
 FILE: Final = "instructor.key"

@@ -6,7 +6,6 @@ from collections.abc import Callable, Iterator
 from contextlib import suppress
 from time import time
 
-from app.classroom.capability import seat_key
 from app.classroom.countdowns import Countdowns
 from app.classroom.judging import CachedJudge
 from app.classroom.state import ClassState, Member
@@ -14,6 +13,7 @@ from app.errors import RequestError
 from app.live.room import Room
 from app.live.rooms import Rooms
 from app.live.viewer import Role
+from app.roster.tokens import seat_key
 from app.security import Signer
 from app.settings import Settings
 from app.wire.classroom import Seat, View

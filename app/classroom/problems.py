@@ -83,7 +83,7 @@ async def pose(session: ClassSession, practice: Practice, signer: Signer, type_n
         await session.log.write("posed", question=question, key=asdict(judge.key), digest=part["digest"])
         session.judge = judge
     await demonstrations.stop(session)
-    session.subscribers.stir_all()
+    session.subscribers.mark_all_changed()
     return question
 
 
@@ -95,7 +95,7 @@ async def dismiss(session: ClassSession, question: str) -> None:
             session.close(poll)
         await session.log.write("dismissed")
     await demonstrations.stop(session)
-    session.subscribers.stir_all()
+    session.subscribers.mark_all_changed()
 
 
 async def answer(session: ClassSession, practice: Practice, member: Member, question: str, response: object) -> None:
@@ -118,7 +118,7 @@ async def answer(session: ClassSession, practice: Practice, member: Member, ques
         await session.log.write("attempted", member=member.id, question=question, attempt=attempt.to_json())
     finally:
         problem.pending.discard(member.id)
-    session.subscribers.stir(member.id)
+    session.subscribers.mark_changed(member.id)
 
 
 async def problem_document(session: ClassSession, practice: Practice, member: Member, question: str) -> Document:

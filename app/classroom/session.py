@@ -8,8 +8,6 @@ from contextlib import suppress
 from time import time
 from typing import Final
 
-from app.classroom.capability import member_of
-from app.classroom.class_log import ClassLog
 from app.classroom.live_class import LiveClass
 from app.classroom.snapshot import snapshot_of
 from app.classroom.standing import given_until
@@ -21,6 +19,8 @@ from app.live.commands import WATCHER_FRAMES, answer
 from app.live.room import Admitted, Room
 from app.live.rooms import ROOMS_LIMIT, Lecture, Rooms
 from app.live.viewer import Role, Viewer
+from app.roster.event_log import EventLog
+from app.roster.tokens import member_of
 from app.security import Signer
 from app.settings import Settings
 from app.texts import Errors, Legal
@@ -28,7 +28,7 @@ from app.wire.browser import Answer, AnyBrowserFrame, Resume
 from app.wire.server import Accepted, Question, ServerFrame
 from raft_core.sim.timeline import Branch
 
-MOST_FORKING: Final = 2
+MAX_CONCURRENT_FORKS: Final = 2
 """How many private rooms of a class are made at the same time. When everybody leaves at once, the rest wait."""
 FROZEN: Final = Errors.frozen()
 
@@ -46,11 +46,11 @@ class ClassSession(LiveClass, Lecture):
         clock: Callable[[], float] = time,
     ) -> None:
         super().__init__(state, rooms, signer, settings, clock)
-        self.log = ClassLog(state, journal, clock)
+        self.log = EventLog(state, journal, clock)
         self.subscribers = Subscribers(self, self.log)
         self.lock = asyncio.Lock()
         self.seen_at = clock()
-        self.forking = asyncio.Semaphore(MOST_FORKING)
+        self.forking = asyncio.Semaphore(MAX_CONCURRENT_FORKS)
         self._locks: dict[str, asyncio.Lock] = {}
 
     # Rooms.
@@ -99,7 +99,7 @@ class ClassSession(LiveClass, Lecture):
     def note_refusal(self, member: str) -> None:
         """Show on the dashboard that a member could not get a room."""
         self.refused.add(member)
-        self.subscribers.stir(member)
+        self.subscribers.mark_changed(member)
 
     def is_presenting_in(self, room: str) -> bool:
         """Return whether a room is that of the class's current scenario or demonstration."""
@@ -136,7 +136,7 @@ class ClassSession(LiveClass, Lecture):
         viewer.role = role
         if not isinstance(frame, Resume):
             member.last_act = int(self.clock())
-            self.subscribers.stir(member.id)
+            self.subscribers.mark_changed(member.id)
         if self.state.frozen and not member.presents and not isinstance(frame, WATCHER_FRAMES):
             raise RequestError("frozen", FROZEN, where="type", legal="seek, resume, explain")
         if isinstance(frame, Answer) and room.id == self.state.round.room and member.role == "learner":
@@ -168,7 +168,7 @@ class ClassSession(LiveClass, Lecture):
         if question.came_true is not None and question.came_true != poll.came_true:
             self._decide(room, poll, question.came_true)
         if before != (poll.closed, poll.came_true):
-            self.subscribers.stir_all()
+            self.subscribers.mark_all_changed()
 
     def close(self, poll: Poll) -> None:
         """Take no more answers, and note who was not here to give one."""
@@ -184,7 +184,7 @@ class ClassSession(LiveClass, Lecture):
         if poll is None or poll.closed or member is None or member.id in poll.votes or question.state == "open":
             return
         self._note_vote(poll, member, question.chosen)
-        self.subscribers.stir_all()
+        self.subscribers.mark_all_changed()
 
     def _take_over_answers(self, poll: Poll) -> None:
         """Take over the answers of students who were ahead of the class."""
@@ -203,7 +203,7 @@ class ClassSession(LiveClass, Lecture):
         self.seen_at = self.clock()
         if self.refused and not self.is_presenting_in(room.id):
             self.refused -= {viewer.member for viewer in room.viewers}
-        self.subscribers.stir_room(room)
+        self.subscribers.mark_room_changed(room)
 
     def whose(self, room: str, branch: Branch) -> tuple[str, int | None]:
         """Whose work a branch is: a student's from where it left the class, or the presenter's. Always a pseudonym."""
@@ -243,7 +243,7 @@ class ClassSession(LiveClass, Lecture):
         if poll.came_true is not None:
             # The run went on while the ballot was written down.
             self._decide(room, poll, poll.came_true)
-        self.subscribers.stir_all()
+        self.subscribers.mark_all_changed()
         if role == "control":
             return await answer(room, frame)
         return Accepted(request=frame.request, branch=room.branch.id, position=room.branch.last_position)

@@ -6,11 +6,11 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, Final
 
-from app.classroom.class_list import Named, free_names, without
-from app.classroom.fold import Fold
-from app.classroom.place import Place
 from app.grading.people import Person
 from app.practice.attempts import Attempt
+from app.roster.class_list import RosterMember, free_names, without
+from app.roster.fold import Fold
+from app.roster.resource_link import ResourceLink
 from app.wire.classroom import Cell, Demonstration, Given, Role
 from raft_core.practice import ProblemKey, Response
 
@@ -184,7 +184,7 @@ class ClassState(Fold):
         self.members: dict[str, Member] = {}
         self.rounds: list[Round] = []
         self.class_list: list[Person] = []
-        self.place: Place | None = None
+        self.resource_link: ResourceLink | None = None
         """The link in a course on a learning platform that leads here."""
         self.durations: dict[int, list[int]] = {}
         """How long members took for each step of this round, in seconds."""
@@ -205,9 +205,12 @@ class ClassState(Fold):
         return [member for member in self.present_members if member.role == "learner"]
 
     @property
-    def named(self) -> list[Named]:
+    def named(self) -> list[RosterMember]:
         """The students as the gradebook knows them."""
-        return [Named(each.id, each.pseudonym, each.person or Person(each.name), each.entry) for each in self.students]
+        return [
+            RosterMember(each.id, each.pseudonym, each.person or Person(each.name), each.entry)
+            for each in self.students
+        ]
 
     @property
     def free_names(self) -> list[str]:
@@ -229,7 +232,7 @@ class ClassState(Fold):
 
     def _on_opened(self, data: Mapping[str, Any]) -> None:
         self.code, self.title, self.opened = data["code"], data["title"], data["at"]
-        self.place = Place(**data["place"]) if data.get("place") else None
+        self.resource_link = ResourceLink(**data["place"]) if data.get("place") else None
 
     def _on_moved(self, data: Mapping[str, Any]) -> None:
         if self.rounds:

@@ -9,7 +9,6 @@ from time import monotonic
 from typing import Final
 
 from app.classroom import documents
-from app.classroom.class_log import ClassLog
 from app.classroom.live_class import LiveClass
 from app.classroom.snapshot import ClassSnapshot, snapshot_of
 from app.classroom.standing import progress_of
@@ -17,6 +16,7 @@ from app.classroom.state import Member
 from app.languages import ENGLISH, Words
 from app.live.room import Room
 from app.live.viewer import Stalled
+from app.roster.event_log import EventLog
 from app.wire.classroom import (
     ClassCall,
     ClassChanges,
@@ -39,7 +39,7 @@ NEEDS_S: Final = 5.0
 """How often to check who needs help, which can change just because time passes."""
 VIEW_S: Final = 0.1
 """The presenter's view is sent at most this often."""
-MOST_UNSENT: Final = 32
+MAX_UNSENT: Final = 32
 """A watcher with more unsent frames gets the whole class again instead."""
 
 
@@ -59,7 +59,7 @@ class Watcher:
     @property
     def is_behind(self) -> bool:
         """Whether so much is unsent that sending the whole class takes less."""
-        return len(self._texts) > MOST_UNSENT
+        return len(self._texts) > MAX_UNSENT
 
     def begin(self, text: str) -> None:
         """Send the whole, and nothing that came before."""
@@ -103,7 +103,7 @@ class Watcher:
 class Subscribers:
     """All watchers of a class. It collects changes and sends them at a steady pace."""
 
-    def __init__(self, live: LiveClass, log: ClassLog) -> None:
+    def __init__(self, live: LiveClass, log: EventLog) -> None:
         self._live = live
         self._log = log
         self._watchers: set[Watcher] = set()
@@ -133,19 +133,19 @@ class Subscribers:
         watcher = Watcher(member.id, member.presents, words)
         self._begin(watcher, snapshot_of(self._live))
         self._watchers.add(watcher)
-        self.stir_all()
+        self.mark_all_changed()
         return watcher
 
     def leave(self, watcher: Watcher) -> None:
         """A watcher is gone."""
         self._watchers.discard(watcher)
 
-    def stir(self, member: str) -> None:
+    def mark_changed(self, member: str) -> None:
         """Something about a member may have changed."""
         self._members.add(member)
         self._beat()
 
-    def stir_room(self, room: Room) -> None:
+    def mark_room_changed(self, room: Room) -> None:
         """Something in a room may have changed."""
         self._rooms.add(room.id)
         if not room.viewers:
@@ -155,7 +155,7 @@ class Subscribers:
                     self._note_progress(member)
         self._beat()
 
-    def stir_all(self) -> None:
+    def mark_all_changed(self) -> None:
         """Anything may have changed."""
         self._all = True
         self._beat()

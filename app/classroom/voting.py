@@ -14,10 +14,10 @@ from app.live.commands import answer
 from app.texts import Errors, Legal
 from app.wire.browser import Answer
 
-MOST_OPTIONS: Final = 8
-MOST_QUESTIONS: Final = 50
+MAX_OPTIONS: Final = 8
+MAX_QUESTIONS: Final = 50
 """That a presenter may make up in one scenario."""
-LONGEST: Final = 300
+MAX_TEXT_LENGTH: Final = 300
 """Of a question, and of each answer to choose from."""
 
 
@@ -30,14 +30,14 @@ async def close_vote(session: ClassSession, question: str) -> None:
     if poll.own:
         async with session.lock:
             session.close(poll)
-        session.subscribers.stir_all()
+        session.subscribers.mark_all_changed()
         return
     room = await session.room()
     if room.guide is not None and (held := room.guide.held(room.branch)) is not None and held.id == question:
         await answer(room, Answer(type="answer", request=0, question=question, choice=None))
     else:
         session.close(poll)
-        session.subscribers.stir_all()
+        session.subscribers.mark_all_changed()
 
 
 def count_down(session: ClassSession, question: str, seconds: int | None) -> None:
@@ -47,7 +47,7 @@ def count_down(session: ClassSession, question: str, seconds: int | None) -> Non
         session.countdowns.stop(poll.id)
     else:
         session.countdowns.start(poll.id, seconds, partial(close_vote, session, question))
-    session.subscribers.stir_all()
+    session.subscribers.mark_all_changed()
 
 
 async def ask_class(session: ClassSession, prompt: str, options: Sequence[str]) -> Poll:
@@ -59,7 +59,7 @@ async def ask_class(session: ClassSession, prompt: str, options: Sequence[str]) 
         identity = f"own-{secrets.token_hex(4)}"
         given = [[str(number), says] for number, says in enumerate(options, 1)]
         await session.log.write("asked", question=identity, prompt=prompt, step=0, options=given, own=True)
-    session.subscribers.stir_all()
+    session.subscribers.mark_all_changed()
     return polls[identity]
 
 
@@ -74,14 +74,14 @@ async def answer_class(session: ClassSession, member: Member, question: str, cho
             says = Errors.answered_already()
             raise RequestError("bad_answer", says, where="question", status=409)
         await session.log.write("voted", member=member.id, question=question, choice=choice, position=0)
-    session.subscribers.stir_all()
+    session.subscribers.mark_all_changed()
 
 
 def check_question_limit(session: ClassSession) -> None:
     """Raise RequestError if the presenter may ask no more questions or problems in this scenario."""
-    if sum(poll.own for poll in session.state.round.polls.values()) >= MOST_QUESTIONS:
+    if sum(poll.own for poll in session.state.round.polls.values()) >= MAX_QUESTIONS:
         says = Errors.too_many_own_questions()
-        raise RequestError("questions_limit", says, legal=Legal.at_most(MOST_QUESTIONS), status=409)
+        raise RequestError("questions_limit", says, legal=Legal.at_most(MAX_QUESTIONS), status=409)
 
 
 def close_own_polls(session: ClassSession) -> None:

@@ -11,9 +11,9 @@ from dataclasses import astuple, dataclass
 from hashlib import sha256
 from typing import Final
 
-from app.classroom.place import Place
 from app.journal import Journal, JournalError, Record
 from app.persistence.room_log import read_only
+from app.roster.resource_link import ResourceLink
 
 PREFIX: Final = "deleted-link:"
 
@@ -32,14 +32,14 @@ class DeletedLinks:
     def __init__(self, journal: Journal) -> None:
         self._journal = journal
 
-    def find(self, place: Place) -> Deletion | None:
+    def find(self, resource_link: ResourceLink) -> Deletion | None:
         """Return the latest deletion of a link's homework, if there was one."""
-        records = self._journal.read(_stream(place))
+        records = self._journal.read(_stream(resource_link))
         return Deletion(records[-1].data["at"], records[-1].data["expired"]) if records else None
 
-    async def add(self, place: Place, deletion: Deletion) -> None:
+    async def add(self, resource_link: ResourceLink, deletion: Deletion) -> None:
         """Record a deletion. Raises RequestError if the journal cannot be written."""
-        stream = _stream(place)
+        stream = _stream(resource_link)
         record = Record(stream, "deleted", {"at": deletion.at, "expired": deletion.expired})
         try:
             await self._journal.replace(stream, record)
@@ -47,5 +47,5 @@ class DeletedLinks:
             raise read_only(error) from None
 
 
-def _stream(place: Place) -> str:
-    return PREFIX + sha256(json.dumps(astuple(place)).encode()).hexdigest()
+def _stream(resource_link: ResourceLink) -> str:
+    return PREFIX + sha256(json.dumps(astuple(resource_link)).encode()).hexdigest()

@@ -2,76 +2,76 @@
 
 from __future__ import annotations
 
-from app.classroom.names import shown_code
-from app.homework.study import Study
-from app.homework.task import Score, Student, Task
+from app.homework.session import HomeworkSession
+from app.homework.state import HomeworkState, Score, Student
 from app.lessons import Catalogue
+from app.roster.names import format_code
 from app.wire import homework as wire
 
 
-def task_document(task: Task, catalogue: Catalogue) -> wire.Task:
+def homework_document(state: HomeworkState, catalogue: Catalogue) -> wire.Task:
     """What everybody knows of homework. A scenario that is no longer in the catalogue has its id for a title."""
     try:
-        lesson = catalogue.lesson(task.lesson)
+        lesson = catalogue.lesson(state.lesson)
     except KeyError:
         lesson = None
     known = {scenario.id: scenario for scenario in (lesson.scenarios if lesson is not None else ())}
     return {
-        "homework": task.id,
-        "code": shown_code(task.code),
-        "title": task.title,
-        "lesson": {"id": task.lesson, "title": lesson.title if lesson is not None else task.lesson},
+        "homework": state.id,
+        "code": format_code(state.code),
+        "title": state.title,
+        "lesson": {"id": state.lesson, "title": lesson.title if lesson is not None else state.lesson},
         "scenarios": [
             {"id": name, "title": known[name].title, "minutes": known[name].minutes}
             if name in known
             else {"id": name, "title": name, "minutes": 0}
-            for name in task.scenarios
+            for name in state.scenarios
         ],
-        "due": task.due,
-        "asks": task.asks,
-        "late_per_day": task.late_per_day,
-        "unsigned": task.unsigned,
-        "open": task.open,
-        "in_course": task.place is not None,
+        "due": state.due,
+        "asks": state.asks,
+        "late_per_day": state.late_per_day,
+        "unsigned": state.unsigned,
+        "open": state.open,
+        "in_course": state.resource_link is not None,
     }
 
 
-def own_document(study: Study, student: Student, catalogue: Catalogue) -> wire.Own:
+def student_document(homework: HomeworkSession, student: Student, catalogue: Catalogue) -> wire.Own:
     """Homework as one of its students sees it."""
     return {
-        **task_document(study.task, catalogue),
+        **homework_document(homework.state, catalogue),
         "you": student.identity,
-        "taken": {name: {"met": taken.met, "goals": taken.goals} for name, taken in student.taken.items()},
+        "taken": {name: {"met": each.met, "goals": each.goals} for name, each in student.attempts.items()},
         "handed_in": student.handed_in,
-        "ahead": student.is_ahead,
+        "ahead": student.has_unsubmitted_work,
         "files": student.files,
     }
 
 
-def results_document(study: Study, catalogue: Catalogue, expires_at: float) -> wire.Results:
+def results_document(homework: HomeworkSession, catalogue: Catalogue, expires_at: float) -> wire.Results:
     """Homework as the instructor sees it: a row for everybody who came, and who on the class list has not."""
-    task, people = study.task, study.task.people
-    came = {person for student, person in people.items() if student in task.students}
+    state, people = homework.state, homework.state.people
+    came = {person for student, person in people.items() if student in state.students}
     return {
-        **task_document(task, catalogue),
+        **homework_document(state, catalogue),
         "students": [
             {
                 "id": student.id,
                 "identity": student.identity,
                 "name": people[student.id].name,
-                "listed": people[student.id] in task.class_list,
-                "taken": {name: {"met": taken.met, "goals": taken.goals} for name, taken in student.taken.items()},
+                "listed": people[student.id] in state.class_list,
+                "taken": {name: {"met": each.met, "goals": each.goals} for name, each in student.attempts.items()},
                 "handed_in": student.handed_in,
-                "late": task.days_late(student.handed_in) if student.handed_in is not None else 0,
-                "ahead": student.is_ahead,
+                "late": state.days_late(student.handed_in) if student.handed_in is not None else 0,
+                "ahead": student.has_unsubmitted_work,
                 "files": student.files,
                 "section": student.section,
                 "score": _score(student.score) if student.score is not None else None,
             }
-            for student in task.students.values()
+            for student in state.students.values()
         ],
-        "missing": [person.name for person in task.class_list if person not in came],
-        "listed": len(task.class_list),
+        "missing": [person.name for person in state.class_list if person not in came],
+        "listed": len(state.class_list),
         "expires_at": expires_at,
     }
 

@@ -9,7 +9,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
-from app.classroom.class_list import first_of_each, known_people
 from app.errors import RequestError
 from app.grading.assignment import Assignment
 from app.grading.formats.dashboard import REPORTS, Graded, GradeRequest, assignment_for, with_empty_sheets, write
@@ -20,8 +19,9 @@ from app.grading.results import Result
 from app.grading.sheet import book_of
 from app.grading.texts import Grades
 from app.homework.inbox import Recording
-from app.homework.study import Study
-from app.homework.task import Student
+from app.homework.session import HomeworkSession
+from app.homework.state import Student
+from app.roster.class_list import first_of_each, known_people
 from app.security import Signer
 from app.texts import Errors
 from app.workers import Workers
@@ -30,7 +30,7 @@ NOT_COLLECTED: Final = Grades.not_collected()
 
 
 @dataclass(slots=True, frozen=True)
-class _Homework:
+class _GradingJob:
     """What a process needs to grade homework.
 
     `identities` is how the students said who they are, `people` who they are, `same` which of their ids counts for
@@ -48,63 +48,63 @@ class _Homework:
 
 
 async def grades(
-    study: Study,
+    homework: HomeworkSession,
     signer: Signer,
     workers: Workers,
     wanted: GradeRequest,
     only: Student | None = None,
 ) -> Graded:
     """Grade everybody who came, also those who have handed in nothing; or `only` one student."""
-    task = study.task
-    wanted = replace(wanted, points={**task.points, **wanted.points})
+    state = homework.state
+    wanted = replace(wanted, points={**state.points, **wanted.points})
     if only is not None:
-        person = task.people[only.id]
+        person = state.people[only.id]
         people, students = {only.id: person}, [only.id]
         known: Sequence[Person] = [person]
     else:
-        people, students = task.people, list(task.students)
-        known = known_people(task.named, task.class_list)
-    handed_in = await asyncio.to_thread(lambda: {student: study.inbox.read(student) for student in students})
-    homework = _Homework(
-        assignments_of(study, wanted),
+        people, students = state.people, list(state.students)
+        known = known_people(state.named, state.class_list)
+    handed_in = await asyncio.to_thread(lambda: {student: homework.inbox.read(student) for student in students})
+    job = _GradingJob(
+        assignments_of(homework, wanted),
         signer.key,
-        task.lesson,
+        state.lesson,
         handed_in,
-        {student: task.students[student].identity for student in students},
+        {student: state.students[student].identity for student in students},
         people,
         first_of_each(people, known),
-        {student: task.students[student].missing for student in students},
+        {student: state.students[student].missing for student in students},
     )
-    return await workers.submit(graded, homework, wanted)
+    return await workers.submit(graded, job, wanted)
 
 
-def assignments_of(study: Study, wanted: GradeRequest) -> dict[str, Assignment]:
+def assignments_of(homework: HomeworkSession, wanted: GradeRequest) -> dict[str, Assignment]:
     """Return the homework's assignment by its lesson. Raises RubricError, and RequestError for an unknown lesson."""
-    revisions = study.revisions()
+    revisions = homework.revisions()
     if not revisions:
         raise RequestError("unknown_lesson", Errors.homework_lesson_gone(), where="lesson", status=404)
-    if wanted.lesson not in (None, study.task.lesson):
+    if wanted.lesson not in (None, homework.state.lesson):
         return {}
-    return {study.task.lesson: assignment_for(revisions[0], study.task.scenarios, wanted, revisions)}
+    return {homework.state.lesson: assignment_for(revisions[0], homework.state.scenarios, wanted, revisions)}
 
 
-def graded(homework: _Homework, wanted: GradeRequest) -> Graded:
+def graded(job: _GradingJob, wanted: GradeRequest) -> Graded:
     """Execute every run again and write the grades. For a worker: it takes as long as all the runs together."""
-    assigned = homework.assigned
-    grader = Grader(assigned, homework.key, homework.lesson, detailed=wanted.form == REPORTS)
-    naming = Naming(wanted.names, homework.people, homework.key)
+    assigned = job.assigned
+    grader = Grader(assigned, job.key, job.lesson, detailed=wanted.form == REPORTS)
+    naming = Naming(wanted.names, job.people, job.key)
     traces = [
-        (homework.same[student], _own(grader.grade(f"{each.name}.trace.jsonl", each.text.encode()), each, identity))
-        for student, identity in homework.identities.items()
-        for each in homework.handed_in[student]
+        (job.same[student], _own(grader.grade(f"{each.name}.trace.jsonl", each.text.encode()), each, identity))
+        for student, identity in job.identities.items()
+        for each in job.handed_in[student]
     ]
     traces += [
-        (homework.same[student], Result("", "unreadable", NOT_COLLECTED, lesson=homework.lesson, scenario=scenario))
-        for student, scenarios in homework.missing.items()
+        (job.same[student], Result("", "unreadable", NOT_COLLECTED, lesson=job.lesson, scenario=scenario))
+        for student, scenarios in job.missing.items()
         for scenario in scenarios
     ]
     book = book_of(traces, assigned)
-    return write(with_empty_sheets(book, assigned, dict.fromkeys(homework.same.values())), naming, wanted)
+    return write(with_empty_sheets(book, assigned, dict.fromkeys(job.same.values())), naming, wanted)
 
 
 def _own(result: Result, recording: Recording, identity: str) -> Result:

@@ -26,8 +26,8 @@ class Recording:
 class Inbox:
     """What was handed in for one homework."""
 
-    def __init__(self, task: str, journal: Journal) -> None:
-        self._task = task
+    def __init__(self, homework_id: str, journal: Journal) -> None:
+        self._homework_id = homework_id
         self._journal = journal
 
     async def add(self, student: str, recordings: Sequence[Recording]) -> None:
@@ -55,4 +55,4 @@ class Inbox:
             raise read_only(error) from None
 
     def _stream(self, student: str) -> str:
-        return f"{PREFIX}{self._task}:{student}"
+        return f"{PREFIX}{self._homework_id}:{student}"

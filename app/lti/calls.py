@@ -17,7 +17,7 @@ from app.texts import Parts, PlatformProblems
 from raft_core import ENGINE_VERSION
 
 PATIENCE_S: Final = 15.0
-LARGEST_ANSWER: Final = 8 * 1024 * 1024
+MAX_RESPONSE_BYTES: Final = 8 * 1024 * 1024
 USER_AGENT: Final = f"orbital-raft/{ENGINE_VERSION}"
 """Hosted Canvas rejects requests without a User-Agent."""
 TEMPORARY: Final = (408, 409, 423, 425, 429)
@@ -67,7 +67,7 @@ def _ask(platform: Platform, method: str, url: str, body: bytes | None, headers:
         path = (parts.path or "/") + (f"?{parts.query}" if parts.query else "")
         connection.request(method, path, body, {"Accept": "application/json", "User-Agent": USER_AGENT, **headers})
         with connection.getresponse() as answer:
-            content = answer.read(LARGEST_ANSWER + 1)
+            content = answer.read(MAX_RESPONSE_BYTES + 1)
     except (OSError, HTTPException, ValueError) as error:
         reason = str(error) if isinstance(error, OSError) else ""
         cause = Parts.system_error(type(error).__name__).reworded(reason or type(error).__name__)
@@ -79,8 +79,8 @@ def _ask(platform: Platform, method: str, url: str, body: bytes | None, headers:
         says = PlatformProblems.bad_status(host=host, status=answer.status)
         says = says.reworded(f"{says} {responses.get(answer.status, '')}".rstrip())
         raise PlatformError(says, answer.status, _refusal(answer.status, content))
-    if len(content) > LARGEST_ANSWER:
-        raise PlatformError(PlatformProblems.too_large(host=host, limit=f"{LARGEST_ANSWER:,}"), answer.status)
+    if len(content) > MAX_RESPONSE_BYTES:
+        raise PlatformError(PlatformProblems.too_large(host=host, limit=f"{MAX_RESPONSE_BYTES:,}"), answer.status)
     try:
         document = json.loads(content) if content.strip() else None
     except ValueError:

@@ -7,7 +7,6 @@ from dataclasses import asdict, dataclass, replace
 from datetime import UTC, datetime
 from typing import Any, Final
 
-from app.classroom.place import Place
 from app.errors import RequestError
 from app.grading.compile import assignment_of
 from app.grading.rubric import read_rubric
@@ -16,6 +15,7 @@ from app.lti.content import Content
 from app.lti.launch import CLAIM, VERSION, Launch
 from app.lti.login import refused
 from app.lti.platforms import Platform
+from app.roster.resource_link import ResourceLink
 from app.security import new_token
 from app.texts import Launches
 
@@ -25,7 +25,7 @@ ANSWER_S: Final = 300
 
 
 @dataclass(slots=True, frozen=True)
-class Wish:
+class DeepLinkRequest:
     """What is to be chosen. `back` is where the answer goes, `data` what the platform wants back unchanged.
 
     `place` is a link that is there already, and of which the platform knows nothing: then the lab remembers the answer.
@@ -36,14 +36,14 @@ class Wish:
     back: str
     data: Any = None
     graded: bool = True
-    place: dict[str, str] | None = None
+    resource_link: dict[str, str] | None = None
 
     def document(self) -> dict[str, Any]:
         """The same as JSON."""
         return asdict(self)
 
 
-def wish_of(launch: Launch) -> Wish:
+def read_deep_link_request(launch: Launch) -> DeepLinkRequest:
     """What a launch asks for. Raises RequestError for somebody who does not teach, and for what we do not have."""
     if not launch.teaches:
         raise refused("teachers_only", Launches.teachers_only())
@@ -54,15 +54,15 @@ def wish_of(launch: Launch) -> Wish:
     if not launch.platform.has(back):
         raise refused("bad_return", Launches.bad_return(name=launch.platform.name, url=back[:200]))
     graded = settings.get("accept_lineitem", True) is not False
-    return Wish(launch.platform.id, launch.deployment, back, settings.get("data"), graded)
+    return DeepLinkRequest(launch.platform.id, launch.deployment, back, settings.get("data"), graded)
 
 
-def wish_for(place: Place) -> Wish:
+def deep_link_request_for(resource_link: ResourceLink) -> DeepLinkRequest:
     """What is to be chosen for a link that opens nothing yet."""
-    return Wish(place.platform, place.deployment, "", place=asdict(place))
+    return DeepLinkRequest(resource_link.platform, resource_link.deployment, "", resource_link=asdict(resource_link))
 
 
-def answer_to(wish: Wish, platform: Platform, items: list[dict[str, Any]], now: int) -> dict[str, Any]:
+def answer_to(selection: DeepLinkRequest, platform: Platform, items: list[dict[str, Any]], now: int) -> dict[str, Any]:
     """The claims of our answer."""
     claims = {
         "iss": platform.client_id,
@@ -70,12 +70,12 @@ def answer_to(wish: Wish, platform: Platform, items: list[dict[str, Any]], now: 
         "iat": now,
         "exp": now + ANSWER_S,
         "nonce": new_token(),
-        f"{CLAIM}deployment_id": wish.deployment,
+        f"{CLAIM}deployment_id": selection.deployment,
         f"{CLAIM}message_type": "LtiDeepLinkingResponse",
         f"{CLAIM}version": VERSION,
         f"{DEEP_LINKING}content_items": items,
     }
-    return claims if wish.data is None else {**claims, f"{DEEP_LINKING}data": wish.data}
+    return claims if selection.data is None else {**claims, f"{DEEP_LINKING}data": selection.data}
 
 
 def item_of(content: Content, title: str, url: str, catalogue: Catalogue, *, graded: bool) -> dict[str, Any]:

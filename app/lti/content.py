@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Any, Final
 from urllib.parse import parse_qsl, urlsplit
 
-from app.homework.task import LATEST
+from app.homework.state import MAX_DUE
 from app.lessons import Catalogue
 from app.lti.launch import Launch
 
@@ -79,7 +79,7 @@ def read_content(parameters: Mapping[str, str], catalogue: Catalogue) -> Content
     return Content(
         lesson.id,
         scenarios,
-        int(due) if due.isascii() and due.isdigit() and 0 < int(due[:20]) <= LATEST else None,
+        int(due) if due.isascii() and due.isdigit() and 0 < int(due[:20]) <= MAX_DUE else None,
         min(float(late), 100.0) if late.isascii() and late.replace(".", "", 1).isdigit() else 0.0,
         parameters.get("opens") == OPEN,
     )

@@ -6,12 +6,12 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, Final, Literal
 
-from app.classroom.place import Place
 from app.grading.people import Person
 from app.lti.key_sets import KeySets
 from app.lti.login import Begun, refused
 from app.lti.people import person, text
 from app.lti.platforms import Platform
+from app.roster.resource_link import ResourceLink
 from app.texts import Launches
 
 CLAIM: Final = "https://purl.imsglobal.org/spec/lti/claim/"
@@ -24,7 +24,7 @@ ADMINISTRATORS: Final = tuple(
     f"http://purl.imsglobal.org/vocab/lis/v2/{kind}/person#Administrator" for kind in ("institution", "system")
 )
 VERSION: Final = "1.3.0"
-LONGEST_ID: Final = 255
+MAX_ID_LENGTH: Final = 255
 
 Message = Literal["LtiResourceLinkRequest", "LtiDeepLinkingRequest"]
 MESSAGES: Final = ("LtiResourceLinkRequest", "LtiDeepLinkingRequest")
@@ -50,9 +50,9 @@ class Launch:
     claims: Mapping[str, Any] = field(default_factory=dict)
 
     @property
-    def place(self) -> Place:
+    def resource_link(self) -> ResourceLink:
         """Where the link is."""
-        return Place(self.platform.id, self.deployment, self.course, self.link)
+        return ResourceLink(self.platform.id, self.deployment, self.course, self.link)
 
 
 async def read_launch(token: str, begun: Begun, platform: Platform, keys: KeySets) -> Launch:
@@ -87,7 +87,7 @@ def launch_of(claims: Mapping[str, Any], begun: Begun, platform: Platform) -> La
     if not isinstance(roles, list):
         raise refused("claim_missing", Launches.claim_missing("roles"))
     user = claims.get("sub")
-    if not isinstance(user, str) or not 0 < len(user) <= LONGEST_ID:
+    if not isinstance(user, str) or not 0 < len(user) <= MAX_ID_LENGTH:
         raise refused("claim_missing", Launches.nobody())
     link, course = _part(claims, "resource_link"), _part(claims, "context")
     if message == "LtiResourceLinkRequest" and not text(link, "id"):

@@ -23,11 +23,11 @@ from app.texts import Launches
 
 LOGIN_S: Final = 600
 """How long a login may take: the platform may ask for a password."""
-LONGEST: Final = 4_000
+MAX_LENGTH: Final = 4_000
 """Of a state, which platforms carry in an address, and of what they want back unchanged."""
 LAUNCH: Final = "/lti/launch"
 """Where every launch ends."""
-MOST_REMEMBERED: Final = 2_000
+MAX_PENDING_LOGINS: Final = 2_000
 COOKIE: Final = "orbital-lti-"
 
 
@@ -78,7 +78,7 @@ class Logins:
         Raises RequestError for a platform that is not registered, and for an address that is not ours.
         """
         issuer, target, hint = (asked.get(name, "") for name in ("iss", "target_link_uri", "login_hint"))
-        if not issuer or not target or not hint or max(map(len, asked.values())) > LONGEST:
+        if not issuer or not target or not hint or max(map(len, asked.values())) > MAX_LENGTH:
             raise refused("not_a_login", Launches.not_a_login())
         platform = self._platforms.of(issuer, asked.get("client_id", ""), asked.get("lti_deployment_id", ""))
         if platform is None:
@@ -89,12 +89,12 @@ class Logins:
         storage = asked.get("lti_storage_target", "")[:100]
         begun = Begun(platform.id, home, target, nonce, _hash(secret), storage)
         state = seal(self._purpose, asdict(begun), self._signer, self._clock() + LOGIN_S)
-        if len(state) > LONGEST:
+        if len(state) > MAX_LENGTH:
             raise refused("not_a_login", Launches.not_a_login())
         self._asked[nonce] = dict(asked)
-        if len(self._asked) > MOST_REMEMBERED:
+        if len(self._asked) > MAX_PENDING_LOGINS:
             self._asked.popitem(last=False)
-        wish = {
+        selection = {
             "scope": "openid",
             "response_type": "id_token",
             "response_mode": "form_post",
@@ -106,9 +106,9 @@ class Logins:
             "nonce": nonce,
         }
         if "lti_message_hint" in asked:
-            wish["lti_message_hint"] = asked["lti_message_hint"]
+            selection["lti_message_hint"] = asked["lti_message_hint"]
         joint = "&" if "?" in platform.login_url else "?"
-        return Leaving(platform, begun, state, secret, f"{platform.login_url}{joint}{urlencode(wish)}")
+        return Leaving(platform, begun, state, secret, f"{platform.login_url}{joint}{urlencode(selection)}")
 
     def find(self, state: str) -> tuple[Begun, Platform]:
         """The login of a state. Raises RequestError for one that is forged, too old or not of this process."""

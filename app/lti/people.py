@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from app.grading.people import Person
 
-LONGEST: Final = 90
+MAX_LENGTH: Final = 90
 
 
 def person(user: str, told: Mapping[str, Any], student_id: str) -> Person:
@@ -16,7 +16,7 @@ def person(user: str, told: Mapping[str, Any], student_id: str) -> Person:
     email = text(told, "email")
     parts = " ".join(filter(None, (text(told, "given_name"), text(told, "family_name"))))
     name = text(told, "name") or parts or email or f"Student {sha256(user.encode()).hexdigest()[:4]}"
-    return Person(name[:LONGEST], id=student_id or user, email=email)
+    return Person(name[:MAX_LENGTH], id=student_id or user, email=email)
 
 
 def text(told: Mapping[str, Any], name: str) -> str:

@@ -9,7 +9,7 @@ from typing import Any, Final
 
 from app.security import Signer
 
-LONGEST: Final = 8_000
+MAX_LENGTH: Final = 8_000
 
 
 def seal(purpose: str, document: dict[str, Any], signer: Signer, expires: float) -> str:
@@ -21,7 +21,7 @@ def seal(purpose: str, document: dict[str, Any], signer: Signer, expires: float)
 def unseal(purpose: str, note: str, signer: Signer, now: float) -> dict[str, Any] | None:
     """What a note says; None when it is forged, or for something else. Raises TimeoutError when it is too old."""
     packed, _, signature = note.partition(".")
-    if len(note) > LONGEST or not note.isascii():
+    if len(note) > MAX_LENGTH or not note.isascii():
         return None
     try:
         body = urlsafe_b64decode(packed + "=" * (-len(packed) % 4))

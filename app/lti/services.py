@@ -24,7 +24,7 @@ ASSERTION: Final = "urn:ietf:params:oauth:client-assertion-type:jwt-bearer"
 ASSERTION_S: Final = 300
 EARLY_S: Final = 60
 """An access token is not used in its last minute."""
-MOST_PAGES: Final = 200
+MAX_PAGES: Final = 200
 LINE_ITEM: Final = "application/vnd.ims.lis.v2.lineitem+json"
 SCORE: Final = "application/vnd.ims.lis.v1.score+json"
 RESULT_LIST: Final = "application/vnd.ims.lis.v2.resultcontainer+json"
@@ -72,7 +72,7 @@ class Services:
     async def members(self, platform: Platform, url: str) -> list[dict[str, Any]]:
         """Everybody in a course. Raises PlatformError."""
         found: list[dict[str, Any]] = []
-        for _ in range(MOST_PAGES):
+        for _ in range(MAX_PAGES):
             answer = await self._ask(platform, NAMES, "GET", url, accepted=MEMBERS)
             found += _members_in(answer.document)
             following = _next(answer)
@@ -125,14 +125,14 @@ class Services:
             "exp": int(now) + ASSERTION_S,
             "jti": new_token(),
         }
-        wish = {
+        selection = {
             "grant_type": "client_credentials",
             "client_assertion_type": ASSERTION,
             "client_assertion": await to_thread(self._own_keys.sign, claims),
             "scope": scope,
         }
         kind = {"Content-Type": "application/x-www-form-urlencoded"}
-        document = (await ask(platform, "POST", platform.token_url, urlencode(wish).encode(), kind)).document
+        document = (await ask(platform, "POST", platform.token_url, urlencode(selection).encode(), kind)).document
         token = document.get("access_token") if isinstance(document, dict) else None
         if not isinstance(token, str) or not token.isprintable():
             raise PlatformError(f"{platform.name} gave no access token")

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from app.classroom.standing import looks
 from app.classroom.state import ClassState
-from app.classroom.subscribers import MOST_UNSENT, Watcher
+from app.classroom.subscribers import MAX_UNSENT, Watcher
 from app.live.viewer import Stalled
 from app.wire.classroom import CLASS_UNION, ClassOver, Where
 from tests.app.classmates import (
@@ -225,7 +225,7 @@ def test_stalled_watcher_is_dropped_and_lagging_watcher_is_resynchronized() -> N
 
     assert asyncio.run(stalls())
     watcher = Watcher("ben", presents=True)
-    for _ in range(MOST_UNSENT + 1):
+    for _ in range(MAX_UNSENT + 1):
         watcher.send("a")
     assert watcher.is_behind
     watcher.begin("whole")

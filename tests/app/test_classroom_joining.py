@@ -9,11 +9,11 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from app.classroom.capability import Capability, class_scope, cookie_of, seal, unseal
 from app.classroom.instructor import Instructor
-from app.classroom.login_throttle import FREE, Guesses, TooManyTries
-from app.classroom.names import LETTERS, distinct, initials, new_code, new_pseudonym, read_code, read_name, shown_code
 from app.errors import RequestError
+from app.roster.login_throttle import FREE, LoginThrottle, TooManyTries
+from app.roster.names import LETTERS, distinct, format_code, initials, new_code, new_pseudonym, read_code, read_name
+from app.roster.tokens import Capability, class_scope, cookie_of, seal, unseal
 from app.security import Signer
 from app.server import configure, print_instructor_key
 from tests.app.browser import Browser
@@ -135,7 +135,7 @@ def test_join_codes_avoid_ambiguous_characters() -> None:
     code = new_code()
     assert len(code) == 6
     assert set(code) <= set(LETTERS)
-    assert shown_code("K7F2QX") == "K7F-2QX"
+    assert format_code("K7F2QX") == "K7F-2QX"
     assert read_code(" k7f-2qx ") == read_code("K7F 2QX") == "K7F2QX"
 
 
@@ -215,7 +215,7 @@ def test_ended_and_unknown_classes_are_indistinguishable(serve: Serve) -> None:
 
 def test_code_guessing_is_throttled_even_for_the_correct_code(serve: Serve) -> None:
     owner = presenter(serve())
-    owner.served.context.classes.guesses = Guesses(lambda: 0.0)
+    owner.served.context.classes.throttle = LoginThrottle(lambda: 0.0)
     guesser = person(owner.served)
     told = [
         guesser.client.post("/api/classes/look", json={"code": f"AAA-A{n:02}"}).status_code for n in range(FREE + 1)
@@ -230,19 +230,19 @@ def test_code_guessing_is_throttled_even_for_the_correct_code(serve: Serve) -> N
 
 def test_throttle_expires_and_applies_per_network() -> None:
     now = [0.0]
-    guesses = Guesses(lambda: now[0])
+    throttle = LoginThrottle(lambda: now[0])
     for _ in range(FREE):
-        guesses.check("2001:db8:1:2::7")
-        guesses.count("2001:db8:1:2::7")
+        throttle.check("2001:db8:1:2::7")
+        throttle.count("2001:db8:1:2::7")
     with pytest.raises(TooManyTries) as told:
-        guesses.check("2001:db8:1:2::8")
-    guesses.check("2001:db8:1:3::7")
-    guesses.check("192.0.2.1")
+        throttle.check("2001:db8:1:2::8")
+    throttle.check("2001:db8:1:3::7")
+    throttle.check("192.0.2.1")
     now[0] += told.value.seconds
-    guesses.check("2001:db8:1:2::8")
+    throttle.check("2001:db8:1:2::8")
     for number in range(20_000):
-        guesses.count(f"host-{number}")
-    assert guesses.size <= 10_000
+        throttle.count(f"host-{number}")
+    assert throttle.size <= 10_000
 
 
 # Cookies.

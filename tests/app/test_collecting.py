@@ -22,8 +22,8 @@ def test_points_earned_by_the_clock_after_a_hand_in_are_collected(serve) -> None
     assert scores(teacher, homework) == {"Ada": 0}
 
     # Time runs without another frame from the student, as it does after a hand-in during playback.
-    (study,) = served.context.studies.all
-    room = served.context.rooms.find(study.task.room_names[0])
+    (homework_session,) = served.context.homework.all
+    room = served.context.rooms.find(homework_session.state.room_names[0])
     served.server.servers[0].get_loop().call_soon_threadsafe(room.clock.play, 5.0)
     wait_until(lambda: room.guide.goals(room.branch).points >= 2)
     teacher.ask("PATCH", f"/api/homework/{homework['homework']}", {"open": False})
@@ -35,7 +35,7 @@ def test_grades_explain_a_room_that_could_not_be_collected(serve) -> None:
     teacher = instructor(served)
     homework = set_homework(teacher)
     work(enter(begin(served, homework, "Ada"), homework))
-    forget_room(served, served.context.studies.all[0].task.room_names[0])
+    forget_room(served, served.context.homework.all[0].state.room_names[0])
     teacher.ask("PATCH", f"/api/homework/{homework['homework']}", {"open": False})
     ((problem,),) = [each["problems"] for each in grades(teacher, homework)["students"]]
     assert "the server could not open its room" in problem

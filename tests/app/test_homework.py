@@ -127,7 +127,7 @@ def test_unsubmitted_work_is_collected_at_the_due_date(serve: Serve) -> None:
     path = f"/api/homework/{homework['homework']}"
     teacher.ask("PATCH", path, {"due": int(time.time()) - 60})
     while teacher.ask("GET", f"{path}/results")["students"][0]["handed_in"] is None:
-        served.run(served.context.studies.tidy())
+        served.run(served.context.homework.tidy())
     (row,) = teacher.ask("GET", f"{path}/results")["students"]
     assert (row["late"], row["ahead"]) == (0, False)
     assert scores(teacher, homework) == {"Ada": 2}
@@ -242,9 +242,9 @@ def test_closing_collects_work_and_later_work_does_not_count(serve: Serve) -> No
     for server in ("S1", "S2", "S3"):
         act(line, f"crash {server}")
     teacher.ask("PATCH", path, {"due": int(time.time()) + 1})
-    (study,) = served.context.studies.all
-    while not study.task.collected:
-        served.run(served.context.studies.tidy())
+    (homework_session,) = served.context.homework.all
+    while not homework_session.state.collected:
+        served.run(served.context.homework.tidy())
     assert scores(teacher, homework) == {"Ada": 2}
     teacher.ask("PATCH", path, {"open": True})
     teacher.ask("PATCH", path, {"open": False})

@@ -11,12 +11,12 @@ from pathlib import Path
 
 import pytest
 
-from app.classroom.class_list import read_class_list
-from app.classroom.names import read_identity
 from app.classroom.subscribers import Watcher
 from app.data import data_folder
 from app.errors import RequestError
 from app.languages import ENGLISH, Languages, Words, accepted_languages
+from app.roster.class_list import read_class_list
+from app.roster.names import read_identity
 from app.texts import Errors
 from app.wire.classroom import ClassOver
 from raft_core import event as happened

@@ -11,9 +11,9 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.types import Message, Receive, Scope, Send
 
-from app.classroom.capability import give, take_back
 from app.http.forwarded import ProxyMiddleware, path_of
 from app.main import create_app
+from app.roster.tokens import delete_cookie, set_cookie
 from tests.app.browser import Browser
 
 if TYPE_CHECKING:
@@ -93,8 +93,8 @@ def test_limits_use_the_forwarded_address(make_settings: MakeSettings) -> None:
 def test_cookies_are_scoped_to_the_root_path() -> None:
     request = Request({"type": "http", "scheme": "https", "root_path": "/raft", "path": "/raft/x", "headers": []})
     answer = Response()
-    give(request, answer, "a", "token", 60)
+    set_cookie(request, answer, "a", "token", 60)
     assert "path=/raft;" in answer.headers["set-cookie"].lower()
-    take_back(request, answer, "a")
+    delete_cookie(request, answer, "a")
     paths = [re.findall("path=([^;]+)", cookie.lower())[0] for cookie in answer.headers.getlist("set-cookie")]
     assert sorted(paths) == ["/", "/raft", "/raft"], "an older one lies at the root"

@@ -24,9 +24,9 @@ def tidy_at(served, monkeypatch, now):
     """Run everything that deletes old work, as the server would at another time."""
     context = served.context
     monkeypatch.setattr(room_store, "time", lambda: now)
-    for owner in (context.classes, context.studies, *context.studies.all):
+    for owner in (context.classes, context.homework, *context.homework.all):
         monkeypatch.setattr(owner, "_clock", lambda: now)
-    for tidy in (context.rooms.delete_expired, context.classes.tidy, context.studies.tidy):
+    for tidy in (context.rooms.delete_expired, context.classes.tidy, context.homework.tidy):
         served.run(tidy())
 
 
@@ -76,7 +76,7 @@ def test_graded_work_is_deleted_on_the_date_shown_and_not_before(serve, monkeypa
     assert person(served).ask("POST", f"/api/homework/{homework['homework']}/back", {"token": token})["you"] == "Ada"
     teacher.ask("POST", "/api/instructor", {"key": served.context.classes.instructor.fresh})
     assert scores(teacher, homework) == {"Ada": 2}
-    assert all(rooms.has(room) for room in served.context.studies.all[0].task.room_names)
+    assert all(rooms.has(room) for room in served.context.homework.all[0].state.room_names)
     tidy_at(served, monkeypatch, homework_ends)
     assert served.context.journal.streams("") == served.context.journal.streams("lesson:"), "only lessons are left"
 
@@ -85,8 +85,8 @@ def test_graded_work_is_deleted_on_the_date_shown_and_not_before(serve, monkeypa
 def old_backup(serve, tmp_path):
     """Return a backup with a long-expired room and homework, along with the homework, room ID and instructor key."""
     served = serve()
-    served.context.studies._clock = lambda: time.time() - 900 * DAY_S
-    served.context.studies.expires_at = lambda _: 2**40
+    served.context.homework._clock = lambda: time.time() - 900 * DAY_S
+    served.context.homework.expires_at = lambda _: 2**40
     room = served.open_room()["room"]
     homework = set_homework(instructor(served), due=None)
     ada = begin(served, homework, "Ada")

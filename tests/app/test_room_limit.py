@@ -10,13 +10,13 @@ from typing import TYPE_CHECKING
 import pytest
 
 from app.classroom import actions
-from app.classroom.login_throttle import Guesses
 from app.errors import RequestError
 from app.journal import JournalFull, MemoryJournal, SqliteJournal
 from app.languages import ENGLISH
 from app.live.room import Room
 from app.live.rooms import UNSAVED_IDLE_S, Rooms
 from app.monitoring.metrics import Metrics
+from app.roster.login_throttle import LoginThrottle
 from app.settings import Settings
 from tests.app.class_server import ClassServer
 from tests.app.classmates import LESSON, of, presenter, row_of, student
@@ -75,11 +75,11 @@ def test_settings_fit_a_full_class_behind_one_address(values) -> None:
 
 
 def test_typos_of_a_full_class_do_not_lock_its_address_out() -> None:
-    guesses = Guesses(lambda: 0.0)
+    throttle = LoginThrottle(lambda: 0.0)
     for _ in range(Settings().max_members // 4):
-        guesses.count("192.0.2.1")
-    guesses.check("192.0.2.1")
-    assert guesses.size == 1
+        throttle.count("192.0.2.1")
+    throttle.check("192.0.2.1")
+    assert throttle.size == 1
 
 
 def test_presenter_moves_on_when_every_room_is_watched(serve: Serve) -> None:

@@ -35,7 +35,7 @@ def shared(tmp_path_factory: pytest.TempPathFactory) -> Iterator[FastAPI]:
 def lab(school: School, shared: FastAPI) -> FastAPI:
     """Reset the shared application and register the test platform with it."""
     context = shared.state.context
-    context.studies._studies.clear()
+    context.homework._sessions.clear()
     context.classes._sessions.clear()
     context.lti.key_sets = KeySets()
     context.lti.logins = Logins(context.lti.platforms, context.signer)

@@ -47,8 +47,8 @@ def test_homework_with_a_due_date_becomes_a_graded_link(lab: FastAPI, school: Sc
     }
     school.link("week-3", item["title"], item["custom"])
     browser.launch("ada", "week-3")
-    (study,) = lab.state.context.studies.all
-    assert (study.task.title, study.task.due, study.task.scenarios) == ("Week 3", DUE, ("an-election",))
+    (homework,) = lab.state.context.homework.all
+    assert (homework.state.title, homework.state.due, homework.state.scenarios) == ("Week 3", DUE, ("an-election",))
 
 
 @pytest.mark.parametrize(

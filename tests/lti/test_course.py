@@ -5,7 +5,7 @@ from __future__ import annotations
 import httpx
 import pytest
 
-from app.lti import course
+from app.lti import grade_sync
 from tests.app.classmates import SCENARIO, act, vote
 from tests.app.conftest import Serve
 from tests.app.line import NO_CERTIFICATES
@@ -17,19 +17,19 @@ from tests.lti.students import ELECTION, launch, until
 def test_score_is_sent_automatically_and_updated_when_it_improves(
     serve: Serve, school: School, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(course, "AGAIN_S", (0.2,))
-    monkeypatch.setattr(course, "SETTLE_S", 0.1)
+    monkeypatch.setattr(grade_sync, "AGAIN_S", (0.2,))
+    monkeypatch.setattr(grade_sync, "SETTLE_S", 0.1)
     served = serve()
     served.context.lti.platforms.write([school.register(served.http)])
     school.link("week-3", "Week 3", ELECTION)
     teacher = launch(served, school, "okafor", "week-3")
-    (study,) = served.context.studies.all
-    results = f"/api/homework/{study.task.id}/results"
+    (homework,) = served.context.homework.all
+    results = f"/api/homework/{homework.state.id}/results"
     # The class list has two pages.
     until(lambda: teacher.ask("GET", results)["missing"] == ["Ada Lovelace", "Ben Stone"])
 
     ada = launch(served, school, "ada", "week-3", section='["Tuesday", "Lab 2"]')
-    line = ada.enter(ada.ask("POST", f"/api/homework/{study.task.id}/room", {"scenario": SCENARIO})["seat"])
+    line = ada.enter(ada.ask("POST", f"/api/homework/{homework.state.id}/room", {"scenario": SCENARIO})["seat"])
     vote(line, "stands")
     act(line, "timeout S4")
     (first,) = until(lambda: list(school.scores))

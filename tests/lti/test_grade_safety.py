@@ -11,7 +11,7 @@ import httpx
 import pytest
 
 from app.cli import main
-from app.lti import course
+from app.lti import grade_sync
 from app.lti.launch import ADMINISTRATORS, MEMBERSHIP, teaches
 from app.settings import DAY_S
 from raft_core import ENGINE_VERSION
@@ -29,9 +29,9 @@ ASSISTANT = f"{MEMBERSHIP}/Instructor#TeachingAssistant"
 
 @pytest.fixture
 def served(serve, school, monkeypatch):
-    monkeypatch.setattr(course, "AGAIN_S", (0.05,))
-    monkeypatch.setattr(course, "SETTLE_S", 0.05)
-    monkeypatch.setattr(course, "LOOK_S", 0.05)
+    monkeypatch.setattr(grade_sync, "AGAIN_S", (0.05,))
+    monkeypatch.setattr(grade_sync, "SETTLE_S", 0.05)
+    monkeypatch.setattr(grade_sync, "LOOK_S", 0.05)
     served = serve()
     served.context.lti.platforms.write([school.register(served.http)])
     school.link("week-3", "Week 3", ELECTION, maximum=15)
@@ -39,8 +39,8 @@ def served(serve, school, monkeypatch):
 
 
 def api(served) -> str:
-    (study,) = served.context.studies.all
-    return f"/api/homework/{study.task.id}"
+    (homework,) = served.context.homework.all
+    return f"/api/homework/{homework.state.id}"
 
 
 def open_room(served, student: Person):
@@ -49,17 +49,17 @@ def open_room(served, student: Person):
 
 def wait_until_idle(served) -> None:
     """Wait until no score is scheduled or being sent."""
-    courses = served.context.courses
+    sync = served.context.grade_sync
 
     async def is_idle() -> bool:
-        return not courses._due and not courses._busy
+        return not sync._due and not sync._busy
 
     until(lambda: served.run(is_idle()))
 
 
 def settled_score(served) -> Any:
-    (study,) = served.context.studies.all
-    (student,) = study.task.students.values()
+    (homework,) = served.context.homework.all
+    (student,) = homework.state.students.values()
     until(lambda: student.score is not None and student.score.given == 2)
     wait_until_idle(served)
     return student.score
@@ -86,24 +86,24 @@ def test_course_roles_decide_who_teaches(roles, expected):
 
 
 def test_an_expired_link_creates_no_homework(lab, school, monkeypatch):
-    studies = lab.state.context.studies
+    registry = lab.state.context.homework
     school.link("old", "Week 3", ELECTION)
     Browser(lab, school).launch("ada", "old")
     with monkeypatch.context() as patch:
-        patch.setattr(studies, "_clock", lambda: time.time() + 367 * DAY_S)
-        asyncio.run(studies.tidy())
+        patch.setattr(registry, "_clock", lambda: time.time() + 367 * DAY_S)
+        asyncio.run(registry.tidy())
     student, teacher = (Browser(lab, school).launch(user, "old") for user in ("ada", "okafor"))
     assert code_of(student) == code_of(teacher) == (410, "homework_deleted")
     assert "ask your instructor" in student.text
     assert "add a new link" in teacher.text
-    assert studies.all == []
+    assert registry.all == []
 
 
 def test_a_link_whose_homework_an_earlier_version_deleted_creates_none(lab, school):
     school.link("older", "Week 3", {**ELECTION, "due": str(int(time.time()) - 61 * DAY_S)})
     for user in ("ada", "okafor"):
         assert code_of(Browser(lab, school).launch(user, "older")) == (410, "homework_deleted")
-    assert lab.state.context.studies.all == []
+    assert lab.state.context.homework.all == []
     school.links["older"].custom["due"] = str(int(time.time()) - DAY_S)
     assert Browser(lab, school).launch("ada", "older").status_code == 303
 
@@ -163,7 +163,7 @@ def test_a_restored_copy_sends_no_old_scores(served, serve, school, tmp_path):
     wait_for_next_second()
     assert main(["restore", str(served.context.settings.data_dir), str(tmp_path / "appeal")]) == 0
     restored = serve(data_dir=tmp_path / "appeal")
-    (student,) = restored.context.studies.all[0].task.students.values()
+    (student,) = restored.context.homework.all[0].state.students.values()
     until(lambda: student.score.refusal == "restored")
     assert school.scores == []
 

@@ -13,7 +13,7 @@ import jwt
 import pytest
 from fastapi import FastAPI
 
-from app.homework.task import Task
+from app.homework.state import HomeworkState
 from app.lti.key_sets import KeySets
 from app.lti.own_keys import OwnKeys
 from tests.lti.launches import CLAIM, LAB, Browser, Claims, code_of, token
@@ -32,40 +32,47 @@ def browser(lab: FastAPI, school: School) -> Browser:
 def test_student_identity_comes_from_the_platform(browser: Browser, lab: FastAPI, school: School) -> None:
     answer = browser.launch("ada", "week-3")
     assert answer.status_code == 303, code_of(answer)
-    (study,) = lab.state.context.studies.all
-    assert answer.headers["location"] == f"/lab?homework={study.task.id}&scenario=an-election"
-    own = browser.ask("GET", f"/api/homework/{study.task.id}").json()
+    (homework,) = lab.state.context.homework.all
+    assert answer.headers["location"] == f"/lab?homework={homework.state.id}&scenario=an-election"
+    own = browser.ask("GET", f"/api/homework/{homework.state.id}").json()
     assert (own["title"], own["you"]) == ("Week 3", "Ada Lovelace")
     # The journal contains everything needed after a restart.
-    again = Task(study.task.id)
-    for record in lab.state.context.journal.read(f"homework:{study.task.id}"):
+    again = HomeworkState(homework.state.id)
+    for record in lab.state.context.journal.read(f"homework:{homework.state.id}"):
         again.apply(record.kind, record.data)
-    assert (again.place, again.services, again.students) == (study.task.place, study.task.services, study.task.students)
+    assert (again.resource_link, again.services, again.students) == (
+        homework.state.resource_link,
+        homework.state.services,
+        homework.state.students,
+    )
     assert again.services["home"] == LAB
     # The same user continues in another browser; a different user with the same name is a new student.
     Browser(lab, school).launch("ada", "week-3")
     school.people.append(Someone("ada-2", "Ada Lovelace"))
     Browser(lab, school).launch("ada-2", "week-3")
-    assert [student.identity for student in study.task.students.values()] == ["Ada Lovelace", "Ada Lovelace (2)"]
+    assert [student.identity for student in homework.state.students.values()] == [
+        "Ada Lovelace",
+        "Ada Lovelace (2)",
+    ]
 
 
 def test_course_homework_cannot_be_joined_by_code(browser: Browser, lab: FastAPI, school: School) -> None:
     browser.launch("ada", "week-3")
-    (study,) = lab.state.context.studies.all
+    (homework,) = lab.state.context.homework.all
     stranger = Browser(lab, school)
     for path, more in (("look", {}), ("begin", {"identity": "Ben Stone"})):
-        answer = stranger.ask("POST", f"/api/homework/{path}", json={"code": study.task.code, **more})
+        answer = stranger.ask("POST", f"/api/homework/{path}", json={"code": homework.state.code, **more})
         assert (answer.status_code, answer.json()["code"]) == (403, "opens_elsewhere")
 
 
 def test_teacher_can_open_only_their_own_courses_results(browser: Browser, lab: FastAPI, school: School) -> None:
     answer = browser.launch("okafor", "week-3")
-    (study,) = lab.state.context.studies.all
-    assert answer.headers["location"] == f"/homework/results#{study.task.id}"
-    results = f"/api/homework/{study.task.id}/results"
+    (homework,) = lab.state.context.homework.all
+    assert answer.headers["location"] == f"/homework/results#{homework.state.id}"
+    results = f"/api/homework/{homework.state.id}/results"
     assert browser.ask("GET", results).json()["title"] == "Week 3"
     # Only the server's instructor may get the signing key, because it covers every course.
-    assert browser.ask("GET", f"/api/homework/{study.task.id}/autograder").json()["code"] == "instructor_only"
+    assert browser.ask("GET", f"/api/homework/{homework.state.id}/autograder").json()["code"] == "instructor_only"
     other = Browser(lab, school)
     other.launch("okafor", "week-3", lambda claims: claims[f"{CLAIM}context"].update(id="course-8"))
     assert other.ask("GET", results).json()["code"] == "instructor_only"
@@ -142,7 +149,7 @@ FORGED: dict[str, tuple[str, Any]] = {
 def test_launch_with_invalid_claims_is_rejected(case: str, browser: Browser, lab: FastAPI) -> None:
     code, change = FORGED[case]
     assert code_of(browser.launch("ada", "week-3", change)) == (403, code)
-    assert lab.state.context.studies.all == []
+    assert lab.state.context.homework.all == []
 
 
 def test_small_clock_skew_is_tolerated(browser: Browser) -> None:
@@ -167,7 +174,7 @@ def test_launch_must_finish_in_the_browser_that_started_it(browser: Browser, lab
     # The page offers to restart the login instead.
     assert answer.status_code == 200
     assert "/lti/login?" in answer.text
-    assert lab.state.context.studies.all == []
+    assert lab.state.context.homework.all == []
 
 
 def test_forged_or_expired_state_is_rejected(browser: Browser, lab: FastAPI) -> None:

@@ -10,28 +10,28 @@ from starlette.responses import JSONResponse, StreamingResponse
 from app.classroom import actions
 from app.classroom.actions import PRESENTING
 from app.classroom.archive import archive
-from app.classroom.capability import cookie_of, take_back
 from app.classroom.classes import Classes
 from app.classroom.forgetting import forget_member
 from app.classroom.gradebook import grades
 from app.context import Context
 from app.grading.formats.dashboard import GradeRequest
+from app.roster.tokens import cookie_of, delete_cookie
 from app.routes.classes.requests import (
     NO_STORE,
     ClassAuth,
-    Nothing,
+    EmptyRequest,
 )
 
 
 def keeping_router(context: Context, classes: Classes) -> APIRouter:
     """Create the export and deletion routes."""
     router = APIRouter(prefix="/api/classes/{identity}")
-    asking = ClassAuth(context, classes)
+    auth = ClassAuth(context, classes)
 
     @router.get("/traces")
     async def traces(request: Request, identity: str, names: bool = False) -> Response:
         """Download a ZIP archive of all members' signed traces."""
-        session = asking.session(request, identity, *PRESENTING, may_be_over=True)
+        session = auth.session(request, identity, *PRESENTING, may_be_over=True)
         headers = {"Content-Disposition": _saved_as(session.state.code, names, "zip"), **NO_STORE}
         pieces = archive(session, context.signer, names)
         return StreamingResponse(pieces, media_type="application/zip", headers=headers)
@@ -39,7 +39,7 @@ def keeping_router(context: Context, classes: Classes) -> APIRouter:
     @router.get("/gradebook")
     async def table(request: Request, identity: str, names: bool = False) -> Response:
         """Replay and grade the traces, and return a CSV with one row per student and goal or question."""
-        session = asking.session(request, identity, *PRESENTING, may_be_over=True)
+        session = auth.session(request, identity, *PRESENTING, may_be_over=True)
         made = await grades(
             session, context.signer, context.workers, context.library.history, GradeRequest(names=names)
         )
@@ -49,29 +49,29 @@ def keeping_router(context: Context, classes: Classes) -> APIRouter:
     @router.post("/forget")
     async def forget_me(request: Request, identity: str) -> JSONResponse:
         """Delete the requesting member's name and work."""
-        await asking.body(request, Nothing)
-        session, member = asking.member(request, identity, may_be_over=True)
+        await auth.body(request, EmptyRequest)
+        session, member = auth.member(request, identity, may_be_over=True)
         await forget_member(session, member)
         answer = JSONResponse({})
-        take_back(request, answer, cookie_of(identity), in_frames=context.lti.is_used)
+        delete_cookie(request, answer, cookie_of(identity), in_frames=context.lti.is_used)
         return answer
 
     @router.post("/members/{other}/forget")
     async def forget_other(request: Request, identity: str, other: str) -> JSONResponse:
         """Delete another member's name, answers and private rooms."""
-        await asking.body(request, Nothing)
-        session = asking.session(request, identity, *PRESENTING, may_be_over=True)
+        await auth.body(request, EmptyRequest)
+        session = auth.session(request, identity, *PRESENTING, may_be_over=True)
         await forget_member(session, actions.member_of(session, other, may_be_removed=True))
         return JSONResponse({})
 
     @router.delete("")
     async def forget(request: Request, identity: str) -> JSONResponse:
         """Delete the class and all its data."""
-        asking.check_origin(request)
-        session = asking.session(request, identity, "owner", may_be_over=True)
+        auth.check_origin(request)
+        session = auth.session(request, identity, "owner", may_be_over=True)
         await classes.forget(session)
         answer = JSONResponse({})
-        take_back(request, answer, cookie_of(identity), in_frames=context.lti.is_used)
+        delete_cookie(request, answer, cookie_of(identity), in_frames=context.lti.is_used)
         return answer
 
     return router

@@ -13,7 +13,6 @@ from pydantic import Field
 from starlette.responses import JSONResponse
 
 from app.classroom.actions import PRESENTING, member_of
-from app.classroom.class_list import list_document, read_class_list
 from app.classroom.classes import Classes
 from app.classroom.gradebook import grades
 from app.classroom.session import ClassSession
@@ -23,6 +22,7 @@ from app.grading.formats.canvas import GradebookError
 from app.grading.formats.dashboard import REPORTS, TOTALS, TOTALS_CSV, Graded, GradeRequest
 from app.grading.formats.exports import ExportError
 from app.languages import Words
+from app.roster.class_list import list_document, read_class_list
 from app.routes.classes.requests import MAX_TABLE_BYTES, NO_STORE, Body, ClassAuth
 
 MAX_POINTS: Final = 10_000
@@ -45,7 +45,7 @@ class Points(Body):
     unsigned: float | None = Field(None, ge=0, le=100)
 
 
-class Grading(Body):
+class GradesRequest(Body):
     """A request for grades. The Canvas format also needs the exported gradebook to fill in."""
 
     form: Literal["totals", "totals-csv", "canvas-csv", "moodle-csv", "reports"]
@@ -60,7 +60,7 @@ class Grading(Body):
 
 
 async def answer(
-    making: Awaitable[Graded], body: Grading, code: str, listed: dict[str, Any], expires_at: int
+    making: Awaitable[Graded], body: GradesRequest, code: str, listed: dict[str, Any], expires_at: int
 ) -> JSONResponse:
     """Respond with the totals and the class list, or with a file. Raises RequestError if the export fails."""
     try:
@@ -74,13 +74,13 @@ async def answer(
     return JSONResponse(file, headers=NO_STORE)
 
 
-class Listing(Body):
+class ClassListRequest(Body):
     """A request to set the class list. Empty text removes it."""
 
     text: str
 
 
-class Identifying(Body):
+class IdentifyRequest(Body):
     """A request to link a member to a class list entry. With null, the member is matched by name."""
 
     entry: str | None = Field(max_length=400)
@@ -89,13 +89,13 @@ class Identifying(Body):
 def grades_router(context: Context, classes: Classes) -> APIRouter:
     """Create the routes for grades and the class list."""
     router = APIRouter(prefix="/api/classes/{identity}")
-    asking = ClassAuth(context, classes)
+    auth = ClassAuth(context, classes)
 
     @router.post("/grades")
     async def make(request: Request, identity: str) -> JSONResponse:
         """Grade all students, and return the totals or a file."""
-        body = await asking.body(request, Grading, MAX_TABLE_BYTES)
-        session = asking.session(request, identity, *PRESENTING, may_be_over=True)
+        body = await auth.body(request, GradesRequest, MAX_TABLE_BYTES)
+        session = auth.session(request, identity, *PRESENTING, may_be_over=True)
         options = body.options(context.words(request))
         making = grades(session, context.signer, context.workers, context.library.history, options)
         return await answer(making, body, session.state.code, _list_document(session), classes.expires_at(session))
@@ -103,14 +103,14 @@ def grades_router(context: Context, classes: Classes) -> APIRouter:
     @router.get("/retention")
     async def retention(request: Request, identity: str) -> JSONResponse:
         """Return when the class and its grades will be deleted."""
-        session = asking.session(request, identity, *PRESENTING, may_be_over=True)
+        session = auth.session(request, identity, *PRESENTING, may_be_over=True)
         return JSONResponse({"expires_at": classes.expires_at(session)}, headers=NO_STORE)
 
     @router.put("/list")
     async def keep_list(request: Request, identity: str) -> JSONResponse:
         """Replace the class list."""
-        body = await asking.body(request, Listing, MAX_TABLE_BYTES)
-        session = asking.session(request, identity, *PRESENTING, may_be_over=True)
+        body = await auth.body(request, ClassListRequest, MAX_TABLE_BYTES)
+        session = auth.session(request, identity, *PRESENTING, may_be_over=True)
         people = read_class_list(body.text)
         async with session.lock:
             await session.log.write("listed", people=[asdict(person) for person in people])
@@ -119,8 +119,8 @@ def grades_router(context: Context, classes: Classes) -> APIRouter:
     @router.put("/members/{other}/entry")
     async def identify(request: Request, identity: str, other: str) -> JSONResponse:
         """Link a member to a class list entry."""
-        body = await asking.body(request, Identifying)
-        session = asking.session(request, identity, *PRESENTING, may_be_over=True)
+        body = await auth.body(request, IdentifyRequest)
+        session = auth.session(request, identity, *PRESENTING, may_be_over=True)
         found = member_of(session, other)
         async with session.lock:
             await session.log.write("identified", member=found.id, entry=body.entry)

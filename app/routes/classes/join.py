@@ -11,25 +11,25 @@ from fastapi import APIRouter, Request
 from starlette.responses import JSONResponse
 
 from app.classroom.actions import PRESENTING, check_role
-from app.classroom.capability import INSTRUCTOR_COOKIE, cookie_of, give, take_back, token_in
-from app.classroom.class_list import as_table, read_class_list
 from app.classroom.classes import INSTRUCTOR_S, Classes, Joined
-from app.classroom.names import read_name, read_title, shown_code
-from app.classroom.place import is_teacher
 from app.context import Context
 from app.errors import RequestError
 from app.http.rate_limits import address_of
+from app.roster.class_list import as_table, read_class_list
+from app.roster.names import format_code, read_name, read_title
+from app.roster.resource_link import is_teacher
+from app.roster.tokens import INSTRUCTOR_COOKIE, cookie_of, delete_cookie, read_cookie, set_cookie
 from app.routes.classes.requests import (
     MAX_TABLE_BYTES,
     NO_STORE,
     ClassAuth,
-    Code,
-    Joining,
-    Key,
-    Linked,
-    Nothing,
-    Opening,
-    Ticket,
+    CodeRequest,
+    CreateClassRequest,
+    EmptyRequest,
+    JoinRequest,
+    QrCodeRequest,
+    SignInRequest,
+    TicketRequest,
     lesson_ids,
     new_room,
 )
@@ -41,28 +41,28 @@ MAX_LISTS: Final = 10
 def instructor_router(context: Context, classes: Classes) -> APIRouter:
     """Create the routes for instructor sign-in."""
     router = APIRouter()
-    asking = ClassAuth(context, classes)
+    auth = ClassAuth(context, classes)
 
     @router.get("/api/instructor")
     async def instructor(request: Request) -> JSONResponse:
         """Return whether the client is signed in as the instructor."""
-        return JSONResponse({"known": asking.is_instructor(request)}, headers=NO_STORE)
+        return JSONResponse({"known": auth.is_instructor(request)}, headers=NO_STORE)
 
     @router.post("/api/instructor")
     async def show_key(request: Request) -> JSONResponse:
         """Sign in with the instructor key."""
-        body = await asking.body(request, Key)
+        body = await auth.body(request, SignInRequest)
         token = classes.instructor_token(body.key, address_of(request))
         answer = JSONResponse({"known": True})
-        give(request, answer, INSTRUCTOR_COOKIE, token, INSTRUCTOR_S)
+        set_cookie(request, answer, INSTRUCTOR_COOKIE, token, INSTRUCTOR_S)
         return answer
 
     @router.delete("/api/instructor")
     async def forget_key(request: Request) -> JSONResponse:
         """Sign out as the instructor."""
-        asking.check_origin(request)
+        auth.check_origin(request)
         answer = JSONResponse({"known": False})
-        take_back(request, answer, INSTRUCTOR_COOKIE)
+        delete_cookie(request, answer, INSTRUCTOR_COOKIE)
         return answer
 
     return router
@@ -71,13 +71,13 @@ def instructor_router(context: Context, classes: Classes) -> APIRouter:
 def opening_router(context: Context, classes: Classes) -> APIRouter:
     """Create the routes for creating and listing classes."""
     router = APIRouter()
-    asking = ClassAuth(context, classes)
+    auth = ClassAuth(context, classes)
 
     @router.post("/api/classes")
     async def open_class(request: Request) -> JSONResponse:
         """Create a class and its presenter's room."""
-        body = await asking.body(request, Opening, MAX_TABLE_BYTES)
-        asking.check_instructor(request)
+        body = await auth.body(request, CreateClassRequest, MAX_TABLE_BYTES)
+        auth.check_instructor(request)
         read_title(body.title)
         read_name(body.name)
         people = read_class_list(body.students)
@@ -91,11 +91,11 @@ def opening_router(context: Context, classes: Classes) -> APIRouter:
     @router.get("/api/classes")
     async def list_classes(request: Request) -> JSONResponse:
         """List the server's classes. Requires the instructor key."""
-        asking.check_instructor(request)
+        auth.check_instructor(request)
         known = [
             {
                 "class": session.state.id,
-                "code": shown_code(session.state.code),
+                "code": format_code(session.state.code),
                 "title": session.state.title,
                 "members": len(session.state.students),
                 "opened": session.state.opened,
@@ -109,9 +109,11 @@ def opening_router(context: Context, classes: Classes) -> APIRouter:
     @router.get("/api/lists")
     async def class_lists(request: Request) -> JSONResponse:
         """Return the most recent class lists from classes and homework, for reuse."""
-        asking.check_instructor(request)
+        auth.check_instructor(request)
         lists = [(session.state.opened, session.state.title, session.state.class_list) for session in classes.sessions]
-        lists += [(study.task.set, study.task.title, study.task.class_list) for study in context.studies.all]
+        lists += [
+            (homework.state.set, homework.state.title, homework.state.class_list) for homework in context.homework.all
+        ]
         known: dict[str, dict[str, object]] = {}
         for _, title, people in sorted(lists, key=lambda each: each[0], reverse=True):
             text = as_table(people)
@@ -122,9 +124,9 @@ def opening_router(context: Context, classes: Classes) -> APIRouter:
     @router.post("/api/classes/{identity}/owner")
     async def own_again(request: Request, identity: str) -> JSONResponse:
         """Sign in as a class's owner from another browser."""
-        await asking.body(request, Nothing)
+        await auth.body(request, EmptyRequest)
         if not _taught(context, request, identity):
-            asking.check_instructor(request)
+            auth.check_instructor(request)
         session = classes.find(identity)
         owner = session.state.presenter
         if owner is None:
@@ -134,8 +136,8 @@ def opening_router(context: Context, classes: Classes) -> APIRouter:
     @router.post("/api/classes/{identity}/qr")
     async def draw(request: Request, identity: str) -> JSONResponse:
         """Return a link's QR code as rows of 0 (light) and 1 (dark). POST keeps the link out of access logs."""
-        body = await asking.body(request, Linked)
-        _, member = asking.member(request, identity)
+        body = await auth.body(request, QrCodeRequest)
+        _, member = auth.member(request, identity)
         check_role(member, *PRESENTING)
         rows = segno.make_qr(body.link, error="m").matrix
         return JSONResponse({"rows": ["".join(map(str, row)) for row in rows]})
@@ -146,14 +148,14 @@ def opening_router(context: Context, classes: Classes) -> APIRouter:
 def joining_router(context: Context, classes: Classes) -> APIRouter:
     """Create the routes for joining a class."""
     router = APIRouter()
-    asking = ClassAuth(context, classes)
+    auth = ClassAuth(context, classes)
 
     @router.post("/api/classes/look")
     async def look(request: Request) -> JSONResponse:
         """Look up a class by its join code, and report whether the client is already a member."""
-        body = await asking.body(request, Code)
+        body = await auth.body(request, CodeRequest)
         session = classes.look(body.code, address_of(request))
-        member = classes.member(session, token_in(request, cookie_of(session.state.id)))
+        member = classes.member(session, read_cookie(request, cookie_of(session.state.id)))
         presenter = session.state.presenter
         return JSONResponse(
             {
@@ -169,15 +171,15 @@ def joining_router(context: Context, classes: Classes) -> APIRouter:
     @router.post("/api/classes/join")
     async def join(request: Request) -> JSONResponse:
         """Join a class."""
-        body = await asking.body(request, Joining)
+        body = await auth.body(request, JoinRequest)
         session = classes.look(body.code, address_of(request))
-        member = classes.member(session, token_in(request, cookie_of(session.state.id)))
+        member = classes.member(session, read_cookie(request, cookie_of(session.state.id)))
         return _welcome(request, classes, await classes.join(session, body.name, body.role, member, picked=body.picked))
 
     @router.post("/api/classes/{identity}/back")
     async def come_back(request: Request, identity: str) -> JSONResponse:
         """Rejoin on another device with a ticket from the presenter."""
-        body = await asking.body(request, Ticket)
+        body = await auth.body(request, TicketRequest)
         return _welcome(request, classes, classes.come_back(classes.find(identity), body.ticket, address_of(request)))
 
     return router
@@ -186,9 +188,9 @@ def joining_router(context: Context, classes: Classes) -> APIRouter:
 def _taught(context: Context, request: Request, identity: str) -> bool:
     """Return whether a class has ended, and the request is from a teacher of its course on a learning platform."""
     state = next((each.state for each in context.classes.sessions if each.state.id == identity), None)
-    if state is None or state.place is None or not state.ended:
+    if state is None or state.resource_link is None or not state.ended:
         return False
-    return is_teacher(state.place, token_in(request, state.place.cookie), context.signer, time())
+    return is_teacher(state.resource_link, read_cookie(request, state.resource_link.cookie), context.signer, time())
 
 
 def _welcome(request: Request, classes: Classes, joined: Joined) -> JSONResponse:
@@ -196,7 +198,7 @@ def _welcome(request: Request, classes: Classes, joined: Joined) -> JSONResponse
     session, member = joined.session, joined.member
     document = {
         "class": session.state.id,
-        "code": shown_code(session.state.code),
+        "code": format_code(session.state.code),
         "member": member.id,
         "role": member.role,
         "name": member.name,
@@ -204,7 +206,7 @@ def _welcome(request: Request, classes: Classes, joined: Joined) -> JSONResponse
         "seat": session.seat(member, session.state.round.shown_room).model_dump(),
     }
     answer = JSONResponse(document, 201 if joined.is_new else 200, headers=NO_STORE)
-    give(request, answer, cookie_of(session.state.id), *classes.token(session, member))
+    set_cookie(request, answer, cookie_of(session.state.id), *classes.token(session, member))
     return answer
 
 

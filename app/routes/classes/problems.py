@@ -14,7 +14,7 @@ from app.classroom.classes import Classes
 from app.context import Context
 from app.live.opening import OpenRoomRequest, open_room
 from app.practice.documents import translate
-from app.routes.classes.requests import NO_STORE, Body, ClassAuth, Nothing
+from app.routes.classes.requests import NO_STORE, Body, ClassAuth, EmptyRequest
 from app.wire.classroom import Demonstration
 
 
@@ -76,7 +76,7 @@ def problems_router(context: Context, classes: Classes) -> APIRouter:
     @router.post("/problems/{question}/dismiss")
     async def dismiss(request: Request, identity: str, question: str) -> JSONResponse:
         """Take the problem off all screens, and return the class to its scenario."""
-        await auth.body(request, Nothing)
+        await auth.body(request, EmptyRequest)
         await problems.dismiss(auth.session(request, identity, *PRESENTING), question)
         return JSONResponse({})
 

@@ -9,17 +9,17 @@ from fastapi import Request
 from pydantic import BaseModel, ConfigDict, Field, ValidationError
 
 from app.classroom.actions import check_role
-from app.classroom.capability import INSTRUCTOR_COOKIE, cookie_of, token_in
 from app.classroom.classes import Classes
 from app.classroom.session import ClassSession
 from app.classroom.state import Member
-from app.classroom.voting import LONGEST, MOST_OPTIONS
+from app.classroom.voting import MAX_OPTIONS, MAX_TEXT_LENGTH
 from app.context import Context
 from app.errors import RequestError
 from app.http.own_pages import check_origin, check_type
 from app.http.request_body import read_body
 from app.live.opening import OpenRoomRequest, open_room
 from app.live.room import Room
+from app.roster.tokens import INSTRUCTOR_COOKIE, cookie_of, read_cookie
 from app.texts import Errors
 from app.wire.classroom import Role
 from app.wire.validation import invalid_field
@@ -36,23 +36,23 @@ class Body(BaseModel):
     model_config = ConfigDict(extra="forbid", strict=True)
 
 
-class Nothing(Body):
+class EmptyRequest(Body):
     """An empty request body."""
 
 
-class Linked(Body):
+class QrCodeRequest(Body):
     """A link to show as a QR code."""
 
     link: str = Field(min_length=1, max_length=400)
 
 
-class Key(Body):
+class SignInRequest(Body):
     """A request to sign in with the instructor key."""
 
     key: str = Field(max_length=200)
 
 
-class Opening(Body):
+class CreateClassRequest(Body):
     """A request to create a class."""
 
     title: str = Field(max_length=200)
@@ -62,20 +62,20 @@ class Opening(Body):
     students: str = Field("", description="the class list")
 
 
-class Moving(Body):
+class MoveClassRequest(Body):
     """A request to move the class to another lesson or scenario."""
 
     lesson: str | None = Field(None, max_length=200)
     scenario: str | None = Field(None, max_length=200)
 
 
-class Code(Body):
+class CodeRequest(Body):
     """A request to look up a join code."""
 
     code: str = Field(max_length=200)
 
 
-class Joining(Body):
+class JoinRequest(Body):
     """A request to join a class."""
 
     code: str = Field(max_length=200)
@@ -84,13 +84,13 @@ class Joining(Body):
     picked: bool = Field(False, description="the name is one of the class list")
 
 
-class Ticket(Body):
+class TicketRequest(Body):
     """A request to rejoin with a ticket from the presenter."""
 
     ticket: str = Field(max_length=1_000)
 
 
-class Exploring(Body):
+class ExploreRequest(Body):
     """A request for a private room. By default it starts at the presenter's current position."""
 
     anew: bool = False
@@ -121,24 +121,24 @@ class RevealRequest(Body):
     revealed: bool = True
 
 
-class Voting(Body):
+class CloseVoteRequest(Body):
     """A request to close a vote after `seconds`. 0 closes it immediately, and null cancels the countdown."""
 
     question: str = Field(max_length=200)
     seconds: int | None = Field(ge=0, le=3_600)
 
 
-Option = Annotated[str, Field(min_length=1, max_length=LONGEST)]
+Option = Annotated[str, Field(min_length=1, max_length=MAX_TEXT_LENGTH)]
 
 
 class CustomQuestionRequest(Body):
     """A request to ask a custom question."""
 
-    prompt: str = Field(min_length=1, max_length=LONGEST)
-    options: list[Option] = Field(min_length=2, max_length=MOST_OPTIONS)
+    prompt: str = Field(min_length=1, max_length=MAX_TEXT_LENGTH)
+    options: list[Option] = Field(min_length=2, max_length=MAX_OPTIONS)
 
 
-class Answering(Body):
+class AnswerRequest(Body):
     """An answer to a custom question."""
 
     question: str = Field(max_length=200)
@@ -188,7 +188,7 @@ class ClassAuth:
 
     def is_instructor(self, request: Request) -> bool:
         """Return whether the client is signed in as the instructor."""
-        return self._classes.is_instructor(token_in(request, INSTRUCTOR_COOKIE))
+        return self._classes.is_instructor(read_cookie(request, INSTRUCTOR_COOKIE))
 
     def check_instructor(self, request: Request) -> None:
         """Raise RequestError unless the client is signed in as the instructor."""
@@ -201,7 +201,7 @@ class ClassAuth:
     ) -> tuple[ClassSession, Member]:
         """Return the class and the requesting member, who must have one of `roles` if any are given."""
         session = self._classes.find(identity)
-        member = self._classes.member(session, token_in(request, cookie_of(identity)))
+        member = self._classes.member(session, read_cookie(request, cookie_of(identity)))
         if member is None:
             says = Errors.not_in_class()
             status = HTTPStatus.UNAUTHORIZED
@@ -217,7 +217,7 @@ class ClassAuth:
         return self.member(request, identity, *roles, may_be_over=may_be_over)[0]
 
 
-async def new_room(context: Context, request: Request, body: Opening | Moving) -> Room:
+async def new_room(context: Context, request: Request, body: CreateClassRequest | MoveClassRequest) -> Room:
     """Create a presenter's room without registering it. The room limit does not apply to it."""
     wanted = OpenRoomRequest(lesson=body.lesson, scenario=body.scenario)
     words = context.words(request)

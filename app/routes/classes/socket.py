@@ -10,13 +10,13 @@ from pydantic import TypeAdapter, ValidationError
 from starlette.responses import JSONResponse
 from starlette.websockets import WebSocketDisconnect
 
-from app.classroom.capability import cookie_of, token_in
 from app.classroom.classes import Classes
 from app.classroom.session import ClassSession
 from app.classroom.state import Member
 from app.classroom.subscribers import Watcher
 from app.context import Context
 from app.errors import RequestError
+from app.roster.tokens import cookie_of, read_cookie
 from app.routes.connections import (
     BAD_KEY,
     ROOM_OVER,
@@ -70,7 +70,7 @@ def class_socket_router(context: Context, classes: Classes) -> APIRouter:
 
 def _admit(classes: Classes, websocket: WebSocket, identity: str) -> tuple[ClassSession, Member]:
     session = classes.find(identity)
-    member = classes.member(session, token_in(websocket, cookie_of(identity)))
+    member = classes.member(session, read_cookie(websocket, cookie_of(identity)))
     if member is None:
         raise RequestError("not_a_member", Errors.not_in_class(), where="cookie", status=401)
     if session.state.ended:

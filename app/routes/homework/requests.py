@@ -8,42 +8,42 @@ from fastapi import Request
 from pydantic import Field
 from starlette.responses import Response
 
-from app.classroom.capability import give, token_in
 from app.context import Context
 from app.errors import RequestError
 from app.grading.sources import MAX_BYTES
-from app.homework.study import Study
-from app.homework.task import LATEST, Asks, Student
+from app.homework.session import HomeworkSession
+from app.homework.state import MAX_DUE, IdentityKind, Student
+from app.roster.tokens import read_cookie, set_cookie
 from app.routes.classes.requests import Body, ClassAuth
 from app.texts import Errors
 
 MAX_FILE_BYTES: Final = MAX_BYTES
 
 
-class Changing(Body):
+class UpdateHomeworkRequest(Body):
     """A request to change an assignment. Omitted fields are unchanged; a null `due` removes the due date."""
 
     title: str | None = Field(None, max_length=200)
-    due: int | None = Field(None, ge=0, le=LATEST, description="seconds since 1970")
+    due: int | None = Field(None, ge=0, le=MAX_DUE, description="seconds since 1970")
     late_per_day: float | None = Field(None, ge=0, le=100)
     unsigned: float | None = Field(None, ge=0, le=100)
     open: bool | None = None
 
 
-class Setting(Body):
+class CreateHomeworkRequest(Body):
     """A request to create an assignment. Without `scenarios`, it covers the whole lesson."""
 
     title: str = Field(max_length=200)
     lesson: str = Field(max_length=200)
     scenarios: list[str] = Field(default_factory=list, max_length=200)
-    due: int | None = Field(None, ge=0, le=LATEST, description="seconds since 1970")
-    asks: Asks = "name"
+    due: int | None = Field(None, ge=0, le=MAX_DUE, description="seconds since 1970")
+    asks: IdentityKind = "name"
     late_per_day: float = Field(0, ge=0, le=100)
     unsigned: float = Field(0, ge=0, le=100)
     students: str = Field("", description="the class list")
 
 
-class Beginning(Body):
+class BeginRequest(Body):
     """A request to start an assignment. `sure` confirms an identity that is not on the class list."""
 
     code: str = Field(max_length=200)
@@ -51,20 +51,20 @@ class Beginning(Body):
     sure: bool = False
 
 
-class Link(Body):
+class PersonalLinkRequest(Body):
     """The token from a student's personal link."""
 
     token: str = Field(max_length=1_000)
 
 
-class Opening(Body):
+class OpenScenarioRequest(Body):
     """A request to open one of the assignment's scenarios."""
 
     scenario: str = Field(max_length=200)
     anew: bool = False
 
 
-class File(Body):
+class UploadRequest(Body):
     """An uploaded trace or offline page."""
 
     text: str
@@ -80,34 +80,36 @@ class HomeworkAuth(ClassAuth):
 
     def __init__(self, context: Context) -> None:
         super().__init__(context, context.classes)
-        self._studies = context.studies
+        self._registry = context.homework
 
-    def known(self, request: Request, study: Study) -> Student | None:
+    def known(self, request: Request, homework: HomeworkSession) -> Student | None:
         """Return the student identified by the request's cookie, or None."""
-        return self._studies.student(study, token_in(request, cookie_of(study.task.id)))
+        return self._registry.student(homework, read_cookie(request, cookie_of(homework.state.id)))
 
-    def student(self, request: Request, identity: str) -> tuple[Study, Student]:
+    def student(self, request: Request, identity: str) -> tuple[HomeworkSession, Student]:
         """Return the assignment and the requesting student. Raises RequestError if the client has not started it."""
-        study = self._studies.find(identity)
-        student = self.known(request, study)
+        homework = self._registry.find(identity)
+        student = self.known(request, homework)
         if student is None:
             says = Errors.unknown_browser()
             raise RequestError("not_a_student", says, where="cookie", legal="POST /api/homework/begin", status=401)
-        return study, student
+        return homework, student
 
-    def overseen(self, request: Request, identity: str) -> Study:
+    def managed(self, request: Request, identity: str) -> HomeworkSession:
         """Return the assignment if the client is the instructor or a teacher of its LMS course."""
         if not self._teaches(request, identity):
             self.check_instructor(request)
-        return self._studies.find(identity)
+        return self._registry.find(identity)
 
     def _teaches(self, request: Request, identity: str) -> bool:
-        study = next((study for study in self._studies.all if study.task.id == identity), None)
-        place = study.task.place if study is not None else None
+        homework = next((homework for homework in self._registry.all if homework.state.id == identity), None)
+        resource_link = homework.state.resource_link if homework is not None else None
         return (
-            study is not None and place is not None and self._studies.is_teacher(study, token_in(request, place.cookie))
+            homework is not None
+            and resource_link is not None
+            and self._registry.is_teacher(homework, read_cookie(request, resource_link.cookie))
         )
 
-    def remember(self, request: Request, answer: Response, study: Study, student: Student) -> None:
+    def remember(self, request: Request, answer: Response, homework: HomeworkSession, student: Student) -> None:
         """Set the cookie that identifies the student."""
-        give(request, answer, cookie_of(study.task.id), *self._studies.token(study, student))
+        set_cookie(request, answer, cookie_of(homework.state.id), *self._registry.token(homework, student))

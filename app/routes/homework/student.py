@@ -8,160 +8,172 @@ from typing import Final
 from fastapi import APIRouter, Request, Response
 from starlette.responses import JSONResponse
 
-from app.classroom.capability import take_back
 from app.context import Context
 from app.errors import RequestError
 from app.grading.naming import PSEUDONYM
 from app.grading.pages import is_page, traces_in
 from app.grading.people import plain
 from app.grading.signature import check_signature
-from app.homework.documents import own_document, task_document
+from app.homework.documents import homework_document, student_document
 from app.homework.gradebook import recordings_zip
-from app.homework.study import Study
-from app.homework.task import Student
+from app.homework.session import HomeworkSession
+from app.homework.state import Student
 from app.http.rate_limits import address_of
 from app.live.opening import OpenRoomRequest, open_room
 from app.live.room import Room
-from app.routes.classes.requests import NO_STORE, Code, Nothing
-from app.routes.homework.requests import MAX_FILE_BYTES, Beginning, File, HomeworkAuth, Link, Opening, cookie_of
+from app.roster.tokens import delete_cookie
+from app.routes.classes.requests import NO_STORE, CodeRequest, EmptyRequest
+from app.routes.homework.requests import (
+    MAX_FILE_BYTES,
+    BeginRequest,
+    HomeworkAuth,
+    OpenScenarioRequest,
+    PersonalLinkRequest,
+    UploadRequest,
+    cookie_of,
+)
 from app.texts import Errors, Legal, Parts
 from raft_core.text import TextError, text_of
 from raft_core.trace.read import TraceError, read_header, read_trace
 
 
-def beginning_router(context: Context) -> APIRouter:
+def enrolment_router(context: Context) -> APIRouter:
     """Create the routes that need only the homework code or a personal link."""
     router = APIRouter(prefix="/api/homework")
-    asking, studies = HomeworkAuth(context), context.studies
+    auth, registry = HomeworkAuth(context), context.homework
 
-    def welcome(request: Request, study: Study, student: Student, status: int) -> JSONResponse:
-        answer = JSONResponse(own_document(study, student, study.catalogue), status, headers=NO_STORE)
-        asking.remember(request, answer, study, student)
+    def welcome(request: Request, homework: HomeworkSession, student: Student, status: int) -> JSONResponse:
+        answer = JSONResponse(student_document(homework, student, homework.catalogue), status, headers=NO_STORE)
+        auth.remember(request, answer, homework, student)
         return answer
 
     @router.post("/look")
     async def look(request: Request) -> JSONResponse:
         """Look up an assignment by its code, and report whether the client has already started it."""
-        body = await asking.body(request, Code)
-        study = studies.look(body.code, address_of(request))
-        student, task = asking.known(request, study), study.task
-        if student is None and task.place is not None:
+        body = await auth.body(request, CodeRequest)
+        homework = registry.look(body.code, address_of(request))
+        student, state = auth.known(request, homework), homework.state
+        if student is None and state.resource_link is not None:
             raise RequestError("opens_elsewhere", Errors.opens_in_course(), where="homework", status=403)
-        names = [task.identity_of(person) for person in task.class_list] if task.asks == "name" else []
-        free = [name for name in names if task.taken_by(name) is None]
+        names = [state.identity_of(person) for person in state.class_list] if state.asks == "name" else []
+        free = [name for name in names if state.taken_by(name) is None]
         you = student.identity if student is not None else None
-        return JSONResponse({**task_document(task, study.catalogue), "names": free, "you": you}, headers=NO_STORE)
+        return JSONResponse(
+            {**homework_document(state, homework.catalogue), "names": free, "you": you}, headers=NO_STORE
+        )
 
     @router.post("/begin")
     async def begin(request: Request) -> JSONResponse:
         """Start the assignment under the given identity."""
-        body = await asking.body(request, Beginning)
-        study = studies.look(body.code, address_of(request))
-        known = asking.known(request, study)
-        student = known if known is not None else await studies.begin(study, body.identity, body.sure)
-        return welcome(request, study, student, 200 if known is not None else 201)
+        body = await auth.body(request, BeginRequest)
+        homework = registry.look(body.code, address_of(request))
+        known = auth.known(request, homework)
+        student = known if known is not None else await registry.begin(homework, body.identity, body.sure)
+        return welcome(request, homework, student, 200 if known is not None else 201)
 
     @router.post("/{identity}/back")
     async def come_back(request: Request, identity: str) -> JSONResponse:
         """Continue in another browser, with the student's personal link."""
-        body = await asking.body(request, Link)
-        study = studies.find(identity)
-        student = studies.student(study, body.token)
+        body = await auth.body(request, PersonalLinkRequest)
+        homework = registry.find(identity)
+        student = registry.student(homework, body.token)
         if student is None:
             says = Errors.link_not_valid()
             raise RequestError("bad_ticket", says, where="token", status=403)
-        return welcome(request, study, student, 200)
+        return welcome(request, homework, student, 200)
 
     return router
 
 
-def taking_router(context: Context) -> APIRouter:
+def work_router(context: Context) -> APIRouter:
     """Create the routes for students who have started the assignment."""
     router = APIRouter(prefix="/api/homework/{identity}")
-    asking, studies = HomeworkAuth(context), context.studies
+    auth, registry = HomeworkAuth(context), context.homework
 
     @router.get("")
     async def whole(request: Request, identity: str) -> JSONResponse:
         """Return the assignment and the student's progress."""
-        study, student = asking.student(request, identity)
-        return JSONResponse(own_document(study, student, study.catalogue), headers=NO_STORE)
+        homework, student = auth.student(request, identity)
+        return JSONResponse(student_document(homework, student, homework.catalogue), headers=NO_STORE)
 
     @router.get("/link")
     async def link(request: Request, identity: str) -> JSONResponse:
         """Return the token for the student's personal link."""
-        study, student = asking.student(request, identity)
-        token, _ = studies.token(study, student)
+        homework, student = auth.student(request, identity)
+        token, _ = registry.token(homework, student)
         return JSONResponse({"token": token}, headers=NO_STORE)
 
     @router.post("/room")
     async def enter(request: Request, identity: str) -> JSONResponse:
         """Open the student's room for a scenario, or start the scenario over."""
-        body = await asking.body(request, Opening)
-        study, student = asking.student(request, identity)
+        body = await auth.body(request, OpenScenarioRequest)
+        homework, student = auth.student(request, identity)
         words = context.words(request)
 
         async def new_room() -> Room:
-            if not study.task.open:
+            if not homework.state.open:
                 raise RequestError("homework_closed", Errors.homework_closed(), where="homework", status=403)
             context.rooms.check_space()
-            wanted = OpenRoomRequest(lesson=study.task.lesson, scenario=body.scenario)
-            return await open_room(wanted, study.catalogue, context.settings, context.metrics, context.workers, words)
+            wanted = OpenRoomRequest(lesson=homework.state.lesson, scenario=body.scenario)
+            return await open_room(
+                wanted, homework.catalogue, context.settings, context.metrics, context.workers, words
+            )
 
-        seat = await study.seat_of(student, body.scenario, body.anew, new_room)
+        seat = await homework.seat_of(student, body.scenario, body.anew, new_room)
         return JSONResponse({"seat": seat.model_dump()}, headers=NO_STORE)
 
     @router.post("/hand-in")
     async def hand_in(request: Request, identity: str) -> JSONResponse:
         """Submit all of the student's work so far."""
-        await asking.body(request, Nothing)
-        study, student = asking.student(request, identity)
-        _check_open(study)
-        await study.hand_in(student)
-        return JSONResponse(own_document(study, student, study.catalogue), headers=NO_STORE)
+        await auth.body(request, EmptyRequest)
+        homework, student = auth.student(request, identity)
+        _check_open(homework)
+        await homework.hand_in(student)
+        return JSONResponse(student_document(homework, student, homework.catalogue), headers=NO_STORE)
 
     @router.post("/files")
     async def hand_in_file(request: Request, identity: str) -> JSONResponse:
         """Submit a trace or offline page that was recorded elsewhere."""
-        body = await asking.body(request, File, MAX_FILE_BYTES)
-        study, student = asking.student(request, identity)
-        _check_open(study)
+        body = await auth.body(request, UploadRequest, MAX_FILE_BYTES)
+        homework, student = auth.student(request, identity)
+        _check_open(homework)
         content = body.text.encode()
         traces = [trace.decode() for trace in traces_in(content).values()] if is_page(content) else [body.text]
         if not traces and b"</html>" not in content.lower():
             raise _unreadable(Errors.page_cut_off())
         for trace in traces or [""]:
-            _check_trace(trace, study, student, context.signer.key)
+            _check_trace(trace, homework, student, context.signer.key)
             await asyncio.to_thread(_check_complete, trace)
-        await study.hand_in_files(student, traces)
-        return JSONResponse(own_document(study, student, study.catalogue), headers=NO_STORE)
+        await homework.hand_in_files(student, traces)
+        return JSONResponse(student_document(homework, student, homework.catalogue), headers=NO_STORE)
 
     @router.get("/traces")
     async def traces(request: Request, identity: str) -> Response:
         """Download the student's work as signed traces, for submission elsewhere."""
-        study, student = asking.student(request, identity)
-        recordings = [(each.name, each.text) for each in await study.recordings(student)]
-        headers = {"Content-Disposition": f'attachment; filename="homework-{study.task.code}.zip"', **NO_STORE}
+        homework, student = auth.student(request, identity)
+        recordings = [(each.name, each.text) for each in await homework.recordings(student)]
+        headers = {"Content-Disposition": f'attachment; filename="homework-{homework.state.code}.zip"', **NO_STORE}
         return Response(recordings_zip({"": recordings}), media_type="application/zip", headers=headers)
 
     @router.post("/forget")
     async def forget(request: Request, identity: str) -> JSONResponse:
         """Delete the student's identity and work."""
-        await asking.body(request, Nothing)
-        study, student = asking.student(request, identity)
-        await study.forget_student(student)
+        await auth.body(request, EmptyRequest)
+        homework, student = auth.student(request, identity)
+        await homework.forget_student(student)
         answer = JSONResponse({})
-        take_back(request, answer, cookie_of(identity), in_frames=context.lti.is_used)
+        delete_cookie(request, answer, cookie_of(identity), in_frames=context.lti.is_used)
         return answer
 
     return router
 
 
-def _check_open(study: Study) -> None:
-    if not study.task.open:
+def _check_open(homework: HomeworkSession) -> None:
+    if not homework.state.open:
         raise RequestError("homework_closed", Errors.homework_closed(), where="homework", status=403)
 
 
-def _check_trace(text: str, study: Study, student: Student, key: bytes) -> None:
+def _check_trace(text: str, homework: HomeworkSession, student: Student, key: bytes) -> None:
     """Raise RequestError unless the text is a trace of this assignment that no other student recorded."""
     header = read_header(text.partition("\n")[0].removeprefix("\ufeff"))
     if header is None:
@@ -169,9 +181,9 @@ def _check_trace(text: str, study: Study, student: Student, key: bytes) -> None:
         legal = Legal.recording()
         raise RequestError("bad_file", says, where="text", legal=legal, status=422)
     lesson, _, scenario = header.lesson.partition("/")
-    if lesson != study.task.lesson or scenario not in study.task.scenarios:
+    if lesson != homework.state.lesson or scenario not in homework.state.scenarios:
         says = Errors.recording_of_another(header.lesson or Parts.the_sandbox())
-        raise RequestError("bad_file", says, where="text", legal=list(study.task.scenarios), status=422)
+        raise RequestError("bad_file", says, where="text", legal=list(homework.state.scenarios), status=422)
     names_another = header.participant and plain(header.participant) != plain(student.identity)
     is_signed = check_signature(text.encode(), key) == "valid"
     if is_signed and names_another and not PSEUDONYM.fullmatch(header.participant):
@@ -191,4 +203,4 @@ def _unreadable(says: str) -> RequestError:
     return RequestError("unreadable_file", says, where="text", legal=Legal.recording(), status=422)
 
 
-ROUTERS: Final = (beginning_router, taking_router)
+ROUTERS: Final = (enrolment_router, work_router)

@@ -12,15 +12,15 @@ from urllib.parse import urlencode
 from fastapi import APIRouter, Request, Response
 from starlette.responses import HTMLResponse, JSONResponse, RedirectResponse
 
-from app.classroom.capability import give, token_in
 from app.context import Context
 from app.errors import RequestError
 from app.http.own_pages import check_origin
-from app.lti.choosing import wish_for, wish_of
+from app.lti.choosing import deep_link_request_for, read_deep_link_request
 from app.lti.launch import Launch, read_launch
 from app.lti.login import LOGIN_S, Begun, read_note, refused
 from app.lti.platforms import Platform, origin_of
 from app.lti.sealed import seal
+from app.roster.tokens import read_cookie, set_cookie
 from app.routes.classes.requests import NO_STORE
 from app.routes.lti.arrivals import SEE_OTHER, LaunchResolver, arrival_of
 from app.routes.lti.choosing import choosing_page
@@ -57,7 +57,7 @@ def launching_router(context: Context) -> APIRouter:
             answer = fresh_page(
                 context, request, "lti_login.html", url=leaving.url, origin=_store(leaving.platform), **kept
             )
-        give(request, answer, begun.cookie, leaving.secret, LOGIN_S, in_frames=True)
+        set_cookie(request, answer, begun.cookie, leaving.secret, LOGIN_S, in_frames=True)
         return answer
 
     @router.post("/launch")
@@ -69,7 +69,7 @@ def launching_router(context: Context) -> APIRouter:
                 reason = form.get("error_description") or form["error"]
                 raise refused("platform_refused", Launches.platform_refused(reason[:200].rstrip(".")))
             begun, platform = tool.logins.find(form.get("state", ""))
-            has_cookie = tool.logins.proves(begun, token_in(request, begun.cookie))
+            has_cookie = tool.logins.proves(begun, read_cookie(request, begun.cookie))
             if not has_cookie and not tool.logins.proves(begun, form.get("stored", "")):
                 return _without_cookie(context, request, form, begun, platform)
             launched = await read_launch(form.get("id_token", ""), begun, platform, tool.key_sets)
@@ -81,7 +81,7 @@ def launching_router(context: Context) -> APIRouter:
     @router.get("/report/{homework}/{member}/{signature}")
     async def report(request: Request, homework: str, member: str, signature: str) -> Response:
         """Return the report on a student's work, which the platform's gradebook links to."""
-        page = await context.courses.report(homework, member, signature)
+        page = await context.grade_sync.report(homework, member, signature)
         # The page declares its own policy for its inline scripts and styles.
         policy = "frame-ancestors 'none'"
         return HTMLResponse(page, headers={**NO_STORE, POLICY_HEADER: policy})
@@ -105,10 +105,10 @@ async def _open(
 ) -> Response:
     """Open the target of a verified launch."""
     if launched.message == "LtiDeepLinkingRequest":
-        return choosing_page(context, request, wish_of(launched))
+        return choosing_page(context, request, read_deep_link_request(launched))
     if launched.teaches and arriving.is_empty(launched):
         arriving.check_not_deleted(launched)
-        return choosing_page(context, request, wish_for(launched.place))
+        return choosing_page(context, request, deep_link_request_for(launched.resource_link))
     arrival = await arriving.arrive(request, launched)
     if has_cookie:
         return arrival.lead(request, context.settings.root_path)

@@ -6,14 +6,14 @@ from dataclasses import dataclass
 from hashlib import sha256
 from typing import Final
 
-from app.classroom.capability import Capability, seal, unseal
+from app.roster.tokens import Capability, seal, unseal
 from app.security import Signer
 
 COOKIE: Final = "orbital-course-"
 
 
 @dataclass(slots=True, frozen=True)
-class Place:
+class ResourceLink:
     """A link in a course. The platform, its deployment and the course make the `link` unique."""
 
     platform: str
@@ -32,15 +32,15 @@ class Place:
         return COOKIE + self.course_id
 
 
-def teacher_token(place: Place, signer: Signer, expires: int) -> str:
+def teacher_token(resource_link: ResourceLink, signer: Signer, expires: int) -> str:
     """By which a browser is that of somebody who teaches a course."""
-    return seal(Capability(_scope(place), "teacher", "teacher", expires), signer)
+    return seal(Capability(_scope(resource_link), "teacher", "teacher", expires), signer)
 
 
-def is_teacher(place: Place | None, token: str, signer: Signer, now: float) -> bool:
+def is_teacher(resource_link: ResourceLink | None, token: str, signer: Signer, now: float) -> bool:
     """Whether a token is that of somebody who teaches the course."""
-    return place is not None and unseal(token, _scope(place), signer, now) is not None
+    return resource_link is not None and unseal(token, _scope(resource_link), signer, now) is not None
 
 
-def _scope(place: Place) -> str:
-    return f"teaches {place.course_id}"
+def _scope(resource_link: ResourceLink) -> str:
+    return f"teaches {resource_link.course_id}"

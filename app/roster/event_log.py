@@ -6,11 +6,11 @@ from collections.abc import Awaitable, Callable
 from dataclasses import asdict, replace
 from typing import Any, Final
 
-from app.classroom.class_list import without
-from app.classroom.fold import Fold
 from app.grading.people import Person
 from app.journal import Journal, JournalError, Record
 from app.persistence.room_log import read_only
+from app.roster.class_list import without
+from app.roster.fold import Fold
 
 PREFIX: Final = "class:"
 """What the streams of classes begin with."""
@@ -18,7 +18,7 @@ LISTED: Final = "listed"
 """The kind of record that holds the class list."""
 
 
-class ClassLog:
+class EventLog:
     """Writes the records of one class. `write` waits until a record is safe; `note` does not wait."""
 
     def __init__(self, fold: Fold, journal: Journal, clock: Callable[[], float], prefix: str = PREFIX) -> None:

@@ -10,12 +10,10 @@ from dataclasses import replace
 from typing import Any, Final
 
 from app.classroom.archive import entries_of_private_room
-from app.classroom.capability import member_of, seat_key
-from app.classroom.class_log import ClassLog
 from app.classroom.standing import own_points
 from app.errors import RequestError
 from app.homework.inbox import Inbox, Recording
-from app.homework.task import DAY_S, Student, Task
+from app.homework.state import DAY_S, HomeworkState, Student
 from app.journal import Journal
 from app.lessons import Catalogue, Lesson
 from app.lessons.history import LessonHistory
@@ -25,6 +23,8 @@ from app.live.recording import signed_trace
 from app.live.room import Admitted, Room
 from app.live.rooms import Rooms
 from app.live.viewer import Viewer
+from app.roster.event_log import EventLog
+from app.roster.tokens import member_of, seat_key
 from app.security import Signer
 from app.texts import Errors, Legal
 from app.wire.browser import AnyBrowserFrame
@@ -34,19 +34,19 @@ from raft_core.sim.timeline import Branch
 
 PREFIX: Final = "homework:"
 """What the streams of homework begin with."""
-MOST_ROOMS: Final = 12
+MAX_ROOMS: Final = 12
 """Times that a student may start one scenario over; every run of theirs is handed in."""
-MOST_FILES: Final = 20
+MAX_FILES: Final = 20
 LOST: Final = ("unknown_room", "room_damaged")
 """What is said of a room that cannot be had any more; what was handed in from it stays."""
 GRADING_SETTINGS: Final = ("due", "late_per_day", "unsigned")
 """Settings that can change the score of work that is already handed in."""
 
 
-Listener = Callable[["Study", Student], None]
+Listener = Callable[["HomeworkSession", Student], None]
 
 
-class Study:
+class HomeworkSession:
     """The host of the students' rooms. Everybody works alone, and has the control of their own rooms.
 
     `lock` is held while a student joins, so that two cannot get the same identity.
@@ -54,7 +54,7 @@ class Study:
 
     def __init__(
         self,
-        task: Task,
+        state: HomeworkState,
         rooms: Rooms,
         signer: Signer,
         journal: Journal,
@@ -63,9 +63,9 @@ class Study:
         listeners: Sequence[Listener] = (),
     ) -> None:
         """`listeners` hear of students of a course whose score may be better now."""
-        self.task = task
-        self.log = ClassLog(task, journal, clock, PREFIX)
-        self.inbox = Inbox(task.id, journal)
+        self.state = state
+        self.log = EventLog(state, journal, clock, PREFIX)
+        self.inbox = Inbox(state.id, journal)
         self._rooms = rooms
         self._signer = signer
         self._clock = clock
@@ -82,9 +82,9 @@ class Study:
 
         If the homework names none, return all that have its scenarios, the most likely first.
         """
-        task = self.task
-        found = self._history.candidates(task.lesson, task.revision, task.set, LAST_UNNAMED_EDITION)
-        return [each for each in found if {scenario.id for scenario in each.scenarios}.issuperset(task.scenarios)]
+        state = self.state
+        found = self._history.candidates(state.lesson, state.revision, state.set, LAST_UNNAMED_EDITION)
+        return [each for each in found if {scenario.id for scenario in each.scenarios}.issuperset(state.scenarios)]
 
     @property
     def catalogue(self) -> Catalogue:
@@ -93,36 +93,36 @@ class Study:
 
     def find(self, identity: str) -> Student:
         """A student. Raises RequestError if there is no such student."""
-        student = self.task.students.get(identity)
+        student = self.state.students.get(identity)
         if student is None:
             raise RequestError("unknown_member", Errors.no_such_student(), where="member", status=404)
         return student
 
-    async def come(self, identity: str, **more: Any) -> Student:  # noqa: ANN401 - what a record holds
+    async def enrol(self, identity: str, **more: Any) -> Student:  # noqa: ANN401 - what a record holds
         """Let a student begin who has said who they are, or of whom a platform has said `more`."""
         member = secrets.token_hex(6)
         await self.log.write("came", member=member, identity=identity, **more)
-        return self.task.students[member]
+        return self.state.students[member]
 
     # Rooms.
 
     def seat(self, student: Student, room: str) -> Seat:
         """A room and the student's key to it."""
-        return Seat(room=room, key=seat_key(self.task.id, room, student.id, self._signer))
+        return Seat(room=room, key=seat_key(self.state.id, room, student.id, self._signer))
 
     async def seat_of(
         self, student: Student, scenario: str, anew: bool, open_room: Callable[[], Awaitable[Room]]
     ) -> Seat:
         """The room in which a student takes a scenario; another one where there is none yet, or to start over."""
-        if scenario not in self.task.scenarios:
-            legal = list(self.task.scenarios)
+        if scenario not in self.state.scenarios:
+            legal = list(self.state.scenarios)
             raise RequestError("unknown_scenario", Errors.not_in_homework(), legal=legal, status=404)
         async with self._lock(student):
-            known = student.taken[scenario].rooms if scenario in student.taken else []
+            known = student.attempts[scenario].rooms if scenario in student.attempts else []
             if known and not anew and self._rooms.has(known[-1]):
                 return self.seat(student, known[-1])
-            if len(known) >= MOST_ROOMS:
-                says = Errors.scenario_started_often(MOST_ROOMS)
+            if len(known) >= MAX_ROOMS:
+                says = Errors.scenario_started_often(MAX_ROOMS)
                 raise RequestError("rooms_limit", says, legal=Legal.last_run(), status=409)
             room = await open_room()
             self._rooms.attach(room.id, self)
@@ -135,17 +135,17 @@ class Study:
     def admit(self, room: str, key: str) -> Admitted | None:
         """The student to whom a key belongs: everybody controls their own rooms."""
         owner = self._owner(room)
-        if owner is None or member_of(key, self.task.id, room, self._signer) != owner[0].id:
+        if owner is None or member_of(key, self.state.id, room, self._signer) != owner[0].id:
             return None
         return Admitted(owner[0].id, "control")
 
     def handle_frame(self, room: Room, viewer: Viewer, frame: AnyBrowserFrame) -> Awaitable[ServerFrame] | None:
         """Note that there is something to hand in; whatever a student does is for the room."""
-        student = self.task.students.get(viewer.member or "")
+        student = self.state.students.get(viewer.member or "")
         if student is None or isinstance(frame, WATCHER_FRAMES):
             return None
         # Not every action needs a record: one a day, and the first after a start, keep `acted_at` accurate enough.
-        if not student.is_ahead or student.acted_at < max(self._loaded_at, self._clock() - DAY_S):
+        if not student.has_unsubmitted_work or student.acted_at < max(self._loaded_at, self._clock() - DAY_S):
             self.log.note("acted", member=student.id)
         return None
 
@@ -159,12 +159,12 @@ class Study:
             return
         student, scenario = owner
         goals = room.guide.goals(room.branch).goals
-        met, taken = sum(goal.met for goal in goals), student.taken[scenario]
-        if met > taken.met or taken.goals != len(goals):
+        met, attempt = sum(goal.met for goal in goals), student.attempts[scenario]
+        if met > attempt.met or attempt.goals != len(goals):
             self.log.note("progress", member=student.id, scenario=scenario, met=met, goals=len(goals))
         points, before = own_points(room.guide, room.branch, None), self._points.get(room.id)
         self._points[room.id] = max(points, before or 0)
-        if before is not None and points > before and not student.is_ahead:
+        if before is not None and points > before and not student.has_unsubmitted_work:
             # The clock can earn points after a hand-in, without any action of the student.
             self.log.note("acted", member=student.id)
         if points > (before or 0):
@@ -180,7 +180,7 @@ class Study:
         return False
 
     def _owner(self, room: str) -> tuple[Student, str] | None:
-        for student in self.task.students.values():
+        for student in self.state.students.values():
             for scenario, name in student.rooms:
                 if name == room:
                     return student, scenario
@@ -190,10 +190,10 @@ class Study:
 
     async def hand_in(self, student: Student, at: int | None = None) -> None:
         """Hand in everything that a student has done so far. Raises RequestError when it cannot be kept."""
-        await self.take_in(student, at)
+        await self.submit_silently(student, at)
         self._tell(student)
 
-    async def take_in(self, student: Student, at: int | None = None) -> None:
+    async def submit_silently(self, student: Student, at: int | None = None) -> None:
         """Hand it in for the student, without telling anybody."""
         async with self._lock(student):
             points = {room: self._points[room] for _, room in student.rooms if room in self._points}
@@ -206,9 +206,9 @@ class Study:
     async def hand_in_files(self, student: Student, texts: Sequence[str]) -> None:
         """Hand in recordings that were made elsewhere."""
         async with self._lock(student):
-            if student.files + len(texts) > MOST_FILES:
+            if student.files + len(texts) > MAX_FILES:
                 says = Errors.too_many_files()
-                raise RequestError("files_limit", says, legal=Legal.most_recordings(MOST_FILES), status=409)
+                raise RequestError("files_limit", says, legal=Legal.most_recordings(MAX_FILES), status=409)
             now = int(self._clock())
             files = [Recording(f"file-{student.files + at}", text, now, True) for at, text in enumerate(texts, 1)]
             await self.inbox.add(student.id, files)
@@ -217,27 +217,27 @@ class Study:
 
     async def change(self, changes: Mapping[str, Any]) -> None:
         """Change the settings, and collect the students' work if that closes the homework."""
-        is_closing = self.task.open and changes.get("open") is False
+        is_closing = self.state.open and changes.get("open") is False
         await self.log.write("changed", **changes, **({"collect": True} if is_closing else {}))
         if is_closing:
             await self.collect()
         if not changes.keys().isdisjoint(GRADING_SETTINGS):
-            for student in self.task.students.values():
+            for student in self.state.students.values():
                 if student.handed_in is not None:
                     self._tell(student)
 
     async def collect(self) -> None:
         """Collect work that was not handed in, once at the due date and once when the homework is closed."""
-        task = self.task
+        state = self.state
         async with self._collecting:
-            due, closed_at = task.due, task.closed_at
-            if closed_at is not None and not task.collected_on_closing:
+            due, closed_at = state.due, state.closed_at
+            if closed_at is not None and not state.collected_on_closing:
                 # If the due date came first and is still to be collected, the work is not late.
-                at = min(due, closed_at) if due is not None and not task.collected else closed_at
+                at = min(due, closed_at) if due is not None and not state.collected else closed_at
                 if not await self._hand_in_all(at):
                     return
                 await self.log.write("collected_on_closing")
-            is_due = due is not None and not task.collected and self._clock() >= due
+            is_due = due is not None and not state.collected and self._clock() >= due
             # Rooms stay usable after closing, but that work does not count.
             if is_due and (closed_at is not None or await self._hand_in_all(due)):
                 await self.log.write("collected")
@@ -245,8 +245,8 @@ class Study:
     async def _hand_in_all(self, at: int | None) -> bool:
         """Hand in for every student who has new work, and return whether all of it could be saved."""
         is_complete = True
-        for student in list(self.task.students.values()):
-            if student.is_ahead or student.missing:
+        for student in list(self.state.students.values()):
+            if student.has_unsubmitted_work or student.missing:
                 try:
                     await self.hand_in(student, at)
                 except RequestError:
@@ -279,7 +279,7 @@ class Study:
             if error.code in LOST:
                 return []
             raise
-        found, days = [], self.task.days_late(now)
+        found, days = [], self.state.days_late(now)
         for entry in entries_of_private_room(room, None) if room.guide is not None else ():
             header = replace(room.header(entry.branch), participant=student.identity, created=now)
             text = signed_trace(room.session, entry.branch, self._signer, header, entry.extras)
@@ -298,11 +298,11 @@ class Study:
         async with self._lock(student):
             await self._forget_rooms([student])
             await self.inbox.forget(student.id)
-            await self.log.forget_member(student.id, self.task.people[student.id].name)
+            await self.log.forget_member(student.id, self.state.people[student.id].name)
 
     async def forget(self) -> None:
         """Let nothing be left of the homework."""
-        students = list(self.task.students.values())
+        students = list(self.state.students.values())
         await self._forget_rooms(students)
         for student in students:
             await self.inbox.forget(student.id)
@@ -317,7 +317,7 @@ class Study:
                 self._rooms.detach(name)
 
     def _tell(self, student: Student) -> None:
-        if self.task.place is not None:
+        if self.state.resource_link is not None:
             for listener in self._listeners:
                 listener(self, student)
 

@@ -14,10 +14,10 @@ LETTERS: Final = "ACDEFGHJKMNPQRTUVWXY23479"
 """Letters and digits that do not look alike."""
 CODE_LENGTH: Final = 6
 KEY_GROUPS: Final = 5
-LONGEST_NAME: Final = 40
-LONGEST_IDENTITY: Final = 100
+MAX_NAME_LENGTH: Final = 40
+MAX_IDENTITY_LENGTH: Final = 100
 """Of an e-mail address, an ID or a full name."""
-LONGEST_TITLE: Final = 80
+MAX_TITLE_LENGTH: Final = 80
 JOINERS: Final = dict.fromkeys(map(ord, "\u200c\u200d"))
 """They stand inside names of some scripts, and are not printable by themselves."""
 
@@ -32,7 +32,7 @@ def read_code(typed: str) -> str:
     return "".join(letter for letter in typed.upper() if letter.isalnum())[:20]
 
 
-def shown_code(code: str) -> str:
+def format_code(code: str) -> str:
     """A code as it is shown: K7F-2QX."""
     return f"{code[:3]}-{code[3:]}"
 
@@ -44,20 +44,20 @@ def new_instructor_key() -> str:
 
 def read_name(typed: str) -> str:
     """A typed name. Raises RequestError if it is empty."""
-    return _text(typed, LONGEST_NAME, "name", Errors.name_needed())
+    return _text(typed, MAX_NAME_LENGTH, "name", Errors.name_needed())
 
 
 def read_identity(typed: str) -> str:
     """What a student typed to say who they are. Raises RequestError if it is empty."""
-    return _text(typed, LONGEST_IDENTITY, "identity", Errors.identity_needed())
+    return _text(typed, MAX_IDENTITY_LENGTH, "identity", Errors.identity_needed())
 
 
 def read_title(typed: str) -> str:
     """The title of a class. Raises RequestError for none."""
-    return _text(typed, LONGEST_TITLE, "title", Errors.title_needed())
+    return _text(typed, MAX_TITLE_LENGTH, "title", Errors.title_needed())
 
 
-def distinct(name: str, taken: Collection[str], longest: int = LONGEST_NAME) -> str:
+def distinct(name: str, taken: Collection[str], longest: int = MAX_NAME_LENGTH) -> str:
     """The name, with a number behind it if it is taken: Ben, Ben (2), Ben (3)."""
     known = {other.casefold() for other in taken}
     number, candidate = 1, name[:longest]

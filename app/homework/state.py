@@ -7,22 +7,22 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import Any, Final, Literal
 
-from app.classroom.class_list import Named, by_shown_names, known_people, who_is_who, without
-from app.classroom.fold import Fold
-from app.classroom.place import Place
 from app.grading.people import Person, plain
+from app.roster.class_list import RosterMember, by_shown_names, known_people, who_is_who, without
+from app.roster.fold import Fold
+from app.roster.resource_link import ResourceLink
 
-Asks = Literal["name", "id", "email"]
+IdentityKind = Literal["name", "id", "email"]
 """How students say who they are."""
 DAY_S: Final = 86_400
-LATEST: Final = 32_503_680_000
+MAX_DUE: Final = 32_503_680_000
 """The year 3000, in seconds since 1970: no homework is due later."""
 SETTINGS: Final = ("title", "due", "late_per_day", "unsigned", "open")
 """What can be changed later."""
 
 
 @dataclass(slots=True)
-class Taken:
+class Attempt:
     """A scenario as one student takes it: the rooms, the newest last, and how far it came."""
 
     rooms: list[str] = field(default_factory=list)
@@ -52,10 +52,10 @@ class Student:
     id: str
     identity: str
     began: int
-    taken: dict[str, Taken] = field(default_factory=dict)
+    attempts: dict[str, Attempt] = field(default_factory=dict)
     entry: str | None = None
     """Who it is on the class list, where the instructor has said so."""
-    is_ahead: bool = False
+    has_unsubmitted_work: bool = False
     """Whether something was done that is not handed in."""
     handed_in: int | None = None
     files: int = 0
@@ -77,10 +77,10 @@ class Student:
     @property
     def rooms(self) -> list[tuple[str, str]]:
         """Every room of theirs, with its scenario."""
-        return [(scenario, room) for scenario, taken in self.taken.items() for room in taken.rooms]
+        return [(scenario, room) for scenario, attempt in self.attempts.items() for room in attempt.rooms]
 
 
-class Task(Fold):
+class HomeworkState(Fold):
     """A homework: its scenarios, its due date and its students."""
 
     def __init__(self, identity: str) -> None:
@@ -91,7 +91,7 @@ class Task(Fold):
         self.revision = ""
         """The revision of the lesson that the homework was set with. Homework of early versions names none."""
         self.scenarios: tuple[str, ...] = ()
-        self.asks: Asks = "name"
+        self.asks: IdentityKind = "name"
         self.due: int | None = None
         self.late_per_day = 0.0
         self.unsigned = 0.0
@@ -104,7 +104,7 @@ class Task(Fold):
         self.closed_at: int | None = None
         """When it was closed. None while it is open, and if an earlier version closed it without collecting."""
         self.collected_on_closing = False
-        self.place: Place | None = None
+        self.resource_link: ResourceLink | None = None
         """The course on a learning platform whose students take it; nobody else can."""
         self.services: Mapping[str, str] = {}
         """Where that platform takes scores and tells names, by what a launch calls them."""
@@ -116,7 +116,7 @@ class Task(Fold):
         return [room for student in self.students.values() for _, room in student.rooms]
 
     @property
-    def last_at(self) -> int:
+    def last_active_at(self) -> int:
         """The time from which the retention period counts: the due date or the last work, whichever is later."""
         worked = [max(each.began, each.acted_at, each.handed_in or 0) for each in self.students.values()]
         return max(self.set, self.due or 0, *worked)
@@ -165,10 +165,10 @@ class Task(Fold):
         return next((each for each in self.students.values() if account and each.account == account), None)
 
     @property
-    def named(self) -> Sequence[Named]:
+    def named(self) -> Sequence[RosterMember]:
         """The students as the gradebook knows them."""
         return [
-            Named(each.id, each.id, each.person or self.person(each.identity), each.entry)
+            RosterMember(each.id, each.id, each.person or self.person(each.identity), each.entry)
             for each in self.students.values()
         ]
 
@@ -183,7 +183,7 @@ class Task(Fold):
         self.set, self.code, self.lesson = data["at"], data["code"], data["lesson"]
         self.revision = data.get("revision", "")
         self.scenarios, self.asks = tuple(data["scenarios"]), data["asks"]
-        self.place = Place(**data["place"]) if data.get("place") else None
+        self.resource_link = ResourceLink(**data["place"]) if data.get("place") else None
         self._on_changed(data)
 
     def _on_changed(self, data: Mapping[str, Any]) -> None:
@@ -236,16 +236,16 @@ class Task(Fold):
 
     def _on_began(self, data: Mapping[str, Any]) -> None:
         student = self.students[data["member"]]
-        student.taken.setdefault(data["scenario"], Taken()).rooms.append(data["room"])
+        student.attempts.setdefault(data["scenario"], Attempt()).rooms.append(data["room"])
         self._on_acted(data)
 
     def _on_acted(self, data: Mapping[str, Any]) -> None:
         student = self.students[data["member"]]
-        student.is_ahead, student.acted_at = True, data["at"]
+        student.has_unsubmitted_work, student.acted_at = True, data["at"]
 
     def _on_progress(self, data: Mapping[str, Any]) -> None:
-        taken = self.students[data["member"]].taken[data["scenario"]]
-        taken.met, taken.goals = max(taken.met, data["met"]), data["goals"]
+        attempt = self.students[data["member"]].attempts[data["scenario"]]
+        attempt.met, attempt.goals = max(attempt.met, data["met"]), data["goals"]
 
     def _on_handed_in(self, data: Mapping[str, Any]) -> None:
         student = self.students[data["member"]]
@@ -253,7 +253,7 @@ class Task(Fold):
         if data.get("files"):
             student.files += data["files"]
         else:
-            student.is_ahead, student.missing = False, tuple(data.get("missing", ()))
+            student.has_unsubmitted_work, student.missing = False, tuple(data.get("missing", ()))
 
     def _on_forgotten(self, data: Mapping[str, Any]) -> None:
         person = self.people.get(data["member"])

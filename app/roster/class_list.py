@@ -14,7 +14,7 @@ from app.grading.people import Person, match, plain
 from app.grading.roster import RosterError, read_roster
 from app.texts import Errors, Legal
 
-MOST_PEOPLE: Final = 5_000
+MAX_ENTRIES: Final = 5_000
 NUMBERED: Final = re.compile(r" \(\d+\)$")
 """A name that was taken gets a number."""
 
@@ -28,14 +28,14 @@ def read_class_list(text: str) -> list[Person]:
         raise RequestError(
             "bad_list", Errors.not_a_class_list(error.args[0]), where="text", legal=legal, status=422
         ) from None
-    if len(people) > MOST_PEOPLE:
-        legal = Legal.most_students(f"{MOST_PEOPLE:,}")
+    if len(people) > MAX_ENTRIES:
+        legal = Legal.most_students(f"{MAX_ENTRIES:,}")
         raise RequestError("bad_list", Errors.list_too_long(), where="text", legal=legal, status=422)
     return people
 
 
 @dataclass(slots=True, frozen=True)
-class Named:
+class RosterMember:
     """A student by the name they gave. `key` is what traces call them; `entry` is who the instructor says they are."""
 
     id: str
@@ -44,7 +44,7 @@ class Named:
     entry: str | None = None
 
 
-def who_is_who(students: Sequence[Named], class_list: Sequence[Person]) -> dict[str, Person]:
+def who_is_who(students: Sequence[RosterMember], class_list: Sequence[Person]) -> dict[str, Person]:
     """Who the students are, by their keys: as the class list has them, or as they call themselves.
 
     The instructor may have said who a student is. Two members can be one student who came back without the cookie.
@@ -68,12 +68,12 @@ def first_of_each(people: Mapping[str, Person], class_list: Sequence[Person]) ->
     }
 
 
-def known_people(students: Sequence[Named], class_list: Sequence[Person]) -> Sequence[Person]:
+def known_people(students: Sequence[RosterMember], class_list: Sequence[Person]) -> Sequence[Person]:
     """The class list. Without one, the students by the names they gave: one of them may have joined twice."""
     return class_list or [student.person for student in students]
 
 
-def list_document(students: Sequence[Named], class_list: Sequence[Person]) -> dict[str, Any]:
+def list_document(students: Sequence[RosterMember], class_list: Sequence[Person]) -> dict[str, Any]:
     """The class list, and the students of whom the instructor has said, or may want to say, who they are.
 
     These are the ones who are not on the list. Without a list, they are those whose name somebody else had already.
@@ -104,7 +104,7 @@ def by_shown_names(class_list: Sequence[Person]) -> dict[str, Person]:
     }
 
 
-def free_names(students: Sequence[Named], class_list: Sequence[Person]) -> list[str]:
+def free_names(students: Sequence[RosterMember], class_list: Sequence[Person]) -> list[str]:
     """The names of the class list that none of the students has."""
     here = set(who_is_who(students, class_list).values())
     return [name for name, person in by_shown_names(class_list).items() if person not in here]

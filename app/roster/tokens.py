@@ -17,7 +17,7 @@ INSTRUCTOR_COOKIE: Final = "orbital-instructor"
 TOKEN: Final = b"orbital token\n"
 SEAT: Final = b"orbital seat\n"
 """What is signed begins with what it is for, so that nothing signed for one purpose serves another."""
-LONGEST_TOKEN: Final = 1_000
+MAX_TOKEN_LENGTH: Final = 1_000
 
 
 @dataclass(slots=True, frozen=True)
@@ -39,7 +39,7 @@ def seal(capability: Capability, signer: Signer) -> str:
 def unseal(token: str, scope: str, signer: Signer, now: float) -> Capability | None:
     """What a token says; None for one that is forged, expired or for something else."""
     packed, _, signature = token.partition(".")
-    if len(token) > LONGEST_TOKEN or not token.isascii():
+    if len(token) > MAX_TOKEN_LENGTH or not token.isascii():
         return None
     try:
         body = urlsafe_b64decode(packed)
@@ -72,7 +72,7 @@ def class_scope(state: str) -> str:
     return f"class {state}"
 
 
-def give(
+def set_cookie(
     request: Request, response: Response, cookie: str, token: str, seconds: int, *, in_frames: bool = False
 ) -> None:
     """Put a token where scripts cannot read it and other sites cannot make use of it.
@@ -88,7 +88,7 @@ def give(
     response.set_cookie(cookie, token, max_age=seconds, path=path, secure=secure, httponly=True, samesite="lax")
 
 
-def take_back(request: Request, response: Response, cookie: str, *, in_frames: bool = False) -> None:
+def delete_cookie(request: Request, response: Response, cookie: str, *, in_frames: bool = False) -> None:
     """Let the browser forget a token, also one that it was given in a frame."""
     secure = request.url.scheme == "https"
     # Those that were given before they had a path are at the root of the host.
@@ -110,6 +110,6 @@ def _path_of(request: Request) -> str:
     return request.scope.get("root_path") or "/"
 
 
-def token_in(connection: HTTPConnection, cookie: str) -> str:
+def read_cookie(connection: HTTPConnection, cookie: str) -> str:
     """The token that a browser sent, or none."""
     return connection.cookies.get(cookie, "")

@@ -17,7 +17,7 @@ FREE: Final = 200
 """Wrong attempts in a row: half of a full class behind one address may mistype. There are 244 million codes."""
 EACH_S: Final = 6.0
 """So long until another is free."""
-MOST_ADDRESSES: Final = 10_000
+MAX_ADDRESSES: Final = 10_000
 
 
 class TooManyTries(RequestError):  # noqa: N818 - named after what happened
@@ -31,7 +31,7 @@ class TooManyTries(RequestError):  # noqa: N818 - named after what happened
         self.headers["Retry-After"] = str(seconds)
 
 
-class Guesses:
+class LoginThrottle:
     """How many wrong ones came from each address, forgotten one by one with time."""
 
     def __init__(self, clock: Callable[[], float] = monotonic) -> None:
@@ -54,7 +54,7 @@ class Guesses:
         network = network_of(address)
         self._wrong[network] = (self._now(network) + 1, self._clock())
         self._wrong.move_to_end(network)
-        if len(self._wrong) > MOST_ADDRESSES:
+        if len(self._wrong) > MAX_ADDRESSES:
             self._wrong.popitem(last=False)
 
     def _now(self, network: str) -> float:

@@ -1,0 +1,1 @@
+"""Enrolment that classes and homework share: class lists, names, tokens and the event log."""

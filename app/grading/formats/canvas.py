@@ -1,23 +1,22 @@
-"""Canvas gradebook CSV for one assignment, either generated or filled into an exported gradebook."""
+"""Canvas gradebook CSV, either generated or filled into an exported gradebook."""
 
 from __future__ import annotations
 
-import csv
-import io
 import re
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from decimal import Decimal
 from difflib import get_close_matches
 from typing import Final
 
 from app.errors import message_of
+from app.grading.formats.columns import Column, column_of
 from app.grading.formats.tables import csv_text
-from app.grading.formats.telling import number
 from app.grading.naming import Naming
 from app.grading.people import Person, called, match, plain
 from app.grading.sheet import Book
-from app.spreadsheets import Table, TableError, for_excel, read_table
+from app.spreadsheets import TableError, read_table
 from app.texts import Parts
 
 IDENTITY: Final = ("Student", "ID", "SIS User ID", "SIS Login ID", "Section")
@@ -26,6 +25,8 @@ NAMES: Final = ("LastName", "FirstName")
 KEPT: Final = (*IDENTITY, *NAMES, "Integration ID", "Root Account")
 POSSIBLE: Final = "Points Possible"
 _NUMBERED: Final = re.compile(r"\s*\(\d+\)\s*$")
+_NUMBER: Final = re.compile(r"-?\d+(\.\d+)?")
+_SPELLINGS: Final = {plain(name): name for name in KEPT}
 
 
 class GradebookError(ValueError):
@@ -36,36 +37,41 @@ class GradebookError(ValueError):
 class Filled:
     """A filled-in gradebook, and the students who were not found in it.
 
-    If the gradebook has no matching assignment, `new_column` is the one that Canvas will create, and `nearest` is the
-    most similar existing name.
+    `new_columns` are the assignments that Canvas will create, each with the most similar existing name or "".
     """
 
     text: str
     missing: tuple[str, ...]
-    new_column: str = ""
-    nearest: str = ""
+    new_columns: Mapping[str, str]
 
 
 def canvas_csv(book: Book, naming: Naming, title: str | None = None) -> str:
-    """Return a gradebook CSV for one assignment.
+    """Return a gradebook CSV for one assignment."""
+    return canvas_table(
+        {sheet.student: naming.person(sheet.student) for sheet in book.sheets}, [column_of(book, title)]
+    )
+
+
+def canvas_table(people: Mapping[str, Person], columns: Sequence[Column]) -> str:
+    """Return a gradebook CSV.
 
     Canvas matches students without an identifier by name, and would assign all grades for a shared name to the first
     match. Those students are omitted; `nameless` lists them.
     """
-    name = title or (book.sheets[0].assignment.title if book.sheets else "Orbital Raft")
-    possible = number(book.possible) if book.sheets else ""
-    rows: list[Sequence[object]] = [(*IDENTITY, name), (f"    {POSSIBLE}", "", "", "", "", possible)]
-    left_out = nameless(book, naming)
-    for sheet in book.sheets:
-        person = naming.person(sheet.student)
-        if sheet.student not in left_out:
-            rows.append((person.name, person.canvas_id, person.id, person.login, "", number(sheet.score)))
+    rows: list[Sequence[object]] = [
+        (*IDENTITY, *(column.title for column in columns)),
+        (f"    {POSSIBLE}", "", "", "", "", *(column.possible_cell for column in columns)),
+    ]
+    left_out = set(nameless(people))
+    for student, person in people.items():
+        if student not in left_out:
+            points = (column.cell(student) for column in columns)
+            rows.append((person.name, person.canvas_id, person.id, person.login, "", *points))
     return csv_text(rows)
 
 
-def nameless(book: Book, naming: Naming) -> list[str]:
+def nameless(people: Mapping[str, Person]) -> list[str]:
     """Return the students who have no identifier and share their name with another student."""
-    people = {sheet.student: naming.person(sheet.student) for sheet in book.sheets}
     names = Counter(plain(person.name) for person in people.values())
     return [
         student
@@ -75,54 +81,61 @@ def nameless(book: Book, naming: Naming) -> list[str]:
 
 
 def fill_in(gradebook: str, book: Book, naming: Naming, title: str | None = None) -> Filled:
-    """Fill an assignment's grades into an exported gradebook. Raises GradebookError.
+    """Fill one assignment's grades into an exported gradebook. Raises GradebookError."""
+    people = {sheet.student: naming.roster.get(sheet.student) or called(sheet.student) for sheet in book.sheets}
+    filled = fill_columns(gradebook, people, [column_of(book, title)])
+    return Filled(filled.text, tuple(map(naming.shown, filled.missing)), filled.new_columns)
 
-    Only the identity columns and the assignment's column are kept, so importing the file changes nothing else. Students
-    without a grade keep their existing value.
+
+def fill_columns(gradebook: str, people: Mapping[str, Person], columns: Sequence[Column]) -> Filled:
+    """Fill grades into an exported gradebook. Raises GradebookError.
+
+    Only the identity columns and the assignments' columns are kept, so importing the file changes nothing else.
+    Students without a grade keep their existing value.
     """
-    table = _read(gradebook)
-    header = [cell.strip() for cell in table.rows[0]]
-    rows = [[*row, *[""] * (len(header) - len(row))] for row in table.rows[1:]]
+    header, rows = _read(gradebook)
     kept = [at for at, name in enumerate(header) if name in KEPT]
-    name = title or (book.sheets[0].assignment.title if book.sheets else "Orbital Raft")
-    at = _column(header, name)
-    students = {place: person for place, row in enumerate(rows) if (person := _person(header, row)) is not None}
-    people = [naming.roster.get(sheet.student) or called(sheet.student) for sheet in book.sheets]
-    found = match(people, list(students.values()))
-    sheets = {list(students)[row]: book.sheets[sheet] for sheet, row in found.items()}
-    filled: list[list[str]] = [[*(header[place] for place in kept), header[at] if at is not None else name]]
-    for place, row in enumerate(rows):
-        value = row[at] if at is not None else ""
-        if place in sheets:
-            value = str(number(sheets[place].score))
-        elif POSSIBLE in row[0] and at is None and book.sheets:
-            value = str(number(book.possible))
-        filled.append([*(row[column] for column in kept), value])
-    out = io.StringIO()
-    csv.writer(out, lineterminator="\n").writerows(filled)
-    missing = tuple(naming.shown(sheet.student) for at, sheet in enumerate(book.sheets) if at not in found)
-    if at is not None:
-        return Filled(for_excel(out.getvalue()), missing)
-    assignments = [_NUMBERED.sub("", column) for column in header if column not in KEPT]
-    return Filled(for_excel(out.getvalue()), missing, name, next(iter(get_close_matches(name, assignments, 1)), ""))
+    places = [(column, _column(header, column.title)) for column in columns]
+    listed = {place: person for place, row in enumerate(rows) if (person := _person(header, row)) is not None}
+    keys, row_numbers = list(people), list(listed)
+    found = match(list(people.values()), list(listed.values()))
+    students = {row_numbers[row]: keys[key] for key, row in found.items()}
+
+    def cell(place: int, column: Column, at: int | None) -> object:
+        if students.get(place) in column.points:
+            return column.cell(students[place])
+        if at is None:
+            return column.possible_cell if _is_possible(rows[place][0]) else ""
+        existing = rows[place][at]
+        # A negative score must not be escaped as a formula.
+        return Decimal(existing) if _NUMBER.fullmatch(existing) else existing
+
+    titles = [header[at] if at is not None else column.title for column, at in places]
+    filled = [[*(row[at] for at in kept), *(cell(place, *each) for each in places)] for place, row in enumerate(rows)]
+    assignments = [_NUMBERED.sub("", name) for name in header if name not in KEPT]
+    return Filled(
+        csv_text([[*(header[at] for at in kept), *titles], *filled]),
+        tuple(key for at, key in enumerate(keys) if at not in found),
+        {each.title: "".join(get_close_matches(each.title, assignments, 1)) for each, at in places if at is None},
+    )
 
 
 def people_in(gradebook: str) -> list[Person]:
     """Return the students in an exported gradebook. Raises GradebookError."""
-    header, *rows = _read(gradebook).rows
-    columns = [cell.strip() for cell in header]
-    return [person for row in rows if (person := _person(columns, row)) is not None]
+    header, rows = _read(gradebook)
+    return [person for row in rows if (person := _person(header, row)) is not None]
 
 
-def _read(gradebook: str) -> Table:
+def _read(gradebook: str) -> tuple[list[str], list[list[str]]]:
+    """Return the header, with the identity columns as Canvas spells them, and the rows padded to its length."""
     try:
         table = read_table(gradebook.removeprefix("\ufeff"))
     except TableError as error:
         raise GradebookError(Parts.gradebook_unreadable(message_of(error))) from None
-    header = [cell.strip() for cell in table.rows[0]] if table.rows else []
+    header = [_SPELLINGS.get(plain(cell), cell.strip()) for cell in table.rows[0]] if table.rows else []
     if "ID" not in header or not ("Student" in header or set(NAMES) <= set(header)):
         raise GradebookError(Parts.not_a_gradebook(", ".join(IDENTITY)))
-    return table
+    return header, [[*row, *[""] * (len(header) - len(row))] for row in table.rows[1:]]
 
 
 def _column(header: Sequence[str], name: str) -> int | None:
@@ -138,6 +151,10 @@ def _person(header: Sequence[str], row: Sequence[str]) -> Person | None:
     """Return the student in a row, or None for a metadata row."""
     cells = {column: cell.strip() for column, cell in zip(header, row, strict=False)}
     name = cells.get("Student") or ", ".join(cells[part] for part in NAMES if cells.get(part))
-    if not name or POSSIBLE in name:
+    if not name or _is_possible(name):
         return None
     return Person(name, cells.get("SIS User ID", ""), cells.get("SIS Login ID", ""), canvas_id=cells["ID"])
+
+
+def _is_possible(cell: str) -> bool:
+    return plain(POSSIBLE) in plain(cell)

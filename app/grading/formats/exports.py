@@ -3,16 +3,26 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
-from app.grading.formats.canvas import canvas_csv, fill_in, nameless
+from app.grading.formats.canvas import Filled, canvas_csv, canvas_table, fill_columns, fill_in, nameless
+from app.grading.formats.columns import Column
 from app.grading.formats.document import grades_document
-from app.grading.formats.tables import MOODLE_MAX_POINTS, is_in_moodle, items_csv, moodle_csv, moodle_scale, table_text
+from app.grading.formats.tables import (
+    MOODLE_MAX_POINTS,
+    is_in_moodle,
+    items_csv,
+    moodle_csv,
+    moodle_table,
+    spreadsheet,
+    table_text,
+)
 from app.grading.formats.telling import revision_notes
 from app.grading.formats.xapi import statements
 from app.grading.naming import Naming
+from app.grading.people import Person
 from app.grading.sheet import Book
 from app.grading.texts import Grades
 from app.texts import Parts
@@ -43,14 +53,10 @@ def export(form: str, book: Book, naming: Naming, title: str | None = None, grad
     # Warnings use real names, even if the grades use pseudonyms.
     known = replace(naming, with_names=True)
     if gradebook is not None:
-        return _filled(gradebook, book, known, title)
-    notes = (
-        _canvas_notes(book, known)
-        if form == "canvas-csv"
-        else _moodle_notes(book, known)
-        if form == "moodle-csv"
-        else []
-    )
+        filled = fill_in(gradebook, book, known, title)
+        return Export(filled.text, (*_filled_notes(filled, filled.missing), *revision_notes(book)))
+    people = {sheet.student: known.person(sheet.student) for sheet in book.sheets}
+    notes = _platform_notes(form, people, known, book.possible)
     notes += revision_notes(book) if form in SINGLE_LESSON_FORMATS else []
     write: dict[str, Callable[[], str]] = {
         "table": lambda: table_text(book, naming),
@@ -63,26 +69,37 @@ def export(form: str, book: Book, naming: Naming, title: str | None = None, grad
     return Export(write[form](), tuple(notes))
 
 
-def _filled(gradebook: str, book: Book, naming: Naming, title: str | None) -> Export:
-    filled = fill_in(gradebook, book, naming, title)
-    notes = [Grades.not_in_gradebook(student) for student in filled.missing]
-    if filled.new_column:
-        note = Grades.new_column(repr(filled.new_column))
-        notes.append(
-            Grades.both(first=note, second=Grades.did_you_mean(repr(filled.nearest))) if filled.nearest else note
-        )
-    return Export(filled.text, (*notes, *revision_notes(book)))
+def export_columns(
+    form: str, people: Mapping[str, Person], columns: Sequence[Column], gradebook: str | None = None
+) -> Export:
+    """Export several assignments as `csv`, `canvas-csv` or `moodle-csv`. Raises ExportError and GradebookError."""
+    naming = Naming(with_names=True, roster=people)
+    if form == "canvas-csv" and gradebook is not None:
+        filled = fill_columns(gradebook, people, columns)
+        return Export(filled.text, tuple(_filled_notes(filled, map(naming.shown, filled.missing))))
+    notes = _platform_notes(form, people, naming, max((column.possible or 0 for column in columns), default=0))
+    write = {"csv": spreadsheet, "canvas-csv": canvas_table, "moodle-csv": moodle_table}[form]
+    return Export(write(people, columns), tuple(notes))
 
 
-def _canvas_notes(book: Book, naming: Naming) -> list[str]:
-    return [Grades.namesake(naming.shown(student)) for student in nameless(book, naming)]
+def _filled_notes(filled: Filled, missing: Iterable[str]) -> list[str]:
+    notes: list[str] = [Grades.not_in_gradebook(student) for student in missing]
+    for title, nearest in filled.new_columns.items():
+        note = Grades.new_column(repr(title))
+        notes.append(Grades.both(first=note, second=Grades.did_you_mean(repr(nearest))) if nearest else note)
+    return notes
 
 
-def _moodle_notes(book: Book, naming: Naming) -> list[str]:
-    unknown = [sheet.student for sheet in book.sheets if not is_in_moodle(naming.person(sheet.student))]
-    if book.sheets and len(unknown) == len(book.sheets):
+def _platform_notes(form: str, people: Mapping[str, Person], naming: Naming, possible: float) -> list[str]:
+    """Return warnings about the students and points that a platform cannot take. Raises ExportError."""
+    if form == "canvas-csv":
+        return [Grades.namesake(naming.shown(student)) for student in nameless(people)]
+    if form != "moodle-csv":
+        return []
+    unknown = [student for student, person in people.items() if not is_in_moodle(person)]
+    if people and len(unknown) == len(people):
         raise ExportError(Parts.unknown_to_moodle())
     notes: list[str] = [Grades.not_in_moodle(naming.shown(student)) for student in unknown]
-    if moodle_scale(book) != 1:
+    if possible > MOODLE_MAX_POINTS:
         notes.append(Grades.moodle_maximum(MOODLE_MAX_POINTS))
     return notes

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import csv
 import io
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Final
 
+from app.grading.formats.columns import Column, column_of
 from app.grading.formats.telling import SAYS_STATE, answer_says, goal_says, number, result_says, revision_notes, seconds
 from app.grading.naming import Naming
 from app.grading.people import Person
@@ -17,6 +18,7 @@ from app.spreadsheets import for_excel
 FORMULA: Final = ("=", "+", "-", "@", "\t", "\r")
 """Prefixes that make a spreadsheet evaluate a cell. They are escaped because students choose their own names."""
 MOODLE_MAX_POINTS: Final = 100
+MOODLE_IDENTITY: Final = ("Full name", "Username", "ID number", "Email address")
 NUMBERED: Final = ("student", "lesson", "scenario", "kind", "item", "title", "points", "worth", "state")
 COLUMNS: Final = (*NUMBERED, "position", "time", "says", "trace", "signature", "days_late")
 
@@ -152,9 +154,8 @@ def moodle_csv(book: Book, naming: Naming, title: str | None = None) -> str:
     Students without a username, ID number or e-mail address are omitted, because Moodle would assign their grade to the
     student in the previous row. Grades are scaled to at most 100 points, or Moodle would reject the file.
     """
-    name = title or (book.sheets[0].assignment.title if book.sheets else "Orbital Raft")
-    scale = moodle_scale(book)
-    columns = ("Full name", "Username", "ID number", "Email address", name, "Maximum grade", "Feedback comments")
+    scale = _moodle_scale(book.possible)
+    columns = (*MOODLE_IDENTITY, column_of(book, title).title, "Maximum grade", "Feedback comments")
     rows = []
     for sheet in book.sheets:
         person = naming.person(sheet.student)
@@ -165,14 +166,41 @@ def moodle_csv(book: Book, naming: Naming, title: str | None = None) -> str:
     return csv_text([columns, *rows])
 
 
+def moodle_table(people: Mapping[str, Person], columns: Sequence[Column]) -> str:
+    """Return a CSV like `moodle_csv` for several assignments. Those with comments get a second column for them."""
+    commented = [column for column in columns if column.comments]
+    titles = (*(column.title for column in columns), *(f"{column.title} (feedback)" for column in commented))
+    rows: list[Sequence[object]] = [(*MOODLE_IDENTITY, *titles)]
+    for student, person in people.items():
+        if is_in_moodle(person):
+            points = (column.cell(student, _moodle_scale(column.possible or 0)) for column in columns)
+            comments = (column.comments.get(student, "") for column in commented)
+            rows.append((person.name, person.login, person.id, person.email, *points, *comments))
+    return csv_text(rows)
+
+
+def spreadsheet(people: Mapping[str, Person], columns: Sequence[Column]) -> str:
+    """Return a CSV with a row of possible points, and a row for each student with their total."""
+    possible = number(sum(column.possible or 0 for column in columns))
+    rows: list[Sequence[object]] = [
+        ("Name", "ID", "Login", "Email", *(column.title for column in columns), "Total"),
+        ("Points Possible", "", "", "", *(column.possible_cell for column in columns), possible),
+    ]
+    for student, person in people.items():
+        total = number(sum(column.points.get(student, 0) for column in columns))
+        points = (column.cell(student) for column in columns)
+        rows.append((person.name, person.id, person.login, person.email, *points, total))
+    return csv_text(rows)
+
+
 def is_in_moodle(person: Person) -> bool:
     """Return whether the student has an identifier that Moodle can match."""
     return bool(person.login or person.id or person.email)
 
 
-def moodle_scale(book: Book) -> float:
+def _moodle_scale(possible: float) -> float:
     """Return the factor that keeps all grades within Moodle's limit."""
-    return MOODLE_MAX_POINTS / book.possible if book.possible > MOODLE_MAX_POINTS else 1
+    return MOODLE_MAX_POINTS / possible if possible > MOODLE_MAX_POINTS else 1
 
 
 def _feedback(sheet: Sheet) -> str:

@@ -18,6 +18,16 @@ class PracticeErrors(Texts):
     foreign_origin = Text("A page from {origin} cannot submit answers here.")
 
 
+class GradedErrors(Texts):
+    """The reasons for refusing a request about a graded problem."""
+
+    unknown_exercise = Text("This assignment has no such exercise.")
+    unknown_problem = Text("This problem is not available. The problems of an exercise open one after the other.")
+    not_posed = Text("This problem has not been opened. Reload the page.")
+    already_answered = Text("You have already answered this, and the first answer counts. Reload the page to see it.")
+    closed = Text("This assignment is closed.")
+
+
 class Outcomes(Texts):
     """The six outcomes of docs/course.md, addressed to the student."""
 

@@ -1,0 +1,130 @@
+"""The attempts at one assignment's graded problems, with one journal stream for each student."""
+
+from __future__ import annotations
+
+import asyncio
+import secrets
+from collections import defaultdict
+from collections.abc import Awaitable, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Final
+
+from app.errors import RequestError
+from app.journal import Journal, JournalError, JournalFull, Record
+from app.practice.attempts import Attempt
+from app.practice.exercises import Outcome
+from app.texts import Errors
+
+PREFIX: Final = "attempts:"
+
+
+@dataclass(slots=True)
+class _Work:
+    """A student's stream without the texts and pictures of the problems."""
+
+    salt: str = ""
+    outcomes: dict[str, list[Outcome]] = field(default_factory=dict)
+
+    def apply(self, record: Record) -> None:
+        data = record.data
+        if record.kind == "began":
+            self.salt = data["salt"]
+        elif record.kind == "attempted":
+            attempt = Attempt.from_json(data["attempt"])
+            outcome = Outcome(
+                attempt.key, attempt.finished, attempt.correct, attempt.at_s, attempt.misconception, len(attempt.parts)
+            )
+            # Each part of a problem adds a record that supersedes the previous one.
+            self.outcomes.setdefault(data["exercise"], [])[data["number"] - 1 :] = [outcome]
+
+
+class AttemptStore:
+    """Stores attempts, and caches their outcomes. `scope` must be unique to the assignment.
+
+    Hold `lock(student)` from checking that a student may answer until the answer is stored. Methods that write raise
+    RequestError if the journal fails.
+    """
+
+    def __init__(self, journal: Journal, scope: str) -> None:
+        self.scope = scope
+        self._journal = journal
+        self._prefix = f"{PREFIX}{scope}:"
+        self._cache: dict[str, _Work] = {}
+        self._locks: defaultdict[str, asyncio.Lock] = defaultdict(asyncio.Lock)
+
+    def lock(self, student: str) -> asyncio.Lock:
+        """Return the lock that serializes changes to a student's attempts."""
+        return self._locks[student]
+
+    def students(self) -> list[str]:
+        """Return the students who have opened a problem."""
+        return [stream.removeprefix(self._prefix) for stream in self._journal.streams(self._prefix)]
+
+    def outcomes(self, student: str) -> Mapping[str, Sequence[Outcome]]:
+        """Return a student's outcomes by exercise, oldest first. Only the last of an exercise can be unfinished."""
+        return self._load(student).outcomes
+
+    def salt(self, student: str) -> str:
+        """Return the random part of a student's seeds, or "" before `begin`.
+
+        It is deleted with the attempts, so a student who starts again does not get problems whose answers they know.
+        """
+        return self._load(student).salt
+
+    def read(self, student: str, exercise: str, number: int) -> Attempt | None:
+        """Return the attempt at one problem, or None if no part of it was answered."""
+        if not 0 < number <= len(self.outcomes(student).get(exercise, ())):
+            return None
+        records = reversed(self._journal.read(self._prefix + student))
+        found = (each.data for each in records if each.kind == "attempted")
+        return next(
+            Attempt.from_json(data["attempt"])
+            for data in found
+            if (data["exercise"], data["number"]) == (exercise, number)
+        )
+
+    async def begin(self, student: str) -> None:
+        """Create a student's salt, unless it exists."""
+        async with self.lock(student):
+            if not self.salt(student):
+                await self._write(student, "began", salt=secrets.token_hex(8))
+
+    async def add(self, student: str, exercise: str, number: int, attempt: Attempt) -> None:
+        """Store an attempt, and wait until it is durable."""
+        await self._write(student, "attempted", exercise=exercise, number=number, attempt=attempt.to_json())
+
+    async def forget(self, student: str) -> None:
+        """Delete a student's attempts."""
+        async with self.lock(student):
+            await _saving(self._journal.forget(self._prefix + student))
+            self._cache.pop(student, None)
+
+    async def forget_all(self) -> None:
+        """Delete the attempts of all students."""
+        await asyncio.gather(*map(self.forget, self.students()))
+
+    async def _write(self, student: str, kind: str, **data: object) -> None:
+        work, record = self._load(student), Record(self._prefix + student, kind, data)
+
+        async def write() -> None:
+            await _saving(self._journal.write(record))
+            work.apply(record)
+
+        # The journal commits a queued record even if the request is cancelled, so the cache must get it too.
+        await asyncio.shield(write())
+
+    def _load(self, student: str) -> _Work:
+        if student not in self._cache:
+            work = _Work()
+            for record in self._journal.read(self._prefix + student):
+                work.apply(record)
+            self._cache[student] = work
+        return self._cache[student]
+
+
+async def _saving(write: Awaitable[None]) -> None:
+    try:
+        await write
+    except JournalError as error:
+        code = "disk_full" if isinstance(error, JournalFull) else "journal"
+        raise RequestError(code, Errors.cannot_save(), status=503) from None

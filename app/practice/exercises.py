@@ -1,0 +1,75 @@
+"""Exercises: the graded units of an assignment, each a series of generated problems of one type and level."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Final
+
+from raft_core.practice import TYPES, ProblemKey
+
+MAX_TRIES: Final = 200
+"""The maximum number of problems in an exercise that is graded by mastery. It bounds what one student can store."""
+MIN_STREAK_AT_LEVEL_1: Final = 6
+"""The correct answers that graded mastery needs at level 1, whose problems often have only a few plausible answers."""
+
+
+@dataclass(frozen=True, slots=True)
+class Outcome:
+    """The part of an attempt that grades and summaries need. `parts` is the number of parts that were answered."""
+
+    key: ProblemKey
+    finished: bool
+    correct: bool
+    at_s: int
+    misconception: str | None = None
+    parts: int = 1
+
+
+@dataclass(frozen=True, slots=True)
+class Exercise:
+    """A series of at most `tries` problems, which ends once `needed` of them are answered correctly.
+
+    Each correct answer earns an equal part of the points. With a `window`, the exercise is graded by mastery instead:
+    the correct answers must be among that many consecutive problems, and there is no partial credit. An assignment
+    saves its exercises, so that a later change of a default never changes a grade.
+    """
+
+    id: str
+    type: str
+    level: int
+    needed: int = 1
+    tries: int = 1
+    window: int = 0
+    topic: str = ""
+    scenario: str = ""
+
+    @classmethod
+    def for_mastery(cls, type_name: str, level: int) -> Exercise:
+        """Create an exercise that follows the level's rule for mastery."""
+        rule = TYPES[type_name].levels[level - 1]
+        needed = max(rule.needed, MIN_STREAK_AT_LEVEL_1) if level == 1 else rule.needed
+        return cls(f"{type_name}-{level}", type_name, level, needed, MAX_TRIES, needed + rule.window - rule.needed)
+
+    @property
+    def title(self) -> str:
+        """The title of the problem type, or its name if the type no longer exists."""
+        return TYPES[self.type].title if self.type in TYPES else self.type
+
+    def credits(self, outcomes: Sequence[Outcome]) -> list[tuple[float, int]]:
+        """Return the fractions of the points that were earned, each with the time at which it was earned."""
+        if not self.window:
+            return [(1 / self.needed, each.at_s) for each in outcomes if each.correct][: self.needed]
+        for end, outcome in enumerate(outcomes, 1):
+            if sum(each.correct for each in outcomes[max(0, end - self.window) : end]) >= self.needed:
+                return [(1.0, outcome.at_s)]
+        return []
+
+    def is_complete(self, outcomes: Sequence[Outcome]) -> bool:
+        """Return whether all the points were earned."""
+        return len(self.credits(outcomes)) == (1 if self.window else self.needed)
+
+    def next_number(self, outcomes: Sequence[Outcome]) -> int | None:
+        """Return the number of the problem to work on, counted from 1, or None if the exercise is over."""
+        finished = sum(each.finished for each in outcomes)
+        return None if finished >= self.tries or self.is_complete(outcomes) else finished + 1

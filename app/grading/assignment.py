@@ -33,6 +33,7 @@ class Assignment:
     """The graded scenarios of a lesson, in order, and their rubric.
 
     `others` are other revisions of the lesson whose traces are accepted too. The rubric applies to all of them.
+    `problem_points` is the maximum for generated problems, which only the server can grade.
     """
 
     lesson: str
@@ -41,6 +42,7 @@ class Assignment:
     rubric: Rubric = field(default_factory=Rubric)
     revision: Revision = field(default_factory=Revision)
     others: tuple[Assignment, ...] = ()
+    problem_points: float = 0
 
     @property
     def revisions(self) -> tuple[Assignment, ...]:
@@ -60,8 +62,8 @@ class Assignment:
 
     @property
     def total(self) -> float:
-        """The maximum points for all scenarios, before scaling."""
-        return sum(self.possible(scenario) for scenario in self.scenarios)
+        """The maximum points for all scenarios and generated problems, before scaling."""
+        return sum(self.possible(scenario) for scenario in self.scenarios) + self.problem_points
 
     @property
     def scale(self) -> float:

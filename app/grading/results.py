@@ -1,4 +1,4 @@
-"""The result of grading one trace."""
+"""The results of grading a trace or an exercise."""
 
 from __future__ import annotations
 
@@ -168,3 +168,23 @@ class Result:
     def possible(self) -> float:
         """The maximum points for the scenario."""
         return sum(goal.worth for goal in self.goals) + sum(answer.worth for answer in self.answers)
+
+
+@dataclass(slots=True, frozen=True)
+class ProblemResult:
+    """The result of an exercise of generated problems, which the server judged when they were answered.
+
+    `earned` is before the late penalty, and `points` after it. `earned_s` is the Unix time of the last answer that
+    earned points, or 0.
+    """
+
+    id: str
+    title: str
+    scenario: str
+    worth: float
+    earned: float = 0
+    points: float = 0
+    answered: int = 0
+    correct: int = 0
+    says: str = ""
+    earned_s: int = 0

@@ -9,18 +9,19 @@ from functools import cached_property
 from app.grading.assignment import Assignment
 from app.grading.combine import Combined, combine
 from app.grading.copies import MIN_TIMED_ACTS
-from app.grading.results import Result
+from app.grading.results import ProblemResult, Result
 from app.grading.texts import Grades
 from app.lessons.model import Scenario
 
 
 @dataclass(frozen=True)
 class Sheet:
-    """The graded traces of one student for one lesson."""
+    """The graded traces and generated problems of one student for one lesson."""
 
     student: str
     assignment: Assignment
     results: tuple[Result, ...]
+    problems: tuple[ProblemResult, ...] = ()
 
     @cached_property
     def combined(self) -> Mapping[str, Combined]:
@@ -63,7 +64,12 @@ class Sheet:
     @property
     def score(self) -> float:
         """The scaled score, after penalties."""
-        return sum(combined.points for combined in self.combined.values()) * self.scale
+        return (self.trace_points + sum(problem.points for problem in self.problems)) * self.scale
+
+    @property
+    def trace_points(self) -> float:
+        """The points for goals and questions, after penalties and before scaling."""
+        return sum(combined.points for combined in self.combined.values())
 
     @property
     def possible(self) -> float:
@@ -72,13 +78,13 @@ class Sheet:
 
     @property
     def days_late(self) -> int:
-        """The number of days by which the latest contributing trace is late."""
-        return max((self.assignment.rubric.days_late(trace.created) for trace in self.used), default=0)
+        """The number of days by which the latest contributing work is late."""
+        return self.assignment.rubric.days_late(self.created)
 
     @property
     def created(self) -> int:
-        """The Unix time at which the latest contributing trace was created, or 0 if unknown."""
-        return max((trace.created for trace in self.used), default=0)
+        """The Unix time of the latest contributing trace or answer to a problem, or 0 if unknown."""
+        return max([*(trace.created for trace in self.used), *(each.earned_s for each in self.problems)], default=0)
 
     @property
     def unverified(self) -> list[Result]:
@@ -106,6 +112,14 @@ class Book:
     def possible(self) -> float:
         """The highest possible score on any sheet. Sheets differ if students worked on different revisions."""
         return max((sheet.possible for sheet in self.sheets), default=0)
+
+    def with_problems(self, problems: Mapping[tuple[str, str], tuple[ProblemResult, ...]]) -> Book:
+        """Return the book with the results of generated problems, which are given by student and lesson."""
+        sheets = [
+            replace(sheet, problems=problems.get((sheet.student, sheet.assignment.lesson), ()))
+            for sheet in self.sheets
+        ]
+        return replace(self, sheets=tuple(sheets))
 
     @property
     def twins(self) -> list[tuple[str, ...]]:
@@ -142,7 +156,8 @@ def sheet_of(student: str, assignment: Assignment, results: Sequence[Result]) ->
 
     scenarios = {scenario.id: scenario for scenario in base.scenarios}
     scenarios |= {scenario: max(versions, key=points) for scenario, versions in taken.items()}
-    return Sheet(student, replace(base, scenarios=tuple(scenarios.values()), others=()), tuple(results))
+    own = replace(base, scenarios=tuple(scenarios.values()), others=(), problem_points=assignment.problem_points)
+    return Sheet(student, own, tuple(results))
 
 
 def book_of(

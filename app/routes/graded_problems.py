@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass, field
-from time import time
+from typing import Final
 
 from fastapi import APIRouter, Request
 from pydantic import Field
@@ -17,10 +17,10 @@ from app.practice.graded import GradedProblems, ProblemSet
 from app.practice.jobs import Answer
 from app.practice.texts import PracticeErrors
 from app.routes.classes.requests import NO_STORE, Body, ClassAuth
-from app.routes.practice import MAX_BODY_BYTES, MAX_PARTS, AnswerBody
+from app.routes.practice import MAX_BODY_BYTES, MAX_PARTS, AnswerBody, teaching_scenario
 from app.wire.problems import ProblemSetProgress
 
-REQUESTS_PER_MINUTE = 300
+REQUESTS_PER_MINUTE: Final = 300
 """The limit for one student, and separately for their previews. It keeps one student from occupying the workers."""
 
 
@@ -32,9 +32,10 @@ class Answers(Body):
 
 @dataclass(frozen=True)
 class AssignedProblems:
-    """A student's problem set, and the assignment around it. Paths do not include the server's base path."""
+    """A student's problem set, and the assignment around it, at the time `now_s`. Paths omit the base path."""
 
     problems: ProblemSet
+    now_s: int
     title: str
     due: int | None
     home: str
@@ -73,6 +74,12 @@ def graded_problems_router(
     def respond(request: Request, document: Document) -> JSONResponse:
         return JSONResponse(translate(document, context.words(request)), headers=NO_STORE)
 
+    def with_review(request: Request, assigned: AssignedProblems, type_name: str, verdict: Document) -> Document:
+        """Add the link to the scenario that teaches the rule, unless it would lead out of the assignment."""
+        scenario = teaching_scenario(context.catalogue.spoken(context.words(request).tag), type_name, verdict)
+        path = scenario and assigned.scenarios.get(scenario["id"])
+        return verdict | {"scenario": scenario | {"path": path} if scenario and path else None}
+
     @router.get("")
     async def get_progress(request: Request) -> JSONResponse:
         """Return the exercises with the student's progress."""
@@ -81,17 +88,22 @@ def graded_problems_router(
     @router.get("/{exercise}/{number:int}")
     async def get_problem(request: Request, exercise: str, number: int) -> JSONResponse:
         """Return one of the student's problems, with the answers and verdicts so far."""
-        problems = admit(request).problems
-        return respond(request, await graded.show(problems, problems.find(exercise), number))
+        assigned = admit(request)
+        found = assigned.problems.find(exercise)
+        document = await graded.show(assigned.problems, found, number)
+        for result in document["results"]:
+            result["verdict"] = with_review(request, assigned, found.type, result["verdict"])
+        return respond(request, document)
 
     @router.post("/{exercise}/{number:int}/answers")
     async def answer(request: Request, exercise: str, number: int) -> JSONResponse:
         """Answer the next part of a problem. The verdict is null while a quiz is open."""
         body = await parser.body(request, Answers, MAX_BODY_BYTES)
         assigned = admit(request)
-        problems, answers = assigned.problems, [Answer(each.digest, each.response) for each in body.answers]
-        verdict = await graded.answer(problems, problems.find(exercise), number, answers, int(time()))
+        found, answers = assigned.problems.find(exercise), [Answer(each.digest, each.response) for each in body.answers]
+        verdict = await graded.answer(assigned.problems, found, number, answers, assigned.now_s)
         await assigned.on_answer()
+        verdict = verdict and with_review(request, assigned, found.type, verdict)
         return respond(request, {"verdict": verdict, "progress": assigned.document()})
 
     @router.post("/{exercise}/{number:int}/preview")
@@ -105,7 +117,7 @@ def graded_problems_router(
     return router
 
 
-def graded_problems_page(context: Context, request: Request, api: str) -> HTMLResponse:
+def graded_problems_page(context: Context, request: Request, api: str, home: str) -> HTMLResponse:
     """Render the page on which a student solves the problems under the path `/api` + `api`, which checks access."""
     context.practice.warm_up()
-    return context.templates.page("graded_problems.html", context.words(request), api=api)
+    return context.templates.page("graded_problems.html", context.words(request), api=api, home=home)

@@ -88,8 +88,7 @@ def practice_router(context: Context) -> APIRouter:
         key = ProblemKey(type_name, body.level, body.seed)
         judged = await context.practice.judge(key, [Answer(each.digest, each.response) for each in body.answers])
         verdict = judged[-1].verdict
-        teacher = MISCONCEPTIONS[verdict["misconception"]["name"]] if verdict["misconception"] else TYPES[type_name]
-        scenario = find_scenario(context.catalogue.spoken(context.words(request).tag), teacher.scenario)
+        scenario = teaching_scenario(context.catalogue.spoken(context.words(request).tag), type_name, verdict)
         return respond(request, verdict | {"scenario": scenario})
 
     @router.post("/api/practice/{type_name}/preview")
@@ -127,6 +126,13 @@ def practice_pages_router(context: Context) -> APIRouter:
         return render(request, "practice_problem.html", key=_parse_key(type_name, request.query_params))
 
     return router
+
+
+def teaching_scenario(catalogue: Catalogue, type_name: str, verdict: Document) -> Document | None:
+    """Return the scenario that corrects a verdict's misconception, or else the one that teaches the problem type."""
+    mistake = verdict["misconception"]
+    teacher = MISCONCEPTIONS.get(mistake["name"]) if mistake else TYPES.get(type_name)
+    return find_scenario(catalogue, teacher.scenario) if teacher is not None else None
 
 
 def find_scenario(catalogue: Catalogue, scenario_id: str) -> Document | None:

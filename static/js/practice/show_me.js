@@ -20,10 +20,11 @@ const MAX_SENTENCES = 6;
 /**
  * Open a demonstration in a new room, and navigate to it. The current page must show the same verdict when its URL is opened again.
  * @param {import("./types.js").Demonstration} demonstration
+ * @param {string} [home] where the lab's logo leads, if not to the catalogue
  */
-export async function showInLab({ title, caption, script, start, tab }) {
+export async function showInLab({ title, caption, script, start, tab }, home) {
   const { room, key } = await openRoom({ script });
-  saveInTab(`demonstration.${room}`, { title, caption, tab, back: location.href });
+  saveInTab(`demonstration.${room}`, { title, caption, tab, back: location.href, home });
   location.assign(at(`/lab?demonstration=${start}#${new URLSearchParams({ room, key })}`));
 }
 
@@ -47,7 +48,7 @@ export async function showInLab({ title, caption, script, start, tab }) {
  */
 export async function createDemonstration(root, room, start, shared) {
   await fetchSheet("demonstration");
-  const { title = words.untitled, caption = "", tab = null, back = at("/practice") } = shared ?? readFromTab(`demonstration.${room}`) ?? {};
+  const { title = words.untitled, caption = "", tab = null, back = at("/practice"), home = null } = shared ?? readFromTab(`demonstration.${room}`) ?? {};
   const playButton = el("button", { class: "btn primary", type: "button", "data-does": "watch", on: { click: toggle } }, words.button.ready);
   const backLink = el("a", { class: "btn", href: back, "data-does": "back" }, icon("chevl"), words.back);
   const bar = el("div", { class: "demonstration-bar", "aria-hidden": "true" });
@@ -130,6 +131,7 @@ export async function createDemonstration(root, room, start, shared) {
     begin(opened) {
       lab = opened;
       document.body.dataset.demonstration = "";
+      if (home) document.querySelector("a.brand")?.setAttribute("href", home);
       root.setAttribute("aria-label", words.eyebrow);
       root.append(panel);
     },

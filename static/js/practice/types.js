@@ -28,7 +28,8 @@
  * @property {Picture|null} picture replaces the part's picture
  * @property {Demonstration[]} demonstrations
  * @property {Part|null} next_part
- * @property {{lesson: string, id: string, title: string}|null} [scenario] the scenario that teaches the rule
+ * @property {{lesson: string, id: string, title: string, path?: string}|null} [scenario] the scenario that teaches the rule. In an
+ *   assignment, `path` leads to the assignment's copy.
  */
 
 /** @typedef {{response: Response|null, verdict: Verdict}} Result a judged part. An answer key has no response. */

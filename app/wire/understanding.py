@@ -1,0 +1,63 @@
+"""The JSON response that summarizes what the students of a course have and have not understood."""
+
+from __future__ import annotations
+
+from typing import Any, TypedDict
+
+
+class LevelSummary(TypedDict):
+    """A level of a problem type: the students who tried and mastered it, and their answers."""
+
+    type: str
+    title: str
+    level: int
+    students: int
+    mastered: int
+    attempts: int
+    correct: int
+
+
+class OutcomeSummary(TypedDict):
+    """A learning outcome with its attempted levels, the weakest first.
+
+    `students` have answered at least one of its problems, and `mastered` of them have mastered every level they tried.
+    """
+
+    number: int
+    title: str
+    students: int
+    mastered: int
+    attempts: int
+    correct: int
+    levels: list[LevelSummary]
+
+
+class Example(TypedDict):
+    """A problem with a student's wrong response and the verdict, as `mountProblem` takes them. It names nobody."""
+
+    part: Any
+    response: Any
+    verdict: Any
+
+
+class MisconceptionSummary(TypedDict):
+    """A wrong rule, with the number of students who followed it and of their answers that show it.
+
+    `can_project` says whether the example can be posed in a lecture.
+    """
+
+    name: str
+    title: str
+    feedback: str
+    students: int
+    attempts: int
+    example: Example | None
+    can_project: bool
+
+
+class Understanding(TypedDict):
+    """The summary of all graded problems. `students` have answered at least one. Misconceptions are by frequency."""
+
+    students: int
+    outcomes: list[OutcomeSummary]
+    misconceptions: list[MisconceptionSummary]

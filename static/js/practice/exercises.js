@@ -1,0 +1,46 @@
+// A student's progress in graded exercises, for the page of the problems and for the pages that list them.
+
+import { el, icon } from "../page/elements.js";
+import { graded as words } from "../words/en_graded.js";
+
+/** @import { ExerciseProgress } from "./graded_types.js" */
+
+/** The number of answered problems that are shown for an exercise with unlimited tries. */
+const SHOWN = 8;
+
+/** Return the URL of a problem. @param {string} page the URL of the page of graded problems @param {ExerciseProgress} exercise @param {number} [number] */
+export const problemUrl = (page, { id, next, results }, number = next ?? results.length) => `${page}?${new URLSearchParams({ exercise: id, number: String(number) })}`;
+
+/** Return the sentence that says how an exercise is graded. @param {ExerciseProgress} exercise */
+export function describeRule({ needed, tries, window }) {
+  if (window > 0) return words.mastery(needed, window);
+  return tries === 1 ? words.oneTry : words.tries(needed, tries);
+}
+
+/** @param {Pick<ExerciseProgress, "earned"|"points">} exercise */
+export const describePoints = ({ earned, points }) => earned === null ? words.worth(points) : words.earned(earned, points);
+
+/** Draw the results so far as links to their problems. @param {string} page @param {ExerciseProgress} exercise @param {number} [current] */
+export function drawTries(page, exercise, current) {
+  const links = exercise.results.map((result, index) => {
+    const state = result === null ? "sent" : result ? "right" : "wrong";
+    const label = words.results[state](index + 1);
+    const mark = el("i", { class: state }, result !== null && icon(result ? "check" : "cross"));
+    return el("a", { href: problemUrl(page, exercise, index + 1), "aria-label": label, title: label, "aria-current": index + 1 === current ? "page" : null }, mark);
+  });
+  return el("div", { class: "tries" }, ...links.slice(-SHOWN));
+}
+
+/** Draw an exercise as a row of a list. @param {string} page @param {ExerciseProgress} exercise @param {string} [title] */
+export function drawExercise(page, exercise, title = words.exercise(exercise.title, exercise.level)) {
+  const isStarted = exercise.results.length > 0;
+  const label = exercise.next === null ? words.review : isStarted ? words.resume : words.start;
+  const link = el("a", { class: exercise.next === null ? "btn ghost" : "btn", href: problemUrl(page, exercise), "aria-label": `${label}: ${title}` }, label);
+  return el(
+    "div",
+    { class: "exercise", "data-exercise": exercise.id },
+    el("div", { class: "exercise-text" }, el("b", {}, title), el("span", {}, describePoints(exercise))),
+    drawTries(page, exercise),
+    (isStarted || exercise.next !== null) && link,
+  );
+}

@@ -1,0 +1,132 @@
+// Entry point of the page of an assignment's graded problems. It lists the exercises, or shows the problem that the URL names.
+
+import { ApiError, ask as askServer } from "../../course/api.js";
+import { shownDate } from "../../course/dates.js";
+import { at } from "../../page/base.js";
+import { el, icon } from "../../page/elements.js";
+import { graded as words } from "../../words/en_graded.js";
+import { taking } from "../../words/en_homework.js";
+import { solving } from "../../words/en_practice.js";
+import { describePoints, describeRule, drawExercise, drawTries, problemUrl } from "../exercises.js";
+import { mountProblem } from "../problem.js";
+import { showInLab } from "../show_me.js";
+
+/** @import { ExerciseProgress, ProblemSetProgress } from "../graded_types.js" */
+
+const root = /** @type {HTMLElement} */ (document.getElementById("graded"));
+const back = /** @type {HTMLAnchorElement} */ (document.getElementById("back"));
+const page = location.pathname;
+
+/** @param {"GET"|"POST"} method @param {string} path @param {Record<string, unknown>} [body] */
+const ask = (method, path, body) => askServer(method, root.dataset.api + path, body, words.trouble);
+
+/** @param {ProblemSetProgress} set @param {ExerciseProgress} exercise */
+const titleOf = (set, exercise) => set.quiz ? words.quizProblem(set.exercises.indexOf(exercise) + 1, exercise.title) : words.exercise(exercise.title, exercise.level);
+
+/** Return the URL of the list that the student came from. Homework lists its exercises with its scenarios. @param {ProblemSetProgress} set */
+const overviewOf = (set) => Object.keys(set.scenarios).length > 0 ? at(set.home) : page;
+
+/** @param {string} href @param {string} label */
+const nextLink = (href, label) => el("a", { class: "btn primary", href, "data-does": "next" }, label, icon("chevr"));
+
+/** @param {ProblemSetProgress} set */
+function showList(set) {
+  const { title, due, open, quiz, exercises } = set;
+  const sum = (/** @type {(each: ExerciseProgress) => number} */ value) => exercises.reduce((total, each) => total + value(each), 0);
+  const isHeld = quiz && open;
+  const standing = isHeld ? words.answered(sum((each) => each.results.length), exercises.length) : `${describePoints({ earned: sum((each) => each.earned ?? 0), points: sum((each) => each.points) })}.`;
+  const facts = [open && due !== null && `${taking.due(shownDate(due))}.`, standing, open ? words.counts : words.closed, isHeld && words.held];
+  document.title = `${title} | Orbital Raft`;
+  root.replaceChildren(
+    el("header", { class: "solving-head" }, el("h1", {}, title)),
+    el("p", { class: "graded-facts" }, facts.filter(Boolean).join(" ")),
+    el("ol", { class: "graded-list" }, ...exercises.map((each) => el("li", {}, drawExercise(page, each, titleOf(set, each))))),
+  );
+}
+
+/** Return the link to what follows a finished problem. @param {ProblemSetProgress} set @param {ExerciseProgress} exercise */
+function onward(set, exercise) {
+  if (exercise.next !== null) return nextLink(problemUrl(page, exercise), words.next);
+  const index = set.exercises.indexOf(exercise);
+  const others = [...set.exercises.slice(index + 1), ...set.exercises.slice(0, index)];
+  const following = others.find(({ next, scenario }) => next !== null && scenario === exercise.scenario);
+  if (following) return nextLink(problemUrl(page, following), words.nextExercise(titleOf(set, following)));
+  const scenarios = Object.keys(set.scenarios);
+  const scenario = set.open ? scenarios.at(scenarios.indexOf(exercise.scenario) + 1) : undefined;
+  return scenario ? nextLink(at(set.scenarios[scenario]), words.nextScenario) : nextLink(overviewOf(set), words.overview);
+}
+
+/** @param {ProblemSetProgress} set @param {string} id @param {number} number */
+async function showProblem(set, id, number) {
+  const path = `/${encodeURIComponent(id)}/${number}`;
+  const { part, results, sent } = await ask("GET", path);
+  const exercise = () => /** @type {ExerciseProgress} */ (set.exercises.find((each) => each.id === id));
+  const isHeld = set.quiz && set.open;
+  const standing = el("div", { class: "solving-level" });
+  const container = el("div", { id: "problem" });
+  const afterSent = el("div", { class: "problem-actions" });
+
+  function drawStanding() {
+    const says = [describeRule(exercise()), isHeld && words.held, describePoints(exercise())].filter(Boolean).join(" ");
+    standing.replaceChildren(el("p", {}, says), drawTries(page, exercise(), number));
+    if (isHeld && exercise().next === null) afterSent.replaceChildren(onward(set, exercise()));
+  }
+
+  function footer() {
+    const { next, earned, points, tries } = exercise();
+    const links = document.createDocumentFragment();
+    if (next === null && set.open && tries > 1) {
+      links.append(earned === points ? el("p", { class: "just-mastered" }, icon("flag"), words.complete) : el("p", { class: "graded-over" }, words.noTries));
+    }
+    links.append(onward(set, exercise()));
+    return links;
+  }
+
+  const title = titleOf(set, exercise());
+  document.title = `${title} | ${set.title} | Orbital Raft`;
+  root.replaceChildren(
+    el("header", { class: "solving-head" }, el("div", {}, el("p", { class: "eyebrow" }, set.title), el("h1", {}, title))),
+    standing,
+    container,
+    afterSent,
+    el("footer", { class: "solving-foot" }, el("a", { class: "btn ghost", href: overviewOf(set) }, icon("chevl"), words.allExercises)),
+  );
+  drawStanding();
+  mountProblem(container, part, {
+    results,
+    sent,
+    submitLabel: words.submit,
+    submit: !set.open ? undefined : async (answers) => {
+      const { verdict, progress } = await ask("POST", `${path}/answers`, { answers });
+      set = progress;
+      drawStanding();
+      return verdict;
+    },
+    preview: (answer) => ask("POST", `${path}/preview`, answer).then(({ preview }) => preview),
+    showMe: (demonstration) => showInLab(demonstration, back.href),
+    footer,
+  }).focus();
+}
+
+async function start() {
+  try {
+    /** @type {ProblemSetProgress} */
+    const set = await ask("GET", "");
+    back.href = at(set.home);
+    const query = new URLSearchParams(location.search);
+    const exercise = set.exercises.find(({ id }) => id === query.get("exercise"));
+    const number = Number.parseInt(query.get("number") ?? "") || (exercise?.next ?? exercise?.results.length);
+    if (!exercise || !number) return showList(set);
+    // A reload must return to this problem, even after it is answered.
+    history.replaceState(null, "", problemUrl(page, exercise, number));
+    await showProblem(set, exercise.id, number);
+  } catch (error) {
+    if (!(error instanceof ApiError)) throw error;
+    const retry = el("button", { class: "btn", type: "button", on: { click: () => void start() } }, solving.retry);
+    root.replaceChildren(el("div", { class: "solving-error" }, el("h1", { role: "alert" }, error.message), error.then && el("p", {}, error.then), retry));
+  }
+}
+
+// A page from the browser's cache may show a problem that was answered since.
+addEventListener("pageshow", ({ persisted }) => void (persisted && start()));
+await start();

@@ -32,6 +32,18 @@ class Pages(Texts):
     solve_a_problem = Text("Solve a problem")
     level = Text("Level {number}")
     levels = Text("Levels")
+    graded_problems = Text("Graded problems")
+    back_to_assignment = Text("Overview")
+    problem_share = Text("Share of the points from generated problems, in percent")
+    problem_share_in_short = Text(
+        "Each student gets different challenges and practice problems. The rest of the points come from the lesson's"
+        " goals and questions, which are the same for everyone. Students see the weights."
+    )
+    weights = Text("Weights")
+    each_goal = Text("Points for each goal")
+    each_question = Text("Points for each question")
+    scaled_total = Text("Scale the total to")
+    as_in_lesson = Text("as in the lesson")
     challenge_of = Text("Challenge: {title}")
     no_challenge = Text("This scenario has no challenge.")
     challenge_is_ungraded = Text("This challenge is optional and carries no points. Close this tab to go back.")
@@ -188,6 +200,7 @@ class Report(Texts):
     late = Text("{days:day|days} late.")
     score = Text("Score {points} of {possible}")
     scenarios = Text("Scenarios")
+    problems = Text("Generated problems")
     unverified = Text("not verified")
     missing = Text("not handed in")
     lateness = Text("Points are deducted from each scenario that is late.")

@@ -116,8 +116,7 @@ class Book:
     def with_problems(self, problems: Mapping[tuple[str, str], tuple[ProblemResult, ...]]) -> Book:
         """Return the book with the results of generated problems, which are given by student and lesson."""
         sheets = [
-            replace(sheet, problems=problems.get((sheet.student, sheet.assignment.lesson), ()))
-            for sheet in self.sheets
+            replace(sheet, problems=problems.get((sheet.student, sheet.assignment.lesson), ())) for sheet in self.sheets
         ]
         return replace(self, sheets=tuple(sheets))
 

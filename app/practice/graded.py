@@ -112,7 +112,9 @@ class GradedProblems:
                 raise _already_answered()
             judged = await self._practice.judge(key, [*earlier, answers[-1]])
             attempt = Attempt.of(key, judged, now_s)
-            await store.add(student, exercise.id, number, replace(attempt, finished=True) if problems.is_quiz else attempt)
+            await store.add(
+                student, exercise.id, number, replace(attempt, finished=True) if problems.is_quiz else attempt
+            )
         return None if problems.holds_feedback else _verdict(problems, judged[-1])
 
     async def preview(self, problems: ProblemSet, exercise: Exercise, number: int, answer: Answer) -> Document:

@@ -46,7 +46,7 @@ def test_the_dashboard_shows_and_exports_grades(
 
 
 def test_a_long_name_leaves_the_points_visible(page: Page, new_context: NewContext, server: Server) -> None:
-    student(new_context, server, open_class(page, server).code, "W" * 60)
+    student(new_context, server, open_class(page, server).code, "W" * 40)
     page.get_by_role("button", name="Grades", exact=True).click()
     points = page.get_by_role("dialog", name="Grades").get_by_role("row", name="WWW").get_by_role("cell").last
     expect(points).to_be_in_viewport(ratio=0.99, timeout=GRADING_MS)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import csv
 import io
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import Final
 
@@ -26,6 +26,10 @@ class TableError(ValueError):
     """A malformed table. The message includes the line number."""
 
 
+class TooManyRowsError(ValueError):
+    """A table has more rows than the caller accepts."""
+
+
 @dataclass(slots=True, frozen=True)
 class Table:
     """A table's non-empty rows, their starting line numbers, and its delimiter."""
@@ -35,8 +39,11 @@ class Table:
     delimiter: str
 
 
-def read_table(text: str) -> Table:
-    """Parse decoded CSV text (see `raft_core.text.text_of`) without stripping cells. Raises TableError."""
+def read_table(text: str, max_rows: int | None = None) -> Table:
+    """Parse decoded CSV text (see `raft_core.text.text_of`) without stripping cells.
+
+    Raises TableError, or TooManyRowsError as soon as there are more than `max_rows` non-empty rows.
+    """
     first, _, rest = text.partition("\n")
     skipped = 0
     # Excel writes and reads a first line that names the delimiter, such as sep=;
@@ -49,6 +56,8 @@ def read_table(text: str) -> Table:
         if any(cell.strip() for cell in row):
             rows.append(tuple(row))
             lines.append(line)
+            if max_rows is not None and len(rows) > max_rows:
+                raise TooManyRowsError
     return Table(tuple(rows), tuple(lines), delimiter)
 
 
@@ -82,20 +91,19 @@ def _widths(text: str, delimiter: str) -> Sequence[int]:
     return widths
 
 
-def _rows(text: str, delimiter: str, first_line: int) -> list[tuple[int, list[str]]]:
-    """Return each row with its starting line number. Raises TableError for an unclosed quote."""
+def _rows(text: str, delimiter: str, first_line: int) -> Iterator[tuple[int, list[str]]]:
+    """Yield each row with its starting line number. Raises TableError for an unclosed quote."""
     reader = csv.reader(io.StringIO(text), delimiter=delimiter)
-    found, line = [], first_line
+    last, line = None, first_line
     try:
         for row in reader:
-            found.append((line, row))
-            line = first_line + reader.line_num
+            yield line, row
+            last, line = line, first_line + reader.line_num
     except csv.Error:
         # A cell exceeded the reader's size limit, so an unclosed quote has consumed the rest of the file.
         raise _open_cell(line) from None
-    if found and _is_open(text, found[-1][0] - first_line, delimiter):
-        raise _open_cell(found[-1][0])
-    return found
+    if last is not None and _is_open(text, last - first_line, delimiter):
+        raise _open_cell(last)
 
 
 def _open_cell(line: int) -> TableError:

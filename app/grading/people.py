@@ -50,31 +50,38 @@ def match(people: Sequence[Person], known: Sequence[Person]) -> dict[int, int]:
 
     Each person is matched at most once. Identifiers and names that are not unique within a list are ignored.
     """
-    found: dict[int, int] = {}
-    for identifier in IDENTIFIERS:
-
-        def keys(person: Person, of: Identifier = identifier) -> list[str]:
-            return [plain(of(person))]
-
-        _match_by(keys, keys, people, known, found)
-    _match_by(_names, _names, people, known, found)
-    _match_by(_one_word, _squeezed, people, known, found)
-    return found
+    return PersonIndex(known).match(people)
 
 
-def _match_by(
-    our_keys: Keys, their_keys: Keys, people: Sequence[Person], known: Sequence[Person], found: dict[int, int]
-) -> None:
-    ours, theirs = _index(our_keys, people), _index(their_keys, known)
-    taken = set(found.values())
-    for key, here in ours.items():
-        there = theirs.get(key, set())
-        if len(here) != 1 or len(there) != 1:
-            continue
-        (person,), (other,) = here, there
-        if person not in found and other not in taken and not _differ(people[person], known[other]):
-            found[person] = other
-            taken.add(other)
+class PersonIndex:
+    """People indexed by identifier and name, for repeated calls of `match`."""
+
+    def __init__(self, known: Sequence[Person]) -> None:
+        self._known = known
+        passes: list[tuple[Keys, Keys]] = [(keys, keys) for keys in map(_identifier, IDENTIFIERS)]
+        passes += [(_names, _names), (_one_word, _squeezed)]
+        self._passes = [(our_keys, _index(their_keys, known)) for our_keys, their_keys in passes]
+
+    def match(self, people: Sequence[Person]) -> dict[int, int]:
+        """Map indices of `people` to indices of the known people."""
+        found: dict[int, int] = {}
+        taken: set[int] = set()
+        for our_keys, theirs in self._passes:
+            if not theirs or len(found) == len(people):
+                continue
+            for key, here in _index(our_keys, people).items():
+                there = theirs.get(key, ())
+                if len(here) != 1 or len(there) != 1:
+                    continue
+                (person,), (other,) = here, there
+                if person not in found and other not in taken and not _differ(people[person], self._known[other]):
+                    found[person] = other
+                    taken.add(other)
+        return found
+
+
+def _identifier(of: Identifier) -> Keys:
+    return lambda person: [plain(of(person))] if of(person) else []
 
 
 def _index(keys: Keys, people: Sequence[Person]) -> dict[str, set[int]]:
@@ -90,7 +97,7 @@ def _differ(person: Person, other: Person) -> bool:
     """Return whether two people have identifiers of the same kind, none of which match."""
     if person == called(person.name):
         return False
-    pairs = [(plain(of(person)), plain(of(other))) for of in IDENTIFIERS]
+    pairs = [(plain(of(person)), plain(of(other))) for of in IDENTIFIERS if of(person) and of(other)]
     both = [mine == theirs for mine, theirs in pairs if mine and theirs]
     return bool(both) and not any(both)
 

@@ -33,10 +33,13 @@ class RosterError(ValueError):
     """A roster is unreadable or lacks the required columns."""
 
 
-def read_roster(text: str) -> dict[str, Person]:
-    """Parse a roster into people keyed by participant, or by name if none is given. Raises RosterError."""
+def read_roster(text: str, max_rows: int | None = None) -> dict[str, Person]:
+    """Parse a roster into people keyed by participant, or by name if none is given.
+
+    Raises RosterError, or TooManyRowsError if the table exceeds `max_rows`.
+    """
     try:
-        rows = read_table(text.removeprefix("\ufeff")).rows
+        rows = read_table(text.removeprefix("\ufeff"), max_rows).rows
     except TableError as error:
         raise RosterError(Parts.roster_unreadable(message_of(error))) from None
     columns = _columns(rows[0]) if rows else {}

@@ -57,6 +57,14 @@ def read_title(typed: str) -> str:
     return _text(typed, MAX_TITLE_LENGTH, "title", Errors.title_needed())
 
 
+def printable(text: str) -> str:
+    """Collapse whitespace, and remove invisible characters such as direction marks. Joiners stay."""
+    text = " ".join(text.split())
+    if text.isprintable():
+        return text
+    return " ".join("".join(each for each in text if each.isprintable() or ord(each) in JOINERS).split())
+
+
 def distinct(name: str, taken: Collection[str], longest: int = MAX_NAME_LENGTH) -> str:
     """The name, with a number behind it if it is taken: Ben, Ben (2), Ben (3)."""
     known = {other.casefold() for other in taken}

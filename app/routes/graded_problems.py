@@ -58,7 +58,7 @@ class AssignedProblems:
 def graded_problems_router(
     context: Context, prefix: str, authorize: Callable[[Request], AssignedProblems]
 ) -> APIRouter:
-    """Create the routes under `prefix`. `authorize` returns the requesting student's problems or raises RequestError."""
+    """Create the routes under `prefix`. `authorize` returns the student's problems, or raises RequestError."""
     router = APIRouter(prefix=prefix)
     parser = ClassAuth(context, context.classes)
     graded = GradedProblems(context.practice, context.signer)

@@ -1,4 +1,4 @@
-// Generated from app/wire/courses.py by `make frame-types`. Do not edit.
+// Generated from app/wire/courses.py and app/wire/understanding.py by `make frame-types`. Do not edit.
 
 /** @typedef {"lecture"|"homework"|"practice"|"quiz"|"project"} KindName */
 
@@ -496,6 +496,62 @@
  * @property {string} name
  * @property {string} content
  * @property {string[]} notes
+ */
+
+/**
+ * A level of a problem type: the students who tried and mastered it, and their answers.
+ * @typedef {object} LevelSummary
+ * @property {string} type
+ * @property {string} title
+ * @property {number} level
+ * @property {number} students
+ * @property {number} mastered
+ * @property {number} attempts
+ * @property {number} correct
+ */
+
+/**
+ * A learning outcome with its attempted levels, the weakest first.
+ *
+ * `students` have answered at least one of its problems, and `mastered` of them have mastered every level they tried.
+ * @typedef {object} OutcomeSummary
+ * @property {number} number
+ * @property {string} title
+ * @property {number} students
+ * @property {number} mastered
+ * @property {number} attempts
+ * @property {number} correct
+ * @property {LevelSummary[]} levels
+ */
+
+/**
+ * A problem with a student's wrong response and the verdict, as `mountProblem` takes them. It names nobody.
+ * @typedef {object} Example
+ * @property {unknown} part
+ * @property {unknown} response
+ * @property {unknown} verdict
+ */
+
+/**
+ * A wrong rule, with the number of students who followed it and of their answers that show it.
+ *
+ * `can_project` says whether the example can be posed in a lecture.
+ * @typedef {object} MisconceptionSummary
+ * @property {string} name
+ * @property {string} title
+ * @property {string} feedback
+ * @property {number} students
+ * @property {number} attempts
+ * @property {Example|null} example
+ * @property {boolean} can_project
+ */
+
+/**
+ * The summary of all graded problems. `students` have answered at least one. Misconceptions are by frequency.
+ * @typedef {object} Understanding
+ * @property {number} students
+ * @property {OutcomeSummary[]} outcomes
+ * @property {MisconceptionSummary[]} misconceptions
  */
 
 export {};

@@ -16,6 +16,7 @@ MOVED: Final[Mapping[str, str]] = {
     "check.chronicle": "check.shared_history",
     "check.frontier": "check.linearizability_search",
     "check.glance": "check.fast_path",
+    "check.window": "check.counterexample",
     "event.practice": "event.extensions",
     "event.surroundings": "event.environment",
     "explore.dice": "explore.seeded_random",

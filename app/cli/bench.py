@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+from pathlib import Path
 from typing import Final
 
 from app.cli.files import not_started, print_error
@@ -22,6 +23,9 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     parser.add_argument("--program", metavar="COMMAND", help="instead, schedules of faults on your own Raft")
     parser.add_argument("--against", metavar="REVISION", help="instead, compare the engine with an earlier commit")
     parser.add_argument("--practice", action="store_true", help="instead, generate practice problems of every type")
+    parser.add_argument(
+        "--histories", type=Path, metavar="FOLDER", help="instead, check the client histories in a folder"
+    )
     parser.set_defaults(execute=execute)
 
 
@@ -31,6 +35,10 @@ def execute(args: argparse.Namespace) -> int:
         from app.bench.practice import main as generate
 
         return generate()
+    if args.histories is not None:
+        from app.bench.histories import main as check
+
+        return check(args.histories)
     if args.against is not None:
         if args.grading is not None or args.program is not None:
             print_error("orbital-raft: --against goes with neither --grading nor --program")

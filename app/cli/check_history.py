@@ -3,19 +3,20 @@
 from __future__ import annotations
 
 import argparse
+import sys
 import time
 from typing import TYPE_CHECKING, Final
 
-from app.cli.client_history import MAX_BYTES, BadLineError, read_history
 from app.cli.explore import seconds_above_zero
 from app.cli.files import FileError, print_error, read_text, tell
 
 if TYPE_CHECKING:
-    from raft_core.check import Call
+    from app.histories.history import History
 
 NOT_LINEARIZABLE: Final = 1
 BAD_INPUT: Final = 2
 UNKNOWN: Final = 3
+MAX_BYTES: Final = 256 * 1024 * 1024
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
@@ -24,69 +25,64 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         "check-history",
         help="check a client history for linearizability",
         description=(
-            "Reads operations as JSON lines. A write has a value; a read has the result that it returned. "
-            "Exit code 0: linearizable, 1: not linearizable (prints the smallest counterexample), 2: bad input, "
+            "Reads a history of Jepsen, Knossos, Maelstrom or Porcupine, or operations as JSON lines. "
+            "Exit code 0: linearizable, 1: not linearizable (prints a small counterexample), 2: bad input, "
             "3: not decided in time."
         ),
     )
-    parser.add_argument("file", metavar="FILE", help="JSON lines, one operation each; - is stdin")
+    parser.add_argument("file", metavar="FILE", help="EDN, Jepsen's log, or JSON lines; - is stdin")
     parser.add_argument("--seconds", type=seconds_above_zero, default=60.0, metavar="S", help="how long to search (60)")
+    parser.add_argument("--initial", metavar="VALUE", help="the value that every key starts with, such as 0 (none)")
     parser.set_defaults(execute=execute)
 
 
 def execute(args: argparse.Namespace) -> int:
     """Check the history and return the exit code."""
-    from raft_core.check import linearizable
-    from raft_core.check.window import smallest_window
+    from app.histories.formats import parse_history
+    from app.histories.history import BadLineError, parse_value
 
     try:
-        calls = read_history(read_text(args.file, MAX_BYTES))
+        initial = None if args.initial is None else parse_value(args.initial)
+        history = parse_history(read_text(args.file, MAX_BYTES), initial)
     except FileError as error:
         print_error(f"orbital-raft: {error}")
         return BAD_INPUT
     except BadLineError as error:
-        print_error(f"{args.file}:{error}")
+        print_error(f"{args.file}:{'' if str(error)[0].isdigit() else ' '}{error}")
         return BAD_INPUT
-    if not calls:
-        print_error(f"{args.file}: it has no operations")
-    deadline = time.monotonic() + args.seconds
-    verdict = linearizable(calls, budget=2**62, stop=lambda: time.monotonic() >= deadline)
+    status = _check(history, args.seconds)
+    for note in history.notes:
+        tell(note)
+    return status
+
+
+def _check(history: History, seconds: float) -> int:
+    from app.histories.report import format_counterexample
+    from raft_core.check.counterexample import shrink
+    from raft_core.check.linearizability import search_keys
+
+    deadline = time.monotonic() + seconds
+
+    def is_late() -> bool:
+        return time.monotonic() >= deadline
+
+    calls = history.calls
+    verdict, keys = search_keys(calls, history.values, sys.maxsize, is_late)
     count = f"{len(calls):,} operation{'' if len(calls) == 1 else 's'}"
     if verdict == "yes":
         print(f"linearizable: {count}")
         return 0
     if verdict == "unknown":
-        print(f"unknown: {count}, and {args.seconds:g} s were not enough")
+        names = ", ".join(map(repr, keys[:10])) + (", ..." if len(keys) > 10 else "")
+        tell(f"unknown: {count}, and {seconds:g} s were not enough for {names}")
         return UNKNOWN
-    window = smallest_window(calls)
-    print(f"not linearizable: {count}; these operations on {window[0].command.key!r} fit no order:\n")
-    _print_window(window)
+    tell(f"not linearizable: {count}; these operations on {keys[0]!r} fit no order:")
+    print(flush=True)
+    counterexample = shrink([call for call in calls if call.command.key == keys[0]], history.initial, is_late)
+    for line in format_counterexample(counterexample, history):
+        tell(line)
+    if is_late():
+        history.notes.append(f"{seconds:g} s were not enough to shorten the counterexample further")
+    if history.notes:
+        print()
     return NOT_LINEARIZABLE
-
-
-def _print_window(window: list[Call]) -> None:
-    rows = [("client", "operation", "result", "from us", "to us")]
-    for call in window:
-        result = "unknown" if call.completed < 0 else _seen(call.result) if call.command.op in ("get", "cas") else ""
-        until = str(call.completed) if call.completed >= 0 else "?"
-        rows.append((call.client, _words(call), result, str(call.invoked), until))
-    widths = [max(len(row[column]) for row in rows) for column in range(5)]
-    for row in rows:
-        cells = [cell.ljust(width) for cell, width in zip(row[:3], widths[:3], strict=True)]
-        cells += [cell.rjust(width) for cell, width in zip(row[3:], widths[3:], strict=True)]
-        tell("  " + "  ".join(cells).rstrip())
-
-
-def _words(call: Call) -> str:
-    command = call.command
-    parts = [command.op, command.key]
-    parts += [_seen(word) for word in (command.expected, command.value) if word is not None]
-    return " ".join(parts)
-
-
-def _seen(value: str | bool | None) -> str:
-    if value is None:
-        return "none"
-    if isinstance(value, bool):
-        return "true" if value else "false"
-    return value.removeprefix("\0")

@@ -5,13 +5,18 @@ operation takes effect between its invocation and its completion. Keys are indep
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from typing import Final
+from typing import Final, TypeAlias
 
 from raft_core.check.history import PENDING, Call, apply_command
-from raft_core.machine import Result
+from raft_core.check.observers import Observers
 
 BUDGET: Final = 2_000_000
 """The maximum number of search states per key. Beyond it, the result is "unknown"."""
+TURN: Final = 256
+"""The number of states that one key's search visits before the next key gets its turn."""
+
+State: TypeAlias = tuple[int, "str | None", int]
+"""The ordered operations as bits, the resulting value, and the number of the first operation that is not ordered."""
 
 
 def linearizable(
@@ -24,121 +29,186 @@ def linearizable(
 
     `values` has the initial value of each key. Operations with equal timestamps are concurrent.
     """
-    keys: dict[str, list[Call]] = {}
+    return search_keys(calls, values, budget, stop)[0]
+
+
+def search_keys(
+    calls: Sequence[Call],
+    values: Mapping[str, str] | None = None,
+    budget: int = BUDGET,
+    stop: Callable[[], bool] | None = None,
+) -> tuple[str, list[str]]:
+    """Return the verdict of `linearizable`, with the key that is not linearizable or the keys that are undecided.
+
+    The keys take turns, so that a hard one cannot hide a violation in an easy one.
+    """
+    by_key: dict[str, list[Call]] = {}
     for call in calls:
-        keys.setdefault(call.command.key, []).append(call)
-    answer = "yes"
-    for key in sorted(keys):
-        found = _Search(keys[key], budget, stop).run(values.get(key) if values is not None else None)
-        if found == "no":
-            return found
-        if found == "unknown":
-            answer = found
-    return answer
+        by_key.setdefault(call.command.key, []).append(call)
+    searches: dict[str, _Search] = {}
+    undecided = sorted(by_key)
+    for spent in range(0, budget, TURN):
+        left: list[str] = []
+        for place, key in enumerate(undecided):
+            if stop is not None and (spent or place) and stop():
+                return "unknown", left + undecided[place:]
+            search = searches.pop(key, None) or _Search(by_key[key], values.get(key) if values else None)
+            verdict = search.advance(min(TURN, budget - spent))
+            if verdict == "no":
+                return verdict, [key]
+            if verdict == "unknown":
+                searches[key] = search
+                left.append(key)
+        undecided = left
+        if not undecided:
+            break
+    return "unknown" if undecided else "yes", undecided
 
 
 class _Search:
-    """A depth-first search for a linearization of the operations on one key.
+    """A resumable depth-first search for a linearization of the operations on one key.
 
-    Operations are numbered in invocation order. One may come next if it was invoked before every remaining operation
-    completed. A search state is a bit set of the ordered operations and the resulting value, and is visited only once.
+    Completed operations are numbered in invocation order, followed by the pending ones. An operation may come next if
+    it was invoked before every remaining operation completed. These rules reduce the search without losing a solution:
 
-    Three shortcuts keep the search feasible with many clients. A read that matches the current value is ordered at
-    once, since nothing can depend on it. Writes whose values no remaining read returns are ordered together, just
-    before another write. If clients only append, every value must be a prefix of the longest value that was read.
+    - A read that matches the current value is ordered at once, since nothing can depend on it.
+    - All values that no remaining operation observes are equivalent, and writes of such values are ordered together.
+    - A value is not replaced while a read needs it and no remaining write can restore it.
+    - Equal pending operations are interchangeable, so they are used in invocation order, and only when observed.
+    - A state is skipped if it differs from a visited one only by having used more pending operations.
     """
 
-    __slots__ = ("_appends", "_budget", "_calls", "_ends", "_longest", "_must", "_overwrites", "_readers", "_stop")
+    __slots__ = ("_calls", "_completed", "_count", "_has_failed_cas", "_observers", "_pending", "_seen", "_stack")
 
-    def __init__(self, calls: Sequence[Call], budget: int, stop: Callable[[], bool] | None) -> None:
-        self._calls = sorted(calls, key=lambda call: (call.invoked, call.completed))
-        self._budget = budget
-        self._stop = stop
-        latest = max((max(call.invoked, call.completed) for call in calls), default=0) + 1
-        self._ends = [latest if call.completed == PENDING else call.completed for call in self._calls]
-        self._must = sum(1 << number for number, call in enumerate(self._calls) if call.completed != PENDING)
-        self._overwrites = all(call.command.op in ("get", "put", "delete") for call in calls)
-        self._appends = all(call.command.op in ("get", "append") for call in calls)
-        self._readers: dict[Result, int] = {}
-        for number, call in enumerate(self._calls):
-            if call.command.op == "get" and call.completed != PENDING:
-                self._readers[call.result] = self._readers.get(call.result, 0) | 1 << number
-        self._longest = max((str(result) for result in self._readers if result is not None), key=len, default="")
+    def __init__(self, calls: Sequence[Call], initial: str | None) -> None:
+        calls = sorted(calls, key=lambda call: (call.invoked, call.completed))
+        completed = [call for call in calls if call.completed != PENDING]
+        self._calls = completed + [call for call in calls if call.completed == PENDING and call.command.op != "get"]
+        self._count = len(completed)
+        self._completed = (1 << self._count) - 1
+        # A failed compare-and-set depends on every value but one, so no write is irrelevant to it.
+        self._has_failed_cas = any(call.result is False for call in completed)
+        self._observers = Observers(self._calls)
+        equal: dict[tuple[str, str | None, str | None], list[int]] = {}
+        for number in range(self._count, len(self._calls)):
+            command = self._calls[number].command
+            equal.setdefault((command.op, command.value, command.expected), []).append(number)
+        self._pending = list(equal.values())
+        self._seen: dict[tuple[int, str | None], list[int]] = {}
+        self._stack = [self._settle(0, initial, 0)] if self._observers.are_satisfiable(initial) else []
 
-    def run(self, first: str | None) -> str:
-        """Return the verdict for this key, given its initial value."""
-        # A stack of states: the ordered operations as bits, the value, and the length of the fully ordered prefix.
-        open_ = [self._without_choices(0, first, 0)]
-        seen = {open_[0]}
-        spent = 0
-        while open_:
-            done, value, front = open_.pop()
-            if done & self._must == self._must:
+    def advance(self, states: int) -> str:
+        """Visit at most `states` more states, and return the verdict so far."""
+        stack = self._stack
+        for _ in range(states):
+            if not stack:
+                break
+            done, value, front = stack.pop()
+            if front == self._count:
                 return "yes"
-            spent += 1
-            if spent > self._budget or (self._stop is not None and spent % 256 == 0 and self._stop()):
-                return "unknown"
-            for after, left in self._choices(done, value, front):
-                state = self._without_choices(after, left, front)
-                if state not in seen:
-                    seen.add(state)
-                    open_.append(state)
-        return "no"
+            for after, written in self._choices(done, value, front):
+                if not self._observers.is_lost(value, written, after):
+                    state = self._settle(after, written, front)
+                    if self._is_new(state):
+                        stack.append(state)
+        return "unknown" if stack else "no"
 
-    def _without_choices(self, done: int, value: str | None, front: int) -> tuple[int, str | None, int]:
+    def _is_new(self, state: State) -> bool:
+        """Record a state, and return whether no visited state is at least as good."""
+        done, value, _ = state
+        used = done >> self._count
+        visited = self._seen.setdefault((done & self._completed, value), [])
+        for other in visited:
+            if other & used == other:
+                return False
+        visited[:] = [other for other in visited if other & used != used]
+        visited.append(used)
+        return True
+
+    def _settle(self, done: int, value: str | None, front: int) -> State:
         """Extend the order with all operations that can come next without ruling out any solution."""
-        while done & self._must != self._must:
-            while done >> front & 1:
+        while True:
+            while front < self._count and done >> front & 1:
                 front += 1
             candidates = self._candidates(done, front)
-            more = sum(1 << number for number in candidates if self._changes_nothing(self._calls[number], value))
-            if self._overwrites and not self._readers.get(value, 0) & ~(done | more):
-                value = self._longest + "."  # a value that no read returned
-                more |= self._unread_writes(done, candidates)
+            more = sum([1 << number for number in candidates if _changes_nothing(self._calls[number], value)])
+            if not self._observers.of_value(value) & ~(done | more):
+                value = self._observers.unobserved
+                more |= self._unobserved_writes(done, candidates)
             if not more:
-                break
+                return done, value, front
             done |= more
-        return done, value, front
 
     def _choices(self, done: int, value: str | None, front: int) -> Iterator[tuple[int, str | None]]:
         """Yield the states that order one more operation, the most promising last."""
         candidates = self._candidates(done, front)
-        unread = self._unread_writes(done, candidates) if self._overwrites else 0
-        is_longest_due = self._appends and self._readers.get(self._longest, 0) & ~done
-        if unread:
-            yield done | unread, self._longest + "."
+        yield from self._pending_choices(done, value, candidates)
+        unobserved = self._unobserved_writes(done, candidates)
+        if unobserved:
+            yield done | unobserved, self._observers.unobserved
         for number in candidates:
             call = self._calls[number]
-            after, result = apply_command(call.command, value)
-            if is_longest_due and not self._longest.startswith(after or ""):
+            # Unobserved writes go before the next overwrite, which follows from the state above.
+            if unobserved >> number & 1 or (unobserved and call.command.op in ("put", "delete")):
                 continue
-            if not unread >> number & 1 and (call.completed == PENDING or result == call.result):
-                yield done | unread | 1 << number, after
+            after, result = apply_command(call.command, value)
+            if result == call.result:
+                yield done | 1 << number, after
 
-    @staticmethod
-    def _changes_nothing(call: Call, value: str | None) -> bool:
-        """Return whether an operation is valid for `value` and has no effect."""
-        if call.command.op == "get":
-            return call.completed == PENDING or call.result == value
-        return call.command.op == "cas" and call.result is False and call.command.expected != value
+    def _pending_choices(self, done: int, value: str | None, candidates: list[int]) -> list[tuple[int, str | None]]:
+        """Return the states in which a pending operation writes a value that an operation may observe next."""
+        if not self._pending:
+            return []
+        deadline = self._calls[candidates[-1]].completed
+        available: list[int] = []
+        for equal in self._pending:
+            for number in equal:
+                if not done >> number & 1:
+                    if self._calls[number].invoked <= deadline:
+                        available.append(number)
+                    break
+        completed = sum([1 << number for number in candidates])
+        following = ~done if self._observers.has_appends else completed | sum([1 << number for number in available])
+        indirect: list[tuple[int, str | None]] = []
+        direct: list[tuple[int, str | None]] = []
+        for number in available:
+            after = apply_command(self._calls[number].command, value)[0]
+            observers = self._observers.of_value(after)
+            if after != value and (self._has_failed_cas or observers & following):
+                (direct if observers & completed else indirect).append((done | 1 << number, after))
+        return indirect + direct
 
-    def _unread_writes(self, done: int, candidates: list[int]) -> int:
-        """Return, as bits, the candidate writes whose values no remaining read returns."""
+    def _unobserved_writes(self, done: int, candidates: list[int]) -> int:
+        """Return, as bits, the candidate writes whose values no remaining operation observes."""
+        if self._has_failed_cas:
+            return 0
         found = 0
         for number in candidates:
             command = self._calls[number].command
-            if command.op != "get" and not self._readers.get(apply_command(command, None)[0], 0) & ~done:
+            if command.op not in ("get", "cas") and not self._observers.of_write(command) & ~done:
                 found |= 1 << number
         return found
 
     def _candidates(self, done: int, front: int) -> list[int]:
-        """Return the operations that may come next. The earliest to complete is last, so that it is tried first."""
-        candidates, deadline = [], self._ends[front]
-        for number in range(front, len(self._calls)):
-            if self._calls[number].invoked > deadline:
+        """Return the completed operations that may come next. The earliest to complete is last."""
+        calls = self._calls
+        candidates: list[int] = []
+        deadline = calls[front].completed if front < self._count else 0
+        for number in range(front, self._count):
+            if calls[number].invoked > deadline:
                 break
             if not done >> number & 1:
                 candidates.append(number)
-                deadline = min(deadline, self._ends[number])
-        candidates.sort(key=lambda number: -self._ends[number])
-        return [number for number in candidates if self._calls[number].invoked <= deadline]
+                deadline = min(deadline, calls[number].completed)
+        candidates.sort(key=lambda number: -calls[number].completed)
+        return candidates
+
+
+def _changes_nothing(call: Call, value: str | None) -> bool:
+    """Return whether a completed operation is valid for `value` and has no effect."""
+    command = call.command
+    if command.op == "get":
+        return call.result == value
+    if command.op != "cas":
+        return False
+    return command.expected == value == command.value if call.result else command.expected != value

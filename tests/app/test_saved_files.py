@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from app.cli import main
-from app.cli.client_history import EXAMPLES
+from app.histories.json_lines import EXAMPLES
 from app.security import Signer
 
 SCRIPT = (

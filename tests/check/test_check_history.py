@@ -12,10 +12,11 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from app.cli import main
-from app.cli.client_history import EXAMPLES, BadLineError, read_history
+from app.histories.history import BadLineError
+from app.histories.json_lines import EXAMPLES, read_history
 from raft_core.check import PENDING, Call, linearizable
+from raft_core.check.counterexample import shrink
 from raft_core.check.history import apply_command
-from raft_core.check.window import smallest_window
 from raft_core.check.witness import follows_log
 from raft_core.log import COMMAND, Entry, Log
 from raft_core.machine import Command
@@ -35,8 +36,47 @@ def check(tmp_path: Path, lines: list[dict[str, Any]], *options: str) -> int:
     return main(["check-history", str(path), *options])
 
 
-def test_empty_file_is_linearizable(tmp_path: Path) -> None:
-    assert check(tmp_path, []) == 0
+def test_empty_file_is_rejected(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    assert check(tmp_path, []) == 2
+    assert "it has no operations" in capsys.readouterr().err
+
+
+@pytest.mark.parametrize(("initial", "result"), [("0", 0), ('"0"', "0"), ("blue", "blue"), ("", ""), ("null", None)])
+def test_initial_value_is_json_or_else_a_string(tmp_path: Path, initial: str, result: object) -> None:
+    assert check(tmp_path, [get(result, 0, 1)], "--initial", initial) == 0
+    assert check(tmp_path, [get("other", 0, 1)], "--initial", initial) == 1
+
+
+@pytest.mark.parametrize(("result", "hint"), [("", "a missing key is null"), (0, "--initial 0")])
+def test_value_that_was_never_written_gets_a_hint(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str], result: object, hint: str
+) -> None:
+    assert check(tmp_path, [get(result, 0, 1)]) == 1
+    shown = capsys.readouterr().out
+    assert f"get x  {json.dumps(result)}" in " ".join(shown.split()).replace("get x ", "get x  ")
+    assert hint in shown
+
+
+def test_counterexample_shows_real_end_times_and_marks_the_impossible_result(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    lines = [put("a", 0, 1), put("b", 2, 99, "c3"), get("b", 3, 4), get("a", 5, 6)]
+    assert check(tmp_path, lines) == 1
+    rows = [" ".join(row.split()) for row in capsys.readouterr().out.splitlines()]
+    assert "c3 put x b 2 99" in rows
+    assert [row for row in rows if "impossible" in row] == ["c2 get x a 5 6 <- impossible"]
+
+
+def test_verdict_is_printed_before_shrinking(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def shrink_after_verdict(calls, initial, stop):
+        assert capsys.readouterr().out.startswith("not linearizable")
+        return shrink(calls, initial, lambda: True)
+
+    monkeypatch.setattr("raft_core.check.counterexample.shrink", shrink_after_verdict)
+    assert check(tmp_path, [put("1", 0, 1), get("2", 2, 3)]) == 1
+    assert "put x" in capsys.readouterr().out
 
 
 def test_read_of_written_value_is_linearizable(tmp_path: Path) -> None:
@@ -67,10 +107,9 @@ def test_violation_is_shown_as_minimal_counterexample(tmp_path: Path, capsys: py
 
 
 def test_time_limit_exits_with_status_3(tmp_path: Path) -> None:
-    # Many pending writes that could have run in any order, and a read that no order explains.
-    lost = [{**put(str(number), 0, None, f"c{number}"), "op": "append"} for number in range(1, 24)]
-    first = put("0", 0, 1, "c98")
-    assert check(tmp_path, [first, *lost, get("nothing", 5, 6, "c99")], "--seconds", "0.2") == 3
+    # Only trying every subset shows that strings of even lengths never add up to an odd length.
+    lost = [{**put("aa" * number, 0, None, f"c{number}"), "op": "append"} for number in range(1, 40)]
+    assert check(tmp_path, [*lost, get("a" * 701, 5, 6, "c99")], "--seconds", "0.2") == 3
 
 
 @pytest.mark.parametrize(
@@ -123,7 +162,7 @@ def test_overlapping_operations_of_one_client_are_rejected() -> None:
 
 def test_examples_are_linearizable_and_match_the_docs() -> None:
     assert linearizable(read_history("\n".join(EXAMPLES.values()))) == "yes"
-    manual = (Path(__file__).parents[2] / "docs" / "exploring.md").read_text(encoding="utf-8")
+    manual = (Path(__file__).parents[2] / "docs" / "histories.md").read_text(encoding="utf-8")
     assert "\n".join(EXAMPLES.values()) in manual
 
 
@@ -186,7 +225,14 @@ def test_history_that_follows_the_log_is_linearizable(found: tuple[list[Call], L
 def test_counterexample_is_not_linearizable_and_needs_every_read(found: tuple[list[Call], Log]) -> None:
     calls, _ = found
     if linearizable(calls) == "no":
-        window = smallest_window(calls)
+        example = shrink(calls)
+        assert linearizable(example.calls) == "no"
+        # What completed after the impossible result is shown, but is no part of the contradiction.
+        end = example.impossible.completed
+        window = [
+            call if call.completed <= end else Call(call.client, call.command, call.invoked, PENDING, None)
+            for call in example.calls
+        ]
         assert linearizable(window) == "no"
         for call in window:
             if call.command.op == "get":

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import random
 from collections.abc import Sequence
+from functools import cache
 from itertools import permutations
 
 import pytest
@@ -10,9 +12,10 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from raft_core.check import PENDING, Call, linearizable
+from raft_core.check.counterexample import shrink, smallest_window
 from raft_core.check.history import apply_command
+from raft_core.check.linearizability import search_keys
 from raft_core.check.linearizability_search import UNTOUCHED
-from raft_core.check.window import smallest_window
 from raft_core.machine import Command, Result
 
 
@@ -76,10 +79,26 @@ def test_keys_are_independent_and_may_have_initial_values() -> None:
 
 
 def test_exhausted_or_stopped_search_returns_unknown() -> None:
-    crowd = [call("append", str(number), 0, 100) for number in range(12)]
-    history = [call("put", "0", 0, 100), *crowd, call("get", None, 200, 201, "impossible")]
+    # Only trying every subset shows that strings of even lengths never add up to an odd length.
+    crowd = [call("append", "aa" * number, 0, PENDING) for number in range(1, 15)]
+    history = [*crowd, call("get", None, 200, 201, "a" * 101)]
     assert linearizable(history, budget=500) == "unknown"
     assert linearizable(history, stop=lambda: True) == "unknown"
+
+
+def test_hard_key_does_not_hide_a_violation_in_another() -> None:
+    hard = [call("append", "aa" * number, 0, PENDING, key="a") for number in range(1, 40)]
+    hard.append(call("get", None, 200, 201, "a" * 701, key="a"))
+    stale = [call("put", "1", 0, 1, key="b"), call("get", None, 2, 3, None, key="b")]
+    assert search_keys(hard, budget=2_000) == ("unknown", ["a"])
+    assert search_keys(hard + stale, budget=2**62) == ("no", ["b"])
+
+
+def test_equal_pending_writes_are_interchangeable() -> None:
+    history = [call("put", value, 0, PENDING) for value in "ab" for _ in range(20)]
+    history += [call("get", None, 10 * turn, 10 * turn + 1, "ab"[turn % 2]) for turn in range(1, 42)]
+    assert linearizable(history[:-1], budget=100) == "yes"
+    assert linearizable(history, budget=100) == "no"
 
 
 def test_ten_thousand_sequential_operations_are_checked() -> None:
@@ -183,6 +202,72 @@ def test_both_searches_agree_with_brute_force(calls: list[Call]) -> None:
     expected = "yes" if brute_force(calls) else "no"
     assert linearizable(calls) == expected
     assert incremental_verdict(calls) == expected
+
+
+def random_history(draw: random.Random) -> list[Call]:
+    """Return up to 14 operations of a correct register with lost requests and responses, and perhaps a wrong result."""
+    ops = draw.choice([["put", "cas"], ["put", "append"], ["put", "delete"], ["put", "append", "delete", "cas"]])
+    keeps_failed_cas, value, calls = draw.random() < 0.3, None, []
+    for place in range(draw.randint(3, 14)):
+        op = draw.choice([*ops, "get", "get"])
+        written = draw.choice(["a", "b", "ab", ""]) if op in ("put", "append", "cas") else None
+        expected = draw.choice([value, None, "a", "b"]) if op == "cas" else None
+        after, result = apply_command(Command(op, "x", written, expected), value)
+        is_pending = draw.random() < 0.2
+        if not is_pending or draw.random() < 0.6:
+            value = after
+        if op == "get" and draw.random() < 0.25:
+            result = draw.choice([None, "a", "b", "ab", "ba"])
+        begin, end = 20 + 3 * place - draw.randint(0, 6), 20 + 3 * place + draw.randint(0, 6)
+        if is_pending:
+            calls.append(call(op, written, begin, PENDING, expected=expected))
+        elif result is not False or keeps_failed_cas:
+            calls.append(call(op, written, begin, end, result, expected=expected))
+    return calls
+
+
+def exhaustive(calls: Sequence[Call], initial: str | None = None) -> bool:
+    """Test linearizability by a search without any shortcut."""
+
+    @cache
+    def search(left: frozenset[Call], value: str | None) -> bool:
+        ends = [one.completed for one in left if one.completed != PENDING]
+        for one in left if ends else ():
+            after, result = apply_command(one.command, value)
+            is_valid = one.invoked <= min(ends) and (one.completed == PENDING or result == one.result)
+            if is_valid and search(left - {one}, after):
+                return True
+        return not ends
+
+    return search(frozenset(calls), initial)
+
+
+@pytest.mark.slow
+def test_shortcuts_change_no_verdict_and_counterexamples_are_valid() -> None:
+    draw, violations = random.Random(1), 0  # noqa: S311 - test data
+    for _ in range(1_500):
+        calls = random_history(draw)
+        is_linearizable = exhaustive(calls)
+        assert linearizable(calls) == ("yes" if is_linearizable else "no")
+        if not is_linearizable:
+            violations += 1
+            found = shrink(calls)
+            assert set(found.calls) <= set(calls)
+            assert not exhaustive(found.calls)
+            assert found.impossible in found.calls
+    assert 200 < violations < 1_300
+
+
+def test_long_beginning_is_left_out_if_no_initial_value_helps() -> None:
+    turns = [("held", "free"), ("free", "held")] * 50 + [("held", "free")] * 2
+    calls = [call("cas", new, 2 * at, 2 * at + 1, True, expected=old) for at, (new, old) in enumerate(turns)]
+    found = shrink(calls, "free")
+    assert (found.calls, found.impossible, found.ignores_initial) == (calls[-2:], calls[-1], True)
+
+
+def test_interrupted_shrinking_returns_the_whole_history() -> None:
+    calls = [call("put", "1", 0, 1), call("put", "2", 2, 3), call("get", None, 4, 5, "1"), call("put", "3", 6, 7)]
+    assert shrink(calls, stop=lambda: True).calls == calls
 
 
 def test_refused_operation_has_no_effect() -> None:

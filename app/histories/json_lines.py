@@ -1,14 +1,14 @@
-"""Parser for the JSON Lines client histories that `orbital-raft check-history` reads."""
+"""Parser for our own history format: JSON lines, one operation each."""
 
 from __future__ import annotations
 
 import json
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
 
-if TYPE_CHECKING:
-    from raft_core.check import Call
+from app.histories.history import BadLineError, encode_value
+from raft_core.check import PENDING, Call
+from raft_core.machine import Command
 
-MAX_BYTES: Final = 256 * 1024 * 1024
 FIELDS: Final = ("client", "op", "key", "value", "expected", "result", "invoke_us", "complete_us")
 EXAMPLES: Final = {
     "put": '{"client":"c1","op":"put","key":"x","value":"1","invoke_us":0,"complete_us":1}',
@@ -19,10 +19,6 @@ EXAMPLES: Final = {
     "append": '{"client":"c1","op":"append","key":"x","value":"b","invoke_us":8,"complete_us":9}',
 }
 """A valid line for each operation, shown in error messages."""
-
-
-class BadLineError(ValueError):
-    """An invalid history line. The message gives the line number, the problem and a valid example."""
 
 
 def read_history(text: str) -> list[Call]:
@@ -79,9 +75,6 @@ def _json_hint(line: str) -> str:
 
 
 def _call(op: str, fields: dict[str, Any]) -> Call:
-    from raft_core.check import PENDING, Call
-    from raft_core.machine import Command
-
     client, key = (_text(fields, name) for name in ("client", "key"))
     invoked, completed = _time(fields, "invoke_us"), _time(fields, "complete_us")
     if invoked is None:
@@ -126,14 +119,7 @@ def _value(fields: dict[str, Any], name: str, op: str) -> str | None:
         raise BadLineError(f"{name} is {_shown(found)}; expected a string, a number, true or false")
     if op == "append" and not isinstance(found, str):
         raise BadLineError(f"append has the value {_shown(found)}; expected a string")
-    return _plain(found)
-
-
-def _plain(found: object) -> str | None:
-    """Return strings and None unchanged. Encode other values as JSON with a NUL prefix, to keep them distinct."""
-    if found is None or isinstance(found, str):
-        return found
-    return "\0" + json.dumps(found)
+    return encode_value(found)
 
 
 def _result(fields: dict[str, Any], op: str, completed: int | None) -> str | bool | None:
@@ -144,7 +130,7 @@ def _result(fields: dict[str, Any], op: str, completed: int | None) -> str | boo
             raise BadLineError(says)
         if isinstance(found, (dict, list)):
             raise BadLineError(f"result is {_shown(found)}; expected a value or null")
-        return _plain(found)
+        return encode_value(found)
     if op == "cas":
         if completed is not None and not isinstance(found, bool):
             raise BadLineError(f"the result of a completed cas is {_shown(found)}; expected true or false")

@@ -34,7 +34,7 @@ from app.monitoring.metrics import Metrics
 from app.own_raft.live import LOOPBACK, GuestProgram
 from app.routes.api import api_router, downloads_router, reading_router
 from app.routes.authoring import authoring_router
-from app.routes.classes import control, exports, grades, join
+from app.routes.classes import control, exports, join
 from app.routes.classes.pages import class_pages_router
 from app.routes.classes.socket import class_socket_router
 from app.routes.homework import instructor, student
@@ -183,7 +183,7 @@ def routers(context: Context) -> Iterator[APIRouter]:
     yield practice_router(context)
     if context.settings.authoring:
         yield authoring_router(context)
-    for router in (*join.ROUTERS, *control.ROUTERS, *exports.ROUTERS, *grades.ROUTERS, class_socket_router):
+    for router in (*join.ROUTERS, *control.ROUTERS, *exports.ROUTERS, class_socket_router):
         yield router(context, context.classes)
     for each in (*student.ROUTERS, *instructor.ROUTERS):
         yield each(context)

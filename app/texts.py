@@ -276,6 +276,9 @@ class Parts(Texts):
     not_a_gradebook = Text("this is not a Canvas gradebook, whose first line has the columns {columns}")
     one_lesson_only = Text("{form} covers one lesson; choose it with --lesson")
     unknown_to_moodle = Text("Moodle cannot identify any of these students; use a roster with login, id or email")
+    attempts_deleted = Text("{name}: {count:earlier attempt was|earlier attempts were} deleted under this name.")
+    other_attempts_deleted = Text("{count:attempt was|attempts were} deleted by students who have not begun again.")
+    began_as = Text("{name}: began the work as {former}.")
 
 
 class ClassRoles(Texts):
@@ -311,6 +314,7 @@ class Errors(Texts):
     instructor_key_needed = Text("Enter the instructor key. The server printed it the first time it started.")
     not_in_class = Text("You are not in this class. Join it with the class code.")
     list_too_long = Text("The list is too long.")
+    list_cell_too_long = Text("The entry that begins with “{start}” is too long.")
     not_a_class_list = Text("This is not a class list: {reason}.")
     no_such_class = Text("There is no such class.")
     class_full = Text("The class is full.")
@@ -381,6 +385,7 @@ class Errors(Texts):
     no_such_homework_link = Text("No homework has this link. Ask your instructor for the current one.")
     homework_limit = Text("The server has reached its homework limit.")
     not_on_list = Text("{name} is not on the class list.")
+    identity_fixed = Text("Work is already handed in under this name. Ask your instructor to correct the name.")
     identity_taken = Text("Someone is already working as {name}.")
     no_such_student = Text("There is no such student.")
     not_in_homework = Text("This is not part of the homework.")

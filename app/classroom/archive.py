@@ -12,14 +12,13 @@ from typing import Final
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
 from app.classroom.session import ClassSession
-from app.classroom.standing import given_until, own_goals, own_points
 from app.classroom.state import Member, Poll, Private, Round, Vote
+from app.live.own_work import Entry, entries_of_private_room
 from app.live.recording import header_of, signed_trace
 from app.live.room import Room
 from app.security import Signer
 from app.spreadsheets import for_excel
 from app.texts import Errors
-from raft_core.sim.timeline import Branch
 from raft_core.trace.record import Answered, Extras
 
 INDEX: Final = "members.csv"
@@ -44,20 +43,6 @@ class Job:
     def room(self) -> str:
         """The room it is in."""
         return self.private.room if self.private is not None else self.round.room
-
-
-@dataclass(slots=True, frozen=True)
-class Entry:
-    """One trace. `points` are those that a student has of their own, out of `possible`.
-
-    Up to the position `given_until` the run is not the student's own.
-    """
-
-    branch: Branch
-    extras: Extras
-    given_until: int | None = None
-    points: int | None = None
-    possible: int | None = None
 
 
 async def archive(
@@ -120,27 +105,6 @@ def _entries(job: Job, room: Room) -> list[Entry]:
     if job.private is None:
         return [Entry(room.branch, room.guide.extras(room.branch))]
     return entries_of_private_room(room, job.private)
-
-
-def entries_of_private_room(room: Room, private: Private | None) -> list[Entry]:
-    """The branch with the most points, and every other one that adds a goal to those before it.
-
-    `private` is where a room left its class; None for one that began by itself.
-    """
-    guide, entries = room.guide, list[Entry]()
-    if guide is None:
-        # The room's lesson cannot be found. Its run is still listed, so that the grades can explain that.
-        return [Entry(room.branch, Extras())]
-    points = {each: own_points(guide, each, private) for each in room.session.timeline.branches.values()}
-    known: set[str] = set()
-    for branch in sorted(points, key=lambda each: (points[each], each is room.branch), reverse=True):
-        goals = own_goals(guide, branch, private)
-        if not entries or goals - known:
-            known |= goals
-            given = given_until(branch, private) if private is not None else None
-            possible = guide.goals(branch).possible_points
-            entries.append(Entry(branch, guide.extras(branch), given, points[branch], possible))
-    return entries
 
 
 def _ballots(course_round: Round, member: Member, room: Room) -> Iterator[Answered]:

@@ -2,11 +2,8 @@
 
 from __future__ import annotations
 
-import asyncio
-import logging
 import secrets
 from collections.abc import Callable
-from contextlib import suppress
 from dataclasses import asdict, dataclass
 from time import time
 from typing import Final
@@ -21,14 +18,17 @@ from app.grading.people import Person
 from app.journal import Journal
 from app.live.room import Room
 from app.live.rooms import Rooms
-from app.monitoring.logging_json import LOGGER
-from app.roster.class_list import by_shown_names, entry_of
-from app.roster.event_log import PREFIX
-from app.roster.login_throttle import LoginThrottle
-from app.roster.names import MAX_NAME_LENGTH, distinct, new_code, new_pseudonym, read_code, read_name, read_title
+from app.roster.names import (
+    MAX_NAME_LENGTH,
+    new_pseudonym,
+    printable,
+    read_name,
+    read_title,
+)
+from app.roster.registry import Registry
 from app.roster.resource_link import ResourceLink
-from app.roster.retention import Retention
-from app.roster.tokens import Capability, class_scope, seal, unseal
+from app.roster.roster import key_of
+from app.roster.tokens import Capability, seal, unseal
 from app.security import Signer
 from app.settings import DAY_S, Settings
 from app.texts import Errors, Legal
@@ -37,7 +37,6 @@ from app.wire.classroom import ClassOver, Role
 INSTRUCTOR_S: Final = DAY_S // 2
 """How long a browser counts as the instructor's after it has shown the key."""
 TICKET_S: Final = 600
-TIDY_S: Final = 3_600.0
 INSTRUCTOR: Final = "instructor"
 
 
@@ -59,8 +58,11 @@ class Joined:
     renamed: bool = False
 
 
-class Classes:
+class Classes(Registry[ClassSession]):
     """The classes by their ids, and who may open another."""
+
+    KIND = "class"
+    TIDY_S = 3_600.0
 
     def __init__(
         self,
@@ -71,36 +73,17 @@ class Classes:
         clock: Callable[[], float] = time,
     ) -> None:
         """Raises OSError or ValueError when the instructor key cannot be read or made."""
+        super().__init__(settings, rooms, signer, journal, clock)
         self.instructor = Instructor(settings.data_dir)
-        self.throttle = LoginThrottle()
-        self.settings = settings
-        self._rooms = rooms
-        self._signer = signer
-        self._journal = journal
-        self._clock = clock
-        self._retention = Retention(settings)
-        self._sessions: dict[str, ClassSession] = {}
         self._used_tickets: dict[str, int] = {}
 
     # The classes.
 
-    @property
-    def sessions(self) -> list[ClassSession]:
-        """Every class that is known, those that have ended too."""
-        return list(self._sessions.values())
-
-    def find(self, identity: str) -> ClassSession:
-        """The class of that id. Raises RequestError when there is none."""
-        session = self._sessions.get(identity)
-        if session is None:
-            raise RequestError("unknown_class", Errors.no_such_class(), where="class", status=404)
-        return session
-
     def check_space(self) -> None:
         """Raises RequestError when no other class may be opened."""
-        going_on = [session for session in self.sessions if self._goes_on(session)]
+        running = [session for session in self.sessions if self._is_running(session)]
         limit = self.settings.max_classes
-        if len(going_on) >= limit:
+        if len(running) >= limit:
             says = Errors.classes_limit()
             raise RequestError("classes_limit", says, legal=Legal.most_classes(limit), status=503)
 
@@ -116,38 +99,22 @@ class Classes:
     ) -> Joined:
         """Open a class in a new room. The person who opens it owns it."""
         title, name = read_title(title), read_name(name)
-        state = ClassState(secrets.token_hex(8))
-        session = self._session(state)
+        session = self._new_session(secrets.token_hex(8))
         more = {"place": asdict(resource_link)} if resource_link is not None else {}
         await session.log.write("opened", code=self._free_code(), title=title, **more)
         joined = await self._add(session, name, "owner", account=account)
         await actions.move(session, room, lesson, scenario)
-        self._sessions[state.id] = session
+        self._sessions[session.state.id] = session
         return joined
 
     def at(self, resource_link: ResourceLink) -> ClassSession | None:
         """The class behind a link of a course, if one is going on."""
-        going_on = [
+        running = [
             session
             for session in self.sessions
-            if session.state.resource_link == resource_link and self._goes_on(session)
+            if session.state.resource_link == resource_link and self._is_running(session)
         ]
-        return max(going_on, key=lambda session: session.state.opened, default=None)
-
-    def restore(self) -> None:
-        """Bring back every class of the journal. Their rooms come back by themselves, under the same ids."""
-        for stream in self._journal.streams(PREFIX):
-            state = ClassState(stream.removeprefix(PREFIX))
-            try:
-                for record in self._journal.read(stream):
-                    state.apply(record.kind, record.data)
-            except Exception:
-                logging.getLogger(f"{LOGGER}.classes").exception("class cannot be brought back")
-                continue
-            if state.rounds and state.presenter is not None:
-                session = self._sessions[state.id] = self._session(state)
-                for room in state.room_names:
-                    self._rooms.attach(room, session)
+        return max(running, key=lambda session: session.state.opened, default=None)
 
     async def forget(self, session: ClassSession) -> None:
         """Delete a class. Raises RequestError when that cannot be kept."""
@@ -159,24 +126,16 @@ class Classes:
         state = session.state
         steps = (member.since for member in state.members.values())
         votes = (vote.at for each in state.rounds for poll in each.polls.values() for vote in poll.votes.values())
-        return self._retention.expires_at(max([state.opened, *steps, *votes]))
+        return self.retention.expires_at(max([state.opened, *steps, *votes]))
 
-    async def tidy(self) -> None:
-        """End classes that were open for `class_days`, and delete those that have expired, unless they are in use."""
-        for session in self.sessions:
-            if len(session.subscribers):
-                continue
-            with suppress(RequestError):
-                if self._clock() >= self.expires_at(session):
-                    await self.forget(session)
-                elif not session.state.ended and not self._goes_on(session):
-                    await actions.end(session)
-
-    async def tidy_forever(self) -> None:
-        """Tidy once an hour."""
-        while True:
-            await self.tidy()
-            await asyncio.sleep(TIDY_S)
+    async def _tidy(self, session: ClassSession) -> None:
+        """End a class that was open for `class_days`, and delete one that has expired, unless it is in use."""
+        if len(session.subscribers):
+            return
+        if self._clock() >= self.expires_at(session):
+            await self.forget(session)
+        elif not session.state.ended and not self._is_running(session):
+            await actions.end(session)
 
     def close_all(self) -> None:
         """The server is stopping."""
@@ -184,17 +143,6 @@ class Classes:
             session.subscribers.end(ClassOver(code="stopping", says=Errors.server_stopping()))
 
     # Coming in.
-
-    def look(self, typed: str, address: str) -> ClassSession:
-        """The class of a code. Raises RequestError: for a wrong one, always in the same words, and too many of them."""
-        self.throttle.check(address)
-        code = read_code(typed)
-        for session in self.sessions:
-            if session.state.code == code and self._goes_on(session):
-                return session
-        self.throttle.count(address)
-        says = Errors.no_such_code()
-        raise RequestError("unknown_code", says, where="code", legal=Legal.class_code(), status=404)
 
     async def join(
         self, session: ClassSession, typed: str, role: Role, member: Member | None, *, picked: bool = False
@@ -205,42 +153,34 @@ class Classes:
         """
         if member is not None:
             return Joined(session, member, is_new=False)
-        state = session.state
-        person = by_shown_names(state.class_list).get(typed) if picked else None
-        name = read_name(person.name[:MAX_NAME_LENGTH] if person is not None else typed)
+        entry = session.state.roster.pick(typed, "name") if picked else None
+        name = read_name(printable(entry.person.name)[:MAX_NAME_LENGTH] if entry is not None else typed)
         async with session.lock:
-            self._check_room_for_another(session)
-            own = distinct(name, [other.name for other in state.present_members])
-            joined = await self._add(session, own, role, renamed=own != name)
-            if person is not None:
-                await session.log.write("identified", member=joined.member.id, entry=entry_of(person))
+            self._check_can_join(session)
+            joined = await self._add(session, name, role)
+            if entry is not None:
+                await session.log.write("identified", member=joined.member.id, entry=key_of(entry.person))
         session.subscribers.mark_all_changed()
         return joined
 
     async def admit(self, session: ClassSession, account: Account, role: Role) -> Joined:
-        """Let somebody in whom the learning platform of the class knows, or let them be who they were."""
-        state = session.state
+        """Return the member with an account from a course or a learning platform, adding them if necessary."""
         async with session.lock:
-            known = next((each for each in state.present_members if each.account == account.id), None)
+            known = session.state.roster.by_account(account.id)
             if known is not None:
-                return Joined(session, known, is_new=False)
-            self._check_room_for_another(session)
-            name = read_name(account.person.name[:MAX_NAME_LENGTH])
-            own = distinct(name, [other.name for other in state.present_members])
-            joined = await self._add(session, own, role, renamed=own != name, account=account)
+                return Joined(session, session.state.members[known.id], is_new=False)
+            self._check_can_join(session)
+            joined = await self._add(session, read_name(account.person.name[:MAX_NAME_LENGTH]), role, account=account)
         session.subscribers.mark_all_changed()
         return joined
 
     def member(self, session: ClassSession, token: str) -> Member | None:
-        """The member to whom a token belongs; None if it is forged, expired, or of a member who was removed."""
-        capability = unseal(token, class_scope(session.state.id), self._signer, self._clock())
-        return session.member(capability.member) if capability is not None else None
+        """Return a token's member, or None if the token is invalid or expired, or the member was removed."""
+        return session.member(self._unseal(session, token, self._clock()))
 
     def token(self, session: ClassSession, member: Member) -> tuple[str, int]:
-        """A member's token, and for how many seconds it holds."""
-        seconds = self.settings.class_days * DAY_S
-        expires = int(self._clock()) + seconds
-        return seal(Capability(class_scope(session.state.id), member.id, member.role, expires), self._signer), seconds
+        """Return a member's token and its lifetime in seconds."""
+        return self._seal(session, member.id, member.role, self.settings.class_days * DAY_S)
 
     # Tickets: coming back on another device.
 
@@ -283,20 +223,26 @@ class Classes:
         capability = unseal(token, INSTRUCTOR, self._signer, self._clock())
         return capability is not None and capability.member == self.instructor.mark
 
-    def _session(self, state: ClassState) -> ClassSession:
-        return ClassSession(state, self._rooms, self._signer, self.settings, self._journal, self._clock)
+    def _new_session(self, identity: str) -> ClassSession:
+        return ClassSession(ClassState(identity), self._rooms, self._signer, self.settings, self._journal, self._clock)
 
-    def _goes_on(self, session: ClassSession) -> bool:
+    def _is_complete(self, session: ClassSession) -> bool:
+        return bool(session.state.rounds) and session.state.presenter is not None
+
+    def _accepts_code(self, session: ClassSession) -> bool:
+        return self._is_running(session)
+
+    def _unknown_id(self) -> RequestError:
+        return RequestError("unknown_class", Errors.no_such_class(), where="class", status=404)
+
+    def _unknown_code(self) -> RequestError:
+        return RequestError("unknown_code", Errors.no_such_code(), where="code", legal=Legal.class_code(), status=404)
+
+    def _is_running(self, session: ClassSession) -> bool:
         state = session.state
         return not state.ended and self._clock() - state.opened < self.settings.class_days * DAY_S
 
-    def _free_code(self) -> str:
-        taken = {session.state.code for session in self.sessions}
-        while (code := new_code()) in taken:
-            pass
-        return code
-
-    def _check_room_for_another(self, session: ClassSession) -> None:
+    def _check_can_join(self, session: ClassSession) -> None:
         """Raises RequestError when nobody new is let in."""
         if session.state.locked:
             says = Errors.class_locked()
@@ -305,11 +251,10 @@ class Classes:
         if len(session.state.present_members) >= limit:
             raise RequestError("class_full", Errors.class_full(), legal=Legal.most_members(limit), status=503)
 
-    async def _add(
-        self, session: ClassSession, name: str, role: Role, *, renamed: bool = False, account: Account | None = None
-    ) -> Joined:
+    async def _add(self, session: ClassSession, name: str, role: Role, *, account: Account | None = None) -> Joined:
         state, identity = session.state, actions.new_member()
+        unique = state.roster.unique_identity(name, MAX_NAME_LENGTH)
         pseudonym = new_pseudonym({member.pseudonym for member in state.members.values()})
         more = {"account": account.id, "person": asdict(account.person)} if account is not None else {}
-        await session.log.write("joined", member=identity, name=name, pseudonym=pseudonym, role=role, **more)
-        return Joined(session, state.members[identity], renamed=renamed)
+        await session.log.write("joined", member=identity, name=unique, pseudonym=pseudonym, role=role, **more)
+        return Joined(session, state.members[identity], renamed=unique != name)

@@ -12,16 +12,22 @@ from app.wire.classroom import ClassOver
 DELETED = "What you did in this class was deleted, as was asked for."
 
 
-async def forget_member(session: ClassSession, member: Member) -> None:
-    """Delete a member: the name, the answers, the private rooms. Raises RequestError for the owner."""
+async def forget_member(session: ClassSession, member: Member, *, by_student: bool = False) -> None:
+    """Delete a member's name, answers and private rooms. Raises RequestError for the owner.
+
+    The class list keeps its entry. Work that is deleted `by_student` leaves a note for the presenter.
+    """
     if member.role == "owner":
         says = Errors.owner_deleted_with_class()
         raise RequestError("not_allowed", says, where="member", legal="DELETE /api/classes/ID", status=409)
+    polls = (poll for each in session.state.rounds for poll in each.polls.values())
+    has_work = bool(member.rooms) or any(member.id in poll.votes for poll in polls)
+    fingerprints = session.state.fingerprints(member.id) if by_student and has_work else []
     if not member.removed:
         await actions.remove(session, member.id, DELETED)
     await _forget_rooms(session, [private.room for private in member.rooms])
     async with session.lock:
-        await session.log.forget_member(member.id, member.name)
+        await session.log.forget_member(member.id, fingerprints)
     session.subscribers.mark_all_changed()
 
 

@@ -24,7 +24,6 @@ from app.grading.work import grade_all
 from app.lessons import Lesson
 from app.lessons.history import LessonHistory
 from app.lessons.revision import LAST_UNNAMED_EDITION, Revision
-from app.roster.class_list import first_of_each, known_people, who_is_who
 from app.security import Signer
 from app.workers import Workers
 
@@ -57,9 +56,9 @@ async def grades(
     assigned = {lesson: _assignment(scenarios, history, wanted) for lesson, scenarios in taught.items()}
     lost: list[Job] = []
     pieces = [piece async for piece in archive(session, signer, names=False, lost=lost)]
-    known = known_people(session.state.named, session.state.class_list)
-    people = who_is_who(session.state.named, known)
-    same = first_of_each(people, known)
+    members, matching = session.state.members, session.state.roster.matching
+    people = {members[member].pseudonym: person for member, person in matching.people.items()}
+    same = {members[member].pseudonym: members[first].pseudonym for member, first in matching.primary.items()}
     missing = [_lost(job) for job in lost if job.kind != "class" and job.round.lesson in assigned]
     return await workers.submit(graded, _Class(b"".join(pieces), missing, signer.key, assigned, people, same), wanted)
 

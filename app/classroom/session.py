@@ -10,12 +10,12 @@ from typing import Final
 
 from app.classroom.live_class import LiveClass
 from app.classroom.snapshot import snapshot_of
-from app.classroom.standing import given_until
 from app.classroom.state import ClassState, Member, Poll
 from app.classroom.subscribers import Subscribers
 from app.errors import RequestError
 from app.journal import Journal
 from app.live.commands import WATCHER_FRAMES, answer
+from app.live.own_work import given_until
 from app.live.room import Admitted, Room
 from app.live.rooms import ROOMS_LIMIT, Lecture, Rooms
 from app.live.viewer import Role, Viewer
@@ -28,6 +28,8 @@ from app.wire.browser import Answer, AnyBrowserFrame, Resume
 from app.wire.server import Accepted, Question, ServerFrame
 from raft_core.sim.timeline import Branch
 
+PREFIX: Final = "class:"
+"""The prefix of the journal streams of classes."""
 MAX_CONCURRENT_FORKS: Final = 2
 """How many private rooms of a class are made at the same time. When everybody leaves at once, the rest wait."""
 FROZEN: Final = Errors.frozen()
@@ -46,7 +48,7 @@ class ClassSession(LiveClass, Lecture):
         clock: Callable[[], float] = time,
     ) -> None:
         super().__init__(state, rooms, signer, settings, clock)
-        self.log = EventLog(state, journal, clock)
+        self.log = EventLog(state, journal, clock, PREFIX)
         self.subscribers = Subscribers(self, self.log)
         self.lock = asyncio.Lock()
         self.seen_at = clock()

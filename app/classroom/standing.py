@@ -7,7 +7,7 @@ from statistics import median
 from typing import Any, Final
 
 from app.classroom.state import ClassState, Member, Private, Standing
-from app.live.guide import Guide
+from app.live.own_work import given_until
 from app.live.room import Room
 from app.wire.classroom import Cell, Given, Look, Where
 from app.wire.server import Goal
@@ -19,8 +19,6 @@ SHORTEST_SLOW_S: Final = 60
 """Twice the median of a step that took seconds is nothing to look at."""
 WRONG: Final = 3
 FORKS: Final = 4
-NOTHING: Final = -1
-"""Before the first position: all of the run is the student's own."""
 
 
 def progress_of(room: Room, private: Private) -> dict[str, Any]:
@@ -42,34 +40,11 @@ def progress_of(room: Room, private: Private) -> dict[str, Any]:
     return standing.document()
 
 
-def own_points(guide: Guide, branch: Branch, private: Private | None) -> int:
-    """The points that a student earned on a branch of a private room: right answers, and goals met alone."""
-    met = own_goals(guide, branch, private)
-    points = sum(goal.points for goal in guide.scenario.goals if goal.id in met)
-    right = [question for question, (_, is_right) in guide.answers(branch).items() if is_right]
-    return points + sum(question.points for question in guide.scenario.questions if question.id in right)
-
-
-def own_goals(guide: Guide, branch: Branch, private: Private | None) -> set[str]:
-    """The goals that were met alone on a branch of a private room."""
-    until = given_until(branch, private) if private is not None else NOTHING
-    of_each = zip(guide.scenario.goals, guide.goals(branch).goals, strict=True)
-    return {goal.id for goal, now in of_each if _cell(now, until).state == "met"}
-
-
 def _spot(branch: Branch, position: int) -> tuple[str, int]:
     """A position by the branch that it came about on: who tries again and again forks from the try before."""
     while branch.parent is not None and position <= branch.fork_position:
         branch = branch.parent
     return branch.id, position
-
-
-def given_until(branch: Branch, private: Private) -> int:
-    """The last position of a branch of the private room that is the class's and not the student's own."""
-    until, here = private.position, branch
-    while here.parent is not None:
-        until, here = min(until, here.fork_position), here.parent
-    return until
 
 
 def _cell(goal: Goal, given_until: int) -> Cell:

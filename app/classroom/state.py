@@ -8,9 +8,9 @@ from typing import Any, Final
 
 from app.grading.people import Person
 from app.practice.attempts import Attempt
-from app.roster.class_list import RosterMember, free_names, without
-from app.roster.fold import Fold
 from app.roster.resource_link import ResourceLink
+from app.roster.roster import RosterMember
+from app.roster.state import RosterState
 from app.wire.classroom import Cell, Demonstration, Given, Role
 from raft_core.practice import ProblemKey, Response
 
@@ -70,14 +70,10 @@ class Member:
     since: int = 0
     last_act: int = 0
     removed: bool = False
-    entry: str | None = None
-    """Who it is on the class list, where the presenter has said so."""
     hand: int | None = None
     """Since when their hand is up."""
     account: str = ""
-    """Who it is on the learning platform of the class."""
-    person: Person | None = None
-    """What that platform says of them."""
+    """The member's ID in a course or on a learning platform."""
 
     @property
     def presents(self) -> bool:
@@ -167,13 +163,11 @@ class Round:
         return [poll for poll in self.polls.values() if poll.problem is None]
 
 
-class ClassState(Fold):
+class ClassState(RosterState):
     """A class: its members, its rounds, its switches."""
 
     def __init__(self, identity: str) -> None:
         super().__init__(identity)
-        self.code = ""
-        self.title = ""
         self.opened = 0
         self.ended = False
         self.locked = False
@@ -183,9 +177,6 @@ class ClassState(Fold):
         self.control: str | None = None
         self.members: dict[str, Member] = {}
         self.rounds: list[Round] = []
-        self.class_list: list[Person] = []
-        self.resource_link: ResourceLink | None = None
-        """The link in a course on a learning platform that leads here."""
         self.durations: dict[int, list[int]] = {}
         """How long members took for each step of this round, in seconds."""
 
@@ -205,17 +196,9 @@ class ClassState(Fold):
         return [member for member in self.present_members if member.role == "learner"]
 
     @property
-    def named(self) -> list[RosterMember]:
-        """The students as the gradebook knows them."""
-        return [
-            RosterMember(each.id, each.pseudonym, each.person or Person(each.name), each.entry)
-            for each in self.students
-        ]
-
-    @property
     def free_names(self) -> list[str]:
         """The names of the class list that nobody in the class has; none while names are hidden."""
-        return free_names(self.named, self.class_list) if not self.names_hidden else []
+        return [entry.label for entry in self.roster.free] if not self.names_hidden else []
 
     @property
     def room_names(self) -> list[str]:
@@ -253,12 +236,6 @@ class ClassState(Fold):
     def _on_handed(self, data: Mapping[str, Any]) -> None:
         self.control = data["member"]
 
-    def _on_listed(self, data: Mapping[str, Any]) -> None:
-        self.class_list = [Person(**person) for person in data["people"]]
-
-    def _on_identified(self, data: Mapping[str, Any]) -> None:
-        self.members[data["member"]].entry = data["entry"]
-
     def _on_ended(self, _: Mapping[str, Any]) -> None:
         self.ended = True
 
@@ -269,14 +246,18 @@ class ClassState(Fold):
         member = self.members[data["member"]] = Member(
             data["member"], data["name"], data["pseudonym"], data["role"], at, since=at, last_act=at
         )
-        if "account" in data:
-            member.account, member.person = data["account"], Person(**data["person"])
+        member.account = data.get("account", "")
+        person = Person(**data["person"]) if "person" in data else Person(member.name)
+        self.roster.enrol(RosterMember(member.id, person, member.name, member.account, member.role == "learner"))
 
     def _on_role(self, data: Mapping[str, Any]) -> None:
         self.members[data["member"]].role = data["role"]
+        if data["member"] in self.roster.members:
+            self.roster.set_graded(data["member"], data["role"] == "learner")
 
     def _on_removed(self, data: Mapping[str, Any]) -> None:
         self.members[data["member"]].removed = True
+        self.roster.forget(data["member"])
         if self.control == data["member"]:
             self.control = None
 
@@ -311,10 +292,9 @@ class ClassState(Fold):
         self.members[data["member"]].hand = data["at"] if data["up"] else None
 
     def _on_forgotten(self, data: Mapping[str, Any]) -> None:
+        super()._on_forgotten(data)
         member = data["member"]
-        forgotten = self.members.pop(member, None)
-        if forgotten is not None:
-            self.class_list = without(self.class_list, forgotten.name)
+        self.members.pop(member, None)
         if self.control == member:
             self.control = None
         for each in self.rounds:

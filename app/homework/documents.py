@@ -50,16 +50,18 @@ def student_document(homework: HomeworkSession, student: Student, catalogue: Cat
 
 def results_document(homework: HomeworkSession, catalogue: Catalogue, expires_at: float) -> wire.Results:
     """Homework as the instructor sees it: a row for everybody who came, and who on the class list has not."""
-    state, people = homework.state, homework.state.people
-    came = {person for student, person in people.items() if student in state.students}
+    state, roster = homework.state, homework.state.roster
+    people, entries = state.people, roster.matching.entries
     return {
         **homework_document(state, catalogue),
         "students": [
             {
                 "id": student.id,
                 "identity": student.identity,
-                "name": people[student.id].name,
-                "listed": people[student.id] in state.class_list,
+                "name": entries[student.id].label if student.id in entries else people[student.id].name,
+                "listed": student.id in entries,
+                "deleted": len(state.deletions_of(student.id)),
+                "began_as": state.former_identities.get(student.id, []),
                 "taken": {name: {"met": each.met, "goals": each.goals} for name, each in student.attempts.items()},
                 "handed_in": student.handed_in,
                 "late": state.days_late(student.handed_in) if student.handed_in is not None else 0,
@@ -70,8 +72,10 @@ def results_document(homework: HomeworkSession, catalogue: Catalogue, expires_at
             }
             for student in state.students.values()
         ],
-        "missing": [person.name for person in state.class_list if person not in came],
-        "listed": len(state.class_list),
+        "missing": [entry.label for entry in roster.free],
+        "listed": len(roster.listed),
+        "unidentifiable": sum(not entry.value(state.asks) for entry in roster.listed) if not state.resource_link else 0,
+        "deleted": len(state.deletions),
         "expires_at": expires_at,
     }
 

@@ -21,7 +21,6 @@ from app.grading.texts import Grades
 from app.homework.inbox import Recording
 from app.homework.session import HomeworkSession
 from app.homework.state import Student
-from app.roster.class_list import first_of_each, known_people
 from app.security import Signer
 from app.texts import Errors
 from app.workers import Workers
@@ -57,13 +56,12 @@ async def grades(
     """Grade everybody who came, also those who have handed in nothing; or `only` one student."""
     state = homework.state
     wanted = replace(wanted, points={**state.points, **wanted.points})
+    matching = state.roster.matching
     if only is not None:
-        person = state.people[only.id]
-        people, students = {only.id: person}, [only.id]
-        known: Sequence[Person] = [person]
+        people, same = {only.id: matching.people[only.id]}, {only.id: only.id}
     else:
-        people, students = state.people, list(state.students)
-        known = known_people(state.named, state.class_list)
+        people, same = matching.people, matching.primary
+    students = list(people)
     handed_in = await asyncio.to_thread(lambda: {student: homework.inbox.read(student) for student in students})
     job = _GradingJob(
         assignments_of(homework, wanted),
@@ -72,7 +70,7 @@ async def grades(
         handed_in,
         {student: state.students[student].identity for student in students},
         people,
-        first_of_each(people, known),
+        same,
         {student: state.students[student].missing for student in students},
     )
     return await workers.submit(graded, job, wanted)

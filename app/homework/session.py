@@ -9,8 +9,6 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Any, Final
 
-from app.classroom.archive import entries_of_private_room
-from app.classroom.standing import own_points
 from app.errors import RequestError
 from app.homework.inbox import Inbox, Recording
 from app.homework.state import DAY_S, HomeworkState, Student
@@ -19,6 +17,7 @@ from app.lessons import Catalogue, Lesson
 from app.lessons.history import LessonHistory
 from app.lessons.revision import LAST_UNNAMED_EDITION
 from app.live.commands import WATCHER_FRAMES
+from app.live.own_work import entries_of_private_room, own_points
 from app.live.recording import signed_trace
 from app.live.room import Admitted, Room
 from app.live.rooms import Rooms
@@ -117,7 +116,7 @@ class HomeworkSession:
         if scenario not in self.state.scenarios:
             legal = list(self.state.scenarios)
             raise RequestError("unknown_scenario", Errors.not_in_homework(), legal=legal, status=404)
-        async with self._lock(student):
+        async with self.lock_of(student):
             known = student.attempts[scenario].rooms if scenario in student.attempts else []
             if known and not anew and self._rooms.has(known[-1]):
                 return self.seat(student, known[-1])
@@ -134,7 +133,7 @@ class HomeworkSession:
 
     def admit(self, room: str, key: str) -> Admitted | None:
         """The student to whom a key belongs: everybody controls their own rooms."""
-        owner = self._owner(room)
+        owner = self.state.room_owners.get(room)
         if owner is None or member_of(key, self.state.id, room, self._signer) != owner[0].id:
             return None
         return Admitted(owner[0].id, "control")
@@ -154,7 +153,7 @@ class HomeworkSession:
 
     def room_changed(self, room: Room) -> None:
         """Note how many goals a student has met."""
-        owner = self._owner(room.id)
+        owner = self.state.room_owners.get(room.id)
         if owner is None or room.guide is None:
             return
         student, scenario = owner
@@ -172,19 +171,12 @@ class HomeworkSession:
 
     def whose(self, room: str, branch: Branch) -> tuple[str, int | None]:
         """How the owner of a room has said who they are; the whole run is theirs."""
-        owner = self._owner(room)
+        owner = self.state.room_owners.get(room)
         return (owner[0].identity if owner is not None else ""), None
 
     def keeps(self, room: Room) -> bool:
         """A room that nobody is in may be unloaded: it is replayed when its student returns."""
         return False
-
-    def _owner(self, room: str) -> tuple[Student, str] | None:
-        for student in self.state.students.values():
-            for scenario, name in student.rooms:
-                if name == room:
-                    return student, scenario
-        return None
 
     # Handing in.
 
@@ -195,7 +187,7 @@ class HomeworkSession:
 
     async def submit_silently(self, student: Student, at: int | None = None) -> None:
         """Hand it in for the student, without telling anybody."""
-        async with self._lock(student):
+        async with self.lock_of(student):
             points = {room: self._points[room] for _, room in student.rooms if room in self._points}
             recordings, missing = await self._record(student, at)
             await self.inbox.add(student.id, recordings)
@@ -205,7 +197,7 @@ class HomeworkSession:
 
     async def hand_in_files(self, student: Student, texts: Sequence[str]) -> None:
         """Hand in recordings that were made elsewhere."""
-        async with self._lock(student):
+        async with self.lock_of(student):
             if student.files + len(texts) > MAX_FILES:
                 says = Errors.too_many_files()
                 raise RequestError("files_limit", says, legal=Legal.most_recordings(MAX_FILES), status=409)
@@ -293,12 +285,17 @@ class HomeworkSession:
 
     # The end.
 
-    async def forget_student(self, student: Student) -> None:
-        """Let nothing be left of a student: the name, the rooms, what was handed in."""
-        async with self._lock(student):
+    async def forget_student(self, student: Student, *, by_student: bool = False) -> None:
+        """Delete a student's identity, rooms and submissions.
+
+        The class list keeps its entry. Work that is deleted `by_student` leaves a note for the instructor.
+        """
+        async with self.lock_of(student):
+            has_work = bool(student.attempts or student.files)
+            fingerprints = self.state.fingerprints(student.id) if by_student and has_work else []
             await self._forget_rooms([student])
             await self.inbox.forget(student.id)
-            await self.log.forget_member(student.id, self.state.people[student.id].name)
+            await self.log.forget_member(student.id, fingerprints)
 
     async def forget(self) -> None:
         """Let nothing be left of the homework."""
@@ -321,5 +318,6 @@ class HomeworkSession:
             for listener in self._listeners:
                 listener(self, student)
 
-    def _lock(self, student: Student) -> asyncio.Lock:
+    def lock_of(self, student: Student) -> asyncio.Lock:
+        """Return the lock that serializes a student's requests."""
         return self._locks.setdefault(student.id, asyncio.Lock())

@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import Any, Final, Literal
 
-from app.grading.people import Person, plain
-from app.roster.class_list import RosterMember, by_shown_names, known_people, who_is_who, without
-from app.roster.fold import Fold
+from app.grading.people import Person
 from app.roster.resource_link import ResourceLink
+from app.roster.roster import Entry, RosterMember
+from app.roster.state import RosterState
 
 IdentityKind = Literal["name", "id", "email"]
 """How students say who they are."""
@@ -53,8 +53,6 @@ class Student:
     identity: str
     began: int
     attempts: dict[str, Attempt] = field(default_factory=dict)
-    entry: str | None = None
-    """Who it is on the class list, where the instructor has said so."""
     has_unsubmitted_work: bool = False
     """Whether something was done that is not handed in."""
     handed_in: int | None = None
@@ -62,8 +60,6 @@ class Student:
     """Recordings that were made elsewhere."""
     account: str = ""
     """Who it is on the learning platform of the homework."""
-    person: Person | None = None
-    """What that platform says of them."""
     section: str = ""
     """The part of the course that they are in, as that platform calls it."""
     score: Score | None = None
@@ -80,13 +76,11 @@ class Student:
         return [(scenario, room) for scenario, attempt in self.attempts.items() for room in attempt.rooms]
 
 
-class HomeworkState(Fold):
+class HomeworkState(RosterState):
     """A homework: its scenarios, its due date and its students."""
 
     def __init__(self, identity: str) -> None:
         super().__init__(identity)
-        self.code = ""
-        self.title = ""
         self.lesson = ""
         self.revision = ""
         """The revision of the lesson that the homework was set with. Homework of early versions names none."""
@@ -97,23 +91,21 @@ class HomeworkState(Fold):
         self.unsigned = 0.0
         self.open = True
         self.set = 0
-        self.class_list: list[Person] = []
         self.students: dict[str, Student] = {}
         self.collected = False
         """Whether the server has taken in what was there on the due date."""
         self.closed_at: int | None = None
         """When it was closed. None while it is open, and if an earlier version closed it without collecting."""
         self.collected_on_closing = False
-        self.resource_link: ResourceLink | None = None
-        """The course on a learning platform whose students take it; nobody else can."""
         self.services: Mapping[str, str] = {}
         """Where that platform takes scores and tells names, by what a launch calls them."""
-        self.listed_at = 0
+        self.room_owners: dict[str, tuple[Student, str]] = {}
+        """The student and the scenario of each room."""
 
     @property
     def room_names(self) -> list[str]:
         """Every room of the homework."""
-        return [room for student in self.students.values() for _, room in student.rooms]
+        return list(self.room_owners)
 
     @property
     def last_active_at(self) -> int:
@@ -141,41 +133,17 @@ class HomeworkState(Fold):
             case "email":
                 return Person(identity, email=identity)
 
-    def identity_of(self, person: Person) -> str:
-        """The identity of a person on the class list, as it is signed into traces; "" if the list does not have it."""
-        match self.asks:
-            case "id":
-                return person.id
-            case "email":
-                return person.email
-            case "name":
-                return next(name for name, other in by_shown_names(self.class_list).items() if other == person)
-
-    def listed(self, typed: str) -> Person | None:
-        """Who on the class list says so of themselves."""
-        wanted = plain(typed)
-        return next((person for person in self.class_list if plain(self.identity_of(person)) == wanted), None)
-
-    def taken_by(self, identity: str) -> Student | None:
-        """Who works under an identity already."""
-        return next((each for each in self.students.values() if plain(each.identity) == plain(identity)), None)
+    def holder_of(self, identity: str, entry: Entry | None) -> str | None:
+        """Return the ID of the student who has taken an entry, or an identity that is not on the class list."""
+        if entry is not None:
+            return self.roster.matching.holders.get(entry.id)
+        member = self.roster.by_identity(identity)
+        return member.id if member is not None else None
 
     def student_of(self, account: str) -> Student | None:
-        """Who somebody is whom the learning platform knows."""
-        return next((each for each in self.students.values() if account and each.account == account), None)
-
-    @property
-    def named(self) -> Sequence[RosterMember]:
-        """The students as the gradebook knows them."""
-        return [
-            RosterMember(each.id, each.id, each.person or self.person(each.identity), each.entry)
-            for each in self.students.values()
-        ]
-
-    @property
-    def people(self) -> dict[str, Person]:
-        """Who the students are, by their ids: as the class list has them, or as they call themselves."""
-        return who_is_who(self.named, known_people(self.named, self.class_list))
+        """Return the student with an account from a course or a learning platform."""
+        member = self.roster.by_account(account)
+        return self.students[member.id] if member is not None else None
 
     # The homework.
 
@@ -197,10 +165,6 @@ class HomeworkState(Fold):
         elif data.get("collect"):
             self.closed_at, self.collected_on_closing = data["at"], False
 
-    def _on_listed(self, data: Mapping[str, Any]) -> None:
-        self.class_list = [Person(**person) for person in data["people"]]
-        self.listed_at = data["at"]
-
     def _on_serviced(self, data: Mapping[str, Any]) -> None:
         self.services = data["services"]
 
@@ -214,11 +178,23 @@ class HomeworkState(Fold):
 
     def _on_came(self, data: Mapping[str, Any]) -> None:
         student = self.students[data["member"]] = Student(data["member"], data["identity"], data["at"])
-        if "account" in data:
-            student.account, student.person = data["account"], Person(**data["person"])
+        student.account = data.get("account", "")
+        self._enrol(student, data)
 
-    def _on_identified(self, data: Mapping[str, Any]) -> None:
-        self.students[data["member"]].entry = data["entry"]
+    def _on_renamed(self, data: Mapping[str, Any]) -> None:
+        student = self.students[data["member"]]
+        if student.attempts:
+            self.former_identities.setdefault(student.id, []).append(student.identity)
+        student.identity = data["identity"]
+        self._enrol(student, data)
+
+    def _enrol(self, student: Student, data: Mapping[str, Any]) -> None:
+        person = Person(**data["person"]) if "person" in data else self.person(student.identity)
+        member = RosterMember(student.id, person, student.identity, student.account, picked=data.get("picked"))
+        # Records of earlier versions do not name the entry, but have its label as the identity.
+        if "picked" not in data and not student.account and (entry := self.roster.pick(student.identity, self.asks)):
+            member.picked = entry.id
+        self.roster.enrol(member)
 
     def _on_placed(self, data: Mapping[str, Any]) -> None:
         self.students[data["member"]].section = data["section"]
@@ -237,6 +213,7 @@ class HomeworkState(Fold):
     def _on_began(self, data: Mapping[str, Any]) -> None:
         student = self.students[data["member"]]
         student.attempts.setdefault(data["scenario"], Attempt()).rooms.append(data["room"])
+        self.room_owners[data["room"]] = student, data["scenario"]
         self._on_acted(data)
 
     def _on_acted(self, data: Mapping[str, Any]) -> None:
@@ -256,7 +233,7 @@ class HomeworkState(Fold):
             student.has_unsubmitted_work, student.missing = False, tuple(data.get("missing", ()))
 
     def _on_forgotten(self, data: Mapping[str, Any]) -> None:
-        person = self.people.get(data["member"])
-        self.students.pop(data["member"], None)
-        if person is not None:
-            self.class_list = without(self.class_list, person.name)
+        super()._on_forgotten(data)
+        student = self.students.pop(data["member"], None)
+        for _, room in student.rooms if student is not None else ():
+            del self.room_owners[room]

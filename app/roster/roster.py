@@ -9,7 +9,7 @@ from functools import cached_property
 from typing import Final, Literal, get_args
 
 from app.grading.people import Person, PersonIndex, match, plain
-from app.roster.names import printable
+from app.roster.names import distinct, printable
 
 Field = Literal["name", "id", "email", "login"]
 """The columns by which a student can be looked up."""
@@ -63,12 +63,14 @@ class RosterMember:
 class Matching:
     """The graded members by ID: their `people`, and their `entries` if they are on the class list.
 
-    A student may have enrolled twice. `primary` maps each member to the first member who is the same student.
+    A student may have enrolled twice. `primary` maps each member to the first member who is the same student, and
+    `holders` maps entry IDs to that member.
     """
 
     people: dict[str, Person] = field(default_factory=dict)
     entries: dict[str, Entry] = field(default_factory=dict)
     primary: dict[str, str] = field(default_factory=dict)
+    holders: dict[str, str] = field(default_factory=dict)
 
 
 class _Index:
@@ -187,6 +189,10 @@ class Roster:
         """Return the latest member who enrolled with this account."""
         return self._by_account.get(account)
 
+    def unique_identity(self, name: str, max_length: int) -> str:
+        """Shorten a name to `max_length`, and append a number if a member already has it."""
+        return distinct(name, [member.identity for member in self.members.values()], max_length)
+
     @property
     def matching(self) -> Matching:
         """The current matching of members to people."""
@@ -197,7 +203,7 @@ class Roster:
     @property
     def free(self) -> list[Entry]:
         """The listed entries that have no member."""
-        taken = {entry.id for entry in self.matching.entries.values()}
+        taken = self.matching.holders
         return [entry for entry in self.listed if entry.id not in taken]
 
     def _unindex(self, member_id: str) -> None:
@@ -221,6 +227,7 @@ class Roster:
         for member in members:
             if (entry := entries.get(member.id)) is not None:
                 person, student = entry.person, entry.id
+                matching.holders.setdefault(entry.id, member.id)
             else:
                 person = enrolled.get(member.entry or "", member.person)
                 student = member.id if self.listed else key_of(person)

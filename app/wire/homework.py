@@ -68,12 +68,17 @@ class Score(TypedDict):
 
 
 class Row(TypedDict):
-    """A student in the instructor's results. `late` is in days, and `section` comes from the learning platform."""
+    """A student in the instructor's results. `late` is in days, and `section` comes from the learning platform.
+
+    `deleted` counts earlier attempts that were deleted under this name, and `began_as` has the student's former names.
+    """
 
     id: str
     identity: str
     name: str
     listed: bool
+    deleted: int
+    began_as: list[str]
     taken: dict[str, Taken]
     handed_in: int | None
     late: int
@@ -84,9 +89,15 @@ class Row(TypedDict):
 
 
 class Results(Task):
-    """An assignment with all its students. `missing` has the names on the class list that have not started."""
+    """An assignment with all its students. `missing` has the names on the class list that have not started.
+
+    `unidentifiable` counts the listed students who lack the ID or address that `asks` requires, and `deleted` the
+    attempts that students have deleted.
+    """
 
     students: list[Row]
     missing: list[str]
     listed: int
+    unidentifiable: int
+    deleted: int
     expires_at: float

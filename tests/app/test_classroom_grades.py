@@ -114,16 +114,16 @@ def test_duplicate_members_can_be_merged_without_a_class_list(serve: Serve) -> N
     assert sorted(scores) == [("Ada Lovelace", 0), ("Ben Stone", 2)]
 
 
-def test_forgotten_student_is_removed_from_the_class_list(serve: Serve) -> None:
+def test_forgotten_student_stays_only_on_the_class_list(serve: Serve) -> None:
     owner = presenter(serve())
     ben = student(owner, "Ben Stone")
     owner.ask("PUT", f"{owner.path}/list", {"text": LIST})
     ben.ask("POST", f"{ben.path}/forget", {})
     journal = owner.served.context.journal
     assert journal is not None
-    kept = str([record.data for name in journal.streams("class:") for record in journal.read(name)])
-    assert "Grace Hopper" in kept
-    assert "Ben Stone" not in kept
+    records = [record for name in journal.streams("class:") for record in journal.read(name)]
+    assert [record.kind for record in records if "Ben Stone" in str(record.data)] == ["listed"]
+    assert "Ben Stone" in owner.ask("POST", "/api/classes/look", {"code": owner.course["code"]})["names"]
 
 
 def test_invalid_class_list_is_rejected(serve: Serve) -> None:

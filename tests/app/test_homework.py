@@ -213,7 +213,7 @@ def test_downloaded_work_counts_on_gradescope_only_for_its_author(
 def test_work_is_deleted_with_its_student(serve: Serve) -> None:
     served = serve()
     teacher = instructor(served)
-    homework = set_homework(teacher, students=LIST)
+    homework = set_homework(teacher)
     ada = begin(served, homework, "Ada Lovelace")
     work(enter(ada, homework))
     hand_in(ada, homework)
@@ -242,8 +242,8 @@ def test_closing_collects_work_and_later_work_does_not_count(serve: Serve) -> No
     for server in ("S1", "S2", "S3"):
         act(line, f"crash {server}")
     teacher.ask("PATCH", path, {"due": int(time.time()) + 1})
-    (homework_session,) = served.context.homework.all
-    while not homework_session.state.collected:
+    (session,) = served.context.homework.all
+    while not session.state.collected:
         served.run(served.context.homework.tidy())
     assert scores(teacher, homework) == {"Ada": 2}
     teacher.ask("PATCH", path, {"open": True})

@@ -6,11 +6,11 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from app.classroom.archive import entries_of_private_room
 from app.classroom.state import Private
 from app.grading.compile import assignments_of
 from app.grading.judge import Grader
 from app.live.opening import OpenRoomRequest, open_room
+from app.live.own_work import entries_of_private_room
 from app.live.recording import header_of
 from app.monitoring.metrics import Metrics
 from app.offline.export import lesson_of

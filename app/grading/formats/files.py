@@ -23,17 +23,31 @@ Replays = Callable[[Sheet, str], Mapping[str, str]]
 def files_of(form: str, book: Book, naming: Naming, replays: Replays | None = None) -> dict[str, str]:
     """Return the file contents by name, with one file per student and lesson."""
     files: dict[str, str] = {}
+    names = FileNames()
+    has_several_lessons = len({sheet.assignment.lesson for sheet in book.sheets}) > 1
     for sheet in book.sheets:
-        stem = _stem(naming.shown(sheet.student))
-        if len({other.assignment.lesson for other in book.sheets}) > 1:
-            stem = f"{stem}-{sheet.assignment.lesson}"
-        name, number = f"{stem}{ENDINGS[form]}", 1
-        # File names are case-insensitive on Windows and macOS.
-        while name.casefold() in {other.casefold() for other in files}:
-            number += 1
-            name = f"{stem}-{number}{ENDINGS[form]}"
+        suffix = f"-{sheet.assignment.lesson}" if has_several_lessons else ""
+        name = names.add(naming.shown(sheet.student), suffix) + ENDINGS[form]
         files[name] = _text(form, sheet, naming, replays(sheet, name) if replays is not None else {})
     return files
+
+
+class FileNames:
+    """Converts students' names to distinct, portable names for files or folders."""
+
+    def __init__(self) -> None:
+        self._used: set[str] = set()
+
+    def add(self, student: str, suffix: str = "") -> str:
+        """Return a name without an extension. It ends with a number if it would otherwise be a duplicate."""
+        stem = _stem(student) + suffix
+        name, number = stem, 1
+        # File names are case-insensitive on Windows and macOS.
+        while name.casefold() in self._used:
+            number += 1
+            name = f"{stem}-{number}"
+        self._used.add(name.casefold())
+        return name
 
 
 def _text(form: str, sheet: Sheet, naming: Naming, replays: Mapping[str, str]) -> str:

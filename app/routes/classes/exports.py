@@ -1,4 +1,4 @@
-"""Routes for exporting and deleting a class's data."""
+"""Routes for grading, exporting and deleting a class's data."""
 
 from __future__ import annotations
 
@@ -21,9 +21,22 @@ from app.routes.classes.requests import (
     ClassAuth,
     EmptyRequest,
 )
+from app.routes.roster import roster_router
 
 
-def keeping_router(context: Context, classes: Classes) -> APIRouter:
+def grades_router(context: Context, classes: Classes) -> APIRouter:
+    """Create the routes for grades and the class list."""
+    auth = ClassAuth(context, classes)
+    return roster_router(
+        context,
+        "/api/classes",
+        lambda request, identity: auth.session(request, identity, *PRESENTING, may_be_over=True),
+        lambda session, options: grades(session, context.signer, context.workers, context.library.history, options),
+        classes.expires_at,
+    )
+
+
+def exports_router(context: Context, classes: Classes) -> APIRouter:
     """Create the export and deletion routes."""
     router = APIRouter(prefix="/api/classes/{identity}")
     auth = ClassAuth(context, classes)
@@ -51,7 +64,7 @@ def keeping_router(context: Context, classes: Classes) -> APIRouter:
         """Delete the requesting member's name and work."""
         await auth.body(request, EmptyRequest)
         session, member = auth.member(request, identity, may_be_over=True)
-        await forget_member(session, member)
+        await forget_member(session, member, by_student=True)
         answer = JSONResponse({})
         delete_cookie(request, answer, cookie_of(identity), in_frames=context.lti.is_used)
         return answer
@@ -82,4 +95,4 @@ def _saved_as(code: str, names: bool, ending: str) -> str:
     return f'attachment; filename="orbital-raft-{code}{"-with-names" if names else ""}.{ending}"'
 
 
-ROUTERS: Final = (keeping_router,)
+ROUTERS: Final = (grades_router, exports_router)

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from http import HTTPStatus
-from typing import Annotated, Final, Literal, TypeVar
+from typing import Annotated, Literal
 
 from fastapi import Request
-from pydantic import BaseModel, ConfigDict, Field, ValidationError
+from pydantic import Field
 
 from app.classroom.actions import check_role
 from app.classroom.classes import Classes
@@ -15,29 +15,14 @@ from app.classroom.state import Member
 from app.classroom.voting import MAX_OPTIONS, MAX_TEXT_LENGTH
 from app.context import Context
 from app.errors import RequestError
-from app.http.own_pages import check_origin, check_type
-from app.http.request_body import read_body
 from app.live.opening import OpenRoomRequest, open_room
 from app.live.room import Room
-from app.roster.tokens import INSTRUCTOR_COOKIE, cookie_of, read_cookie
+from app.roster.tokens import cookie_of, read_cookie
+from app.routes.requests import MAX_TABLE_BYTES, NO_STORE, Auth, Body, EmptyRequest
 from app.texts import Errors
 from app.wire.classroom import Role
-from app.wire.validation import invalid_field
 
-MAX_BODY_BYTES: Final = 16_384
-MAX_TABLE_BYTES: Final = 4 * 1024 * 1024
-"""The size limit in bytes for a request with a class list or an exported gradebook."""
-NO_STORE: Final = {"Cache-Control": "no-store"}
-
-
-class Body(BaseModel):
-    """The base class for request bodies. Validation is strict and rejects unknown fields."""
-
-    model_config = ConfigDict(extra="forbid", strict=True)
-
-
-class EmptyRequest(Body):
-    """An empty request body."""
+__all__ = ["MAX_TABLE_BYTES", "NO_STORE", "Body", "EmptyRequest"]
 
 
 class QrCodeRequest(Body):
@@ -79,7 +64,7 @@ class JoinRequest(Body):
     """A request to join a class."""
 
     code: str = Field(max_length=200)
-    name: str = Field("", max_length=200)
+    name: str = Field("", max_length=400)
     role: Literal["learner", "viewer"] = "learner"
     picked: bool = Field(False, description="the name is one of the class list")
 
@@ -157,44 +142,12 @@ class RoleRequest(Body):
     role: Literal["presenter", "learner"]
 
 
-B = TypeVar("B", bound=Body)
-
-
-class ClassAuth:
+class ClassAuth(Auth):
     """Body parsing and authorization for class requests. Failures raise RequestError."""
 
     def __init__(self, context: Context, classes: Classes) -> None:
-        self._settings = context.settings
+        super().__init__(context)
         self._classes = classes
-
-    async def body(self, request: Request, kind: type[B], largest: int = MAX_BODY_BYTES) -> B:
-        """Parse and validate the body. It must be same-origin JSON, which cross-site forms cannot send."""
-        self.check_origin(request)
-        check_type(request)
-        content = await read_body(request, largest)
-        try:
-            return kind.model_validate_json(content or b"{}")
-        except ValidationError as error:
-            found = error.errors(include_url=False)[0]
-            where = ".".join(["body", *map(str, found["loc"])])
-            legal_fields = list(kind.model_fields)
-            raise RequestError(
-                "bad_body", invalid_field(where, found), where=where, legal=legal_fields, status=422
-            ) from None
-
-    def check_origin(self, request: Request) -> None:
-        """Raise RequestError for a cross-origin request."""
-        check_origin(request, self._settings, Errors.origin_not_allowed)
-
-    def is_instructor(self, request: Request) -> bool:
-        """Return whether the client is signed in as the instructor."""
-        return self._classes.is_instructor(read_cookie(request, INSTRUCTOR_COOKIE))
-
-    def check_instructor(self, request: Request) -> None:
-        """Raise RequestError unless the client is signed in as the instructor."""
-        if not self.is_instructor(request):
-            says = Errors.instructor_key_needed()
-            raise RequestError("instructor_only", says, where="cookie", legal="POST /api/instructor", status=403)
 
     def member(
         self, request: Request, identity: str, *roles: Role, may_be_over: bool = False

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import asdict
-from typing import Any, Final
+from typing import Final
 
 import segno
 from fastapi import APIRouter, Request, Response
@@ -12,17 +11,18 @@ from starlette.responses import JSONResponse
 from app.context import Context
 from app.errors import RequestError
 from app.grading.formats.dashboard import GradeRequest
+from app.grading.formats.files import FileNames
 from app.grading.package import grade_package
 from app.grading.people import Person
 from app.homework.documents import homework_document, results_document
 from app.homework.gradebook import assignments_of, grades, recordings_zip
 from app.homework.session import HomeworkSession
 from app.homework.state import HomeworkState
-from app.roster.class_list import list_document, read_class_list
+from app.roster.class_list import read_class_list
 from app.roster.names import read_title
-from app.routes.classes.grades import ClassListRequest, GradesRequest, IdentifyRequest, answer
 from app.routes.classes.requests import MAX_TABLE_BYTES, NO_STORE, EmptyRequest, QrCodeRequest
 from app.routes.homework.requests import CreateHomeworkRequest, HomeworkAuth, UpdateHomeworkRequest
+from app.routes.roster import roster_router
 from app.texts import Errors
 
 
@@ -96,31 +96,13 @@ def results_router(context: Context) -> APIRouter:
         await registry.forget(auth.managed(request, identity))
         return JSONResponse({})
 
-    @router.post("/grades")
-    async def make(request: Request, identity: str) -> JSONResponse:
-        """Grade the submissions, and return the totals or a file."""
-        body = await auth.body(request, GradesRequest, MAX_TABLE_BYTES)
-        homework = auth.managed(request, identity)
-        making = grades(homework, context.signer, context.workers, body.options(context.words(request)))
-        return await answer(
-            making, body, homework.state.code, _list_document(homework.state), registry.expires_at(homework)
-        )
-
-    @router.put("/list")
-    async def keep_list(request: Request, identity: str) -> JSONResponse:
-        """Replace the class list."""
-        body = await auth.body(request, ClassListRequest, MAX_TABLE_BYTES)
-        homework = auth.managed(request, identity)
-        people = read_class_list(body.text)
-        await homework.log.write("listed", people=[asdict(person) for person in people])
-        return JSONResponse(_list_document(homework.state), headers=NO_STORE)
-
     @router.get("/handed-in")
     async def handed_in(request: Request, identity: str) -> Response:
         """Download all submissions as signed traces."""
         homework = auth.managed(request, identity)
+        names = FileNames()
         folders = {
-            student.identity.replace("/", "_"): [(each.name, each.text) for each in homework.inbox.read(student.id)]
+            names.add(student.identity): [(each.name, each.text) for each in homework.inbox.read(student.id)]
             for student in homework.state.students.values()
         }
         return _zip(recordings_zip(folders), f"homework-{homework.state.code}-with-names")
@@ -139,18 +121,21 @@ def results_router(context: Context) -> APIRouter:
     return router
 
 
+def grades_router(context: Context) -> APIRouter:
+    """Create the routes for grades and the class list."""
+    return roster_router(
+        context,
+        "/api/homework",
+        HomeworkAuth(context).managed,
+        lambda homework, options: grades(homework, context.signer, context.workers, options),
+        context.homework.expires_at,
+    )
+
+
 def students_router(context: Context) -> APIRouter:
     """Create the routes for managing one student."""
     router = APIRouter(prefix="/api/homework/{identity}/members/{member}")
     auth, registry = HomeworkAuth(context), context.homework
-
-    @router.put("/entry")
-    async def identify(request: Request, identity: str, member: str) -> JSONResponse:
-        """Link a student to a class list entry."""
-        body = await auth.body(request, IdentifyRequest)
-        homework = auth.managed(request, identity)
-        await homework.log.write("identified", member=homework.find(member).id, entry=body.entry)
-        return JSONResponse(_list_document(homework.state), headers=NO_STORE)
 
     @router.post("/link")
     async def link(request: Request, identity: str, member: str) -> JSONResponse:
@@ -210,15 +195,14 @@ def _scenarios(context: Context, body: CreateHomeworkRequest) -> list[str]:
 def _roster(state: HomeworkState) -> dict[str, Person]:
     """Index the class list by every identifier that a trace may use for a student."""
     roster: dict[str, Person] = {}
-    for person in state.class_list:
-        for name in (state.identity_of(person), person.name, person.id, person.email, person.login):
+    for member, entry in state.roster.matching.entries.items():
+        roster[state.students[member].identity] = entry.person
+    for entry in state.roster.listed:
+        person = entry.person
+        for name in (entry.value(state.asks), person.name, person.id, person.email, person.login):
             if name:
                 roster.setdefault(name, person)
     return roster
-
-
-def _list_document(state: HomeworkState) -> dict[str, Any]:
-    return list_document(state.named, state.class_list)
 
 
 def _zip(content: bytes, name: str) -> Response:
@@ -226,4 +210,4 @@ def _zip(content: bytes, name: str) -> Response:
     return Response(content, media_type="application/zip", headers=headers)
 
 
-ROUTERS: Final = (collection_router, results_router, students_router, qr_code_router)
+ROUTERS: Final = (collection_router, results_router, grades_router, students_router, qr_code_router)

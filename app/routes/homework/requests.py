@@ -14,7 +14,7 @@ from app.grading.sources import MAX_BYTES
 from app.homework.session import HomeworkSession
 from app.homework.state import MAX_DUE, IdentityKind, Student
 from app.roster.tokens import read_cookie, set_cookie
-from app.routes.classes.requests import Body, ClassAuth
+from app.routes.requests import Auth, Body
 from app.texts import Errors
 
 MAX_FILE_BYTES: Final = MAX_BYTES
@@ -51,6 +51,13 @@ class BeginRequest(Body):
     sure: bool = False
 
 
+class RenameRequest(Body):
+    """A request to continue under another identity. The fields are those of `BeginRequest`."""
+
+    identity: str = Field(max_length=400)
+    sure: bool = False
+
+
 class PersonalLinkRequest(Body):
     """The token from a student's personal link."""
 
@@ -75,11 +82,11 @@ def cookie_of(homework: str) -> str:
     return f"orbital-homework-{homework}"
 
 
-class HomeworkAuth(ClassAuth):
+class HomeworkAuth(Auth):
     """Body parsing and authorization for homework requests."""
 
     def __init__(self, context: Context) -> None:
-        super().__init__(context, context.classes)
+        super().__init__(context)
         self._registry = context.homework
 
     def known(self, request: Request, homework: HomeworkSession) -> Student | None:
@@ -102,7 +109,7 @@ class HomeworkAuth(ClassAuth):
         return self._registry.find(identity)
 
     def _teaches(self, request: Request, identity: str) -> bool:
-        homework = next((homework for homework in self._registry.all if homework.state.id == identity), None)
+        homework = self._registry.get(identity)
         resource_link = homework.state.resource_link if homework is not None else None
         return (
             homework is not None

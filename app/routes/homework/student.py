@@ -29,6 +29,7 @@ from app.routes.homework.requests import (
     HomeworkAuth,
     OpenScenarioRequest,
     PersonalLinkRequest,
+    RenameRequest,
     UploadRequest,
     cookie_of,
 )
@@ -55,8 +56,7 @@ def enrolment_router(context: Context) -> APIRouter:
         student, state = auth.known(request, homework), homework.state
         if student is None and state.resource_link is not None:
             raise RequestError("opens_elsewhere", Errors.opens_in_course(), where="homework", status=403)
-        names = [state.identity_of(person) for person in state.class_list] if state.asks == "name" else []
-        free = [name for name in names if state.taken_by(name) is None]
+        free = [entry.label for entry in state.roster.free] if state.asks == "name" else []
         you = student.identity if student is not None else None
         return JSONResponse(
             {**homework_document(state, homework.catalogue), "names": free, "you": you}, headers=NO_STORE
@@ -102,6 +102,14 @@ def work_router(context: Context) -> APIRouter:
         homework, student = auth.student(request, identity)
         token, _ = registry.token(homework, student)
         return JSONResponse({"token": token}, headers=NO_STORE)
+
+    @router.put("/identity")
+    async def rename(request: Request, identity: str) -> JSONResponse:
+        """Continue under another identity, after a wrong one was chosen."""
+        body = await auth.body(request, RenameRequest)
+        homework, student = auth.student(request, identity)
+        await registry.rename(homework, student, body.identity, body.sure)
+        return JSONResponse(student_document(homework, student, homework.catalogue), headers=NO_STORE)
 
     @router.post("/room")
     async def enter(request: Request, identity: str) -> JSONResponse:
@@ -160,7 +168,7 @@ def work_router(context: Context) -> APIRouter:
         """Delete the student's identity and work."""
         await auth.body(request, EmptyRequest)
         homework, student = auth.student(request, identity)
-        await homework.forget_student(student)
+        await homework.forget_student(student, by_student=True)
         answer = JSONResponse({})
         delete_cookie(request, answer, cookie_of(identity), in_frames=context.lti.is_used)
         return answer

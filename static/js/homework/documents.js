@@ -75,11 +75,15 @@
 
 /**
  * A student in the instructor's results. `late` is in days, and `section` comes from the learning platform.
+ *
+ * `deleted` counts earlier attempts that were deleted under this name, and `began_as` has the student's former names.
  * @typedef {object} Row
  * @property {string} id
  * @property {string} identity
  * @property {string} name
  * @property {boolean} listed
+ * @property {number} deleted
+ * @property {string[]} began_as
  * @property {{[key: string]: Taken}} taken
  * @property {number|null} handed_in
  * @property {number} late
@@ -91,6 +95,9 @@
 
 /**
  * An assignment with all its students. `missing` has the names on the class list that have not started.
+ *
+ * `unidentifiable` counts the listed students who lack the ID or address that `asks` requires, and `deleted` the
+ * attempts that students have deleted.
  * @typedef {object} Results
  * @property {string} homework
  * @property {string} code
@@ -106,6 +113,8 @@
  * @property {Row[]} students
  * @property {string[]} missing
  * @property {number} listed
+ * @property {number} unidentifiable
+ * @property {number} deleted
  * @property {number} expires_at
  */
 

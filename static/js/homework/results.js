@@ -77,7 +77,7 @@ function actionsFor({ id: member, name }, in_course) {
 
 /** @param {Row} row @param {Results} known */
 function rowOf(row, { scenarios, listed, in_course }) {
-  const remarks = [row.section, row.late > 0 && words.late_by(row.late), row.handed_in !== null && row.ahead && words.ahead, row.files > 0 && words.file, listed > 0 && !row.listed && words.notListed];
+  const remarks = [row.section, row.late > 0 && words.late_by(row.late), row.handed_in !== null && row.ahead && words.ahead, row.files > 0 && words.file, listed > 0 && !row.listed && words.notListed, row.deleted > 0 && words.deleted(row.deleted), row.began_as.length > 0 && words.beganAs(row.began_as)];
   const says = remarks.filter((remark) => typeof remark === "string").join(", ");
   return el(
     "tr",
@@ -124,7 +124,7 @@ function drawTable(known) {
   const table = el("table", { class: known.scenarios.length > 4 ? "sg dense" : "sg" }, el("thead", {}, head), el("tbody", {}, ...rows.map((row) => rowOf(row, known))));
   const nobody = el("div", { class: "nobody" }, el("b", {}, words.nobody), el("span", {}, known.in_course ? words.nobodyInCourse : words.nobodySays));
   find.hidden = known.students.length < 10;
-  place.replaceChildren(el("section", { class: "gridsec", "aria-label": words.student, tabindex: 0 }, known.students.length > 0 ? table : nobody), known.missing.length > 0 ? el("p", { class: "muted" }, words.missing(known.missing)) : "");
+  place.replaceChildren(el("section", { class: "gridsec", "aria-label": words.student, tabindex: 0 }, known.students.length > 0 ? table : nobody), known.missing.length > 0 ? el("p", { class: "muted" }, words.missing(known.missing)) : "", known.deleted > 0 ? el("p", { class: "muted" }, words.deletions(known.deleted)) : "");
 }
 
 /** @param {Results} known */
@@ -156,6 +156,7 @@ function draw(known) {
     el("header", { class: "cl-h" }, el("div", {}, el("span", { class: "eyebrow" }, lesson.title), el("h1", {}, title), el("p", { class: "muted" }, `${facts.join(". ")}. ${deletionNotice(known.expires_at)}`)), ways),
     ...(open ? [] : [el("p", { class: "strip" }, el("b", {}, words.closed), el("span", {}, words.closedSays))]),
     ...(waiting > 0 ? [el("p", { class: "strip" }, el("b", {}, words.waiting(waiting)), el("span", {}, words.waitingSays))] : []),
+    ...(known.unidentifiable > 0 ? [el("p", { class: "strip" }, el("b", {}, words.unidentifiable(known.unidentifiable)), el("span", {}, words.unidentifiableSays[known.asks]))] : []),
     ...refusalNotices(students),
     trouble,
     el("div", { class: "hw-t" }, find, place),

@@ -15,7 +15,7 @@ const BACK = "back=";
 const FIELD = { name: {}, id: { autocomplete: "off", maxlength: 100 }, email: { type: "email", autocomplete: "email", maxlength: 100 } };
 const page = byId("homework");
 
-/** @param {"GET"|"POST"} method @param {string} path @param {Record<string, unknown>} [body] */
+/** @param {"GET"|"POST"|"PUT"} method @param {string} path @param {Record<string, unknown>} [body] */
 const ask = (method, path, body) => askServer(method, `/homework${path}`, body, words.trouble);
 
 /** @param {string} title @param {string} says */
@@ -28,11 +28,18 @@ function head({ title, lesson, due, open, late_per_day }) {
   return el("header", {}, el("p", { class: "eyebrow" }, lesson.title), el("h1", {}, title), el("p", { class: "muted" }, open ? facts.filter(Boolean).join(". ") : words.closed));
 }
 
-/** @param {Task & {names: string[]}} task @param {string} code */
+/**
+ * Show the form that identifies a student who begins, or who has chosen the wrong name.
+ * @param {Task & {names: string[], you: string|null}} task @param {string} code
+ */
 function askWho(task, code) {
   const who = createIdentityField({ label: words.asks[task.asks], says: words.asksSays[task.asks], names: task.names, pick: words.pick, notThere: words.notThere, field: FIELD[task.asks] });
   const trouble = el("div", { class: "trouble", role: "alert" });
   const form = el("form", { class: "cl-form", id: "begin", novalidate: true }, head(task), who.node, trouble, el("button", { class: "btn primary big", type: "submit" }, words.begin));
+  if (task.you !== null) {
+    who.node.before(el("p", {}, words.notMeSays(task.you)));
+    form.append(el("button", { class: "btn ghost", type: "button", on: { click: () => void start() } }, words.keepName));
+  }
   /** The unlisted identity that the student was warned about. Submitting it again confirms it. */
   let sure = "";
   page.replaceChildren(form);
@@ -42,7 +49,7 @@ function askWho(task, code) {
     // A student who declined all names in the picker needs no warning.
     const isSure = identity === sure || (task.names.length > 0 && !who.picked());
     try {
-      showOwn(await ask("POST", "/begin", { code, identity, sure: isSure }));
+      showOwn(await (task.you === null ? ask("POST", "/begin", { code, identity, sure: isSure }) : ask("PUT", `/${task.homework}/identity`, { identity, sure: isSure })));
     } catch (error) {
       if (!(error instanceof ApiError) || error.code !== "not_listed") throw error;
       sure = identity;
@@ -113,15 +120,22 @@ function otherWays({ homework, open }) {
       el("div", { class: "field" }, el("label", { for: "file" }, words.file), file, el("p", { class: "field-h", id: "file-says" }, words.fileSays)),
       trouble,
     ),
-    el("details", { class: "hw-o" }, el("summary", {}, words.elsewhere), el("p", {}, words.elsewhereSays), el("button", { class: "btn", type: "button", on: { click: () => void copy() } }, words.copyLink), copied, erase),
+    el("details", { class: "hw-o" }, el("summary", {}, words.elsewhere), el("p", {}, words.elsewhereSays), el("button", { class: "btn", type: "button", on: { click: () => void copy() } }, words.copyLink), copied, erase, el("p", { class: "field-h" }, words.eraseSays)),
   ];
+}
+
+/** Create the line with the student's name, which they can correct until they hand in. @param {Own} own */
+function identityLine({ you, code, open, in_course, handed_in }) {
+  const correct = () => ask("POST", "/look", { code }).then((task) => askWho(task, code), start);
+  const button = el("button", { class: "btn sm ghost", type: "button", on: { click: () => void correct() } }, words.notMe);
+  return el("p", { class: "hw-you" }, words.you(you), " ", open && !in_course && handed_in === null && button);
 }
 
 /** @param {Own} own */
 function showOwn(own) {
   // Put the public code in the URL, so that the page can be reloaded and its link shared.
   history.replaceState(null, "", `#${own.code}`);
-  page.replaceChildren(head(own), el("p", { class: "hw-you" }, words.you(own.you)), scenarios(own), handingIn(own), ...otherWays(own));
+  page.replaceChildren(head(own), identityLine(own), scenarios(own), handingIn(own), ...otherWays(own));
 }
 
 async function start() {

@@ -35,6 +35,9 @@ export const taking = {
     files_limit: [t("You have handed in too many files"), t("What you have handed in so far counts.")],
   }),
   you: (/** @type {string} */ identity) => t("You are {identity}.", { identity }),
+  notMe: t("This is not me"),
+  notMeSays: (/** @type {string} */ identity) => t("The name {identity} becomes free again. Your work so far moves to the name that you choose.", { identity }),
+  keepName: t("Cancel"),
   scenarios: t("Scenarios"),
   minutes: (/** @type {number} */ n) => t("{n} min", { n: count(n) }),
   start: t("Start"),
@@ -62,6 +65,7 @@ export const taking = {
   noClipboard: t("This browser blocks copying. Here is the link:"),
   erase: t("Delete my work"),
   eraseSure: t("Click again to delete everything"),
+  eraseSays: t("Your instructor will see that an attempt was deleted."),
   erased: t("Your work is deleted."),
 };
 
@@ -128,6 +132,14 @@ export const results = {
   ahead: t("has done more since"),
   file: t("from a file"),
   notListed: t("not on the list"),
+  deleted: (/** @type {number} */ n) => t("{n:earlier attempt|earlier attempts} deleted", { n }),
+  beganAs: (/** @type {string[]} */ names) => t("began as {names}", { names: list(names) }),
+  deletions: (/** @type {number} */ n) => t("Students have deleted {n:attempt|attempts}.", { n }),
+  unidentifiable: (/** @type {number} */ n) => t("The class list cannot identify {n:student|students}", { n }),
+  unidentifiableSays: /** @type {Record<string, string>} */ ({
+    id: t("This homework asks for student IDs, which their rows lack. Paste a list with an id column under Grades."),
+    email: t("This homework asks for e-mail addresses, which their rows lack. Paste a list with an email column under Grades."),
+  }),
   never: t("not started"),
   goals: (/** @type {number} */ met, /** @type {number} */ all) => t("{met} of {all}", { met: count(met), all: count(all) }),
   actions: (/** @type {string} */ name) => tc("results actions", "Actions for {name}", { name }),

@@ -1,6 +1,6 @@
-"""Classes: a presenter's room that others follow, who is in it, and what each of them did.
+"""Live classes: a presenter's room that students follow, their private rooms, and their votes.
 
-`state` is what a class remembers, computed from its records. `live_class` adds the rooms that are open, and `session`
-runs the class, between its rooms and the people. `classes` holds them all. `documents` decides what each person sees,
-and `subscribers` sends it. `problems` poses practice problems, and `demonstrations` plays their consequences.
+`state` is computed from a class's journal records. `live_class` adds the loaded rooms, and `session` handles their
+events. `classes` is the registry. `documents` builds each member's view, and `subscribers` sends it. `problems` poses
+practice problems, and `demonstrations` plays their consequences.
 """

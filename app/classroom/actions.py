@@ -1,4 +1,4 @@
-"""What people do in a class: explore alone, and, as its presenter, lead it. Raises RequestError for what cannot be."""
+"""The actions of students and presenters in a class. Each raises RequestError if it is not allowed."""
 
 from __future__ import annotations
 
@@ -19,26 +19,26 @@ from app.wire.classroom import ClassOver, Head, Role, Seat, Split
 from app.wire.server import Error
 
 MAX_PRIVATE_ROOMS: Final = 12
-"""Private rooms that one member may begin in one class; each is kept for the export."""
+"""The maximum number of private rooms per member and class. All of them are kept for the export."""
 PRESENTING: Final[tuple[Role, ...]] = ("owner", "presenter")
 
 
 def check_role(member: Member, *roles: Role) -> None:
-    """Raises RequestError for a member whose role does not allow it."""
+    """Raise RequestError unless the member has one of `roles`."""
     if member.role not in roles:
         says = Errors.role_not_allowed(getattr(ClassRoles, member.role)())
         raise RequestError("not_allowed", says, where="role", legal=list(roles), status=403)
 
 
 def head_of(session: ClassSession) -> Head:
-    """What everybody knows of the class now."""
+    """Return the current summary of the class that all members receive."""
     return documents.head(snapshot_of(session))
 
 
 async def explore(
     session: ClassSession, member: Member, words: Words, *, anew: bool, branch: str | None, position: int | None
 ) -> tuple[Seat, bool]:
-    """A private room that begins where the class is, or the one that there is already; whether it is a new one."""
+    """Return the member's private room, forking the presenter's if necessary, and whether it is new."""
     check_role(member, "learner")
     if session.state.frozen:
         raise RequestError("frozen", FROZEN, legal=Legal.when_class_resumes(), status=409)
@@ -78,7 +78,7 @@ async def explore(
 
 
 async def switch(session: ClassSession, **switches: Any) -> None:  # noqa: ANN401 - switches and a title
-    """Change switches of the class."""
+    """Change the settings of the class."""
     async with session.lock:
         await session.log.write("switched", **switches)
     if switches.get("frozen"):
@@ -89,7 +89,7 @@ async def switch(session: ClassSession, **switches: Any) -> None:  # noqa: ANN40
 
 
 async def hand(session: ClassSession, by: Member, identity: str | None) -> None:
-    """Hand the control of the presenter's room to a student, or take it back; a student may give it back."""
+    """Give control of the presenter's room to a student, or with None take it back. A student may return it."""
     if by.role not in PRESENTING and not (identity is None and session.state.control == by.id):
         check_role(by, *PRESENTING)
     if identity is not None and member_of(session, identity).role != "learner":
@@ -104,7 +104,7 @@ async def hand(session: ClassSession, by: Member, identity: str | None) -> None:
 
 
 async def reveal(session: ClassSession, question: str, revealed: bool) -> Split:
-    """Let everybody see how the class answered."""
+    """Show or hide the results of a question, and return them."""
     async with session.lock:
         polls = session.state.round.polls
         poll = polls.get(question)
@@ -120,7 +120,7 @@ async def reveal(session: ClassSession, question: str, revealed: bool) -> Split:
 
 
 async def raise_hand(session: ClassSession, member: Member, up: bool) -> None:
-    """Raise a hand, or lower it."""
+    """Raise or lower a member's hand."""
     if (member.hand is not None) != up:
         async with session.lock:
             await session.log.write("hand", member=member.id, up=up)
@@ -128,7 +128,7 @@ async def raise_hand(session: ClassSession, member: Member, up: bool) -> None:
 
 
 async def set_role(session: ClassSession, identity: str, role: Role) -> None:
-    """Make a student a presenter beside the owner, or a student again."""
+    """Promote a student to presenter, or demote a presenter."""
     member = member_of(session, identity)
     if member.role == "owner":
         raise RequestError("not_allowed", Errors.owner_role_is_fixed(), where="member", status=409)
@@ -143,7 +143,7 @@ async def set_role(session: ClassSession, identity: str, role: Role) -> None:
 async def remove(
     session: ClassSession, identity: str, says: str = "The presenter has taken you out of the class."
 ) -> None:
-    """Take a member out: their cookie and their keys hold no longer."""
+    """Remove a member from the class. Their cookie and room keys become invalid."""
     member = member_of(session, identity)
     if member.role == "owner":
         raise RequestError("not_allowed", Errors.owner_stays(), where="member", status=409)
@@ -160,7 +160,7 @@ async def remove(
 
 
 async def move(session: ClassSession, room: Room, lesson: str | None, scenario: str | None) -> None:
-    """Move the class to another room of the presenter. The run that it leaves stays as it is."""
+    """Move the class to a new presenter's room. The previous room is paused and kept."""
     left = session.known_room(session.state.round.room) if session.state.rounds else None
     session.rooms.attach(room.id, session)
     await session.rooms.keep(room)
@@ -178,7 +178,7 @@ async def move(session: ClassSession, room: Room, lesson: str | None, scenario: 
 
 
 async def end(session: ClassSession) -> None:
-    """The class is over; what was done stays until the rooms close."""
+    """End the class. Its work and grades are kept until they expire."""
     presenter = session.state.presenter
     async with session.lock:
         await session.log.write("ended")
@@ -187,12 +187,12 @@ async def end(session: ClassSession) -> None:
 
 
 def new_member() -> str:
-    """An id for a new member."""
+    """Return a random member ID."""
     return secrets.token_hex(6)
 
 
 def member_of(session: ClassSession, identity: str, *, may_be_removed: bool = False) -> Member:
-    """A member of the class. Raises RequestError if there is no such member."""
+    """Return the member with this ID. Raises RequestError if there is none."""
     member = session.state.members.get(identity) if may_be_removed else session.member(identity)
     if member is None:
         raise RequestError("unknown_member", Errors.no_such_member(), where="member", status=404)
@@ -200,7 +200,7 @@ def member_of(session: ClassSession, identity: str, *, may_be_removed: bool = Fa
 
 
 def _update_viewers(session: ClassSession) -> None:
-    """Give the viewers of the presenter's room the rights that they have now."""
+    """Update the roles of the viewers in the room that the class follows."""
     room = session.known_room(session.state.round.shown_room)
     for viewer in room.viewers if room is not None else ():
         member = session.member(viewer.member)

@@ -1,4 +1,4 @@
-"""Everything that was done in a class as an archive of signed traces, made while it is sent."""
+"""The export of a class as a streamed ZIP archive of signed traces."""
 
 from __future__ import annotations
 
@@ -24,14 +24,15 @@ from raft_core.trace.record import Answered, Extras
 INDEX: Final = "members.csv"
 COLUMNS: Final = ("participant", "name", "file", "kind", "lesson", "left_class_at", "points", "possible_points")
 FORMULA: Final = ("=", "+", "-", "@", "\t", "\r")
-"""What a spreadsheet would take for a formula."""
+"""Prefixes that make a spreadsheet treat a cell as a formula."""
 
 
 @dataclass(slots=True, frozen=True)
 class Job:
-    """What the archive contains of one room: a member's `private` room, or else the room of a round.
+    """One room to export: a member's `private` room, or else the presenter's room of a round.
 
-    `kind` is class for the presenter's run, own for a private room, followed for ballots in the presenter's run.
+    `kind` is "class" for the presenter's run, "own" for a private room, and "followed" for a member's votes in the
+    presenter's run.
     """
 
     kind: str
@@ -41,7 +42,7 @@ class Job:
 
     @property
     def room(self) -> str:
-        """The room it is in."""
+        """The room's ID."""
         return self.private.room if self.private is not None else self.round.room
 
 
@@ -66,7 +67,7 @@ async def archive(
             if room is None:
                 if lost is not None:
                     lost.append(job)
-                # The row shows that there was something.
+                # List the lost room, so that the missing work is noticed.
                 table.writerow([_text(participant), _text(shown), "", f"{job.kind}, lost", "", left_at, "", ""])
                 continue
             lesson = room.lesson_name
@@ -115,17 +116,17 @@ def _ballots(course_round: Round, member: Member, room: Room) -> Iterator[Answer
 
 
 def _ballot(poll: Poll, member: Member) -> Vote | None:
-    """What a member answered in front of the class to a question of the lesson."""
+    """Return a member's vote on a lesson question, unless it was cast in a private room."""
     vote = poll.votes.get(member.id) if not poll.own else None
     return vote if vote is not None and not vote.alone else None
 
 
 def _folder(member: Member, names: bool) -> str:
-    """A folder for each member. The pseudonym follows the name, since two names can look the same as file names."""
+    """Return a member's folder name. It includes the pseudonym, because two names can map to the same file name."""
     if not names:
         return member.pseudonym
     safe = "".join(letter if letter.isalnum() or letter in " -_" else "_" for letter in member.name)
-    # A - in front would be taken for a formula where the index names the file.
+    # A leading "-" would make the file's cell in the index look like a formula.
     return f"{safe.strip(' -')} ({member.pseudonym})".strip()
 
 
@@ -139,23 +140,23 @@ def _write(folder: ZipFile, name: str, text: str) -> None:
 
 
 class _Sink:
-    """Where the archive is written to: kept until it is taken, and never gone back in."""
+    """A non-seekable output file that buffers bytes until they are taken."""
 
     def __init__(self) -> None:
         self._pieces: list[bytes] = []
 
     def write(self, content: bytes, /) -> int:
-        """Keep a piece."""
+        """Append bytes to the buffer."""
         self._pieces.append(bytes(content))
         return len(content)
 
     def flush(self) -> None:
-        """Nothing is held back."""
+        """Do nothing, because `take` empties the buffer."""
 
     def close(self) -> None:
-        """Nothing is to be closed."""
+        """Do nothing, because there is no underlying file."""
 
     def take(self) -> bytes:
-        """What was written since."""
+        """Return and clear the buffered bytes."""
         pieces, self._pieces = self._pieces, []
         return b"".join(pieces)

@@ -1,4 +1,4 @@
-"""Votes that close by themselves: how much time is left, and what happens when it is over."""
+"""Timers that close votes."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from collections.abc import Awaitable, Callable
 
 
 class Countdowns:
-    """The votes of a class that are about to close. After a restart of the server they are open until somebody acts."""
+    """The running countdowns of a class. They are not saved, so after a restart the presenter closes the vote."""
 
     def __init__(self, clock: Callable[[], float]) -> None:
         self._clock = clock
@@ -15,17 +15,17 @@ class Countdowns:
         self._tasks: dict[str, asyncio.Task[None]] = {}
 
     def until(self, question: str) -> int | None:
-        """When a vote closes, in milliseconds since 1970; None for one that does not close by itself."""
+        """Return a vote's closing time as a Unix timestamp in milliseconds, or None if it has no countdown."""
         return self._until.get(question)
 
     def start(self, question: str, seconds: int, close: Callable[[], Awaitable[None]]) -> None:
-        """Close a vote in so many seconds, whatever was said before."""
+        """Call `close` after `seconds`, replacing any earlier countdown of the question."""
         self.stop(question)
         self._until[question] = int((self._clock() + seconds) * 1000)
         self._tasks[question] = asyncio.create_task(_close_after(seconds, close), name="countdown of a vote")
 
     def stop(self, question: str) -> None:
-        """Let a vote stay open."""
+        """Cancel a question's countdown."""
         self._until.pop(question, None)
         task = self._tasks.pop(question, None)
         if task is not None and task is not asyncio.current_task():

@@ -1,4 +1,4 @@
-"""What the members of a class see of it."""
+"""The documents that describe a class to its members."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ MAX_SHOWN_PRESENT: Final = 3
 
 
 def class_document(snapshot: ClassSnapshot, member: Member) -> ClassDocument:
-    """The whole class, as a member sees it."""
+    """Return a member's complete view of the class."""
     live = snapshot.live
     return ClassDocument(
         head=head(snapshot),
@@ -54,7 +54,7 @@ def class_document(snapshot: ClassSnapshot, member: Member) -> ClassDocument:
 
 
 def earlier_document(snapshot: ClassSnapshot) -> dict[str, Any]:
-    """What a presenter sees of a scenario that the class did before."""
+    """Return a presenter's view of an earlier round."""
     students = snapshot.live.state.students
     return {
         "lesson": lesson(snapshot).model_dump(),
@@ -64,7 +64,7 @@ def earlier_document(snapshot: ClassSnapshot) -> dict[str, Any]:
 
 
 def head(snapshot: ClassSnapshot) -> Head:
-    """What everybody knows of the class."""
+    """Return the summary of the class that all members receive."""
     state = snapshot.live.state
     presenter = state.presenter
     control = snapshot.live.member(state.control)
@@ -111,7 +111,7 @@ def _asked(poll: Poll) -> Asked:
 
 
 def lesson(snapshot: ClassSnapshot) -> ClassLesson:
-    """What the class does."""
+    """Return the round's scenario with its goals, questions and presenter's notes."""
     now, scenario = snapshot.round, snapshot.scenario
     return ClassLesson(
         lesson=now.lesson,
@@ -142,12 +142,12 @@ def _notes(scenario: Scenario) -> list[Note]:
 
 
 def lesson_for(document: ClassLesson, presents: bool) -> ClassLesson:
-    """The lesson for those who answer: without the questions to come, and without the presenter's notes."""
+    """Remove the questions and the presenter's notes from a lesson document, unless the recipient `presents`."""
     return document if presents else document.model_copy(update={"questions": [], "notes": []})
 
 
 def me(snapshot: ClassSnapshot, member: Member) -> Me:
-    """Who a member is, and what they answered."""
+    """Return a member's own role, rooms and votes."""
     live, state = snapshot.live, snapshot.live.state
     own, before = _kept(snapshot, member.own), _kept(snapshot, member.rooms[-1] if member.rooms else None)
     return Me(
@@ -170,7 +170,7 @@ def me(snapshot: ClassSnapshot, member: Member) -> Me:
 
 
 def presence(snapshot: ClassSnapshot) -> Presence:
-    """Who is here; nobody by name but the presenter while names are hidden."""
+    """Return the members who are connected. While names are hidden, only the presenter is named."""
     state = snapshot.live.state
     here = [
         member for member in state.present_members if snapshot.wheres[member.id] != "away" and member.role != "viewer"
@@ -185,7 +185,7 @@ def presence(snapshot: ClassSnapshot) -> Presence:
 
 
 def row(snapshot: ClassSnapshot, member: Member) -> Row:
-    """A student on the dashboard: who follows is at the presenter's step, with what was achieved alone."""
+    """Return a student's dashboard row. A student who follows has the presenter's step, but their own goals."""
     live, state, standing = snapshot.live, snapshot.live.state, snapshot.standings.get(member.id)
     where, presenter, earlier = (
         snapshot.wheres[member.id],
@@ -230,7 +230,7 @@ def row(snapshot: ClassSnapshot, member: Member) -> Row:
 
 
 def answers_of(snapshot: ClassSnapshot, member: Member) -> dict[str, Given]:
-    """A student's answers: a ballot in front of the class stands before what was answered alone."""
+    """Return a student's answers by question. A vote in class overrides an answer in a private room."""
     standing = snapshot.standings.get(member.id)
     alone = standing.answers if standing is not None else {}
     ballots = {
@@ -242,19 +242,19 @@ def answers_of(snapshot: ClassSnapshot, member: Member) -> dict[str, Given]:
 
 
 def missed_by(poll: Poll, member: Member) -> Missed:
-    """Why a student gave no answer to a question that is closed."""
+    """Return the reason why a student did not answer a closed question."""
     if member.id not in poll.asked:
         return "late"
     return "away" if member.id in poll.away else "silent"
 
 
 def splits(snapshot: ClassSnapshot, presents: bool) -> dict[str, Split]:
-    """How the class answered: presenters see everything, the others what was revealed."""
+    """Return the results by question: all of them for presenters, and the revealed ones for other members."""
     return {poll.id: split(snapshot, poll) for poll in snapshot.round.question_polls if presents or poll.revealed}
 
 
 def split(snapshot: ClassSnapshot, poll: Poll) -> Split:
-    """How the class answered one question: every option, then other answers, the most frequent first, then skips."""
+    """Count the answers to a question: each option, then other answers by frequency, then skips."""
     students = snapshot.live.state.students
     known = {member.id for member in students}
     votes = [vote for voter, vote in poll.votes.items() if voter in known]
@@ -262,7 +262,7 @@ def split(snapshot: ClassSnapshot, poll: Poll) -> Split:
     counts = Counter(vote.choice for vote in votes)
     right = {vote.choice: vote.right for vote in votes}
     says = dict(poll.options)
-    # The options of an order are what is put in order, and no answers.
+    # The options of an ordering question are the items to sort, not answers.
     listed = list(says) if any(choice in says for choice in counts) or not votes else []
     others = [choice for choice, _ in counts.most_common() if choice is not None and choice not in listed]
     skipped: list[str | None] = [None] if counts[None] and poll.problem is None else []
@@ -290,7 +290,7 @@ def split(snapshot: ClassSnapshot, poll: Poll) -> Split:
 
 
 def _says(choice: str | None, says: dict[str, str]) -> str:
-    """An answer as it is read: the text of an option, or of several in their order."""
+    """Return the text of the chosen option, or the texts of several options in the chosen order."""
     if choice is None:
         return ""
     parts = choice.split(",")
@@ -298,7 +298,7 @@ def _says(choice: str | None, says: dict[str, str]) -> str:
 
 
 def _kept(snapshot: ClassSnapshot, private: Private | None) -> str | None:
-    """The private room, if it is there still."""
+    """Return a private room's ID if the room still exists."""
     return private.room if private is not None and snapshot.live.rooms.has(private.room) else None
 
 

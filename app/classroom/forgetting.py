@@ -1,4 +1,4 @@
-"""Deleting everything about a member, or about a whole class: in the rooms, in memory and in the journal."""
+"""Deletion of a member or a whole class from the rooms, memory and the journal."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ async def forget_member(session: ClassSession, member: Member, *, by_student: bo
 
 
 async def forget_class(session: ClassSession) -> None:
-    """Delete a class with everything that was done in it."""
+    """Delete a class and all its work."""
     says = Errors.class_deleted()
     session.state.ended = True
     session.subscribers.end(ClassOver(code="class_over", says=says))
@@ -43,7 +43,7 @@ async def forget_class(session: ClassSession) -> None:
 
 async def _forget_rooms(session: ClassSession, names: list[str]) -> None:
     for name in names:
-        # An unloaded room has to be loaded to be deleted by its own rules.
+        # Only a loaded room can be deleted.
         room = await session.woken(name)
         if room is not None:
             await session.rooms.forget(room)

@@ -1,4 +1,4 @@
-"""A private room: exactly the state of another, at a branch and a position, re-executed from what was done there."""
+"""Creation of a private room by replaying another room up to a position."""
 
 from __future__ import annotations
 
@@ -17,17 +17,17 @@ from raft_core.sim.timeline import Branch
 from raft_core.trace.replay import replay
 
 SLICE_S: Final = 0.004
-"""How long it may compute before other tasks get a turn."""
+"""The maximum time to compute before yielding to the event loop."""
 
 Choices = Mapping[str, str | None]
 """A student's answers, by question; None is a skip."""
 
 
 async def fork_room(source: Room, branch: Branch, position: int | None, answers: Choices, words: Words) -> Room:
-    """A private room that begins at a position of a branch in another room; None is its live edge, now.
+    """Return a copy of a room's branch up to `position`, or up to its end if that is None.
 
-    The lesson is the same, and its questions are answered as one answered them oneself; those that one did not are
-    open, or skipped when the run has decided them.
+    The copy has the same lesson, with the student's own `answers`. Unanswered questions stay open, or are skipped if
+    the run has already decided them.
     """
     async with source.writing():
         session = source.session
@@ -54,7 +54,7 @@ async def fork_room(source: Room, branch: Branch, position: int | None, answers:
 
 
 def _designs(guide: Guide | None, branch: Branch) -> dict[str, str | None]:
-    """The designs that the run is under: they are part of the state, whatever one would have chosen oneself."""
+    """Return the answers to design questions. They configure the run, so they override the student's own."""
     if guide is None:
         return {}
     return {
@@ -65,10 +65,10 @@ def _designs(guide: Guide | None, branch: Branch) -> dict[str, str | None]:
 
 
 def _answer(room: Room, choices: Choices) -> None:
-    """Answer the question that was just asked, if it was answered."""
+    """Apply the student's answer to the open question, if there is one."""
     guide = room.guide
     held = guide.held(room.branch) if guide is not None else None
     if guide is not None and held is not None and held.id in choices:
-        # What there is to pick from may have been otherwise on the branch where it was answered: then it stays open.
+        # The answer may come from a branch with other options. The question then stays open.
         with contextlib.suppress(RequestError):
             room.tell_question(guide.answer(room.branch, held.id, choices[held.id], int(time())))

@@ -1,4 +1,4 @@
-"""The key that opens classes: shown once, when it is made, and kept as a hash."""
+"""The instructor key. It is shown once when it is created, and only its hash is stored."""
 
 from __future__ import annotations
 
@@ -15,10 +15,10 @@ DIGITS: Final = 64
 
 
 class Instructor:
-    """Knows whether a key is the instructor's. `fresh` is the key itself when it was made just now, else None."""
+    """Verifies the instructor key. `fresh` is the key itself if it was just created, and otherwise None."""
 
     def __init__(self, data_dir: Path) -> None:
-        """Raises OSError where the folder cannot be used, ValueError for a broken file."""
+        """Load or create the key. Raises OSError for an unusable folder, and ValueError for a damaged file."""
         path = data_dir / FILE
         self.fresh: str | None = None
         try:
@@ -35,11 +35,11 @@ class Instructor:
 
     @property
     def mark(self) -> str:
-        """What changes with the key: who showed an old one has to show the new one."""
+        """A fingerprint of the key. Tokens contain it, so that replacing the key invalidates them."""
         return self._hash[:16]
 
     def holds(self, key: str) -> bool:
-        """Whether it is the instructor's key, typed in whatever case and with or without hyphens."""
+        """Return whether this is the instructor key, ignoring case and hyphens."""
         return same_token(_hash(key), self._hash)
 
 

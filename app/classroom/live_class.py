@@ -1,4 +1,4 @@
-"""A class as it is now: what it remembers, its rooms, and what its presenter shows."""
+"""The in-memory view of a class: its state, its loaded rooms and the presenter's view."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from app.wire.classroom import Seat, View
 
 
 class LiveClass:
-    """The members of a class and the rooms that are open to them. `view` is what the presenter looks at."""
+    """A class's members and their access to its rooms. `view` is the presenter's current view."""
 
     def __init__(
         self, state: ClassState, rooms: Rooms, signer: Signer, settings: Settings, clock: Callable[[], float] = time
@@ -40,33 +40,33 @@ class LiveClass:
         self._seats: dict[tuple[str, str], Seat] = {}
 
     def member(self, identity: str | None) -> Member | None:
-        """A member who is still in the class."""
+        """Return the member with this ID, or None if they are unknown or were removed."""
         found = self.state.members.get(identity or "")
         return found if found is not None and not found.removed else None
 
     def known_room(self, identity: str) -> Room | None:
-        """A room, if it is there still."""
+        """Return a room if it is loaded and has not ended."""
         with suppress(RequestError):
             room = self.rooms.find(identity)
             return room if not room.is_over else None
         return None
 
     def all_rooms(self) -> Iterator[Room]:
-        """Every room of the class that is awake, those of former rounds too."""
+        """Yield the loaded rooms of the class, including those of earlier rounds."""
         for name in self.state.room_names:
             room = self.known_room(name)
             if room is not None:
                 yield room
 
     def seat(self, member: Member, room: str) -> Seat:
-        """A room and the member's key to it."""
-        # Kept, because the dashboard asks for everybody's four times a second.
+        """Return a room's ID with the member's key to it."""
+        # Cached, because the dashboard needs every member's seat four times a second.
         if (member.id, room) not in self._seats:
             self._seats[member.id, room] = Seat(room=room, key=seat_key(self.state.id, room, member.id, self._signer))
         return self._seats[member.id, room]
 
     def role_in(self, room: str, member: Member) -> Role | None:
-        """What a member may do in a room now; None when it is not for them."""
+        """Return a member's current role in a room, or None if they may not enter it."""
         if any(private.room == room for private in member.rooms):
             return "control"
         if any(room == each.room or room in each.demonstration_rooms for each in self.state.rounds):

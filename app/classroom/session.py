@@ -1,4 +1,4 @@
-"""Runs a class: it connects the class's rooms, the people in them, and those who watch the dashboard."""
+"""A running class: it handles the events of its rooms, records votes and updates the subscribers."""
 
 from __future__ import annotations
 
@@ -31,12 +31,12 @@ from raft_core.sim.timeline import Branch
 PREFIX: Final = "class:"
 """The prefix of the journal streams of classes."""
 MAX_CONCURRENT_FORKS: Final = 2
-"""How many private rooms of a class are made at the same time. When everybody leaves at once, the rest wait."""
+"""The maximum number of private rooms that a class creates concurrently. Further requests wait."""
 FROZEN: Final = Errors.frozen()
 
 
 class ClassSession(LiveClass, Lecture):
-    """The host of a class's rooms. `lock` is held while something is decided that two may ask for at once."""
+    """The `RoomOwner` of a class's rooms. `lock` serializes changes that depend on the current state."""
 
     def __init__(
         self,
@@ -55,10 +55,10 @@ class ClassSession(LiveClass, Lecture):
         self.forking = asyncio.Semaphore(MAX_CONCURRENT_FORKS)
         self._locks: dict[str, asyncio.Lock] = {}
 
-    # Rooms.
+    # Rooms
 
     async def room(self) -> Room:
-        """The presenter's room, awake. Raises RequestError when it has ended."""
+        """Return the presenter's room, loading it if necessary. Raises RequestError if it has ended."""
         room = await self.woken(self.state.round.room)
         if room is None:
             says = Errors.class_room_over()
@@ -109,26 +109,26 @@ class ClassSession(LiveClass, Lecture):
         return not state.ended and bool(state.rounds) and room in (state.round.room, state.round.shown_room)
 
     def lock_of(self, member: Member) -> asyncio.Lock:
-        """A lock for each member, so that pressing a button twice makes one room."""
+        """Return a member's lock, which keeps a double click from creating two rooms."""
         return self._locks.setdefault(member.id, asyncio.Lock())
 
     def catch_up(self) -> None:
-        """Take note of what became of questions while the presenter's room did not belong to the class, or slept."""
+        """Record changes to questions from before the presenter's room was attached, or while it was unloaded."""
         room = self.known_room(self.state.round.room)
         if room is not None and room.guide is not None:
             for question in room.guide.asked(room.branch):
                 self.asked(room, room.guide.question(room.branch, question))
 
-    # What a room asks of its host.
+    # The RoomOwner interface
 
     def admit(self, room: str, key: str) -> Admitted | None:
-        """The member to whom a key belongs, and what it allows now."""
+        """Return the member who owns a key, with their current role, or None if they may not enter."""
         member = self.member(member_of(key, self.state.id, room, self._signer))
         role = self.role_in(room, member) if member is not None else None
         return Admitted(member.id, role) if member is not None and role is not None else None
 
     def handle_frame(self, room: Room, viewer: Viewer, frame: AnyBrowserFrame) -> Awaitable[ServerFrame] | None:
-        """Refuse what a learner may not do now; take ballots."""
+        """Reject frames that the member may not send now, and handle votes. The room handles all other frames."""
         if viewer.member is None:
             return None
         member = self.member(viewer.member)
@@ -146,7 +146,7 @@ class ClassSession(LiveClass, Lecture):
         return None
 
     def asked(self, room: Room, question: Question) -> None:
-        """A question of the presenter's room is one for everybody."""
+        """Open, close or decide the poll for a question of the presenter's room."""
         if room.id != self.state.round.room:
             self._asked_alone(room, question)
             return
@@ -173,14 +173,14 @@ class ClassSession(LiveClass, Lecture):
             self.subscribers.mark_all_changed()
 
     def close(self, poll: Poll) -> None:
-        """Take no more answers, and note who was not here to give one."""
+        """Close a poll, and record which students were absent."""
         wheres = snapshot_of(self).wheres
         away = [each.id for each in self.state.students if wheres[each.id] == "away" and each.id not in poll.votes]
         self.log.note("closed", question=poll.id, away=away)
         self.countdowns.stop(poll.id)
 
     def _asked_alone(self, room: Room, question: Question) -> None:
-        """An answer in a private room, or a look at the outcome there, counts in class too: the first answer counts."""
+        """Count an answer or a skip in a private room as the student's vote, because the first answer counts."""
         poll = self.state.round.polls.get(question.id)
         member = next((each for each in self.state.students if each.own and each.own.room == room.id), None)
         if poll is None or poll.closed or member is None or member.id in poll.votes or question.state == "open":
@@ -189,7 +189,7 @@ class ClassSession(LiveClass, Lecture):
         self.subscribers.mark_all_changed()
 
     def _take_over_answers(self, poll: Poll) -> None:
-        """Take over the answers of students who were ahead of the class."""
+        """Copy into a new poll the answers of students who were ahead of the class."""
         for member in self.state.students:
             given = member.standing.answers.get(poll.id) if member.standing is not None else None
             if given is not None and member.id not in poll.votes:
@@ -201,14 +201,14 @@ class ClassSession(LiveClass, Lecture):
         self.log.note("voted", member=member.id, question=poll.id, choice=choice, position=position, alone=True)
 
     def room_changed(self, room: Room) -> None:
-        """A dashboard may show something else now."""
+        """Schedule a dashboard update for a room."""
         self.seen_at = self.clock()
         if self.refused and not self.is_presenting_in(room.id):
             self.refused -= {viewer.member for viewer in room.viewers}
         self.subscribers.mark_room_changed(room)
 
     def whose(self, room: str, branch: Branch) -> tuple[str, int | None]:
-        """Whose work a branch is: a student's from where it left the class, or the presenter's. Always a pseudonym."""
+        """Return the pseudonym of a branch's author, and for a student the last position of the presenter's work."""
         for member in self.state.members.values():
             for private in member.rooms:
                 if private.room == room:
@@ -217,13 +217,13 @@ class ClassSession(LiveClass, Lecture):
         return presenter.pseudonym if presenter is not None else "", None
 
     def keeps(self, room: Room) -> bool:
-        """The rooms of a class stay loaded as long as anybody is active in the class."""
+        """Return whether the class is active, in which case its rooms stay loaded."""
         return not self.state.ended and self.clock() - self.seen_at < self.settings.idle_minutes * 60
 
-    # Ballots.
+    # Votes
 
     async def _vote(self, room: Room, member: Member, frame: Answer, role: Role) -> ServerFrame:
-        """Take a member's answer. If the member is in control, the run continues with that answer."""
+        """Record a member's vote. If the member has control, the run continues with that answer."""
         guide = room.guide
         if guide is None:
             raise RequestError("no_question", Errors.no_questions_here(), where="question")
@@ -243,7 +243,7 @@ class ClassSession(LiveClass, Lecture):
                 vote = {"member": member.id, "question": held.id, "choice": frame.choice}
                 await self.log.write("voted", **vote, position=room.branch.last_position)
         if poll.came_true is not None:
-            # The run went on while the ballot was written down.
+            # The run decided the question while the vote was being saved.
             self._decide(room, poll, poll.came_true)
         self.subscribers.mark_all_changed()
         if role == "control":
@@ -251,7 +251,7 @@ class ClassSession(LiveClass, Lecture):
         return Accepted(request=frame.request, branch=room.branch.id, position=room.branch.last_position)
 
     def _decide(self, room: Room, poll: Poll, came_true: str) -> None:
-        """The run has decided: judge every choice that was made."""
+        """Record the outcome of a question, with a verdict for each choice."""
         guide = room.guide
         if guide is None:
             return

@@ -1,4 +1,4 @@
-"""The class at a moment: where everybody is and what the presenter's room shows, found out once for all documents."""
+"""A snapshot of a class's members and rooms, computed once and shared by all documents."""
 
 from __future__ import annotations
 
@@ -14,9 +14,10 @@ from app.wire.classroom import Cell, Where
 
 @dataclass(slots=True, frozen=True)
 class ClassSnapshot:
-    """`step` is the presenter's; `points` are those of the questions; `blank` are the goals without progress.
+    """The inputs of the class documents.
 
-    `own` are the current private rooms; `earlier` those of earlier scenarios in which somebody still is.
+    `step` is the presenter's step, `points` has the points of each question, and `blank` the goals without progress. By
+    member, `own` has the current private rooms, and `earlier` the older ones that are still being viewed.
     """
 
     live: LiveClass
@@ -34,7 +35,7 @@ class ClassSnapshot:
 
 
 def earlier_scene(live: LiveClass, number: int, scenario: Scenario | None) -> ClassSnapshot:
-    """The class as it was when it left an earlier scenario; nobody is there any more."""
+    """Return a snapshot of an earlier round as it ended, with all members away."""
     state, each = live.state, live.state.rounds[number]
     return ClassSnapshot(
         live,
@@ -57,7 +58,7 @@ def _possible(scenario: Scenario) -> int:
 
 
 def snapshot_of(live: LiveClass) -> ClassSnapshot:
-    """The class now."""
+    """Return a snapshot of the current round."""
     state = live.state
     room = live.known_room(state.round.room)
     found = {member.id: live.known_room(member.own.room) for member in state.present_members if member.own is not None}
@@ -96,7 +97,7 @@ def _wheres(
 
 
 def _earlier(live: LiveClass, own: Mapping[str, Room]) -> dict[str, Room]:
-    """In which of their other private rooms members are who are not in the one of now; the newest stands."""
+    """Return the newest older private room that each member is viewing, unless they view their current one."""
     found: dict[str, Room] = {}
     for member in live.state.present_members:
         if member.id in own and _is_in(own[member.id], member):

@@ -1,4 +1,4 @@
-"""How far a student is: goals, answers and forks in the private room, and the signs that they need help."""
+"""A student's progress in their private room, and the signs that they need help."""
 
 from __future__ import annotations
 
@@ -16,13 +16,13 @@ from raft_core.sim.timeline import Branch
 IDLE_S: Final = 300
 SLOW: Final = 2
 SHORTEST_SLOW_S: Final = 60
-"""Twice the median of a step that took seconds is nothing to look at."""
+"""The minimum time before a student counts as slow, since twice the median of a short step means little."""
 WRONG: Final = 3
 FORKS: Final = 4
 
 
 def progress_of(room: Room, private: Private) -> dict[str, Any]:
-    """How far the private room has come, as a record says it."""
+    """Return a private room's progress as the fields of a journal record."""
     branch = room.branch
     branches = room.session.timeline.branches.values()
     spots = Counter(_spot(each.parent, each.fork_position) for each in branches if each.parent is not None)
@@ -41,7 +41,7 @@ def progress_of(room: Room, private: Private) -> dict[str, Any]:
 
 
 def _spot(branch: Branch, position: int) -> tuple[str, int]:
-    """A position by the branch that it came about on: who tries again and again forks from the try before."""
+    """Return a position with the branch that first reached it, so that repeated forks of forks count as one spot."""
     while branch.parent is not None and position <= branch.fork_position:
         branch = branch.parent
     return branch.id, position
@@ -60,9 +60,9 @@ def _cell(goal: Goal, given_until: int) -> Cell:
 
 
 def looks(state: ClassState, member: Member, where: Where, wrong: int, now: float) -> list[Look]:
-    """The signs that a student needs help.
+    """Return the signs that a student needs help.
 
-    Only students who explore can be idle or slow: those who follow have nothing to do.
+    Only students in a private room can be idle or slow, because followers have nothing to do.
     """
     found: list[Look] = []
     standing = member.standing

@@ -1,4 +1,4 @@
-"""Who watches the class itself: the dashboard of presenters, and the smaller stream of everybody else."""
+"""The subscribers to a class's updates. Presenters receive the dashboard, and other members a smaller stream."""
 
 from __future__ import annotations
 
@@ -34,9 +34,9 @@ from app.wire.classroom import (
 BEAT_S: Final = 0.25
 """Changes are sent at most this often."""
 CLOCK_S: Final = 1.0
-"""How often the dashboard gets the time of running rooms."""
+"""The interval at which the dashboard receives the time of running rooms."""
 NEEDS_S: Final = 5.0
-"""How often to check who needs help, which can change just because time passes."""
+"""The interval for checking which students need help, which can change without any event."""
 VIEW_S: Final = 0.1
 """The presenter's view is sent at most this often."""
 MAX_UNSENT: Final = 32
@@ -44,7 +44,7 @@ MAX_UNSENT: Final = 32
 
 
 class Watcher:
-    """One connection to the class: the frames still to send, and what its member was last told about themselves."""
+    """One connection to the class, with its queue of frames and the last `me` document that it was sent."""
 
     def __init__(self, member: str, presents: bool, words: Words = ENGLISH) -> None:
         self.member = member
@@ -58,32 +58,32 @@ class Watcher:
 
     @property
     def is_behind(self) -> bool:
-        """Whether so much is unsent that sending the whole class takes less."""
+        """Whether the queue is long enough that resending the whole class is cheaper."""
         return len(self._texts) > MAX_UNSENT
 
     def begin(self, text: str) -> None:
-        """Send the whole, and nothing that came before."""
+        """Replace the queue with one frame."""
         self._texts.clear()
         self._view = None
         self.send(text)
 
     def send(self, text: str) -> None:
-        """Send a frame."""
+        """Queue a frame."""
         self._texts.append(text)
         self._wake.set()
 
     def show(self, text: str) -> None:
-        """Send the newest view. Older ones that are still unsent are dropped."""
+        """Queue the presenter's view, replacing an unsent one."""
         self._view = text
         self._wake.set()
 
     def end(self, last: ClassOver) -> None:
-        """Send the last frame."""
+        """Replace the queue with the final frame."""
         self.begin(last.model_copy(update={"says": self.words(last.says)}).encode())
         self.is_over = True
 
     async def run(self, send: Callable[[str], Awaitable[None]], stall_s: float) -> None:
-        """Send until the class is over for this watcher. Raises Stalled when a frame is not taken in time."""
+        """Send queued frames until the final one. Raises Stalled if a send takes longer than `stall_s`."""
         while True:
             await self._wake.wait()
             self._wake.clear()
@@ -101,7 +101,7 @@ class Watcher:
 
 
 class Subscribers:
-    """All watchers of a class. It collects changes and sends them at a steady pace."""
+    """All watchers of a class. Changes are batched and sent at a fixed interval."""
 
     def __init__(self, live: LiveClass, log: EventLog) -> None:
         self._live = live
@@ -113,7 +113,7 @@ class Subscribers:
         self._beating: asyncio.Task[None] | None = None
         self._showing: asyncio.Task[None] | None = None
         self._clock_at = self._needs_at = 0.0
-        # What was sent last.
+        # The last values sent, for computing changes.
         self._head: Head | None = None
         self._lesson: ClassLesson | None = None
         self._presence: Presence | None = None
@@ -125,11 +125,11 @@ class Subscribers:
         return len(self._watchers)
 
     def count(self, member: str) -> int:
-        """How many connections a member has."""
+        """Return the number of a member's connections."""
         return sum(watcher.member == member for watcher in self._watchers)
 
     def enter(self, member: Member, words: Words = ENGLISH) -> Watcher:
-        """Let a member watch; the first frame is the whole."""
+        """Add a watcher, whose first frame is the complete class document."""
         watcher = Watcher(member.id, member.presents, words)
         self._begin(watcher, snapshot_of(self._live))
         self._watchers.add(watcher)
@@ -137,31 +137,31 @@ class Subscribers:
         return watcher
 
     def leave(self, watcher: Watcher) -> None:
-        """A watcher is gone."""
+        """Remove a watcher."""
         self._watchers.discard(watcher)
 
     def mark_changed(self, member: str) -> None:
-        """Something about a member may have changed."""
+        """Schedule an update of a member's documents."""
         self._members.add(member)
         self._beat()
 
     def mark_room_changed(self, room: Room) -> None:
-        """Something in a room may have changed."""
+        """Schedule an update of the documents that depend on a room."""
         self._rooms.add(room.id)
         if not room.viewers:
-            # The room may be unloaded before the next beat.
+            # The room may be unloaded before the next update.
             for member in self._live.state.students:
                 if member.own is not None and member.own.room == room.id:
                     self._note_progress(member)
         self._beat()
 
     def mark_all_changed(self) -> None:
-        """Anything may have changed."""
+        """Schedule an update of all documents."""
         self._all = True
         self._beat()
 
     def show(self) -> None:
-        """The presenter looks at something else."""
+        """Schedule sending the presenter's view."""
         if self._showing is None:
             self._showing = asyncio.create_task(self._show(), name="view of a class")
 
@@ -173,19 +173,19 @@ class Subscribers:
                 watcher.send(text)
 
     def end(self, last: ClassOver, member: str | None = None) -> None:
-        """It is over, for a member or for everybody."""
+        """Disconnect one member's watchers, or all watchers, with a final frame."""
         for watcher in self._watchers:
             if member is None or watcher.member == member:
                 watcher.end(last)
 
-    # The beat.
+    # Periodic updates
 
     def _beat(self) -> None:
         if self._beating is None:
             self._beating = asyncio.create_task(self._run(), name="beat of a class")
 
     async def _run(self) -> None:
-        """Send what changed, until nothing changes any more and nobody watches."""
+        """Send changes periodically, until there are no watchers and no pending changes."""
         try:
             while self._watchers or self._rooms or self._members or self._all:
                 await asyncio.sleep(BEAT_S)
@@ -233,7 +233,7 @@ class Subscribers:
                 self._tell_me(watcher, snapshot)
 
     def _note_progress(self, member: Member) -> None:
-        """Remember how far a student has come, when it is further than was known."""
+        """Record a student's progress if it has changed."""
         live = self._live
         room = live.known_room(member.own.room) if member.own is not None else None
         if room is None or member.own is None:
@@ -255,7 +255,7 @@ class Subscribers:
     def _frame(
         self, changed: ClassChanges, snapshot: ClassSnapshot, presents: bool, members: set[str], everything: bool
     ) -> ClassChanges | None:
-        """The changes for all presenters, or for everybody else; None if there are none."""
+        """Return the changes for presenters or for other members, or None if there are none."""
         splits = documents.splits(snapshot, presents)
         fresh = [split for name, split in splits.items() if self._splits[presents].get(name) != split]
         hidden = [name for name in self._splits[presents] if name not in splits]
@@ -285,7 +285,7 @@ class Subscribers:
         if member is None or me is None or me == watcher.me:
             return
         if member.presents != watcher.presents:
-            # Another role sees another class.
+            # The documents depend on the role, so start again.
             watcher.presents = member.presents
             self._begin(watcher, snapshot)
             return
@@ -300,7 +300,7 @@ class Subscribers:
             watcher.begin(document.encode())
 
     async def _show(self) -> None:
-        """Tell the view, and again as long as it changes."""
+        """Send the presenter's view, throttled, until it stops changing."""
         try:
             while self._view != self._shown_view():
                 self._view = self._shown_view()

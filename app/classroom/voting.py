@@ -1,4 +1,4 @@
-"""Votes in front of the class: closing them, counting down, and questions that the presenter makes up."""
+"""Polls in class: closing them, countdowns, and the presenter's own questions."""
 
 from __future__ import annotations
 
@@ -16,16 +16,13 @@ from app.wire.browser import Answer
 
 MAX_OPTIONS: Final = 8
 MAX_QUESTIONS: Final = 50
-"""That a presenter may make up in one scenario."""
+"""The maximum number of the presenter's own questions per scenario."""
 MAX_TEXT_LENGTH: Final = 300
-"""Of a question, and of each answer to choose from."""
+"""The limit for a question's prompt and for each option."""
 
 
 async def close_vote(session: ClassSession, question: str) -> None:
-    """Take no more answers. A question of the lesson no longer holds the run.
-
-    Raises RequestError for one that is not open.
-    """
+    """Close a poll. A lesson question then no longer pauses the run. Raises RequestError unless the poll is open."""
     poll = open_poll(session, question)
     if poll.own:
         async with session.lock:
@@ -41,7 +38,7 @@ async def close_vote(session: ClassSession, question: str) -> None:
 
 
 def count_down(session: ClassSession, question: str, seconds: int | None) -> None:
-    """Close a vote in so many seconds; None lets it stay open. Raises RequestError for none that is open."""
+    """Close a poll after `seconds`, or with None cancel its countdown. Raises RequestError unless the poll is open."""
     poll = open_poll(session, question)
     if seconds is None:
         session.countdowns.stop(poll.id)
@@ -64,7 +61,7 @@ async def ask_class(session: ClassSession, prompt: str, options: Sequence[str]) 
 
 
 async def answer_class(session: ClassSession, member: Member, question: str, choice: str) -> None:
-    """Answer a question that the presenter made up. Raises RequestError: closed, answered already, no such answer."""
+    """Record an answer to the presenter's own question. Raises RequestError if it is late, repeated or invalid."""
     poll = open_poll(session, question)
     legal = [option for option, _ in poll.options]
     if not poll.own or choice not in legal:

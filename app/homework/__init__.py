@@ -1,5 +1,5 @@
-"""Homework: scenarios that students take at home, each in rooms of their own, and hand in by a date.
+"""Homework: scenarios that students work through in their own rooms and hand in by a due date.
 
-`task` is what a homework remembers, a fold of records; `study` is the homework while people work at it, between its
-rooms and what was handed in; `tasks` holds them all. `gradebook` grades what was handed in.
+`state` is computed from an assignment's journal records. `session` manages its rooms and submissions, which `inbox`
+stores and `gradebook` grades. `registry` holds all assignments.
 """

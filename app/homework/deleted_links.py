@@ -20,7 +20,7 @@ PREFIX: Final = "deleted-link:"
 
 @dataclass(slots=True, frozen=True)
 class Deletion:
-    """When homework was deleted, and whether it `expired` or an instructor deleted it."""
+    """The time of a deletion, and whether the homework `expired` or an instructor deleted it."""
 
     at: int
     expired: bool

@@ -1,4 +1,4 @@
-"""What students have handed in, as it was then: traces in the journal, which need no room any more."""
+"""Submitted traces. The journal stores them, so that grading does not depend on the rooms."""
 
 from __future__ import annotations
 
@@ -10,12 +10,12 @@ from app.journal import Journal, JournalError, Record
 from app.persistence.room_log import read_only
 
 PREFIX: Final = "handed-in:"
-"""What the streams of what was handed in begin with: one for each student."""
+"""The prefix of the journal streams of submissions. Each student has one stream."""
 
 
 @dataclass(slots=True, frozen=True)
 class Recording:
-    """A trace by its name. `at` is when it was handed in; `is_file`: it was made elsewhere."""
+    """A trace that was submitted at the time `at`. `is_file` marks an upload."""
 
     name: str
     text: str
@@ -24,16 +24,16 @@ class Recording:
 
 
 class Inbox:
-    """What was handed in for one homework."""
+    """The submissions for one assignment."""
 
     def __init__(self, homework_id: str, journal: Journal) -> None:
         self._homework_id = homework_id
         self._journal = journal
 
     async def add(self, student: str, recordings: Sequence[Recording]) -> None:
-        """Keep recordings. One of a name that is there already takes its place: it is the same run, further on.
+        """Store recordings. Raises RequestError if the journal cannot be written.
 
-        Raises RequestError when they cannot be kept.
+        A recording replaces an earlier one with the same name, which is a shorter version of the same run.
         """
         known = {each.name: each for each in self.read(student)}
         known.update({each.name: each for each in recordings})
@@ -44,11 +44,11 @@ class Inbox:
             raise read_only(error) from None
 
     def read(self, student: str) -> list[Recording]:
-        """Everything that a student has handed in."""
+        """Return all of a student's submissions."""
         return [Recording(**record.data) for record in self._journal.read(self._stream(student))]
 
     async def forget(self, student: str) -> None:
-        """Let nothing be left of it."""
+        """Delete all of a student's submissions."""
         try:
             await self._journal.forget(self._stream(student))
         except JournalError as error:

@@ -1,4 +1,4 @@
-"""Who guesses codes and keys has to wait: so many wrong ones an address has free, then it goes slowly."""
+"""Rate limiting of wrong join codes and keys, per client network."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ from app.http.rate_limits import network_of
 from app.texts import Errors, Legal
 
 FREE: Final = 200
-"""Wrong attempts in a row: half of a full class behind one address may mistype. There are 244 million codes."""
+"""The allowed burst of failures. Half of a full class behind one address may mistype; there are 244 million codes."""
 EACH_S: Final = 6.0
-"""So long until another is free."""
+"""The interval at which one more attempt is allowed after the burst."""
 MAX_ADDRESSES: Final = 10_000
 
 
 class TooManyTries(RequestError):  # noqa: N818 - named after what happened
-    """The address has to wait `seconds`."""
+    """The client must wait `seconds` before the next attempt."""
 
     def __init__(self, seconds: int) -> None:
         says = Errors.too_many_tries()
@@ -32,7 +32,7 @@ class TooManyTries(RequestError):  # noqa: N818 - named after what happened
 
 
 class LoginThrottle:
-    """How many wrong ones came from each address, forgotten one by one with time."""
+    """A leaky bucket of failed attempts for each client network."""
 
     def __init__(self, clock: Callable[[], float] = monotonic) -> None:
         self._clock = clock
@@ -40,17 +40,17 @@ class LoginThrottle:
 
     @property
     def size(self) -> int:
-        """How many addresses are remembered."""
+        """The number of tracked networks."""
         return len(self._wrong)
 
     def check(self, address: str) -> None:
-        """Raises TooManyTries while an address has to wait; right or wrong is not even looked at."""
+        """Raise TooManyTries if the address must wait. Call this before comparing the code or key."""
         wrong = self._now(network_of(address))
         if wrong > FREE - 1:
             raise TooManyTries(math.ceil((wrong - FREE + 1) * EACH_S))
 
     def count(self, address: str) -> None:
-        """It was wrong."""
+        """Record a failed attempt."""
         network = network_of(address)
         self._wrong[network] = (self._now(network) + 1, self._clock())
         self._wrong.move_to_end(network)

@@ -1,4 +1,4 @@
-"""Codes to come in by, and what people in a class are called."""
+"""Join codes, keys, pseudonyms, and validation of typed names."""
 
 from __future__ import annotations
 
@@ -11,49 +11,49 @@ from app.errors import RequestError
 from app.texts import Errors, Legal
 
 LETTERS: Final = "ACDEFGHJKMNPQRTUVWXY23479"
-"""Letters and digits that do not look alike."""
+"""The alphabet for codes, without characters that look alike."""
 CODE_LENGTH: Final = 6
 KEY_GROUPS: Final = 5
 MAX_NAME_LENGTH: Final = 40
 MAX_IDENTITY_LENGTH: Final = 100
-"""Of an e-mail address, an ID or a full name."""
+"""The limit for an e-mail address, an ID or a full name."""
 MAX_TITLE_LENGTH: Final = 80
 JOINERS: Final = dict.fromkeys(map(ord, "\u200c\u200d"))
-"""They stand inside names of some scripts, and are not printable by themselves."""
+"""Zero-width joiners. Names in some scripts need them, although they are not printable."""
 
 
 def new_code() -> str:
-    """A code that is not to be guessed: one of 244 million."""
+    """Return a random join code, one of 244 million."""
     return _letters(CODE_LENGTH)
 
 
 def read_code(typed: str) -> str:
-    """A typed code, without hyphens and in capitals."""
+    """Normalize a typed code to upper case without separators."""
     return "".join(letter for letter in typed.upper() if letter.isalnum())[:20]
 
 
 def format_code(code: str) -> str:
-    """A code as it is shown: K7F-2QX."""
+    """Format a code for display, such as K7F-2QX."""
     return f"{code[:3]}-{code[3:]}"
 
 
 def new_instructor_key() -> str:
-    """A key of 92 random bits that can be typed."""
+    """Return a key with 92 random bits that is easy to type."""
     return "-".join(_letters(4) for _ in range(KEY_GROUPS))
 
 
 def read_name(typed: str) -> str:
-    """A typed name. Raises RequestError if it is empty."""
+    """Normalize a display name. Raises RequestError if it is empty, unprintable or too long."""
     return _text(typed, MAX_NAME_LENGTH, "name", Errors.name_needed())
 
 
 def read_identity(typed: str) -> str:
-    """What a student typed to say who they are. Raises RequestError if it is empty."""
+    """Normalize a typed name, ID or e-mail address. Raises RequestError if it is empty, unprintable or too long."""
     return _text(typed, MAX_IDENTITY_LENGTH, "identity", Errors.identity_needed())
 
 
 def read_title(typed: str) -> str:
-    """The title of a class. Raises RequestError for none."""
+    """Normalize a title. Raises RequestError if it is empty, unprintable or too long."""
     return _text(typed, MAX_TITLE_LENGTH, "title", Errors.title_needed())
 
 
@@ -66,7 +66,7 @@ def printable(text: str) -> str:
 
 
 def distinct(name: str, taken: Collection[str], longest: int = MAX_NAME_LENGTH) -> str:
-    """The name, with a number behind it if it is taken: Ben, Ben (2), Ben (3)."""
+    """Return the name, with a number appended if it is taken: Ben, Ben (2), Ben (3)."""
     known = {other.casefold() for other in taken}
     number, candidate = 1, name[:longest]
     while candidate.casefold() in known:
@@ -77,7 +77,7 @@ def distinct(name: str, taken: Collection[str], longest: int = MAX_NAME_LENGTH) 
 
 
 def new_pseudonym(taken: Collection[str]) -> str:
-    """What a member is called in exports: a number that reveals neither the person nor the order of joining."""
+    """Return a name for exports that reveals neither the person nor the order of joining."""
     size = 1_000
     while len(taken) * 2 >= size:
         size *= 10
@@ -87,7 +87,7 @@ def new_pseudonym(taken: Collection[str]) -> str:
 
 
 def initials(name: str) -> str:
-    """One or two letters for a name."""
+    """Return the initials of a name's first and last words."""
     words = [word for word in name.replace("(", " ").split() if word[:1].isalnum()]
     if not words:
         return name[:1].upper()

@@ -1,4 +1,4 @@
-"""Where homework or a class belongs: a course on a learning platform, which says who the people in it are."""
+"""LTI resource links, and the tokens that identify the teachers of their courses."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ COOKIE: Final = "orbital-course-"
 
 @dataclass(slots=True, frozen=True)
 class ResourceLink:
-    """A link in a course. The platform, its deployment and the course make the `link` unique."""
+    """A link in a course on a learning platform. `link` is unique within its platform, deployment and course."""
 
     platform: str
     deployment: str
@@ -23,22 +23,22 @@ class ResourceLink:
 
     @property
     def course_id(self) -> str:
-        """A short name for the course, which nobody else's has."""
+        """A short unique ID for the course."""
         return sha256(f"{self.platform}\n{self.deployment}\n{self.course}".encode()).hexdigest()[:16]
 
     @property
     def cookie(self) -> str:
-        """The cookie by which those who teach the course are known. Somebody may teach several."""
+        """The name of the teachers' cookie. Each course has its own, because a user may teach several."""
         return COOKIE + self.course_id
 
 
 def teacher_token(resource_link: ResourceLink, signer: Signer, expires: int) -> str:
-    """By which a browser is that of somebody who teaches a course."""
+    """Return a token that identifies a teacher of the link's course."""
     return seal(Capability(_scope(resource_link), "teacher", "teacher", expires), signer)
 
 
 def is_teacher(resource_link: ResourceLink | None, token: str, signer: Signer, now: float) -> bool:
-    """Whether a token is that of somebody who teaches the course."""
+    """Return whether a token belongs to a teacher of the link's course."""
     return resource_link is not None and unseal(token, _scope(resource_link), signer, now) is not None
 
 

@@ -1,4 +1,4 @@
-"""Who one is in a class: a signed token in a cookie, and keys to rooms that hold for one member alone."""
+"""Signed tokens, the cookies that carry them, and per-member room keys."""
 
 from __future__ import annotations
 
@@ -16,13 +16,13 @@ from app.security import Signer, same_token
 INSTRUCTOR_COOKIE: Final = "orbital-instructor"
 TOKEN: Final = b"orbital token\n"
 SEAT: Final = b"orbital seat\n"
-"""What is signed begins with what it is for, so that nothing signed for one purpose serves another."""
+"""Prefixes of signed data, so that a signature for one purpose is invalid for another."""
 MAX_TOKEN_LENGTH: Final = 1_000
 
 
 @dataclass(slots=True, frozen=True)
 class Capability:
-    """What a token says: in `scope` (a class, a ticket, the instructor) somebody has a role, until a time."""
+    """The content of a token: a member's role in a `scope`, such as a class or a ticket, and its expiry time."""
 
     scope: str
     member: str
@@ -31,13 +31,13 @@ class Capability:
 
 
 def seal(capability: Capability, signer: Signer) -> str:
-    """The token of a capability."""
+    """Encode and sign a capability."""
     body = json.dumps(asdict(capability), separators=(",", ":")).encode()
     return f"{urlsafe_b64encode(body).decode()}.{signer.sign(TOKEN + body)}"
 
 
 def unseal(token: str, scope: str, signer: Signer, now: float) -> Capability | None:
-    """What a token says; None for one that is forged, expired or for something else."""
+    """Decode a token. Return None if it is forged, expired or for another scope."""
     packed, _, signature = token.partition(".")
     if len(token) > MAX_TOKEN_LENGTH or not token.isascii():
         return None
@@ -52,32 +52,32 @@ def unseal(token: str, scope: str, signer: Signer, now: float) -> Capability | N
 
 
 def seat_key(state: str, room: str, member: str, signer: Signer) -> str:
-    """A member's key to a room of a class."""
+    """Return a member's key to a room. `state` is the ID of the class or homework."""
     return f"{member}.{signer.sign(SEAT + json.dumps([state, room, member]).encode())[:48]}"
 
 
 def member_of(key: str, state: str, room: str, signer: Signer) -> str | None:
-    """The member to whom a key to a room of a class belongs; None for an invalid key."""
+    """Return the ID of the member who owns a room key, or None if the key is invalid."""
     member = key.rpartition(".")[0]
     return member if member and same_token(key, seat_key(state, room, member, signer)) else None
 
 
 def cookie_of(state: str) -> str:
-    """The name of a class's cookie. Each class has its own: one may be in several."""
+    """Return the name of a class's cookie. Each class has its own, because a user may be in several."""
     return f"orbital-class-{state}"
 
 
 def class_scope(state: str) -> str:
-    """The scope of a member's token."""
+    """Return the scope of the tokens of a class's members."""
     return f"class {state}"
 
 
 def set_cookie(
     request: Request, response: Response, cookie: str, token: str, seconds: int, *, in_frames: bool = False
 ) -> None:
-    """Put a token where scripts cannot read it and other sites cannot make use of it.
+    """Set an HttpOnly cookie that other sites cannot use.
 
-    `in_frames`: the page of a course shows ours in a frame. The cookie then holds in the frames of that site alone.
+    With `in_frames`, the cookie is partitioned: it works while a learning platform embeds the lab, and only there.
     """
     path = _path_of(request)
     if in_frames:
@@ -89,9 +89,9 @@ def set_cookie(
 
 
 def delete_cookie(request: Request, response: Response, cookie: str, *, in_frames: bool = False) -> None:
-    """Let the browser forget a token, also one that it was given in a frame."""
+    """Delete a cookie. With `in_frames`, also delete the partitioned one."""
     secure = request.url.scheme == "https"
-    # Those that were given before they had a path are at the root of the host.
+    # Earlier versions set cookies on the root path.
     for path in {_path_of(request), "/"}:
         response.delete_cookie(cookie, path=path, secure=secure, httponly=True, samesite="lax")
     if in_frames:
@@ -100,16 +100,16 @@ def delete_cookie(request: Request, response: Response, cookie: str, *, in_frame
 
 
 def _partition(response: Response) -> None:
-    """Let the last cookie hold only under the site whose page is at the top (CHIPS)."""
+    """Mark the last cookie as partitioned by top-level site (CHIPS)."""
     name, value = response.raw_headers[-1]
     response.raw_headers[-1] = name, value + b"; Partitioned"
 
 
 def _path_of(request: Request) -> str:
-    """Where the lab lies: other applications of the host get no cookie of ours."""
+    """Return the cookie path, which excludes other applications on the same host."""
     return request.scope.get("root_path") or "/"
 
 
 def read_cookie(connection: HTTPConnection, cookie: str) -> str:
-    """The token that a browser sent, or none."""
+    """Return a cookie's value, or "" if it is missing."""
     return connection.cookies.get(cookie, "")

@@ -188,3 +188,5 @@ class ProblemResult:
     correct: int = 0
     says: str = ""
     earned_s: int = 0
+    attempts: tuple[tuple[str, int, bool, str | None, int], ...] = ()
+    """The type, level, correctness, misconception and time of each finished problem."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
@@ -113,11 +113,9 @@ class Book:
         """The highest possible score on any sheet. Sheets differ if students worked on different revisions."""
         return max((sheet.possible for sheet in self.sheets), default=0)
 
-    def with_problems(self, problems: Mapping[tuple[str, str], tuple[ProblemResult, ...]]) -> Book:
-        """Return the book with the results of generated problems, which are given by student and lesson."""
-        sheets = [
-            replace(sheet, problems=problems.get((sheet.student, sheet.assignment.lesson), ())) for sheet in self.sheets
-        ]
+    def with_problems(self, score: Callable[[Sheet], tuple[ProblemResult, ...]]) -> Book:
+        """Return the book with the results of generated problems, on the sheets where those have any weight."""
+        sheets = (replace(each, problems=score(each)) if each.assignment.problem_points else each for each in self.sheets)
         return replace(self, sheets=tuple(sheets))
 
     @property

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import secrets
 from collections import defaultdict
-from collections.abc import Awaitable, Mapping, Sequence
+from collections.abc import Awaitable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
@@ -63,6 +63,15 @@ class AttemptStore:
     def outcomes(self, student: str) -> Mapping[str, Sequence[Outcome]]:
         """Return a student's outcomes by exercise, oldest first. Only the last of an exercise can be unfinished."""
         return self._load(student).outcomes
+
+    async def snapshot(self, students: Iterable[str]) -> dict[str, dict[str, tuple[Outcome, ...]]]:
+        """Return a copy of many students' outcomes. Other tasks run between the streams that have to be read."""
+        found = {}
+        for student in students:
+            if student not in self._cache:
+                await asyncio.sleep(0)
+            found[student] = {exercise: tuple(series) for exercise, series in self.outcomes(student).items()}
+        return found
 
     def salt(self, student: str) -> str:
         """Return the random part of a student's seeds, or "" before `begin`.

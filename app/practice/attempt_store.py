@@ -1,4 +1,8 @@
-"""The attempts at one assignment's graded problems, with one journal stream for each student."""
+"""The attempts at one assignment's graded problems.
+
+Each student has two journal streams. One has the problems as they were posed and answered. The other has only their
+outcomes, so that grading a large course reads little.
+"""
 
 from __future__ import annotations
 
@@ -6,7 +10,7 @@ import asyncio
 import secrets
 from collections import defaultdict
 from collections.abc import Awaitable, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import asdict, dataclass, field
 from typing import Final
 
 from app.errors import RequestError
@@ -14,13 +18,15 @@ from app.journal import Journal, JournalError, JournalFull, Record
 from app.practice.attempts import Attempt
 from app.practice.exercises import Outcome
 from app.texts import Errors
+from raft_core.practice import ProblemKey
 
-PREFIX: Final = "attempts:"
+OUTCOMES: Final = "outcomes:"
+ATTEMPTS: Final = "attempts:"
 
 
 @dataclass(slots=True)
 class _Work:
-    """A student's stream without the texts and pictures of the problems."""
+    """The contents of a student's stream of outcomes."""
 
     salt: str = ""
     outcomes: dict[str, list[Outcome]] = field(default_factory=dict)
@@ -29,11 +35,8 @@ class _Work:
         data = record.data
         if record.kind == "began":
             self.salt = data["salt"]
-        elif record.kind == "attempted":
-            attempt = Attempt.from_json(data["attempt"])
-            outcome = Outcome(
-                attempt.key, attempt.finished, attempt.correct, attempt.at_s, attempt.misconception, len(attempt.parts)
-            )
+        elif record.kind == "outcome":
+            outcome = Outcome(**{**data["outcome"], "key": ProblemKey(**data["outcome"]["key"])})
             # Each part of a problem adds a record that supersedes the previous one.
             self.outcomes.setdefault(data["exercise"], [])[data["number"] - 1 :] = [outcome]
 
@@ -48,7 +51,8 @@ class AttemptStore:
     def __init__(self, journal: Journal, scope: str) -> None:
         self.scope = scope
         self._journal = journal
-        self._prefix = f"{PREFIX}{scope}:"
+        self._prefix = f"{OUTCOMES}{scope}:"
+        self._attempts_prefix = f"{ATTEMPTS}{scope}:"
         self._cache: dict[str, _Work] = {}
         self._locks: defaultdict[str, asyncio.Lock] = defaultdict(asyncio.Lock)
 
@@ -84,8 +88,7 @@ class AttemptStore:
         """Return the attempt at one problem, or None if no part of it was answered."""
         if not 0 < number <= len(self.outcomes(student).get(exercise, ())):
             return None
-        records = reversed(self._journal.read(self._prefix + student))
-        found = (each.data for each in records if each.kind == "attempted")
+        found = (each.data for each in reversed(self._journal.read(self._attempts_prefix + student)))
         return next(
             Attempt.from_json(data["attempt"])
             for data in found
@@ -96,27 +99,36 @@ class AttemptStore:
         """Create a student's salt, unless it exists."""
         async with self.lock(student):
             if not self.salt(student):
-                await self._write(student, "began", salt=secrets.token_hex(8))
+                await self._write(student, Record(self._prefix + student, "began", {"salt": secrets.token_hex(8)}))
 
     async def add(self, student: str, exercise: str, number: int, attempt: Attempt) -> None:
         """Store an attempt, and wait until it is durable."""
-        await self._write(student, "attempted", exercise=exercise, number=number, attempt=attempt.to_json())
+        outcome = Outcome(
+            attempt.key, attempt.finished, attempt.correct, attempt.at_s, attempt.misconception, len(attempt.parts)
+        )
+        place = {"exercise": exercise, "number": number}
+        await self._write(
+            student,
+            Record(self._prefix + student, "outcome", place | {"outcome": asdict(outcome)}),
+            Record(self._attempts_prefix + student, "attempt", place | {"attempt": attempt.to_json()}),
+        )
 
     async def forget(self, student: str) -> None:
         """Delete a student's attempts."""
         async with self.lock(student):
-            await _saving(self._journal.forget(self._prefix + student))
+            streams = (self._attempts_prefix + student, self._prefix + student)
+            await asyncio.gather(*(_saving(self._journal.forget(stream)) for stream in streams))
             self._cache.pop(student, None)
 
     async def forget_all(self) -> None:
         """Delete the attempts of all students."""
         await asyncio.gather(*map(self.forget, self.students()))
 
-    async def _write(self, student: str, kind: str, **data: object) -> None:
-        work, record = self._load(student), Record(self._prefix + student, kind, data)
+    async def _write(self, student: str, record: Record, *others: Record) -> None:
+        work = self._load(student)
 
         async def write() -> None:
-            await _saving(self._journal.write(record))
+            await _saving(self._journal.write(record, *others))
             work.apply(record)
 
         # The journal commits a queued record even if the request is cancelled, so the cache must get it too.

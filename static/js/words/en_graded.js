@@ -39,3 +39,33 @@ export const graded = {
     not_identified: [t("This browser does not know who you are"), t("Open the link that your instructor gave you, or your personal link.")],
   }),
 };
+
+/** The reminder in the public copy of an assigned scenario. */
+export const assigned = {
+  doesNotCount: (/** @type {string} */ title) => t("This copy does not count for your homework “{title}”.", { title }),
+  open: t("Open the homework"),
+};
+
+/** The weights and the score of a homework. */
+export const scoring = {
+  weights: t("What counts"),
+  parts: {
+    problems: t("Your own challenges and practice problems"),
+    questions: t("Questions in the scenarios"),
+    goals: t("Goals in the scenarios"),
+    participation: t("Taking part in the scenarios"),
+  },
+  share: (/** @type {number} */ points, /** @type {number} */ percent) => t("{points} ({percent}%)", { points: shownPoints(points), percent: count(Math.round(percent)) }),
+  total: t("Total points"),
+  firstAnswer: t("The first answer to a question counts. Answers to problems count at once, without handing in."),
+  score: (/** @type {number} */ points, /** @type {number} */ possible) => t("Your score: {points} of {possible}", { points: shownPoints(points), possible: shownPoints(possible) }),
+  grading: t("Computing your score…"),
+  report: t("See your report"),
+  toProblems: t("Solve the graded problems"),
+  columns: { goals: t("Goals met"), answers: t("Right answers"), problems: t("Problem points"), points: tc("results", "Points") },
+  outOf: (/** @type {number} */ points, /** @type {number} */ possible) => t("{points} of {possible}", { points: shownPoints(points), possible: shownPoints(possible) }),
+  answered: (/** @type {number} */ answered) => t("{answered:question|questions} answered", { answered }),
+  pending: t("grading…"),
+  problemShare: t("Generated problems, in percent"),
+  askedOnly: t("Count only the questions and generated problems that the class was asked"),
+};

@@ -39,6 +39,7 @@ from app.routes.classes.pages import class_pages_router
 from app.routes.classes.socket import class_socket_router
 from app.routes.homework import instructor, student
 from app.routes.homework.pages import homework_pages_router
+from app.routes.homework.problems import homework_problems_router
 from app.routes.lesson_endings import lesson_endings_router
 from app.routes.log_imports import imports_router
 from app.routes.lti import choosing, launching, registering
@@ -196,4 +197,5 @@ def routers(context: Context) -> Iterator[APIRouter]:
     yield lesson_endings_router(context)
     yield class_pages_router(context)
     yield homework_pages_router(context)
+    yield homework_problems_router(context)
     yield reference_router(context)

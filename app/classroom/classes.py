@@ -15,6 +15,7 @@ from app.classroom.session import ClassSession
 from app.classroom.state import ClassState, Member
 from app.errors import RequestError
 from app.grading.people import Person
+from app.grading.weights import LECTURE_WEIGHTS
 from app.journal import Journal
 from app.live.room import Room
 from app.live.rooms import Rooms
@@ -101,7 +102,7 @@ class Classes(Registry[ClassSession]):
         title, name = read_title(title), read_name(name)
         session = self._new_session(secrets.token_hex(8))
         more = {"place": asdict(resource_link)} if resource_link is not None else {}
-        await session.log.write("opened", code=self._free_code(), title=title, **more)
+        await session.log.write("opened", code=self._free_code(), title=title, weights=dict(LECTURE_WEIGHTS), **more)
         joined = await self._add(session, name, "owner", account=account)
         await actions.move(session, room, lesson, scenario)
         self._sessions[session.state.id] = session

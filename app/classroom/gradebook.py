@@ -3,29 +3,37 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from copy import deepcopy
 from dataclasses import dataclass, replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from typing import Final
 
 from app.classroom.archive import Job, archive
+from app.classroom.asked import asked_questions, posed_problems, problem_points, restrict_to_asked, score_problems
 from app.classroom.session import ClassSession
-from app.classroom.state import Round
+from app.classroom.state import PosedProblem, Round
 from app.grading.assignment import Assignment
 from app.grading.formats.dashboard import REPORTS, Graded, GradeRequest, assignment_for, with_empty_sheets, write
 from app.grading.judge import Grader
 from app.grading.naming import Naming
 from app.grading.owners import owners_of
 from app.grading.people import Person
-from app.grading.results import Result
-from app.grading.sheet import Book, book_of
+from app.grading.results import ProblemResult, Result
+from app.grading.rubric import read_rubric
+from app.grading.sheet import Book, Sheet, book_of
 from app.grading.sources import take_inventory
 from app.grading.texts import Grades
+from app.grading.weights import rubric_keys
 from app.grading.work import grade_all
 from app.lessons import Lesson
 from app.lessons.history import LessonHistory
 from app.lessons.revision import LAST_UNNAMED_EDITION, Revision
 from app.security import Signer
 from app.workers import Workers
+
+PROBLEMS_ONLY: Final = "practice"
+"""The lesson ID on the sheets of a class that was asked generated problems without any lesson."""
 
 
 @dataclass(slots=True, frozen=True)
@@ -42,25 +50,52 @@ class _Class:
     assigned: Mapping[str, Assignment]
     people: Mapping[str, Person]
     same: Mapping[str, str]
+    problems: Mapping[str, Mapping[str, PosedProblem]]
+    members: Mapping[str, Sequence[str]]
 
 
 async def grades(
     session: ClassSession, signer: Signer, workers: Workers, history: LessonHistory, wanted: GradeRequest
 ) -> Graded:
     """Grade everybody in the class, also those who have done nothing."""
-    taught: dict[str, dict[str, Lesson]] = {}
-    for each in session.state.rounds:
-        lesson = await lesson_of(session, each, history)
-        if lesson is not None and each.scenario is not None and wanted.lesson in (None, lesson.id):
-            taught.setdefault(lesson.id, {})[each.scenario] = lesson
-    assigned = {lesson: _assignment(scenarios, history, wanted) for lesson, scenarios in taught.items()}
+    assigned, problems = await _assignments(session, history, wanted)
     lost: list[Job] = []
     pieces = [piece async for piece in archive(session, signer, names=False, lost=lost)]
     members, matching = session.state.members, session.state.roster.matching
     people = {members[member].pseudonym: person for member, person in matching.people.items()}
     same = {members[member].pseudonym: members[first].pseudonym for member, first in matching.primary.items()}
     missing = [_lost(job) for job in lost if job.kind != "class" and job.round.lesson in assigned]
-    return await workers.submit(graded, _Class(b"".join(pieces), missing, signer.key, assigned, people, same), wanted)
+    joined_as: dict[str, list[str]] = {}
+    for student in session.state.students:
+        joined_as.setdefault(same.get(student.pseudonym, student.pseudonym), []).append(student.id)
+    a_class = _Class(b"".join(pieces), missing, signer.key, assigned, people, same, deepcopy(problems), joined_as)
+    return await workers.submit(graded, a_class, wanted)
+
+
+async def _assignments(
+    session: ClassSession, history: LessonHistory, wanted: GradeRequest
+) -> tuple[dict[str, Assignment], dict[str, dict[str, PosedProblem]]]:
+    """Return the assignments under the saved weights, and the generated problems that count, both by lesson."""
+    state = session.state
+    weights = {**state.weights, **wanted.points}
+    asked_only, wanted = bool(weights.get("asked_only")), replace(wanted, points=rubric_keys(weights))
+    taught: dict[str, dict[str, Lesson]] = {}
+    for each in state.rounds:
+        lesson = await lesson_of(session, each, history)
+        if lesson is not None and each.scenario is not None:
+            taught.setdefault(lesson.id, {})[each.scenario] = lesson
+    # The table of all goals and questions covers whole lessons; the other forms cover what the class did.
+    is_whole = wanted.form == "csv" and not asked_only
+    assigned = {lesson: _assignment(scenarios, history, wanted, is_whole) for lesson, scenarios in taught.items()}
+    problems = {}
+    if asked_only:
+        assigned = {name: restrict_to_asked(each, asked_questions(state, name)) for name, each in assigned.items()}
+        problems = posed_problems(state, list(assigned) or [PROBLEMS_ONLY])
+        for name, posed in problems.items():
+            base = assigned.get(name) or Assignment(name, state.title, (), read_rubric(wanted.points))
+            points = len(posed) * (problem_points(base.rubric) + base.rubric.participation)
+            assigned[name] = replace(base, problem_points=points)
+    return {name: each for name, each in assigned.items() if wanted.lesson in (None, name)}, problems
 
 
 async def lesson_of(session: ClassSession, taught: Round, history: LessonHistory) -> Lesson | None:
@@ -74,13 +109,14 @@ async def lesson_of(session: ClassSession, taught: Round, history: LessonHistory
     return next((each for each in found if any(scenario.id == taught.scenario for scenario in each.scenarios)), None)
 
 
-def _assignment(taught: Mapping[str, Lesson], history: LessonHistory, wanted: GradeRequest) -> Assignment:
+def _assignment(
+    taught: Mapping[str, Lesson], history: LessonHistory, wanted: GradeRequest, is_whole: bool
+) -> Assignment:
     """Return the assignment of one lesson, with each scenario in the revision that it was taught with."""
     latest = list(taught.values())[-1]
     versions = {each.id: each for each in latest.scenarios}
     versions |= {scenario: lesson.scenario(scenario) for scenario, lesson in taught.items()}
-    # The table of all goals and questions covers whole lessons; the other forms cover what the class did.
-    scenarios = () if wanted.form == "csv" else tuple(taught)
+    scenarios = () if is_whole else tuple(taught)
     # Traces name the revision of their own round, so the combination of rounds gets no ID.
     combined = replace(latest, scenarios=tuple(versions.values()), revision=Revision())
     return assignment_for(combined, scenarios, wanted, history.revisions(latest.id))
@@ -108,5 +144,19 @@ def _book(a_class: _Class, grader: Grader) -> Book:
     owned = owners_of(inventory, results, a_class.people)
     traces = [(a_class.same.get(student, student), result) for student, result in owned.traces]
     traces += [(a_class.same.get(result.participant, result.participant), result) for result in a_class.lost]
-    book = book_of(traces, grader.assignments, owned.presented)
-    return with_empty_sheets(book, grader.assignments, dict.fromkeys(a_class.same.values()))
+    graded_traces = [(student, result) for student, result in traces if _counts(result, a_class.assigned)]
+    book = book_of(graded_traces, grader.assignments, owned.presented)
+
+    def score(sheet: Sheet) -> tuple[ProblemResult, ...]:
+        problems = a_class.problems[sheet.assignment.lesson]
+        return score_problems(problems, a_class.members.get(sheet.student, ()), sheet.assignment.rubric)
+
+    return with_empty_sheets(book, grader.assignments, dict.fromkeys(a_class.same.values())).with_problems(score)
+
+
+def _counts(result: Result, assigned: Mapping[str, Assignment]) -> bool:
+    """Return False for a trace of a scenario that was taught, but has no points because nothing was asked in it."""
+    assignment = assigned.get(result.lesson)
+    if assignment is None or result.scenario not in assignment.rubric.scenarios:
+        return True
+    return assignment.scenario(result.scenario) is not None

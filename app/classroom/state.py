@@ -99,6 +99,7 @@ class ProblemAnswer:
 
     response: Response
     group: str
+    at: int = 0
 
 
 @dataclass(slots=True)
@@ -215,6 +216,7 @@ class ClassState(RosterState):
 
     def _on_opened(self, data: Mapping[str, Any]) -> None:
         self.code, self.title, self.opened = data["code"], data["title"], data["at"]
+        self.weights = data.get("weights", {})
         self.resource_link = ResourceLink(**data["place"]) if data.get("place") else None
 
     def _on_moved(self, data: Mapping[str, Any]) -> None:
@@ -229,7 +231,7 @@ class ClassState(RosterState):
             member.own, member.standing, member.since, member.hand = None, None, data["at"], None
 
     def _on_switched(self, data: Mapping[str, Any]) -> None:
-        for name in ("locked", "frozen", "names_hidden", "follow_me", "title"):
+        for name in ("locked", "frozen", "names_hidden", "follow_me", "title", "weights"):
             if name in data:
                 setattr(self, name, data[name])
 
@@ -348,7 +350,7 @@ class ClassState(RosterState):
         first = attempt.parts[0]
         group = CORRECT if first.verdict["correct"] else attempt.misconception or OTHER
         if poll.problem is not None:
-            poll.problem.answers[member.id] = ProblemAnswer(first.response, group)
+            poll.problem.answers[member.id] = ProblemAnswer(first.response, group, data["at"])
         poll.votes[member.id] = Vote(None, 0, data["at"])
         member.last_act = data["at"]
 

@@ -72,7 +72,9 @@ def _score(exercise: Exercise, outcomes: Sequence[Outcome], worth: float, rubric
         correct=sum(each.correct for each in finished),
         says=_describe(exercise, finished),
         earned_s=max((at for _, at in earned), default=0),
-        attempts=tuple((each.key.type, each.key.level, each.correct, each.misconception, each.at_s) for each in finished),
+        attempts=tuple(
+            (each.key.type, each.key.level, each.correct, each.misconception, each.at_s) for each in finished
+        ),
     )
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
+from math import isclose
 from typing import Final, Literal
 
 from app.grading.signature import Signature
@@ -190,3 +191,10 @@ class ProblemResult:
     earned_s: int = 0
     attempts: tuple[tuple[str, int, bool, str | None, int], ...] = ()
     """The type, level, correctness, misconception and time of each finished problem."""
+
+    @property
+    def state(self) -> str:
+        """A short label for the result."""
+        if not self.answered:
+            return "not answered"
+        return "right" if isclose(self.earned, self.worth) else "partly right" if self.earned else "wrong"

@@ -115,7 +115,9 @@ class Book:
 
     def with_problems(self, score: Callable[[Sheet], tuple[ProblemResult, ...]]) -> Book:
         """Return the book with the results of generated problems, on the sheets where those have any weight."""
-        sheets = (replace(each, problems=score(each)) if each.assignment.problem_points else each for each in self.sheets)
+        sheets = (
+            replace(each, problems=score(each)) if each.assignment.problem_points else each for each in self.sheets
+        )
         return replace(self, sheets=tuple(sheets))
 
     @property

@@ -2,6 +2,10 @@
 
 from __future__ import annotations
 
+from app.errors import RequestError
+from app.grading.assignment import Assignment
+from app.homework.gradebook import assignment_of, problem_set
+from app.homework.scores import stored_points
 from app.homework.session import HomeworkSession
 from app.homework.state import HomeworkState, Score, Student
 from app.lessons import Catalogue
@@ -31,6 +35,8 @@ def homework_document(state: HomeworkState, catalogue: Catalogue) -> wire.Task:
         "asks": state.asks,
         "late_per_day": state.late_per_day,
         "unsigned": state.unsigned,
+        "weights": dict(state.weights),
+        "has_problems": bool(state.exercises),
         "open": state.open,
         "in_course": state.resource_link is not None,
     }
@@ -38,8 +44,12 @@ def homework_document(state: HomeworkState, catalogue: Catalogue) -> wire.Task:
 
 def student_document(homework: HomeworkSession, student: Student, catalogue: Catalogue) -> wire.Own:
     """Homework as one of its students sees it."""
+    assignment = _assignment(homework)
     return {
         **homework_document(homework.state, catalogue),
+        "shares": _shares(assignment) if assignment else None,
+        "exercises": problem_set(homework, assignment, student).progress() if assignment else [],
+        "points": stored_points(homework, assignment, student) if assignment else None,
         "you": student.identity,
         "taken": {name: {"met": each.met, "goals": each.goals} for name, each in student.attempts.items()},
         "handed_in": student.handed_in,
@@ -52,8 +62,10 @@ def results_document(homework: HomeworkSession, catalogue: Catalogue, expires_at
     """Homework as the instructor sees it: a row for everybody who came, and who on the class list has not."""
     state, roster = homework.state, homework.state.roster
     people, entries = state.people, roster.matching.entries
+    assignment = _assignment(homework)
     return {
         **homework_document(state, catalogue),
+        "shares": _shares(assignment) if assignment else None,
         "students": [
             {
                 "id": student.id,
@@ -68,6 +80,7 @@ def results_document(homework: HomeworkSession, catalogue: Catalogue, expires_at
                 "ahead": student.has_unsubmitted_work,
                 "files": student.files,
                 "section": student.section,
+                "points": stored_points(homework, assignment, student) if assignment else None,
                 "score": _score(student.score) if student.score is not None else None,
             }
             for student in state.students.values()
@@ -77,6 +90,28 @@ def results_document(homework: HomeworkSession, catalogue: Catalogue, expires_at
         "unidentifiable": sum(not entry.value(state.asks) for entry in roster.listed) if not state.resource_link else 0,
         "deleted": len(state.deletions),
         "expires_at": expires_at,
+    }
+
+
+def _assignment(homework: HomeworkSession) -> Assignment | None:
+    try:
+        return assignment_of(homework)
+    except RequestError:
+        # The pages still work if the lesson is gone.
+        return None
+
+
+def _shares(assignment: Assignment) -> wire.Shares:
+    rubric, scenarios = assignment.rubric, assignment.scenarios
+    questions = [rubric.question_points(each.id, one.id, one.points) for each in scenarios for one in each.questions]
+    goals = [rubric.goal_points(each.id, one.id, one.points) for each in scenarios for one in each.goals]
+    return {
+        "problems": round(assignment.problem_points * assignment.scale, 2),
+        "questions": round(sum(questions) * assignment.scale, 2),
+        "goals": round(sum(goals) * assignment.scale, 2),
+        "participation": round(rubric.participation * len(scenarios) * assignment.scale, 2),
+        "total": round(assignment.possible_score, 2),
+        "question_count": len(questions),
     }
 
 

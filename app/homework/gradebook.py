@@ -7,20 +7,24 @@ import io
 import zipfile
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Final
+from typing import Any, Final
 
 from app.errors import RequestError
 from app.grading.assignment import Assignment
+from app.grading.exercises import score_exercises
 from app.grading.formats.dashboard import REPORTS, Graded, GradeRequest, assignment_for, with_empty_sheets, write
 from app.grading.judge import Grader
 from app.grading.naming import PSEUDONYM, Naming
 from app.grading.people import Person, plain
 from app.grading.results import Result
-from app.grading.sheet import book_of
+from app.grading.sheet import Book, book_of
 from app.grading.texts import Grades
+from app.grading.weights import rubric_keys, with_problem_share
 from app.homework.inbox import Recording
 from app.homework.session import HomeworkSession
-from app.homework.state import Student
+from app.homework.state import Student, TraceScore
+from app.practice.exercises import Exercise, Outcome
+from app.practice.graded import ProblemSet
 from app.security import Signer
 from app.texts import Errors
 from app.workers import Workers
@@ -44,6 +48,8 @@ class _GradingJob:
     people: Mapping[str, Person]
     same: Mapping[str, str]
     missing: Mapping[str, Sequence[str]]
+    exercises: Sequence[Exercise]
+    outcomes: Mapping[str, Mapping[str, Sequence[Outcome]]]
 
 
 async def grades(
@@ -54,8 +60,25 @@ async def grades(
     only: Student | None = None,
 ) -> Graded:
     """Grade everybody who came, also those who have handed in nothing; or `only` one student."""
+    return await workers.submit(graded, await _create_job(homework, signer, wanted, only), wanted)
+
+
+async def report(homework: HomeworkSession, signer: Signer, workers: Workers, student: Student) -> str:
+    """Return a student's report as an HTML page."""
+    made = await grades(homework, signer, workers, GradeRequest(form=REPORTS, names=True), student)
+    with zipfile.ZipFile(io.BytesIO(made.content)) as archive:
+        return archive.read(archive.namelist()[0]).decode()
+
+
+async def score_traces(homework: HomeworkSession, signer: Signer, workers: Workers, student: Student) -> TraceScore:
+    """Replay one student's traces under the saved weights."""
+    return await workers.submit(_trace_score, await _create_job(homework, signer, GradeRequest(), student))
+
+
+async def _create_job(
+    homework: HomeworkSession, signer: Signer, wanted: GradeRequest, only: Student | None
+) -> _GradingJob:
     state = homework.state
-    wanted = replace(wanted, points={**state.points, **wanted.points})
     matching = state.roster.matching
     if only is not None:
         people, same = {only.id: matching.people[only.id]}, {only.id: only.id}
@@ -63,7 +86,7 @@ async def grades(
         people, same = matching.people, matching.primary
     students = list(people)
     handed_in = await asyncio.to_thread(lambda: {student: homework.inbox.read(student) for student in students})
-    job = _GradingJob(
+    return _GradingJob(
         assignments_of(homework, wanted),
         signer.key,
         state.lesson,
@@ -72,25 +95,49 @@ async def grades(
         people,
         same,
         {student: state.students[student].missing for student in students},
+        state.exercises,
+        await homework.attempts.snapshot(students if state.exercises else ()),
     )
-    return await workers.submit(graded, job, wanted)
 
 
 def assignments_of(homework: HomeworkSession, wanted: GradeRequest) -> dict[str, Assignment]:
-    """Return the homework's assignment by its lesson. Raises RubricError, and RequestError for an unknown lesson."""
+    """Return the homework's assignment by its lesson, or nothing if another lesson is wanted."""
+    lesson = homework.state.lesson
+    return {lesson: assignment_of(homework, wanted.points)} if wanted.lesson in (None, lesson) else {}
+
+
+def assignment_of(homework: HomeworkSession, overrides: Mapping[str, Any] | None = None) -> Assignment:
+    """Return the assignment under the saved weights. Raises RubricError, and RequestError for an unknown lesson."""
+    state = homework.state
     revisions = homework.revisions()
     if not revisions:
         raise RequestError("unknown_lesson", Errors.homework_lesson_gone(), where="lesson", status=404)
-    if wanted.lesson not in (None, homework.state.lesson):
-        return {}
-    return {homework.state.lesson: assignment_for(revisions[0], homework.state.scenarios, wanted, revisions)}
+    points = {**state.points, **state.weights, **(overrides or {})}
+    assignment = assignment_for(revisions[0], state.scenarios, GradeRequest(points=rubric_keys(points)), revisions)
+    return with_problem_share(assignment, points.get("problems", 0), len(state.exercises))
+
+
+def problem_set(homework: HomeworkSession, assignment: Assignment, student: Student) -> ProblemSet:
+    """Return a student's graded problems. There are none while they have no weight."""
+    exercises = homework.state.exercises if assignment.problem_points else ()
+    points = assignment.problem_points * assignment.scale / max(1, len(exercises))
+    return ProblemSet(homework.attempts, student.id, exercises, points, homework.state.open)
 
 
 def graded(job: _GradingJob, wanted: GradeRequest) -> Graded:
     """Execute every run again and write the grades. For a worker: it takes as long as all the runs together."""
+    return write(_book(job, detailed=wanted.form == REPORTS), Naming(wanted.names, job.people, job.key), wanted)
+
+
+def _trace_score(job: _GradingJob) -> TraceScore:
+    (sheet,) = _book(job, detailed=False).sheets
+    states = [answer.state for _, result in sheet.scenarios if result and result.verified for answer in result.answers]
+    return TraceScore(sheet.trace_points, states.count("right"), states.count("right") + states.count("wrong"))
+
+
+def _book(job: _GradingJob, detailed: bool) -> Book:
     assigned = job.assigned
-    grader = Grader(assigned, job.key, job.lesson, detailed=wanted.form == REPORTS)
-    naming = Naming(wanted.names, job.people, job.key)
+    grader = Grader(assigned, job.key, job.lesson, detailed=detailed)
     traces = [
         (job.same[student], _own(grader.grade(f"{each.name}.trace.jsonl", each.text.encode()), each, identity))
         for student, identity in job.identities.items()
@@ -101,8 +148,23 @@ def graded(job: _GradingJob, wanted: GradeRequest) -> Graded:
         for student, scenarios in job.missing.items()
         for scenario in scenarios
     ]
-    book = book_of(traces, assigned)
-    return write(with_empty_sheets(book, assigned, dict.fromkeys(job.same.values())), naming, wanted)
+    book = with_empty_sheets(book_of(traces, assigned), assigned, dict.fromkeys(job.same.values()))
+    outcomes = _first_outcomes(job)
+    return book.with_problems(
+        lambda sheet: score_exercises(
+            job.exercises, outcomes.get(sheet.student, {}), sheet.assignment.problem_points, sheet.assignment.rubric
+        )
+    )
+
+
+def _first_outcomes(job: _GradingJob) -> dict[str, dict[str, Sequence[Outcome]]]:
+    """Return the outcomes by student. For one who began under two names, the first series of each exercise counts."""
+    merged: dict[str, dict[str, Sequence[Outcome]]] = {}
+    for member, outcomes in job.outcomes.items():
+        own = merged.setdefault(job.same[member], {})
+        for exercise, series in outcomes.items():
+            own[exercise] = min(own.get(exercise, series), series, key=lambda each: each[0].at_s)
+    return merged
 
 
 def _own(result: Result, recording: Recording, identity: str) -> Result:

@@ -10,7 +10,9 @@ from time import time
 from typing import Any, Final
 
 from app.errors import RequestError
+from app.grading.exercises import exercises_for
 from app.grading.people import Person
+from app.grading.weights import HOMEWORK_WEIGHTS
 from app.homework.deleted_links import DeletedLinks, Deletion
 from app.homework.session import HomeworkSession, Listener
 from app.homework.state import DAY_S, HomeworkState, Student
@@ -68,6 +70,9 @@ class HomeworkRegistry(Registry[HomeworkSession]):
         title = read_title(settings.pop("title"))
         lesson = self._history.current(settings["lesson"])
         revision = await self._store(lesson) if lesson is not None else ""
+        scenarios = [each for each in lesson.scenarios if each.id in settings["scenarios"]] if lesson else []
+        settings["exercises"] = [asdict(each) for each in exercises_for(scenarios, self._history.catalogue)]
+        settings["weights"] = {**HOMEWORK_WEIGHTS, **settings.get("weights", {})}
         await homework.log.write("set", code=self._free_code(), title=title, revision=revision, **settings)
         if people:
             await homework.log.write("listed", people=[asdict(person) for person in people])

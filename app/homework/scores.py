@@ -80,5 +80,5 @@ class ScoreUpdater:
         for student in list(homework.state.students.values()):
             try:
                 await self.update(homework, student)
-            except Exception:  # noqa: BLE001 - one failure must not hold back the other students' scores
+            except Exception:
                 logging.getLogger(f"{LOGGER}.homework").exception("a score cannot be computed")

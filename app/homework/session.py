@@ -22,6 +22,7 @@ from app.live.recording import signed_trace
 from app.live.room import Admitted, Room
 from app.live.rooms import Rooms
 from app.live.viewer import Viewer
+from app.practice.attempt_store import AttemptStore
 from app.roster.event_log import EventLog
 from app.roster.tokens import member_of, seat_key
 from app.security import Signer
@@ -38,7 +39,7 @@ MAX_ROOMS: Final = 12
 MAX_FILES: Final = 20
 LOST: Final = ("unknown_room", "room_damaged")
 """What is said of a room that cannot be had any more; what was handed in from it stays."""
-GRADING_SETTINGS: Final = ("due", "late_per_day", "unsigned")
+GRADING_SETTINGS: Final = ("due", "late_per_day", "unsigned", "weights")
 """Settings that can change the score of work that is already handed in."""
 
 
@@ -65,6 +66,8 @@ class HomeworkSession:
         self.state = state
         self.log = EventLog(state, journal, clock, PREFIX)
         self.inbox = Inbox(state.id, journal)
+        self.attempts = AttemptStore(journal, f"{PREFIX}{state.id}")
+        self.is_deleted = False
         self._rooms = rooms
         self._signer = signer
         self._clock = clock
@@ -75,6 +78,10 @@ class HomeworkSession:
         self._locks: dict[str, asyncio.Lock] = {}
         self._collecting = asyncio.Lock()
         self._loaded_at = int(clock())
+
+    def now(self) -> int:
+        """Return the current Unix time."""
+        return int(self._clock())
 
     def revisions(self) -> list[Lesson]:
         """Return the revisions of the lesson whose work counts: only the one that the homework was set with.
@@ -207,6 +214,14 @@ class HomeworkSession:
             await self.log.write("handed_in", member=student.id, files=len(files))
         self._tell(student)
 
+    async def note_answer(self, student: Student) -> None:
+        """Record that a student has answered a generated problem, and notify the listeners."""
+        async with self.        """Return the lock that serializes a student's requests."""(student):
+            if student.id not in self.state.students or self.is_deleted:
+                return
+            await self.log.write("answered_problem", member=student.id)
+        self._tell(student)
+
     async def change(self, changes: Mapping[str, Any]) -> None:
         """Change the settings, and collect the students' work if that closes the homework."""
         is_closing = self.state.open and changes.get("open") is False
@@ -291,10 +306,11 @@ class HomeworkSession:
         The class list keeps its entry. Work that is deleted `by_student` leaves a note for the instructor.
         """
         async with self.lock_of(student):
-            has_work = bool(student.attempts or student.files)
+            has_work = bool(student.attempts or student.files or student.problem_answers)
             fingerprints = self.state.fingerprints(student.id) if by_student and has_work else []
             await self._forget_rooms([student])
             await self.inbox.forget(student.id)
+            await self.attempts.forget(student.id)
             await self.log.forget_member(student.id, fingerprints)
 
     async def forget(self) -> None:
@@ -303,7 +319,9 @@ class HomeworkSession:
         await self._forget_rooms(students)
         for student in students:
             await self.inbox.forget(student.id)
+        await self.attempts.forget_all()
         await self.log.forget()
+        self.is_deleted = True
 
     async def _forget_rooms(self, students: Sequence[Student]) -> None:
         for student in students:

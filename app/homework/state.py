@@ -8,6 +8,7 @@ from datetime import UTC, datetime
 from typing import Any, Final, Literal
 
 from app.grading.people import Person
+from app.practice.exercises import Exercise
 from app.roster.resource_link import ResourceLink
 from app.roster.roster import Entry, RosterMember
 from app.roster.state import RosterState
@@ -17,7 +18,7 @@ IdentityKind = Literal["name", "id", "email"]
 DAY_S: Final = 86_400
 MAX_DUE: Final = 32_503_680_000
 """The year 3000, in seconds since 1970: no homework is due later."""
-SETTINGS: Final = ("title", "due", "late_per_day", "unsigned", "open")
+SETTINGS: Final = ("title", "due", "late_per_day", "unsigned", "open", "weights")
 """What can be changed later."""
 
 
@@ -45,6 +46,16 @@ class Score:
     refusal: str = ""
 
 
+@dataclass(slots=True, frozen=True)
+class TraceScore:
+    """The unscaled points for goals and questions, after penalties, with the number of right and given answers."""
+
+    points: float
+    right: int
+    answered: int
+    version: str = ""
+
+
 @dataclass(slots=True)
 class Student:
     """A student who takes the homework. `identity` is what the server signs into all their traces."""
@@ -67,6 +78,11 @@ class Student:
     """The scenarios of the rooms that could not be opened at the last hand-in."""
     has_sent_score: bool = False
     """Whether the platform has accepted any score of the student for this homework."""
+    submissions: int = 0
+    """The number of times that traces were handed in."""
+    problem_answers: int = 0
+    """The number of answers to generated problems, which count without being handed in."""
+    trace_score: TraceScore | None = None
     acted_at: int = 0
     """When the student last worked in a room, accurate to a day."""
 
@@ -89,6 +105,7 @@ class HomeworkState(RosterState):
         self.due: int | None = None
         self.late_per_day = 0.0
         self.unsigned = 0.0
+        self.exercises: tuple[Exercise, ...] = ()
         self.open = True
         self.set = 0
         self.students: dict[str, Student] = {}
@@ -152,6 +169,7 @@ class HomeworkState(RosterState):
         self.revision = data.get("revision", "")
         self.scenarios, self.asks = tuple(data["scenarios"]), data["asks"]
         self.resource_link = ResourceLink(**data["place"]) if data.get("place") else None
+        self.exercises = tuple(Exercise(**each) for each in data.get("exercises", ()))
         self._on_changed(data)
 
     def _on_changed(self, data: Mapping[str, Any]) -> None:
@@ -220,6 +238,16 @@ class HomeworkState(RosterState):
         student = self.students[data["member"]]
         student.has_unsubmitted_work, student.acted_at = True, data["at"]
 
+    def _on_answered_problem(self, data: Mapping[str, Any]) -> None:
+        student = self.students[data["member"]]
+        student.problem_answers += 1
+        student.acted_at = data["at"]
+        student.has_unsubmitted_work |= student.handed_in is None
+
+    def _on_graded(self, data: Mapping[str, Any]) -> None:
+        if (student := self.students.get(data["member"])) is not None:
+            student.trace_score = TraceScore(**data["score"])
+
     def _on_progress(self, data: Mapping[str, Any]) -> None:
         attempt = self.students[data["member"]].attempts[data["scenario"]]
         attempt.met, attempt.goals = max(attempt.met, data["met"]), data["goals"]
@@ -227,6 +255,7 @@ class HomeworkState(RosterState):
     def _on_handed_in(self, data: Mapping[str, Any]) -> None:
         student = self.students[data["member"]]
         student.handed_in = data.get("time") or data["at"]
+        student.submissions += 1
         if data.get("files"):
             student.files += data["files"]
         else:

@@ -49,6 +49,11 @@ class LessonHistory:
         self._journal = journal
         self._stored: dict[str, Lesson | None] = {}
 
+    @property
+    def catalogue(self) -> Catalogue:
+        """The current lessons."""
+        return self._catalogue()
+
     def current(self, lesson: str) -> Lesson | None:
         """Return the current revision of a lesson, or None if it was removed or has errors."""
         return next((each for each in self._catalogue().working if each.id == lesson), None)

@@ -26,6 +26,8 @@ class RosterState(Fold, ABC):
         self.title = ""
         self.roster = Roster()
         self.listed_at = 0
+        self.weights: Mapping[str, float] = {}
+        """The saved weights, which `app.grading.weights` describes."""
         self.resource_link: ResourceLink | None = None
         """The link on a learning platform that leads here."""
         self.former_identities: dict[str, list[str]] = {}

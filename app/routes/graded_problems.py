@@ -16,12 +16,16 @@ from app.practice.documents import Document, translate
 from app.practice.graded import GradedProblems, ProblemSet
 from app.practice.jobs import Answer
 from app.practice.texts import PracticeErrors
-from app.routes.classes.requests import NO_STORE, Body, ClassAuth
 from app.routes.practice import MAX_BODY_BYTES, MAX_PARTS, AnswerBody, teaching_scenario
+from app.routes.requests import NO_STORE, Auth, Body
 from app.wire.problems import ProblemSetProgress
 
 REQUESTS_PER_MINUTE: Final = 300
 """The limit for one student, and separately for their previews. It keeps one student from occupying the workers."""
+
+
+class Preview(AnswerBody, Body):
+    """An unfinished answer to the first part of a problem."""
 
 
 class Answers(Body):
@@ -60,7 +64,7 @@ def graded_problems_router(
 ) -> APIRouter:
     """Create the routes under `prefix`. `authorize` returns the student's problems, or raises RequestError."""
     router = APIRouter(prefix=prefix)
-    parser = ClassAuth(context, context.classes)
+    parser = Auth(context)
     graded = GradedProblems(context.practice, context.signer)
     requests, previews = TokenBucket(REQUESTS_PER_MINUTE), TokenBucket(REQUESTS_PER_MINUTE)
 
@@ -109,7 +113,7 @@ def graded_problems_router(
     @router.post("/{exercise}/{number:int}/preview")
     async def preview(request: Request, exercise: str, number: int) -> JSONResponse:
         """Describe an unfinished answer without judging it, such as a puzzle's run so far."""
-        body = await parser.body(request, AnswerBody, MAX_BODY_BYTES)
+        body = await parser.body(request, Preview, MAX_BODY_BYTES)
         problems = admit(request, previews).problems
         answer = Answer(body.digest, body.response)
         return respond(request, await graded.preview(problems, problems.find(exercise), number, answer))

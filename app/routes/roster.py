@@ -1,4 +1,4 @@
-"""The routes that classes and homework share: grades, the class list, and linking members to it."""
+"""The routes that classes and homework share: grades, weights, the class list, and linking members to it."""
 
 from __future__ import annotations
 
@@ -35,13 +35,20 @@ ENDINGS: Final = {
 }
 
 
-class Points(Body):
-    """Overrides for the grading rubric. Omitted fields keep the lesson's values."""
+class Weights(Body):
+    """The weights of a class or homework, which `app.grading.weights` describes. Omitted ones are the lesson's."""
 
     goals: float | None = Field(None, ge=0, le=MAX_POINTS)
     questions: float | None = Field(None, ge=0, le=MAX_POINTS)
     participation: float | None = Field(None, ge=0, le=MAX_POINTS)
     total: float | None = Field(None, gt=0, le=MAX_POINTS)
+    problems: float | None = Field(None, ge=0, le=100)
+    asked_only: int | None = Field(None, ge=0, le=1)
+
+
+class Points(Weights):
+    """Overrides for one request for grades. Omitted fields keep the saved values."""
+
     late_per_day: float | None = Field(None, ge=0, le=100)
     unsigned: float | None = Field(None, ge=0, le=100)
 
@@ -78,6 +85,7 @@ def roster_router(
     managed: Callable[[Request, str], S],
     grade: Callable[[S, GradeRequest], Awaitable[Graded]],
     expires_at: Callable[[S], int],
+    save_weights: Callable[[S, dict[str, float]], Awaitable[None]],
 ) -> APIRouter:
     """Create the routes below `prefix`. `managed` returns the session with an ID if the client may manage it."""
     router = APIRouter(prefix=f"{prefix}/{{identity}}")
@@ -99,10 +107,19 @@ def roster_router(
             document = json.loads(graded.content)
             document["notes"] += notes
             document |= {"list": list_document(state.roster), "expires_at": expires_at(session)}
+            document["weights"] = dict(state.weights)
         else:
             name = f"orbital-raft-{state.code}-with-names{ENDINGS[body.form]}"
             document = {"name": name, "content": b64encode(graded.content).decode(), "notes": [*graded.notes, *notes]}
         return JSONResponse(document, headers=NO_STORE)
+
+    @router.put("/weights")
+    async def replace_weights(request: Request, identity: str) -> JSONResponse:
+        """Replace the saved weights."""
+        body = await auth.body(request, Weights)
+        session = managed(request, identity)
+        await save_weights(session, body.model_dump(exclude_none=True))
+        return JSONResponse(dict(session.state.weights), headers=NO_STORE)
 
     @router.get("/retention")
     async def retention(request: Request, identity: str) -> JSONResponse:

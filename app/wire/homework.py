@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import Literal, TypedDict
 
+from app.wire.problems import ExerciseProgress
+
 
 class Titled(TypedDict):
     """The ID and title of a lesson."""
@@ -25,6 +27,27 @@ class Taken(TypedDict):
     goals: int
 
 
+class Shares(TypedDict):
+    """The maximum points for each part of a homework, and the number of its fixed questions."""
+
+    problems: float
+    questions: float
+    goals: float
+    participation: float
+    total: float
+    question_count: int
+
+
+class Points(TypedDict):
+    """A score after penalties, of which `problems` is for generated problems. The counts are of fixed questions."""
+
+    points: float
+    possible: float
+    problems: float
+    right: int
+    answered: int
+
+
 class Task(TypedDict):
     """The public description of an assignment. `homework` is its ID, and `asks` is how students identify themselves.
 
@@ -40,14 +63,22 @@ class Task(TypedDict):
     asks: Literal["name", "id", "email"]
     late_per_day: float
     unsigned: float
+    weights: dict[str, float]
+    has_problems: bool
     open: bool
     in_course: bool
 
 
 class Own(Task):
-    """An assignment with one student's progress. `ahead` is true if the student has unsubmitted work."""
+    """An assignment with one student's progress. `ahead` is true if the student has unsubmitted work.
+
+    `points` is null until the work is handed in and graded. `shares` is null if the lesson no longer exists.
+    """
 
     you: str
+    shares: Shares | None
+    exercises: list[ExerciseProgress]
+    points: Points | None
     taken: dict[str, Taken]
     handed_in: int | None
     ahead: bool
@@ -85,6 +116,7 @@ class Row(TypedDict):
     ahead: bool
     files: int
     section: str
+    points: Points | None
     score: Score | None
 
 
@@ -95,6 +127,7 @@ class Results(Task):
     attempts that students have deleted.
     """
 
+    shares: Shares | None
     students: list[Row]
     missing: list[str]
     listed: int

@@ -6,6 +6,7 @@
 import { listenToDrops, pickFile } from "./input/files.js";
 import { createProgressSaver } from "./room/save_progress.js";
 import { landmark, openLab } from "./main.js";
+import { warnIfAssigned } from "./room/assigned.js";
 import { beginAnew, downloadUrl, fetchRules, reloadOnRoomChange, NoRoom, socketUrl, takeSeat } from "./room/session.js";
 import { listenToLanguage } from "./page/language.js";
 import { offerLanguage } from "./room/reopening.js";
@@ -78,6 +79,7 @@ async function start() {
     listenToDrops(lab.send);
     // A class URL contains no room ID.
     if (!attending) reloadOnRoomChange(seat);
+    if (!attending) warnIfAssigned(lab);
     if (seat.resumed) lab.notify({ says: goneOn.back, action: { says: goneOn.anew, does: beginAnew } });
     if (seat.anew) lab.notify({ says: goneOn.over, action: { says: goneOn.before, does: () => history.back() }, stays: true });
   } catch (error) {

@@ -137,6 +137,7 @@
  * @property {(() => void)|null} goOn move the class to another scenario; null if the user is not allowed to
  * @property {{question: string, node: HTMLElement, closes: boolean}|null} [vote] the open vote; a user who can close it does not answer
  * @property {{title: string, href: string}[]} [parents] the pages of the course and the assignment, which replace links to the catalogue
+ * @property {boolean} [gradesChallenge] the assignment has its own, graded copy of the scenario's challenge
  * @property {string} [goOnSays] the label for `goOn` when it does not lead to another scenario
  * @property {ReadonlyMap<string, Answered>} splits the class's answers by question, once the presenter reveals them
  */

@@ -22,6 +22,8 @@ LIST = "Name\tID\tEmail\nBen Stone\tS1\tben@example.edu\nAda Lovelace\tS2\tada@e
 def a_class(serve: Serve) -> tuple[Person, Person, Person]:
     """Create a class in which Ben answers correctly and meets a goal, while Ada only answers wrongly."""
     owner = presenter(serve())
+    # Without weights, goals count too.
+    owner.ask("PUT", f"{owner.path}/weights", {})
     ben, ada = student(owner, "Ben Stone"), student(owner, "Ada Lovelace")
     lead, follow = owner.enter(), ada.enter()
     ask_class(lead)

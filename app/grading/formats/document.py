@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from app.grading.formats.telling import answer_says, goal_says, number, result_says
 from app.grading.naming import Naming
-from app.grading.results import AnswerResult, GoalResult, Result
+from app.grading.results import AnswerResult, GoalResult, ProblemResult, Result
 from app.grading.sheet import Book, Sheet
 from app.lessons.model import Scenario
 
@@ -38,7 +38,20 @@ def _sheet(sheet: Sheet, naming: Naming) -> dict[str, Any]:
             {"scenario": scenario.id, "title": scenario.title, **_counted(sheet, scenario, result, naming)}
             for scenario, result in sheet.scenarios
         ],
+        **({"problems": [_problem(problem) for problem in sheet.problems]} if sheet.problems else {}),
         "uncounted": [_result(result, naming) for result in sheet.uncounted],
+    }
+
+
+def _problem(problem: ProblemResult) -> dict[str, Any]:
+    return {
+        "id": problem.id,
+        "title": problem.title,
+        "scenario": problem.scenario,
+        "score": number(problem.earned),
+        "possible": number(problem.worth),
+        "answered": problem.answered,
+        "correct": problem.correct,
     }
 
 

@@ -107,7 +107,7 @@ def _cell(value: object) -> object:
 
 
 def items_csv(book: Book, naming: Naming) -> str:
-    """Return a CSV with one row per student and goal or question."""
+    """Return a CSV with one row per student and goal, question or exercise."""
     return csv_text([COLUMNS, *(row for sheet in book.sheets for row in _items(sheet, naming))])
 
 
@@ -146,6 +146,9 @@ def _items(sheet: Sheet, naming: Naming) -> Iterable[Sequence[object]]:
             decided = (answer.decided_position, seconds(answer.decided_us))
             told = (SAYS_STATE[answer.state], *decided, answer_says(answer))
             yield (*begin, "question", answer.id, answer.prompt, number(points), number(answer.worth), *told, *end)
+    for problem in sheet.problems:
+        item = (problem.scenario, "problem", problem.id, problem.title, number(problem.earned), number(problem.worth))
+        yield (student, lesson, *item, problem.state, "", "", problem.says, "", "", rubric.days_late(problem.earned_s))
 
 
 def moodle_csv(book: Book, naming: Naming, title: str | None = None) -> str:
@@ -212,4 +215,7 @@ def _feedback(sheet: Sheet) -> str:
             told.append(f"{scenario.title}: {number(result.score)} of {number(result.possible)}.")
         else:
             told.append(f"{scenario.title}: {result_says(result)}")
+    if sheet.problems:
+        earned = number(sum(problem.earned for problem in sheet.problems))
+        told.append(f"Generated problems: {earned} of {number(sheet.assignment.problem_points)}.")
     return " ".join(told)

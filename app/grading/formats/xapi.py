@@ -39,6 +39,11 @@ def _of_sheet(sheet: Sheet, naming: Naming) -> Iterator[dict[str, Any]]:
         if result is None or result.status != "verified":
             continue
         yield from _of_trace(actor, f"{lesson}/{scenario.id}", scenario, result)
+    for problem in (each for each in sheet.problems if each.answered):
+        found = {"success": problem.state == "right", **_score(problem.earned, problem.worth)}
+        yield _statement(
+            actor, "answered", f"{lesson}/{problem.id}", (problem.title, "question"), found, problem.earned_s
+        )
     score = _score(sheet.score, sheet.possible)
     yield _statement(actor, "scored", lesson, (sheet.assignment.title, "course"), score, sheet.created)
 

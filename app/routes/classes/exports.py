@@ -33,6 +33,7 @@ def grades_router(context: Context, classes: Classes) -> APIRouter:
         lambda request, identity: auth.session(request, identity, *PRESENTING, may_be_over=True),
         lambda session, options: grades(session, context.signer, context.workers, context.library.history, options),
         classes.expires_at,
+        lambda session, weights: session.log.write("switched", weights=weights),
     )
 
 

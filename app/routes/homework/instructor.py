@@ -16,6 +16,7 @@ from app.grading.package import grade_package
 from app.grading.people import Person
 from app.homework.documents import homework_document, results_document
 from app.homework.gradebook import assignments_of, grades, recordings_zip
+from app.homework.scores import ScoreUpdater
 from app.homework.session import HomeworkSession
 from app.homework.state import HomeworkState
 from app.roster.class_list import read_class_list
@@ -52,6 +53,7 @@ def collection_router(context: Context) -> APIRouter:
         body = await auth.body(request, CreateHomeworkRequest, MAX_TABLE_BYTES)
         auth.check_instructor(request)
         fields = body.model_dump(exclude={"students"})
+        fields["weights"] = body.weights.model_dump(exclude_none=True)
         fields["scenarios"] = _scenarios(context, body)
         homework = await registry.set(fields, read_class_list(body.students))
         return _results(context, homework, 201)
@@ -63,11 +65,15 @@ def results_router(context: Context) -> APIRouter:
     """Create the routes for managing one assignment."""
     router = APIRouter(prefix="/api/homework/{identity}")
     auth, registry = HomeworkAuth(context), context.homework
+    scores = ScoreUpdater(context.signer, context.workers)
 
     @router.get("/results")
     async def results(request: Request, identity: str) -> JSONResponse:
-        """Return each student's progress and submission status."""
-        return _results(context, auth.managed(request, identity))
+        """Return each student's progress and score. Scores that are out of date are null, and follow soon."""
+        homework = auth.managed(request, identity)
+        await homework.attempts.snapshot(list(homework.state.students) if homework.state.exercises else ())
+        scores.update_soon(homework)
+        return _results(context, homework)
 
     @router.patch("")
     async def change(request: Request, identity: str) -> JSONResponse:
@@ -114,7 +120,7 @@ def results_router(context: Context) -> APIRouter:
         auth.check_instructor(request)
         homework = registry.find(identity)
         state = homework.state
-        assigned = assignments_of(homework, GradeRequest(points=state.points))
+        assigned = assignments_of(homework, GradeRequest(points={"problems": 0}))
         package = grade_package(assigned[state.lesson], context.signer.key, _roster(state))
         return _zip(package, f"homework-{state.code}-autograder")
 
@@ -129,6 +135,7 @@ def grades_router(context: Context) -> APIRouter:
         HomeworkAuth(context).managed,
         lambda homework, options: grades(homework, context.signer, context.workers, options),
         context.homework.expires_at,
+        lambda homework, weights: homework.change({"weights": weights}),
     )
 
 

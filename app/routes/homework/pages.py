@@ -6,6 +6,7 @@ from fastapi import APIRouter, Request
 from starlette.responses import HTMLResponse
 
 from app.context import Context
+from app.grading.weights import HOMEWORK_WEIGHTS
 from app.lessons.document import catalogue_document
 
 
@@ -23,7 +24,9 @@ def homework_pages_router(context: Context) -> APIRouter:
         """Render the form for creating homework."""
         words = context.words(request)
         lessons = catalogue_document(context.catalogue.spoken(words.tag))
-        return context.templates.page("homework_set.html", words, lessons=lessons, wanted=f"{lesson}/{scenario}")
+        return context.templates.page(
+            "homework_set.html", words, lessons=lessons, wanted=f"{lesson}/{scenario}", weights=HOMEWORK_WEIGHTS
+        )
 
     @router.get("/results")
     async def results(request: Request) -> HTMLResponse:

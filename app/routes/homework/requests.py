@@ -15,6 +15,7 @@ from app.homework.session import HomeworkSession
 from app.homework.state import MAX_DUE, IdentityKind, Student
 from app.roster.tokens import read_cookie, set_cookie
 from app.routes.requests import Auth, Body
+from app.routes.roster import Weights
 from app.texts import Errors
 
 MAX_FILE_BYTES: Final = MAX_BYTES
@@ -40,6 +41,7 @@ class CreateHomeworkRequest(Body):
     asks: IdentityKind = "name"
     late_per_day: float = Field(0, ge=0, le=100)
     unsigned: float = Field(0, ge=0, le=100)
+    weights: Weights = Weights()
     students: str = Field("", description="the class list")
 
 

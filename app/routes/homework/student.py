@@ -6,7 +6,7 @@ import asyncio
 from typing import Final
 
 from fastapi import APIRouter, Request, Response
-from starlette.responses import JSONResponse
+from starlette.responses import HTMLResponse, JSONResponse
 
 from app.context import Context
 from app.errors import RequestError
@@ -15,7 +15,8 @@ from app.grading.pages import is_page, traces_in
 from app.grading.people import plain
 from app.grading.signature import check_signature
 from app.homework.documents import homework_document, student_document
-from app.homework.gradebook import recordings_zip
+from app.homework.gradebook import recordings_zip, report
+from app.homework.scores import ScoreUpdater
 from app.homework.session import HomeworkSession
 from app.homework.state import Student
 from app.http.rate_limits import address_of
@@ -33,6 +34,7 @@ from app.routes.homework.requests import (
     UploadRequest,
     cookie_of,
 )
+from app.security import POLICY_HEADER
 from app.texts import Errors, Legal, Parts
 from raft_core.text import TextError, text_of
 from raft_core.trace.read import TraceError, read_header, read_trace
@@ -89,12 +91,29 @@ def work_router(context: Context) -> APIRouter:
     """Create the routes for students who have started the assignment."""
     router = APIRouter(prefix="/api/homework/{identity}")
     auth, registry = HomeworkAuth(context), context.homework
+    scores = ScoreUpdater(context.signer, context.workers)
+
+    @router.get("/score")
+    async def score(request: Request, identity: str) -> JSONResponse:
+        """Grade what the student has handed in, unless that is done, and return the assignment with the points."""
+        homework, student = auth.student(request, identity)
+        await scores.update(homework, student)
+        return JSONResponse(student_document(homework, student, homework.catalogue), headers=NO_STORE)
 
     @router.get("")
     async def whole(request: Request, identity: str) -> JSONResponse:
         """Return the assignment and the student's progress."""
         homework, student = auth.student(request, identity)
         return JSONResponse(student_document(homework, student, homework.catalogue), headers=NO_STORE)
+
+    @router.get("/report")
+    async def get_report(request: Request, identity: str) -> Response:
+        """Return the student's report on what they have handed in."""
+        homework, student = auth.student(request, identity)
+        page = await report(homework, context.signer, context.workers, student)
+        # The page declares its own policy for its inline scripts and styles.
+        framers = " ".join(context.lti.platforms.origins) or "'none'"
+        return HTMLResponse(page, headers={**NO_STORE, POLICY_HEADER: f"frame-ancestors {framers}"})
 
     @router.get("/link")
     async def link(request: Request, identity: str) -> JSONResponse:

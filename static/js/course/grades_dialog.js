@@ -3,13 +3,14 @@
 import { fetchSheet } from "../page/load_stylesheet.js";
 import { el, setText } from "../page/elements.js";
 import { grading as words } from "../words/en_class.js";
+import { scoring } from "../words/en_graded.js";
 import { ask, readText, ApiError } from "./api.js";
 import { deletionNotice } from "./retention.js";
 
 /** @typedef {{student: string, lesson: string, score: number, possible: number, id: string, listed: boolean, problems: string[]}} Total */
 /** @typedef {{id: string, title: string, possible: number}} Graded */
 /** @typedef {{students: number, unknown: string[], entries: {entry: string, name: string}[], members: {member: string, name: string, entry: string|null}[]}} ClassList */
-/** @typedef {{lessons: Graded[], students: Total[], same_runs: string[][], notes: string[], list: ClassList, expires_at: number}} Totals */
+/** @typedef {{lessons: Graded[], students: Total[], same_runs: string[][], notes: string[], list: ClassList, expires_at: number, weights: Record<string, number>}} Totals */
 
 const COUNTING = /** @type {const} */ (["goals", "questions", "participation", "total"]);
 const PLATFORMS = /** @type {const} */ (["canvas-csv", "moodle-csv", "totals-csv", "reports"]);
@@ -57,16 +58,21 @@ function identities({ students, entries, members }, identify) {
 }
 
 /** Create a labelled number field. @param {string} name @param {string} label */
-function field(name, label) {
-  const input = el("input", { class: "input", id: `grade-${name}`, type: "number", min: "0", step: "any", placeholder: words.asInLesson });
+function field(name, label, placeholder = words.asInLesson) {
+  const input = el("input", { class: "input", id: `grade-${name}`, type: "number", min: "0", step: "any", placeholder });
   return { input, node: el("div", {}, el("label", { for: `grade-${name}` }, label), input) };
 }
 
-/** @param {string} of the API path of the class or homework */
-function createForm(of) {
+/** @param {string} of the API path of the class or homework @param {boolean} hasProblems */
+function createForm(of, hasProblems) {
   const lesson = el("select", { class: "input", id: "grade-lesson" });
   const lessons = el("div", { class: "grade-f", hidden: true }, el("label", { for: "grade-lesson" }, words.lesson), lesson);
-  const counting = COUNTING.map((name) => ({ name, ...field(name, words.counting[name]) }));
+  const counting = [
+    ...(hasProblems ? [{ name: "problems", ...field("problems", scoring.problemShare, "0") }] : []),
+    ...COUNTING.map((name) => ({ name, ...field(name, words.counting[name]) })),
+  ];
+  const isClass = of.startsWith("/classes/");
+  const askedOnly = el("input", { type: "checkbox", id: "grade-asked" });
   const fields = Object.fromEntries(counting.map(({ name, input }) => [name, input]));
   const place = el("div", { class: "grade-t", tabindex: "0", role: "group", "aria-label": words.title });
   const status = el("p", { class: "muted", role: "status" });
@@ -83,7 +89,16 @@ function createForm(of) {
   /** @type {Totals|null} */
   let known = null;
 
-  const chosen = () => ({ points: pointsOf(fields), ...(known && known.lessons.length > 1 ? { lesson: lesson.value } : {}) });
+  const chosen = () => known && known.lessons.length > 1 ? { lesson: lesson.value } : {};
+
+  /** Save the weights in the form if they were changed, so that every later export uses them too. */
+  async function saveWeights() {
+    const weights = { ...pointsOf(fields), ...(askedOnly.checked ? { asked_only: 1 } : {}) };
+    const saved = known?.weights;
+    if (saved && Object.keys({ ...saved, ...weights }).some((name) => saved[name] !== /** @type {Record<string, number>} */ (weights)[name])) {
+      known = /** @type {Totals} */ ({ ...known, weights: await ask("PUT", `${of}/weights`, weights) });
+    }
+  }
 
   /** Disable the buttons during a request, because grading can be slow. @param {string} says @param {() => Promise<void>} does */
   async function busy(says, does) {
@@ -125,7 +140,13 @@ function createForm(of) {
 
   const grade = () =>
     busy(words.grading, async () => {
-      known = /** @type {Totals} */ (await ask("POST", `${of}/grades`, { form: "totals", points: pointsOf(fields) }));
+      await saveWeights();
+      const isFirst = known === null;
+      known = /** @type {Totals} */ (await ask("POST", `${of}/grades`, { form: "totals" }));
+      if (isFirst) {
+        for (const { name, input } of counting) input.value ||= String(known.weights[name] ?? "");
+        askedOnly.checked = Boolean(known.weights.asked_only);
+      }
       const before = lesson.value;
       lesson.replaceChildren(...known.lessons.map((one) => el("option", { value: one.id }, one.title)));
       if (known.lessons.some((one) => one.id === before)) lesson.value = before;
@@ -150,6 +171,7 @@ function createForm(of) {
     button.addEventListener("click", () =>
       busy(words.grading, async () => {
         const book = form === "canvas-csv" ? gradebook.files?.[0] : undefined;
+        await saveWeights();
         const file = await ask("POST", `${of}/grades`, { form, ...chosen(), ...(book ? { gradebook: await readText(book) } : {}) });
         save(file);
         setText(status, words.saved(file.name));
@@ -166,7 +188,7 @@ function createForm(of) {
     status,
     deletion,
     trouble,
-    el("fieldset", { class: "grade-c" }, el("legend", {}, words.counts), ...counting.map((one) => one.node), update),
+    el("fieldset", { class: "grade-c" }, el("legend", {}, words.counts), ...counting.map((one) => one.node), isClass && el("label", { class: "grade-a" }, askedOnly, scoring.askedOnly), update),
     el("details", { class: "grade-l" }, el("summary", {}, words.list), el("label", { for: "grade-list" }, words.paste), list, listSays, people, keep),
     el("h3", {}, words.save),
     el("div", { class: "grade-s" }, ...files.map(({ button }) => button)),
@@ -180,11 +202,11 @@ function createForm(of) {
   return { node, close, grade };
 }
 
-/** Open the grades dialog. @param {string} of the API path of the class or homework */
-export async function openGrades(of) {
+/** Open the grades dialog. @param {string} of the API path of the class or homework @param {boolean} [hasProblems] */
+export async function openGrades(of, hasProblems = false) {
   await Promise.all([fetchSheet("class_move"), fetchSheet("class_grades")]);
   if (document.querySelector(".gradec")) return;
-  const { node, close, grade } = createForm(of);
+  const { node, close, grade } = createForm(of, hasProblems);
   const dialog = el("dialog", { class: "movec gradec", "aria-labelledby": "grade-h" }, node);
   close.addEventListener("click", () => dialog.close());
   dialog.addEventListener("close", () => dialog.remove());

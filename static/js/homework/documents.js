@@ -1,5 +1,7 @@
 // Generated from app/wire/homework.py by `make frame-types`. Do not edit.
 
+/** @import { ExerciseProgress } from "../practice/graded_types.js" */
+
 /**
  * The ID and title of a lesson.
  * @typedef {object} Titled
@@ -23,6 +25,27 @@
  */
 
 /**
+ * The maximum points for each part of a homework, and the number of its fixed questions.
+ * @typedef {object} Shares
+ * @property {number} problems
+ * @property {number} questions
+ * @property {number} goals
+ * @property {number} participation
+ * @property {number} total
+ * @property {number} question_count
+ */
+
+/**
+ * A score after penalties, of which `problems` is for generated problems. The counts are of fixed questions.
+ * @typedef {object} Points
+ * @property {number} points
+ * @property {number} possible
+ * @property {number} problems
+ * @property {number} right
+ * @property {number} answered
+ */
+
+/**
  * The public description of an assignment. `homework` is its ID, and `asks` is how students identify themselves.
  *
  * `late_per_day` and `unsigned` are percentages. With `in_course`, it opens only from a learning platform.
@@ -36,12 +59,16 @@
  * @property {"name"|"id"|"email"} asks
  * @property {number} late_per_day
  * @property {number} unsigned
+ * @property {{[key: string]: number}} weights
+ * @property {boolean} has_problems
  * @property {boolean} open
  * @property {boolean} in_course
  */
 
 /**
  * An assignment with one student's progress. `ahead` is true if the student has unsubmitted work.
+ *
+ * `points` is null until the work is handed in and graded. `shares` is null if the lesson no longer exists.
  * @typedef {object} Own
  * @property {string} homework
  * @property {string} code
@@ -52,9 +79,14 @@
  * @property {"name"|"id"|"email"} asks
  * @property {number} late_per_day
  * @property {number} unsigned
+ * @property {{[key: string]: number}} weights
+ * @property {boolean} has_problems
  * @property {boolean} open
  * @property {boolean} in_course
  * @property {string} you
+ * @property {Shares|null} shares
+ * @property {ExerciseProgress[]} exercises
+ * @property {Points|null} points
  * @property {{[key: string]: Taken}} taken
  * @property {number|null} handed_in
  * @property {boolean} ahead
@@ -90,6 +122,7 @@
  * @property {boolean} ahead
  * @property {number} files
  * @property {string} section
+ * @property {Points|null} points
  * @property {Score|null} score
  */
 
@@ -108,8 +141,11 @@
  * @property {"name"|"id"|"email"} asks
  * @property {number} late_per_day
  * @property {number} unsigned
+ * @property {{[key: string]: number}} weights
+ * @property {boolean} has_problems
  * @property {boolean} open
  * @property {boolean} in_course
+ * @property {Shares|null} shares
  * @property {Row[]} students
  * @property {string[]} missing
  * @property {number} listed

@@ -1,6 +1,6 @@
 // The instructor's page for an assignment: its link, submissions and grades.
 
-/** @import { Results, Row } from "./documents.js" */
+/** @import { Results, Row, Shares } from "./documents.js" */
 
 import { at } from "../page/base.js";
 import { ask as askServer, ApiError } from "../course/api.js";
@@ -11,11 +11,13 @@ import { deletionNotice } from "../course/retention.js";
 import { createConfirmButton } from "../course/confirm_button.js";
 import { el, icon, setText } from "../page/elements.js";
 import { createPopup } from "../page/popup.js";
+import { scoring } from "../words/en_graded.js";
 import { results as words, taking } from "../words/en_homework.js";
 import { openChange } from "./change.js";
 import { shownDate } from "../course/dates.js";
 
 const LOOK_EVERY_MS = 10_000;
+const LOOK_WHILE_GRADING_MS = 2_000;
 const QR = "/qr";
 const page = byId("homework");
 const id = decodeURIComponent(location.hash.slice(1));
@@ -76,13 +78,14 @@ function actionsFor({ id: member, name }, in_course) {
 }
 
 /** @param {Row} row @param {Results} known */
-function rowOf(row, { scenarios, listed, in_course }) {
+function rowOf(row, { scenarios, listed, in_course, shares }) {
   const remarks = [row.section, row.late > 0 && words.late_by(row.late), row.handed_in !== null && row.ahead && words.ahead, row.files > 0 && words.file, listed > 0 && !row.listed && words.notListed, row.deleted > 0 && words.deleted(row.deleted), row.began_as.length > 0 && words.beganAs(row.began_as)];
   const says = remarks.filter((remark) => typeof remark === "string").join(", ");
   return el(
     "tr",
     {},
     el("th", { scope: "row", title: row.identity }, el("div", { class: "who" }, el("b", {}, row.name))),
+    ...(shares ? scoreCells(row, shares) : []),
     ...scenarios.map(({ id: scenario }) => {
       const taken = row.taken[scenario];
       return el("td", { class: "num c" }, taken ? words.goals(taken.met, taken.goals) : "");
@@ -91,6 +94,36 @@ function rowOf(row, { scenarios, listed, in_course }) {
     ...(in_course ? [gradebookCell(row)] : []),
     el("td", { class: "act" }, actionsFor(row, in_course)),
   );
+}
+
+/** Create the cells with the total, the points for problems and the right answers. @param {Row} row @param {Shares} shares */
+function scoreCells({ points, handed_in }, shares) {
+  const cell = (/** @type {string|null} */ text, title = "") => el("td", { class: "num c", title }, text);
+  return [
+    el("td", { class: "num c" }, points ? el("b", {}, scoring.outOf(points.points, points.possible)) : handed_in !== null && el("span", { class: "faint" }, scoring.pending)),
+    ...(shares.problems > 0 ? [cell(points && scoring.outOf(points.problems, shares.problems))] : []),
+    cell(points && scoring.outOf(points.right, shares.question_count), points ? scoring.answered(points.answered) : ""),
+  ];
+}
+
+/** Create the table's two rows of headings. The scenarios share the heading of their goals. @param {Results} known */
+function headings({ scenarios, shares, in_course }) {
+  const tall = (/** @type {string|Node} */ title, kind = "") => el("th", { scope: "col", rowspan: 2, class: kind }, title);
+  const { points, problems, answers, goals } = scoring.columns;
+  const scores = shares ? [points, ...(shares.problems > 0 ? [problems] : []), answers] : [];
+  return [
+    el(
+      "tr",
+      {},
+      tall(words.student),
+      ...scores.map((title) => tall(title, "c")),
+      el("th", { scope: "col", colspan: scenarios.length, class: "hw-g" }, goals),
+      tall(words.state),
+      in_course && tall(words.gradebook),
+      tall(el("span", { class: "vh" }, words.more), "act"),
+    ),
+    el("tr", {}, ...scenarios.map(({ title }) => el("th", { scope: "col", class: "gh", title }, el("span", {}, title)))),
+  ];
 }
 
 /** Create the cell that shows a score and whether the platform's gradebook has received it. @param {Row} row */
@@ -114,14 +147,14 @@ function refusalNotices(students) {
 
 const find = el("input", { class: "input find", type: "search", placeholder: words.find, "aria-label": words.find });
 const place = el("div");
+let isGrading = false;
 
 /** Draw the students that match the search, sorted by name. @param {Results} known */
 function drawTable(known) {
   const wanted = find.value.trim().toLocaleLowerCase();
   const order = new Intl.Collator(undefined, { numeric: true });
   const rows = known.students.filter(({ name, identity, section }) => `${name} ${identity} ${section}`.toLocaleLowerCase().includes(wanted)).sort((a, b) => order.compare(a.name, b.name));
-  const head = el("tr", {}, el("th", { scope: "col" }, words.student), ...known.scenarios.map(({ title }) => el("th", { scope: "col", class: "gh", title }, el("span", {}, title))), el("th", { scope: "col" }, words.state), ...(known.in_course ? [el("th", { scope: "col" }, words.gradebook)] : []), el("th", { scope: "col", class: "act" }, el("span", { class: "vh" }, words.more)));
-  const table = el("table", { class: known.scenarios.length > 4 ? "sg dense" : "sg" }, el("thead", {}, head), el("tbody", {}, ...rows.map((row) => rowOf(row, known))));
+  const table = el("table", { class: known.scenarios.length > 4 ? "sg dense" : "sg" }, el("thead", {}, ...headings(known)), el("tbody", {}, ...rows.map((row) => rowOf(row, known))));
   const nobody = el("div", { class: "nobody" }, el("b", {}, words.nobody), el("span", {}, known.in_course ? words.nobodyInCourse : words.nobodySays));
   find.hidden = known.students.length < 10;
   place.replaceChildren(el("section", { class: "gridsec", "aria-label": words.student, tabindex: 0 }, known.students.length > 0 ? table : nobody), known.missing.length > 0 ? el("p", { class: "muted" }, words.missing(known.missing)) : "", known.deleted > 0 ? el("p", { class: "muted" }, words.deletions(known.deleted)) : "");
@@ -131,6 +164,7 @@ function drawTable(known) {
 function draw(known) {
   const { title, lesson, due, open, students, missing } = known;
   document.title = `${title} | Orbital Raft`;
+  isGrading = known.shares !== null && students.some(({ handed_in, points }) => handed_in !== null && points === null);
   const button = (/** @type {string} */ says, /** @type {() => void} */ does, kind = "btn", title = "") => el("button", { class: kind, type: "button", title, on: { click: does } }, says);
   const change = (/** @type {Record<string, unknown>} */ body) => tried(async () => draw(await ask("PATCH", "", body)));
   const erase = createConfirmButton(words.erase, words.eraseSure, () => void tried(async () => {
@@ -142,7 +176,7 @@ function draw(known) {
     "div",
     { class: "cl-a" },
     ...(known.in_course ? [] : [button(words.link, () => showCode(known), "btn primary")]),
-    button(words.grades, () => void openGrades(path)),
+    button(words.grades, () => void openGrades(path, known.has_problems)),
     el("a", { class: "btn", href: at(`/api${path}/handed-in`), download: "", title: words.tracesSays }, icon("download"), words.traces),
     ...(known.in_course ? [] : [el("a", { class: "btn", href: at(`/api${path}/autograder`), download: "", title: words.autograderSays }, icon("download"), words.autograder)]),
     el("span", { class: "gap" }),
@@ -181,6 +215,13 @@ async function look() {
 const showError = (title, says) =>
   page.replaceChildren(el("div", { class: "oops" }, el("h1", {}, title), el("p", { class: "oops-t" }, says), el("p", { class: "hero-a" }, el("a", { class: "btn primary", href: at("/classroom") }, words.toClassroom))));
 
+async function poll() {
+  while (true) {
+    await new Promise((resolve) => setTimeout(resolve, isGrading ? LOOK_WHILE_GRADING_MS : LOOK_EVERY_MS));
+    if (document.visibilityState === "visible") await look().catch(() => {});
+  }
+}
+
 async function start() {
   try {
     await look();
@@ -188,7 +229,7 @@ async function start() {
     if (!(error instanceof ApiError)) throw error;
     return error.code === "instructor_only" ? showError(words.notYours, words.notYoursSays) : showError(words.gone, words.goneSays);
   }
-  setInterval(() => void (document.visibilityState === "visible" && look().catch(() => {})), LOOK_EVERY_MS);
+  void poll();
 }
 
 addEventListener("hashchange", () => location.reload());

@@ -4,8 +4,11 @@ import { at } from "../page/base.js";
 import { ask } from "../course/api.js";
 import { FieldError, byId, input, listenToForm } from "../course/form.js";
 import { offerLists } from "../course/class_lists.js";
+import { pointsOf } from "../course/grades_dialog.js";
 import { setting as words } from "../words/en_homework.js";
 import { dateIn, inAWeek, typedDate } from "../course/dates.js";
+
+const WEIGHTS = ["problems", "goals", "questions", "total"];
 
 /** Whether this browser has authenticated with the instructor key. */
 let known = false;
@@ -38,6 +41,7 @@ async function set() {
     students: input("students").value,
     late_per_day: Number(input("late").value),
     unsigned: Number(input("unsigned").value),
+    weights: pointsOf(Object.fromEntries(WEIGHTS.map((name) => [name, input(`weight-${name}`)]))),
   };
   const made = await ask("POST", "/homework", wanted);
   location.assign(at(`/homework/results#${made.homework}`));

@@ -8,8 +8,12 @@ import { FieldError, byId, listenToForm } from "../course/form.js";
 import { createConfirmButton } from "../course/confirm_button.js";
 import { createIdentityField } from "../course/identity_field.js";
 import { el } from "../page/elements.js";
+import { drawExercise } from "../practice/exercises.js";
+import { forgetAssigned, rememberAssigned } from "../room/assigned.js";
+import { scoring } from "../words/en_graded.js";
 import { taking as words } from "../words/en_homework.js";
 import { shownDate } from "../course/dates.js";
+import { drawWeights } from "./weights.js";
 
 const BACK = "back=";
 const FIELD = { name: {}, id: { autocomplete: "off", maxlength: 100 }, email: { type: "email", autocomplete: "email", maxlength: 100 } };
@@ -59,25 +63,37 @@ function askWho(task, code) {
 }
 
 /** @param {Own} own */
-function scenarios({ homework, scenarios: all, taken }) {
+function scenarios({ homework, scenarios: all, taken, exercises }) {
   const items = all.map(({ id, title, minutes }) => {
     const known = taken[id];
     const href = at(`/lab?${new URLSearchParams({ homework, scenario: id })}`);
     const state = known ? words.met(known.met, known.goals) : [words.open, minutes > 0 ? words.minutes(minutes) : ""].filter(Boolean).join(", ");
-    return el("li", {}, el("div", {}, el("b", {}, title), el("span", { class: "faint" }, state)), el("a", { class: known ? "btn" : "btn primary", href, "aria-label": `${known ? words.goOn : words.start}: ${title}` }, known ? words.goOn : words.start));
+    const problems = exercises.filter(({ scenario }) => scenario === id).map((each) => drawExercise(at(`/homework/${homework}/problems`), each));
+    const row = el("div", { class: "hw-r" }, el("div", {}, el("b", {}, title), el("span", { class: "faint" }, state)), el("a", { class: known ? "btn" : "btn primary", href, "aria-label": `${known ? words.goOn : words.start}: ${title}` }, known ? words.goOn : words.start));
+    return el("li", {}, row, ...problems);
   });
   return el("section", { "aria-label": words.scenarios }, el("ol", { class: "hw-s" }, ...items));
+}
+
+/** Create the line with the score, and fetch the score if it is not computed yet. @param {Own} own */
+function score({ homework, points }) {
+  const line = el("p", { class: "hw-p", role: "status" }, scoring.grading);
+  const report = el("a", { href: at(`/api/homework/${homework}/report`) }, scoring.report);
+  const show = (/** @type {Own["points"]} */ known) => line.replaceChildren(...(known ? [el("b", {}, scoring.score(known.points, known.possible)), report] : []));
+  if (points) show(points);
+  else ask("GET", `/${homework}/score`).then((own) => show(own.points), (error) => line.replaceChildren(error.message));
+  return line;
 }
 
 /** @param {Own} own */
 function handingIn(own) {
   const { homework, handed_in, ahead, files, due, open } = own;
-  const begun = Object.keys(own.taken).length > 0;
+  const begun = Object.keys(own.taken).length > 0 || own.exercises.some(({ results }) => results.length > 0);
   const state = handed_in === null ? words.notYet : [words.handedIn(shownDate(handed_in)), ahead ? words.ahead : ""].filter(Boolean).join(" ");
   const trouble = el("div", { class: "trouble", role: "alert" });
   const button = el("button", { class: ahead ? "btn primary big" : "btn big", type: "submit" }, handed_in === null ? words.handIn : words.again);
   const hint = handed_in === null && due !== null ? words.byItself : words.all;
-  const form = el("form", { class: "hw-h", id: "hand-in" }, el("p", { role: "status" }, el("b", {}, state), " ", files > 0 && words.files(files)), el("p", { class: "field-h" }, hint), trouble, button);
+  const form = el("form", { class: "hw-h", id: "hand-in" }, el("p", { role: "status" }, el("b", {}, state), " ", files > 0 && words.files(files)), handed_in !== null && score(own), el("p", { class: "field-h" }, hint), trouble, button);
   listenToForm(form, words.handingIn, {}, async () => showOwn(await ask("POST", `/${homework}/hand-in`, {})));
   button.disabled = !begun || !open;
   return form;
@@ -108,6 +124,7 @@ function otherWays({ homework, open }) {
   };
   const erase = createConfirmButton(words.erase, words.eraseSure, async () => {
     await ask("POST", `/${homework}/forget`, {});
+    forgetAssigned(homework);
     showError(words.erased, "");
   });
   return [
@@ -135,7 +152,10 @@ function identityLine({ you, code, open, in_course, handed_in }) {
 function showOwn(own) {
   // Put the public code in the URL, so that the page can be reloaded and its link shared.
   history.replaceState(null, "", `#${own.code}`);
-  page.replaceChildren(head(own), identityLine(own), scenarios(own), handingIn(own), ...otherWays(own));
+  page.replaceChildren(head(own), identityLine(own), scenarios(own), handingIn(own), own.shares ? drawWeights(own.shares) : "", ...otherWays(own));
+  const { homework: id, title, lesson, due } = own;
+  if (own.open) rememberAssigned({ id, title, lesson: lesson.id, scenarios: own.scenarios.map((each) => each.id), href: location.href }, due);
+  else forgetAssigned(id);
 }
 
 async function start() {

@@ -7,8 +7,10 @@
 import { at } from "../page/base.js";
 import { ask as askServer, ApiError, withErrorNotice } from "../course/api.js";
 import { createBar } from "../course/status_bar.js";
+import { problemUrl } from "../practice/exercises.js";
 import { NoRoom } from "../room/session.js";
 import { fetchSheet } from "../page/load_stylesheet.js";
+import { scoring } from "../words/en_graded.js";
 import { taking, working as words } from "../words/en_homework.js";
 import { shownDate } from "../course/dates.js";
 
@@ -43,7 +45,7 @@ export class Working {
   begin(lab) {
     this.#lab = lab;
     this.#bar = createBar(/** @type {HTMLElement} */ (document.getElementById("top")), words.bar);
-    lab.uiState.inClass = { votes: false, whyNot: "", begins: "", splits: new Map(), goOn: () => location.assign(this.#onward()), goOnSays: this.#next ? undefined : words.overview };
+    lab.uiState.inClass = { votes: false, whyNot: "", begins: "", splits: new Map(), goOn: () => location.assign(this.#onward()), goOnSays: this.#exercise ? scoring.toProblems : this.#next ? undefined : words.overview, gradesChallenge: this.own.exercises.length > 0 };
     lab.uiState.inClass.parents = [{ title: this.own.title, href: this.#overview() }];
     this.#tell();
   }
@@ -66,8 +68,14 @@ export class Working {
     return scenarios[1 + scenarios.findIndex(({ id }) => id === this.scenario)];
   }
 
-  /** Return the URL of the next scenario, or of the overview after the last one. */
+  /** The first of this scenario's graded exercises that is not over. */
+  get #exercise() {
+    return this.own.exercises.find(({ scenario, next }) => scenario === this.scenario && next !== null);
+  }
+
+  /** Return the URL of the scenario's graded problems, of the next scenario, or of the overview after the last one. */
   #onward() {
+    if (this.#exercise) return problemUrl(at(`/homework/${this.own.homework}/problems`), this.#exercise);
     return this.#next ? at(`/lab?${new URLSearchParams({ homework: this.own.homework, scenario: this.#next.id })}`) : this.#overview();
   }
 
@@ -82,7 +90,7 @@ export class Working {
     await withErrorNotice(this.#lab, async () => {
       this.own = await ask("POST", `/${this.own.homework}/hand-in`, {});
       this.#tell();
-      this.#lab?.notify({ says: words.handedIn });
+      this.#lab?.notify({ says: words.handedIn, action: { says: scoring.seeScore, does: () => location.assign(this.#overview()) } });
     });
   }
 }
@@ -96,12 +104,14 @@ export class Working {
 export async function workAt(id, fields) {
   await fetchSheet("class_lab");
   const scenario = fields.get("scenario") ?? "";
+  let instead = { href: at("/"), says: /** @type {string|undefined} */ (undefined) };
   try {
     const own = await ask("GET", `/${encodeURIComponent(id)}`);
+    instead = { href: at(`/homework#${own.code}`), says: words.overview };
     const { seat } = await ask("POST", `/${encodeURIComponent(id)}/room`, { scenario });
     return new Working(own, scenario, seat);
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
-    throw new NoRoom(error.whole, error.code === "unreachable", { href: at("/") });
+    throw new NoRoom(error.whole, error.code === "unreachable", instead);
   }
 }

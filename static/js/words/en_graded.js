@@ -60,6 +60,7 @@ export const scoring = {
   firstAnswer: t("The first answer to a question counts. Answers to problems count at once, without handing in."),
   score: (/** @type {number} */ points, /** @type {number} */ possible) => t("Your score: {points} of {possible}", { points: shownPoints(points), possible: shownPoints(possible) }),
   grading: t("Computing your score…"),
+  seeScore: t("See your score"),
   report: t("See your report"),
   toProblems: t("Solve the graded problems"),
   columns: { goals: t("Goals met"), answers: t("Right answers"), problems: t("Problem points"), points: tc("results", "Points") },

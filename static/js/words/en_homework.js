@@ -102,7 +102,7 @@ export const results = {
   traces: t("All recordings"),
   tracesSays: t("Everything that was handed in, with names"),
   autograder: t("Autograder for Gradescope"),
-  autograderSays: t("Contains the server's key: keep it from students"),
+  autograderSays: t("Grades goals and questions, but not generated problems. Contains the server's key: keep it from students"),
   change: t("Change"),
   changeTitle: t("Change the homework"),
   title: t("Name"),

@@ -548,7 +548,7 @@ class LessonPanel {
     const onward = inClass ? { label: inClass.goOnSays ?? words.lesson.nextScenario, title: inClass.goOnSays ? undefined : scenario.next?.title } : afterLastStep(lesson, scenario);
     setText(this.#nextLabel, last ? onward.label : words.lesson.next);
     setAttribute(this.#next, "title", last ? onward.title ?? null : null);
-    this.#challenge.update(lesson, scenario, last && done && Boolean(inClass));
+    this.#challenge.update(lesson, scenario, last && done && Boolean(inClass) && !inClass?.gradesChallenge);
     setAttribute(this.#next, "aria-disabled", done ? null : "true");
     this.#next.classList.toggle("ready", done);
     this.#next.classList.toggle("alone", !this.#body.querySelector(".act.next"));

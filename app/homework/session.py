@@ -216,7 +216,7 @@ class HomeworkSession:
 
     async def note_answer(self, student: Student) -> None:
         """Record that a student has answered a generated problem, and notify the listeners."""
-        async with self.        """Return the lock that serializes a student's requests."""(student):
+        async with self.lock_of(student):
             if student.id not in self.state.students or self.is_deleted:
                 return
             await self.log.write("answered_problem", member=student.id)

@@ -1,0 +1,42 @@
+"""A student who picked the wrong name corrects it, and the instructor sees what happened to attempts."""
+
+from playwright.sync_api import expect
+
+from tests.browser.classes import open_class
+
+HOMEWORK = {
+    "title": "Week 3",
+    "lesson": "the-raft-algorithm",
+    "scenarios": ["an-election"],
+    "students": "name,id\nWei Wang,S1\nWei Wang,S2\nAda Lovelace,S3\n",
+}
+
+
+def begin_as(page, name):
+    page.get_by_label("Your name").first.select_option(name)
+    page.get_by_role("button", name="Begin").click()
+    expect(page.get_by_text(f"You are {name}.")).to_be_visible()
+
+
+def test_wrong_name_is_corrected_and_a_deleted_attempt_is_shown(page, own_server):
+    open_class(page, own_server)
+    homework = page.request.post(f"{own_server.url}/api/homework", data=HOMEWORK).json()
+    page.goto(f"{own_server.url}/homework#{homework['code']}")
+    begin_as(page, "Wei Wang (S1)")
+    room = f"{own_server.url}/api/homework/{homework['homework']}/room"
+    assert page.request.post(room, data={"scenario": "an-election"}).ok
+
+    page.get_by_role("button", name="This is not me").click()
+    expect(page.get_by_text("The name Wei Wang (S1) becomes free again.")).to_be_visible()
+    begin_as(page, "Wei Wang (S2)")
+
+    page.get_by_text("Continue on another device").click()
+    page.get_by_role("button", name="Delete my work").click()
+    page.get_by_role("button", name="Click again to delete everything").click()
+    expect(page.get_by_text("Your work is deleted.")).to_be_visible()
+    page.reload()
+    begin_as(page, "Wei Wang (S2)")
+
+    page.goto(f"{own_server.url}/homework/results#{homework['homework']}")
+    expect(page.get_by_role("row", name="Wei Wang (S2)")).to_contain_text("1 earlier attempt deleted")
+    expect(page.get_by_text("not started: Wei Wang (S1) and Ada Lovelace")).to_be_visible()

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
 from dataclasses import replace
+from functools import partial
 from typing import Final
 
 from fastapi import APIRouter, FastAPI
@@ -18,7 +19,8 @@ from app.context import Context
 from app.data import data_folder
 from app.homework.registry import HomeworkRegistry
 from app.http.forwarded import ProxyMiddleware
-from app.journal import Journal, SqliteJournal
+from app.journal import Journal, JournalError, SqliteJournal
+from app.journal.batching import BatchingJournal
 from app.journal.copy import BACKUP_NOTE, open_backup
 from app.journal.figures import commit_lag, watch
 from app.languages import Languages
@@ -56,17 +58,24 @@ from raft_core import ENGINE_VERSION
 
 SAVE_TIMEOUT_S: Final = 1.0
 """The time limit for saving room checkpoints at shutdown."""
+RETRY_S: Final = 1.0
+
+OpenJournal = Callable[[Callable[[float], None]], BatchingJournal]
+"""A function that opens a journal, given the callback for its commit latencies."""
 
 
-def create_app(settings: Settings | None = None, guest: GuestProgram | None = None) -> FastAPI:
+def create_app(
+    settings: Settings | None = None, guest: GuestProgram | None = None, open_journal: OpenJournal | None = None
+) -> FastAPI:
     """Create the application. Raises OSError or ValueError if the data folder is unusable.
 
-    With a `guest` program, only requests for a loopback host name are accepted.
+    With a `guest` program, only requests for a loopback host name are accepted. `open_journal` replaces the SQLite
+    journal in the data folder.
     """
     settings = settings if settings is not None else Settings()
     if (settings.data_dir / BACKUP_NOTE).exists():
         settings = settings.model_copy(update={"data_dir": open_backup(settings.data_dir)})
-    context = replace(build_context(settings), guest=guest)
+    context = replace(build_context(settings, open_journal), guest=guest)
 
     @contextlib.asynccontextmanager
     async def lifespan(_: FastAPI) -> AsyncIterator[None]:
@@ -114,11 +123,11 @@ def store_added_lessons(library: Library, journal: Journal) -> None:
             journal.write_soon(*records)
 
 
-def build_context(settings: Settings) -> Context:
+def build_context(settings: Settings, open_journal: OpenJournal | None = None) -> Context:
     """Create the application's shared services, and restore its classes and homework."""
     metrics = Metrics()
     signer = Signer(settings.data_dir)
-    journal = SqliteJournal(settings.data_dir, commit_lag(metrics.registry).observe)
+    journal = (open_journal or partial(SqliteJournal, settings.data_dir))(commit_lag(metrics.registry).observe)
     watch(journal, metrics.registry)
     templates, static = data_folder("templates"), data_folder("static")
     languages = Languages(templates / "words")
@@ -128,12 +137,10 @@ def build_context(settings: Settings) -> Context:
     store = RoomStore(journal, signer, settings, metrics, library, languages, workers)
     rooms = Rooms(settings, metrics, store)
     classes = Classes(settings, rooms, signer, journal)
-    classes.restore()
     homework = HomeworkRegistry(settings, rooms, signer, journal, library.history)
-    homework.restore()
     tool = Tool(settings, signer)
     pages = Templates(templates, languages, settings.root_path, lambda: files.address)
-    return Context(
+    context = Context(
         settings,
         rooms,
         metrics,
@@ -149,20 +156,38 @@ def build_context(settings: Settings) -> Context:
         tool,
         GradeSync(tool, homework, signer, workers),
     )
+    restore(context)
+    return context
+
+
+def restore(context: Context) -> None:
+    """Load everything that the journal lists, except rooms, which are loaded when someone enters them."""
+    context.classes.restore()
+    context.homework.restore()
+
+
+async def _keep_running(task: Callable[[], Awaitable[None]]) -> None:
+    """Run a background task, and start it again if it cannot read the journal for a while."""
+    while True:
+        try:
+            return await task()
+        except JournalError:
+            await asyncio.sleep(RETRY_S)
 
 
 @contextlib.asynccontextmanager
 async def housekeeping(context: Context) -> AsyncIterator[None]:
     """Run the background tasks while the application is up, and clean up at shutdown."""
     context.rooms.listen()
-    tasks = [
-        asyncio.create_task(context.rooms.sweep_forever()),
-        asyncio.create_task(context.rooms.save_forever()),
-        asyncio.create_task(context.classes.tidy_forever()),
-        asyncio.create_task(context.homework.tidy_forever()),
-        asyncio.create_task(context.grade_sync.run_forever()),
-        asyncio.create_task(measure_loop_lag(context.metrics)),
+    loops: list[Callable[[], Awaitable[None]]] = [
+        context.rooms.sweep_forever,
+        context.rooms.save_forever,
+        context.classes.tidy_forever,
+        context.homework.tidy_forever,
+        context.grade_sync.run_forever,
+        partial(measure_loop_lag, context.metrics),
     ]
+    tasks = [asyncio.create_task(_keep_running(loop)) for loop in loops]
     yield
     for task in tasks:
         task.cancel()

@@ -2,6 +2,7 @@
 
 import asyncio
 import gc
+from collections.abc import Callable
 from time import monotonic
 from typing import Final, Protocol
 
@@ -37,9 +38,9 @@ class ServerCollector:
     collection runs hourly or after enough rooms have closed: a closed room is one large cycle that nothing else frees.
     """
 
-    def __init__(self, rooms: CountedRooms) -> None:
+    def __init__(self, rooms: Callable[[], CountedRooms]) -> None:
         self._rooms = rooms
-        self._freed = rooms.closed
+        self._freed = rooms().closed
         self._freed_at = monotonic()
 
     async def run(self) -> None:
@@ -51,8 +52,11 @@ class ServerCollector:
 
     def collect(self) -> None:
         """Collect the young generation, or all generations if a full collection is due."""
-        rooms = self._rooms
-        if rooms.closed - self._freed >= max(FEW_ROOMS, len(rooms) // 2) or monotonic() - self._freed_at > ALL_EVERY_S:
+        rooms = self._rooms()
+        if (
+            abs(rooms.closed - self._freed) >= max(FEW_ROOMS, len(rooms) // 2)
+            or monotonic() - self._freed_at > ALL_EVERY_S
+        ):
             self._freed, self._freed_at = rooms.closed, monotonic()
             gc.collect()
         else:

@@ -33,6 +33,7 @@ HEADERS: Final = {
     "Permissions-Policy": "camera=(), geolocation=(), microphone=(), payment=(), usb=()",
 }
 
+KEY_FILE: Final = "signing.key"
 KEY_BYTES: Final = 32
 
 
@@ -103,7 +104,7 @@ class Signer:
     def __init__(self, data_dir: Path) -> None:
         """Load or create the key. Raises OSError if the folder is unusable and ValueError if the key is invalid."""
         try:
-            self._key = _read_or_make_key(data_dir / "signing.key")
+            self._key = _read_or_make_key(data_dir / KEY_FILE)
         except OSError as error:
             raise OSError(f"cannot use the data folder {data_dir}: {error.strerror or error}") from None
 

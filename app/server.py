@@ -15,6 +15,7 @@ from typing import cast
 import segno
 import uvicorn
 from fastapi import FastAPI
+from starlette.types import ASGIApp
 from uvicorn._types import ASGISendEvent
 from uvicorn.protocols.utils import ClientDisconnected
 from uvicorn.protocols.websockets.websockets_sansio_impl import WebSocketsSansIOProtocol
@@ -77,12 +78,17 @@ class Connection(WebSocketsSansIOProtocol):
 class LabServer(uvicorn.Server):
     """A uvicorn server that notifies viewers before it shuts down."""
 
-    async def serve_alone(self, listener: socket.socket) -> None:
-        """Serve requests and take over garbage collection. Use this only in a dedicated process."""
+    @property
+    def context(self) -> Context:
+        """The services of the application."""
         context: Context = cast(FastAPI, self.config.app).state.context
-        collector = asyncio.create_task(ServerCollector(context.rooms).run())
+        return context
+
+    async def serve_alone(self, *listeners: socket.socket) -> None:
+        """Serve requests and take over garbage collection. Use this only in a dedicated process."""
+        collector = asyncio.create_task(ServerCollector(lambda: self.context.rooms).run())
         try:
-            await self.serve([listener])
+            await self.serve(list(listeners))
         finally:
             collector.cancel()
 
@@ -90,17 +96,19 @@ class LabServer(uvicorn.Server):
         """Stop accepting connections, notify all viewers, and shut down within a time limit."""
         for server in self.servers:
             server.close()
-        application = self.config.app
-        if isinstance(application, FastAPI):
-            context: Context = application.state.context
-            await context.rooms.farewell(context.settings.stop_seconds)
+        await self.context.rooms.farewell(self.context.settings.stop_seconds)
         await super().shutdown(sockets)
 
 
 def configure(settings: Settings, guest: GuestProgram | None = None) -> uvicorn.Config:
-    """Build the uvicorn configuration. The access log is off because URLs contain keys."""
+    """Create the application, and return its uvicorn configuration."""
+    return configure_for(create_app(settings, guest), settings)
+
+
+def configure_for(application: ASGIApp, settings: Settings) -> uvicorn.Config:
+    """Return the uvicorn configuration for an application. The access log is off because URLs contain keys."""
     return uvicorn.Config(
-        create_app(settings, guest),
+        application,
         host=settings.host,
         port=settings.port,
         log_config=None,
@@ -134,19 +142,15 @@ def serve(
     except (OSError, ValueError) as error:
         sys.stderr.write(f"orbital-raft: {error}\n")
         return 2
-    port = listener.getsockname()[1]
-    url = address(settings.host, port)
-    if for_class and settings.host in EVERYWHERE and (known := local_network.addresses()):
-        url = address(known[0], port)
-    sys.stdout.write(f"Orbital Raft is at {url}  (Ctrl+C stops it)\n")
+    url = print_address(settings, listener, for_class=for_class)
     if guest is not None:
         url = f"{url}lab"
         sys.stdout.write(f"{guest.name} plays the servers of every new sandbox: {url}\n")
-    print_instructor_key(config)
+    server = LabServer(config)
+    print_instructor_key(server.context.classes.instructor.fresh)
     if for_class:
         sys.stdout.write(join_instructions(url))
     sys.stdout.flush()
-    server = LabServer(config)
     if open_browser if open_browser is not None else has_screen():
         webbrowser.open(url)
     try:
@@ -175,10 +179,18 @@ def allow_many_connections() -> None:
             return
 
 
-def print_instructor_key(config: uvicorn.Config) -> None:
+def print_address(settings: Settings, listener: socket.socket, *, for_class: bool) -> str:
+    """Print the server's URL, and return it. `for_class` prefers an address that phones can reach."""
+    port = listener.getsockname()[1]
+    url = address(settings.host, port)
+    if for_class and settings.host in EVERYWHERE and (known := local_network.addresses()):
+        url = address(known[0], port)
+    sys.stdout.write(f"Orbital Raft is at {url}  (Ctrl+C stops it)\n")
+    return url
+
+
+def print_instructor_key(fresh: str | None) -> None:
     """Print the instructor key if it was just generated. Only its hash is stored, so it cannot be shown later."""
-    context = getattr(getattr(config.app, "state", None), "context", None)
-    fresh = context.classes.instructor.fresh if isinstance(context, Context) else None
     if fresh is not None:
         sys.stdout.write(f"The instructor key is {fresh}  (it opens classes and is shown only once)\n")
 

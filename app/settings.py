@@ -25,6 +25,8 @@ CLASS_DAYS: Final = 60
 GRADE_DAYS: Final = 366
 
 _PATH: Final = re.compile(r"(?:/[A-Za-z0-9._~-]+)+")
+_ADDRESS: Final = re.compile(r"(?:[A-Za-z0-9._-]+|\[[0-9A-Fa-f:]+\])(?::[0-9]{1,5})?")
+_PASSWORD: Final = re.compile(r"(://[^:/@]*:).*(?=@)|(password\s*=\s*)(?:'[^']*'|[^\s&]*)")
 _ORIGIN: Final = re.compile(r"https?://(?:\*\.)?[a-z0-9-]+(?:\.[a-z0-9-]+)*(?::[0-9]{1,5})?")
 
 
@@ -82,6 +84,14 @@ class Settings(BaseModel):
     embed_origins: tuple[str, ...] = Field(
         (), description="sites that may show embedded figures, such as https://course.example"
     )
+    database: str = Field("", description="a PostgreSQL URL, for a journal that several servers share")
+    processes: int = Field(1, ge=1, le=256, description="servers on this port; more than one needs a database")
+    peer_address: str = Field(
+        "", description="HOST or HOST:PORT for other servers; by default, the host that the database sees"
+    )
+    lease_seconds: float = Field(
+        5.0, ge=2, le=600, description="seconds before other servers take over from a silent one"
+    )
 
     @property
     def grade_retention_days(self) -> int:
@@ -108,6 +118,13 @@ class Settings(BaseModel):
         if path and not _PATH.fullmatch(path):
             raise ValueError("expected a path of letters, digits and . _ ~ - that begins with a slash: /raft")
         return path
+
+    @field_validator("peer_address")
+    @classmethod
+    def _plain_address(cls, value: str) -> str:
+        if value and not _ADDRESS.fullmatch(value):
+            raise ValueError("expected a host with an optional port, such as 10.0.0.5, node1:8100 or [fd00::5]")
+        return value
 
     @field_validator("embed_origins")
     @classmethod
@@ -218,6 +235,8 @@ def _beside(file: Path, folders: str) -> str:
 
 
 def _line(name: str, value: object) -> str:
+    if name == "database":
+        value = _PASSWORD.sub(r"\1\2***", str(value))
     return f"# {name} is not set" if value is None else f"{name} = {_as_toml(value)}"
 
 

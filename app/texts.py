@@ -359,6 +359,7 @@ class Errors(Texts):
     log_expired = Text("This log has expired. Drop it on the lab again.")
     too_many_logs = Text("Your address has opened too many logs.")
     cannot_save = Text("The server cannot save right now, so nothing was changed. Earlier work is safe.")
+    no_server = Text("The server is not available right now. Try again in a moment.")
     room_unreadable = Text("This room was saved, but the saved data is no longer readable.")
     trace_with_others = Text("Send a trace on its own.")
     script_and_lesson = Text("Send a script without a lesson.")

@@ -13,6 +13,7 @@ from app.cli import (
     backup,
     bench,
     check_history,
+    database,
     explore,
     export,
     grade,
@@ -47,6 +48,7 @@ COMMANDS: Final = (
     bench,
     backup,
     restore,
+    database,
     lti,
 )
 BAD_INPUT: Final = 2

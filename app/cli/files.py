@@ -69,3 +69,8 @@ def print_error(says: str) -> None:
     """Print a one-line error message to stderr."""
     sys.stdout.flush()
     print(printable(says), file=sys.stderr)
+
+
+def missing_extra(error: ModuleNotFoundError, extra: str) -> str:
+    """Return the error message for a package that belongs to an optional extra."""
+    return f"this needs the package {error.name}; install it in the checkout with: pip install '.[{extra}]'"

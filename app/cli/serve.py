@@ -9,7 +9,7 @@ import types
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Final, get_args, get_origin
 
-from app.cli.files import not_started, print_error
+from app.cli.files import missing_extra, not_started, print_error
 
 if TYPE_CHECKING:
     from app.own_raft.live import GuestProgram
@@ -98,6 +98,8 @@ def execute(args: argparse.Namespace) -> int:
     if args.show_settings:
         print(sources.table())
         return 0
+    if sources.settings.database or sources.settings.processes > 1:
+        return _serve_on_database(sources.settings, args)
     if is_backup(backup := sources.settings.data_dir):
         try:
             copy = open_backup(backup)
@@ -114,6 +116,21 @@ def execute(args: argparse.Namespace) -> int:
         print_error(f"orbital-raft: --program: {error}")
         return 2
     return serve(sources.settings, args.open, guest)
+
+
+def _serve_on_database(settings: Settings, args: argparse.Namespace) -> int:
+    if not settings.database:
+        print_error("orbital-raft: several processes need --database postgresql://..., because SQLite has one writer")
+        return 2
+    if args.program is not None:
+        print_error("orbital-raft: --program is for one server on your own machine, and does not go with --database")
+        return 2
+    try:
+        from app.cluster_server import serve
+    except ModuleNotFoundError as error:
+        print_error(f"orbital-raft: --database: {missing_extra(error, 'postgres')}")
+        return 2
+    return serve(settings, for_class=args.for_class)
 
 
 def _guest(text: str, settings: Settings) -> GuestProgram:

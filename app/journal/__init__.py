@@ -2,6 +2,14 @@
 
 from app.journal.journal import SqliteJournal
 from app.journal.memory import MemoryJournal
-from app.journal.record import Journal, JournalError, JournalFull, Record
+from app.journal.record import Journal, JournalError, JournalFull, JournalUnreachableError, Record
 
-__all__ = ["Journal", "JournalError", "JournalFull", "MemoryJournal", "Record", "SqliteJournal"]
+__all__ = [
+    "Journal",
+    "JournalError",
+    "JournalFull",
+    "JournalUnreachableError",
+    "MemoryJournal",
+    "Record",
+    "SqliteJournal",
+]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from prometheus_client import CollectorRegistry, Gauge, Histogram
 
-from app.journal.journal import SqliteJournal
+from app.journal.batching import BatchingJournal
 
 
 def commit_lag(registry: CollectorRegistry) -> Histogram:
@@ -17,7 +17,7 @@ def commit_lag(registry: CollectorRegistry) -> Histogram:
     )
 
 
-def watch(journal: SqliteJournal, registry: CollectorRegistry) -> None:
+def watch(journal: BatchingJournal, registry: CollectorRegistry) -> None:
     """Register gauges that are computed whenever /metrics is requested."""
     size = Gauge("orbital_journal_bytes", "Size of the journal's files.", registry=registry)
     size.set_function(lambda: journal.size)

@@ -25,6 +25,10 @@ class JournalFull(JournalError):  # noqa: N818 - named after the state of the di
     """The disk is full."""
 
 
+class JournalUnreachableError(JournalError):
+    """The database does not respond. Unlike a damaged record, what could not be read may be readable later."""
+
+
 class Journal(Protocol):
     """Named streams of records. A record is durable once `write` has returned."""
 

@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import Any, Final, Protocol
 
 from app.data import data_folder
-from app.journal import JournalError, Record
+from app.journal import JournalError, JournalUnreachableError, Record
 from app.lessons.files import StoredFiles
 from app.lessons.load import read_lesson, with_translations
 from app.lessons.model import BrokenLesson, Catalogue, Lesson, Scenario
@@ -129,6 +129,8 @@ class LessonHistory:
                 if not records:
                     return None
                 self._stored[stream] = read_revision(records[0].data)
+            except JournalUnreachableError:
+                raise
             except (JournalError, ValueError):
                 logging.getLogger("orbital.lessons").exception("cannot read a revision", extra={"stream": stream})
                 self._stored[stream] = None

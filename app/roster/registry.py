@@ -52,6 +52,8 @@ class Registry(ABC, Generic[S]):
         self.settings = settings
         self.retention = Retention(settings)
         self.throttle = LoginThrottle()
+        self.is_code_taken: Callable[[str, str], bool] = lambda _kind, _code: False
+        """Whether another server has given out a code."""
         self._rooms = rooms
         self._signer = signer
         self._journal = journal
@@ -114,7 +116,7 @@ class Registry(ABC, Generic[S]):
 
     def _free_code(self) -> str:
         taken = {session.state.code for session in self._sessions.values()}
-        while (code := new_code()) in taken:
+        while (code := new_code()) in taken or self.is_code_taken(self.KIND, code):
             pass
         return code
 

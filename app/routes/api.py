@@ -86,6 +86,12 @@ def api_router(context: Context) -> APIRouter:
         """Report that the server is running, with its engine version and room count."""
         return {"status": "ok", "engine": ENGINE_VERSION, "rooms": len(context.rooms)}
 
+    @router.get("/readyz")
+    async def readiness() -> JSONResponse:
+        """Report whether the server can save work, with status 503 if it cannot."""
+        is_ready = context.journal.trouble is None
+        return JSONResponse({"status": "ready" if is_ready else "read-only"}, 200 if is_ready else 503)
+
     @router.get("/metrics")
     async def metrics() -> Response:
         """Return the metrics in the Prometheus text format."""

@@ -14,17 +14,19 @@ from starlette.responses import HTMLResponse, JSONResponse
 from app.context import Context
 from app.errors import RequestError
 from app.http.forwarded import path_of
+from app.journal import JournalError
 from app.lessons.citations import DISSERTATION, PAPER
 from app.lessons.document import catalogue_document
 from app.lessons.views import folded_panels, introduced_parts, needed_views
 from app.lessons.words import words
+from app.persistence.room_log import read_only
 from app.practice.documents import translate
 from app.practice.syllabus import syllabus_document
 from app.security import HEADERS, POLICY_HEADER, policy_for
 from app.texts import Errors, Legal, Pages, Parts
 from app.wire.validation import problem_of
 
-API_PREFIXES = ("/api/", "/schema/", "/ws/", "/static/", "/healthz", "/metrics")
+API_PREFIXES = ("/api/", "/schema/", "/ws/", "/static/", "/healthz", "/readyz", "/metrics")
 
 
 def pages_router(context: Context) -> APIRouter:
@@ -124,6 +126,11 @@ def add_error_handlers(app: FastAPI, context: Context) -> None:
         context.metrics.errors.labels(error.code).inc()
         return respond(request, error, error.status, _status_title(error.status))
 
+    async def on_journal_error(request: Request, error: Exception) -> Response:
+        if not isinstance(error, JournalError):
+            raise error
+        return await on_request_error(request, read_only(error))
+
     async def on_http_error(request: Request, error: Exception) -> Response:
         status = error.status_code if isinstance(error, HTTPException) else 404
         if status == HTTPStatus.NOT_FOUND:
@@ -148,6 +155,7 @@ def add_error_handlers(app: FastAPI, context: Context) -> None:
         return response
 
     app.add_exception_handler(RequestError, on_request_error)
+    app.add_exception_handler(JournalError, on_journal_error)
     app.add_exception_handler(HTTPException, on_http_error)
     app.add_exception_handler(RequestValidationError, on_invalid_parameter)
     app.add_exception_handler(Exception, on_server_error)

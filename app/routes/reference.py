@@ -50,6 +50,7 @@ HTTP: Final = (
     ("GET /schema/frames.json", "the frames as JSON Schema"),
     ("GET /schema/asyncapi.json", "the socket as AsyncAPI 3"),
     ("GET /healthz", "whether the server is healthy"),
+    ("GET /readyz", "whether the server can save work; 503 while it is read-only"),
     ("GET /metrics", "counters in the format of Prometheus"),
 )
 TIME: Final = (

@@ -14,11 +14,13 @@ from app.context import Context
 from app.errors import RequestError
 from app.http.rate_limits import ConnectionCounter, address_of, too_many
 from app.http.websocket_frames import DIRECT
+from app.journal import JournalError
 from app.live.commands import handle_frame
 from app.live.room import Room
 from app.live.viewer import Viewer
 from app.monitoring.logging_json import LOGGER
 from app.monitoring.metrics import Metrics
+from app.persistence.room_log import read_only
 from app.routes.connections import (
     BAD_KEY,
     RESTARTS,
@@ -69,6 +71,9 @@ def socket_router(context: Context) -> APIRouter:
             guest = room.owner.admit(room.id, websocket.query_params.get("key", "")) if room.owner is not None else None
             member = guest.member if guest is not None else None
             viewer = room.enter(role, context.words(websocket), websocket.query_params.get("life", ""), member)
+        except JournalError as error:
+            await last_word(websocket, read_only(error).spoken(context.words(websocket)), TRY_LATER, metrics)
+            return
         except RequestError as error:
             codes = {"unknown_room": UNKNOWN_ROOM, "bad_key": BAD_KEY, "room_over": ROOM_OVER}
             await last_word(

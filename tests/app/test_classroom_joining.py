@@ -15,7 +15,7 @@ from app.roster.login_throttle import FREE, LoginThrottle, TooManyTries
 from app.roster.names import LETTERS, distinct, format_code, initials, new_code, new_pseudonym, read_code, read_name
 from app.roster.tokens import Capability, class_scope, cookie_of, seal, unseal
 from app.security import Signer
-from app.server import configure, print_instructor_key
+from app.server import LabServer, configure, print_instructor_key
 from tests.app.browser import Browser
 from tests.app.classmates import Person, instructor, person, presenter, student
 
@@ -63,11 +63,11 @@ def test_instructor_key_is_printed_only_on_first_start(
     make_settings: MakeSettings, capsys: pytest.CaptureFixture[str]
 ) -> None:
     settings = make_settings()
-    print_instructor_key(configure(settings))
+    print_instructor_key(LabServer(configure(settings)).context.classes.instructor.fresh)
     told = capsys.readouterr().out
     key = told.removeprefix("The instructor key is ").split()[0]
     assert Instructor(settings.data_dir).holds(key)
-    print_instructor_key(configure(settings))
+    print_instructor_key(LabServer(configure(settings)).context.classes.instructor.fresh)
     assert capsys.readouterr().out == ""
 
 

@@ -12,7 +12,7 @@ from tests.app.watching import room_of
 def test_closed_rooms_are_collected_in_batches(make_settings):
     settings = make_settings()
     rooms = Rooms(settings, Metrics())
-    collector = ServerCollector(rooms)
+    collector = ServerCollector(lambda: rooms)
 
     def use_a_room():
         room = room_of(settings)

@@ -12,7 +12,7 @@ from time import time
 from typing import Final, TypeVar
 
 from app.errors import RequestError
-from app.journal import Journal, JournalError
+from app.journal import Journal, JournalError, JournalUnreachableError
 from app.languages import Languages
 from app.lessons import Lesson, Library, Scenario
 from app.live.read_only import set_read_only
@@ -93,6 +93,8 @@ class RoomStore:
             opened, *rest = unpacked(records)
             versions = self._versions(opened.data)
             room = self._open(identity, opened.data, versions[0])
+        except JournalUnreachableError:
+            raise
         except (JournalError, ValueError, KeyError, TypeError):
             self._log.exception("cannot be opened", extra={"room": identity})
             says = Errors.room_unreadable()

@@ -1,0 +1,233 @@
+"""One server's membership: its lease, the application that holds its resources, and its view of the other servers."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import logging
+from collections.abc import AsyncIterator, Callable
+from time import monotonic, time
+from typing import Final
+from zlib import crc32
+
+from starlette.types import Receive, Scope, Send
+
+from app.cluster.database import Database
+from app.cluster.forwarding import NotHandledError
+from app.cluster.journal import PostgresJournal
+from app.cluster.leases import Leases, Server
+from app.cluster.resources import LTI_CONTEXT, code_name
+from app.cluster.shared_files import SharedFiles
+from app.context import Context
+from app.journal import JournalError
+from app.main import create_app, housekeeping, restore
+from app.monitoring.logging_json import LOGGER
+from app.settings import DAY_S, Settings
+
+POLL_S: Final = 0.5
+ADOPT_S: Final = 30.0
+"""The interval at which to look for resources without a holder.
+
+They are adopted when they are seen for the second time. So after a quick restart, a server gets its share again.
+"""
+MAX_REMEMBERED: Final = 10_000
+
+
+class Member:
+    """A server in the cluster.
+
+    A server whose lease has ended may have missed anything. It therefore repairs nothing: it closes its application,
+    and starts an empty one under a new fencing number.
+    """
+
+    def __init__(self, settings: Settings, database: Database, address: str) -> None:
+        """Join the cluster. Raises JournalError, OSError or ValueError if the database or the folder is unusable."""
+        self.settings = settings
+        self._address = address
+        self._database = database
+        self._leases = Leases(database, settings.lease_seconds)
+        self._files = SharedFiles(database, settings.data_dir)
+        self._log = logging.getLogger(f"{LOGGER}.cluster")
+        self._servers: list[Server] = []
+        self._servers_changed = asyncio.Event()
+        self._holders: dict[str, Server] = {}
+        self._orphans: set[str] = set()
+        self._is_resigning = self._is_stopping = False
+        database.prepare()
+        self._files.open()
+        self._join()
+
+    @property
+    def me(self) -> Server:
+        """This server, as the others know it."""
+        return Server(self._journal.fence, self._address)
+
+    @property
+    def context(self) -> Context:
+        """The services of the current application."""
+        context: Context = self._application.state.context
+        return context
+
+    async def application(self, scope: Scope, receive: Receive, send: Send) -> None:
+        """Handle a request here. Raises NotHandledError while the application is being replaced."""
+        self._check_lease()
+        await self._application(scope, receive, send)
+
+    def resign(self) -> None:
+        """Give up all leases soon, and join again."""
+        self._is_resigning = True
+
+    async def locate(self, name: str) -> Server | None:
+        """Return the other server that holds a resource. If there is none, take and load it, and return None.
+
+        Raises NotHandledError if the caller should try again, and JournalError if the database is unreachable.
+        """
+        self._check_lease()
+        journal, me = self._journal, self.me
+        if name in journal.held:
+            return None
+        try:
+            journal.check_reachable()
+            holder, streams = await asyncio.to_thread(self._leases.acquire, name, me)
+        except JournalError:
+            # No lease changes hands without the database, so the last known holder can still show the room.
+            if name not in self._holders:
+                raise
+            holder, streams = self._holders[name], []
+        self._check_lease()
+        if journal is not self._journal:
+            raise NotHandledError
+        if holder is None and name.startswith(LTI_CONTEXT):
+            # The first launches of a course arrive together, and only one server may create it.
+            holder = _assign(name, await self.refresh_servers())
+        if holder is not None and holder != me:
+            if len(self._holders) >= MAX_REMEMBERED:
+                self._holders.clear()
+            self._holders[name] = holder
+            return holder
+        self._load([stream for stream in streams if stream not in journal.held])
+        return None
+
+    async def adopt_orphans(self, *, at_once: bool = False) -> None:
+        """Take this server's share of the resources without a holder, so that their due dates and deletions happen."""
+        rooms_before = time() - self.settings.keep_days * DAY_S
+        servers = await self.refresh_servers()
+        orphans = set(await asyncio.to_thread(self._leases.orphans, rooms_before))
+        seen_before, self._orphans = self._orphans, orphans
+        for name in sorted(orphans if at_once else orphans & seen_before):
+            if _assign(name, servers) == self.me:
+                await self.locate(name)
+
+    async def refresh_servers(self) -> list[Server]:
+        """End expired leases, and return the live servers."""
+        self._servers = await asyncio.to_thread(self._leases.servers)
+        self._servers_changed.set()
+        self._servers_changed = asyncio.Event()
+        return self._servers
+
+    async def wait_for_end(self, server: Server) -> None:
+        """Return when a server that was live a moment ago has lost its lease."""
+        # The first list may have been requested before that server joined.
+        await self._servers_changed.wait()
+        await self._servers_changed.wait()
+        while server in self._servers:
+            await self._servers_changed.wait()
+
+    async def synchronize_files(self) -> None:
+        """Exchange changed keys and registrations with the database, if it is reachable."""
+        with contextlib.suppress(JournalError):
+            await asyncio.to_thread(self._files.synchronize)
+
+    @contextlib.asynccontextmanager
+    async def running(self) -> AsyncIterator[None]:
+        """Run the background work during the block, and hand back all leases after it."""
+        started = asyncio.Event()
+        applications, watching = (
+            asyncio.create_task(self._run_applications(started)),
+            asyncio.create_task(self._watch()),
+        )
+        await started.wait()
+        try:
+            yield
+        finally:
+            self._is_resigning = self._is_stopping = True
+            watching.cancel()
+            await asyncio.gather(applications, watching, return_exceptions=True)
+            self._database.close()
+
+    def _check_lease(self) -> None:
+        if self._is_resigning or self._journal.is_fenced:
+            raise NotHandledError
+
+    def _load(self, streams: list[str]) -> None:
+        if not streams:
+            return
+        try:
+            with self._journal.loading(streams):
+                restore(self.context)
+        except JournalError:
+            # A course that is loaded only in part must not be used.
+            self.resign()
+            raise
+        self._log.info("lease taken", extra={"streams": len(streams), "fence": self._journal.fence})
+
+    def _join(self) -> None:
+        """Register under a new fencing number, and create an application that holds nothing."""
+        journals: list[PostgresJournal] = []
+
+        def open_journal(on_commit: Callable[[float], None]) -> PostgresJournal:
+            journals.append(
+                PostgresJournal(self.settings.database, self._address, self.settings.lease_seconds, on_commit)
+            )
+            return journals[0]
+
+        try:
+            self._application = create_app(self.settings, open_journal=open_journal)
+        except BaseException:
+            for journal in journals:
+                journal.close()
+            raise
+        self._journal, self._is_resigning = journals[0], False
+        context = self.context
+        for registry in (context.classes, context.homework):
+            registry.is_code_taken = lambda kind, code: self._leases.exists(code_name(kind, code))
+
+    async def _run_applications(self, started: asyncio.Event) -> None:
+        """Run one application after another, each for as long as its lease lasts."""
+        while not self._is_stopping:
+            async with housekeeping(self.context):
+                started.set()
+                while not (self._is_resigning or self._journal.is_fenced):  # noqa: ASYNC110 - set by another thread
+                    await asyncio.sleep(POLL_S / 5)
+                self._log.info("lease ended", extra={"fence": self._journal.fence, "resigned": self._is_resigning})
+                await self.context.rooms.farewell(self.settings.stop_seconds)
+            while not self._is_stopping:
+                try:
+                    self._join()
+                    break
+                except (JournalError, OSError, ValueError) as error:
+                    self._log.error("cannot join again", extra={"why": str(error)})
+                    await asyncio.sleep(2 * POLL_S)
+
+    async def _watch(self) -> None:
+        """Follow the other servers and the shared files, and adopt resources without a holder."""
+        adopted_at = -ADOPT_S
+        while True:
+            try:
+                await self.refresh_servers()
+                await self.synchronize_files()
+                if monotonic() - adopted_at >= ADOPT_S:
+                    adopted_at = monotonic()
+                    await self.adopt_orphans()
+            except (JournalError, NotHandledError):
+                pass  # The journal reports an unreachable database.
+            except OSError as error:
+                self._log.error("cannot update the data folder", extra={"why": str(error)})
+            await asyncio.sleep(POLL_S)
+
+
+def _assign(name: str, servers: list[Server]) -> Server:
+    """Return the server for a resource without a holder. All servers that see the same list choose the same."""
+    if not servers:
+        raise NotHandledError
+    return servers[crc32(name.encode()) % len(servers)]

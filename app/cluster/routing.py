@@ -1,0 +1,90 @@
+"""Which resource a request is about. Nothing here grants access: the resource's holder checks the request in full."""
+
+from __future__ import annotations
+
+import json
+import re
+from typing import Any, Final
+
+from starlette.responses import JSONResponse, Response
+from starlette.types import Scope
+
+from app.cluster.resources import CLASS, COURSE, HOMEWORK, ROOM, code_name
+from app.context import Context
+from app.roster.names import read_code
+
+PREFIXES: Final = {"rooms": ROOM, "classes": CLASS, "homework": HOMEWORK, "courses": COURSE}
+BY_ID: Final = re.compile(rf"/(?:api/|ws/)?({'|'.join(PREFIXES)})/([\w-]+)(?:/|$)", re.ASCII)
+BY_CODE: Final = {
+    "/api/classes/look": "class",
+    "/api/classes/join": "class",
+    "/api/homework/look": "homework",
+    "/api/homework/begin": "homework",
+}
+MOVE: Final = re.compile(r"/api/courses/[\w-]+/moves")
+LISTINGS: Final = ("/api/classes", "/api/homework", "/api/lists", "/api/courses")
+"""The routes that list resources of all servers."""
+TIMES: Final = ("opened", "set", "created")
+"""The fields by which the listings are sorted, the newest first."""
+
+
+def path_of(scope: Scope, root_path: str) -> str:
+    """Return a request's path without the root path, which a proxy may or may not have removed."""
+    path: str = scope["path"]
+    return path.removeprefix(root_path) if path.startswith(f"{root_path}/") else path
+
+
+def is_listing(scope: Scope, root_path: str) -> bool:
+    """Return whether every server has a part of the response."""
+    return scope.get("method") in ("GET", "HEAD") and path_of(scope, root_path) in LISTINGS
+
+
+def needs_body(scope: Scope, path: str) -> bool:
+    """Return whether the request names a resource in its body."""
+    return scope.get("method") == "POST" and (path in BY_CODE or path.startswith("/lti/") or bool(MOVE.fullmatch(path)))
+
+
+def resource_of(path: str, body: bytes, context: Context) -> str | None:
+    """Return the resource that a request is about, or None if any server can handle it."""
+    if path in BY_CODE:
+        code = read_code(_field(body, "code"))
+        return code_name(BY_CODE[path], code) if code else None
+    if found := BY_ID.match(path):
+        return PREFIXES[found[1]] + found[2]
+    return None
+
+
+def moved_resource(path: str, body: bytes) -> str | None:
+    """Return the class or homework that a request moves into a course, if it does."""
+    target = _field(body, "target") if MOVE.fullmatch(path) else ""
+    return (CLASS if _field(body, "kind") == "lecture" else HOMEWORK) + target if target.isalnum() else None
+
+
+def merge_lists(parts: list[Response]) -> Response:
+    """Combine the servers' responses to a listing. If one is an error, return that."""
+    if failed := [part for part in parts if part.status_code != 200]:
+        return failed[0]
+    documents = [json.loads(bytes(part.body)) for part in parts]
+    if isinstance(documents[0], list):
+        merged: Any = _merge(documents)
+    else:
+        merged = documents[0] | {"courses": _merge([each["courses"] for each in documents])}
+    response = JSONResponse(merged)
+    response.raw_headers += [
+        each for each in parts[0].raw_headers if each[0] not in (b"content-length", b"content-type")
+    ]
+    return response
+
+
+def _merge(lists: list[list[dict[str, Any]]]) -> list[dict[str, Any]]:
+    items = {json.dumps(item): item for each in lists for item in each}.values()
+    return sorted(items, key=lambda item: next((-item[name] for name in TIMES if name in item), 0))
+
+
+def _field(body: bytes, name: str) -> str:
+    """Return a string from a JSON body. An invalid body gives "", and is then refused by the route."""
+    try:
+        value = json.loads(body)[name]
+    except (ValueError, TypeError, KeyError, RecursionError):
+        return ""
+    return value if isinstance(value, str) else ""

@@ -1,0 +1,82 @@
+"""Running servers on PostgreSQL with uvicorn: one process, or several on one port."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import socket
+import sys
+from functools import partial
+from urllib.parse import urlsplit
+
+from app import server
+from app.cluster.application import ClusterApplication
+from app.cluster.database import Database
+from app.cluster.member import Member
+from app.cluster.processes import supervise
+from app.cluster.shared_files import SharedFiles
+from app.context import Context
+from app.journal import JournalError
+from app.memory import tune_garbage_collector
+from app.monitoring.logging_json import start_logging
+from app.settings import Settings
+
+
+class ClusterServer(server.LabServer):
+    """A server that has joined the cluster. `peer_listener` is its socket for the other servers."""
+
+    def __init__(self, settings: Settings, number: int = 0) -> None:
+        """Join as process `number` of this machine. Raises JournalError, OSError or ValueError."""
+        database = Database(settings.database)
+        peer = urlsplit(f"//{settings.peer_address}")
+        host = peer.hostname or database.local_host()
+        wanted = settings.model_copy(update={"host": host, "port": peer.port + number if peer.port else 0})
+        with contextlib.ExitStack() as on_error:
+            on_error.callback(database.close)
+            self.peer_listener = on_error.enter_context(server.listen(wanted))
+            port = self.peer_listener.getsockname()[1]
+            self.member = Member(settings, database, f"[{host}]:{port}" if ":" in host else f"{host}:{port}")
+            on_error.pop_all()
+        super().__init__(server.configure_for(ClusterApplication(self.member, port), settings))
+
+    @property
+    def context(self) -> Context:
+        """The services of the current application."""
+        return self.member.context
+
+
+def serve(settings: Settings, *, for_class: bool = False) -> int:
+    """Run `settings.processes` servers until they are stopped, and return the exit code."""
+    start_logging(settings.log_level)
+    try:
+        # Listen first, so that a port in use cannot cost the only sight of a new instructor key.
+        listener = server.listen(settings)
+        with contextlib.closing(Database(settings.database)) as database:
+            database.prepare()
+            instructor_key = SharedFiles(database, settings.data_dir).open()
+    except (JournalError, OSError, ValueError) as error:
+        sys.stderr.write(f"orbital-raft: {error}\n")
+        return 2
+    url = server.print_address(settings, listener, for_class=for_class)
+    server.print_instructor_key(instructor_key)
+    if for_class:
+        sys.stdout.write(server.join_instructions(url))
+    sys.stdout.flush()
+    with listener:
+        if settings.processes == 1:
+            return _serve_process(settings, listener, 0)
+        return supervise(settings.processes, partial(_serve_process, settings, listener))
+
+
+def _serve_process(settings: Settings, listener: socket.socket, number: int) -> int:
+    start_logging(settings.log_level)
+    tune_garbage_collector()
+    server.allow_many_connections()
+    try:
+        running = ClusterServer(settings, number)
+    except (JournalError, OSError, ValueError) as error:
+        sys.stderr.write(f"orbital-raft: {error}\n")
+        return 2
+    with contextlib.suppress(KeyboardInterrupt):
+        asyncio.run(running.serve_alone(listener, running.peer_listener))
+    return 0

@@ -5,8 +5,8 @@ from __future__ import annotations
 import argparse
 import json
 import os
-import shlex
 import sys
+from collections.abc import Iterable
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
@@ -14,14 +14,14 @@ from typing import TYPE_CHECKING, Final
 from app.cli.files import FileError, check_writable, not_started, print_error, read_bytes, write_text
 
 if TYPE_CHECKING:
-    from app.own_raft.running import StageReport
+    from app.own_raft.running import Plan, StageReport
     from app.own_raft.stage import Stage
-    from app.own_raft.trial import Program
     from app.own_raft.verdict import Check
 
 FAILED: Final = 1
 BAD_INPUT: Final = 2
-WORDS: Final = {"passed": "passed", "failed": "FAILED", "not_attempted": "not attempted"}
+DEFAULT_SEED: Final = 1
+DEFAULT_SCHEDULES: Final = 300
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
@@ -35,9 +35,18 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
             "cannot be started. Options stand before PROGRAM; everything from there on is its own command line."
         ),
     )
-    parser.add_argument("--stage", metavar="NAME", help="only the stages up to this one (all)")
-    parser.add_argument("--seed", type=_number, default=1, metavar="N", help="what everything is drawn from (1)")
-    parser.add_argument("--schedules", type=_count, default=300, metavar="N", help="schedules of faults a stage (300)")
+    stages = parser.add_mutually_exclusive_group()
+    stages.add_argument("--stage", metavar="NAME", help="only the stages up to this one (all)")
+    stages.add_argument("--only", metavar="NAME", help="only this stage")
+    parser.add_argument("--check", metavar="NAME", help="only this check; a part of its name is enough")
+    parser.add_argument("--no-crashes", action="store_true", help="restart no server, for a program without a disk")
+    parser.add_argument("--keep-going", action="store_true", help="run every check, even if the program hangs")
+    parser.add_argument(
+        "--seed", type=_number, default=DEFAULT_SEED, metavar="N", help="what everything is drawn from (1)"
+    )
+    parser.add_argument(
+        "--schedules", type=_count, default=DEFAULT_SCHEDULES, metavar="N", help="schedules of faults a stage (300)"
+    )
     parser.add_argument("--workers", type=_count, default=os.cpu_count() or 1, metavar="N", help="processes (all)")
     parser.add_argument("--json", metavar="OUT", help="write the report as JSON")
     parser.add_argument("--out", type=Path, metavar="DIR", help="write each counterexample into DIR, as script and log")
@@ -51,32 +60,28 @@ def execute(args: argparse.Namespace) -> int:
     """Run the stages and return the exit code."""
     from app.own_raft.process import Timeouts
     from app.own_raft.report import document
-    from app.own_raft.running import Plan, StageRunner
-    from app.own_raft.stage import STAGES
+    from app.own_raft.running import Plan
+    from app.own_raft.selection import SelectionError, select
     from app.own_raft.trial import Program
 
-    names = [stage.name for stage in STAGES]
-    if args.stage is not None and args.stage not in names:
-        print_error(f"orbital-raft: --stage: {args.stage!r} is no stage; stages are {', '.join(names)}")
+    try:
+        stages, check = select(args.stage, args.only, args.check)
+    except SelectionError as error:
+        print_error(f"orbital-raft: {error}")
         return BAD_INPUT
-    stages = STAGES[: names.index(args.stage) + 1] if args.stage is not None else STAGES
-    command = (args.program, *args.arguments)
-    plan = Plan(Program(command, Timeouts()), stages, args.seed, args.schedules, args.workers)
+    program = Program((args.program, *args.arguments), Timeouts())
+    crashes, stops = not args.no_crashes, not args.keep_going
+    plan = Plan(program, stages, args.seed, args.schedules, args.workers, check=check, crashes=crashes, stops=stops)
     if args.replay is not None:
-        return _replay(args.replay, plan.program, args.out)
-    reports: list[StageReport] = []
-    printed: set[str] = set()
+        return _replay(args.replay, plan, args.out)
     try:
         check_writable(args.json)
         if args.out is not None:
             args.out.mkdir(parents=True, exist_ok=True)
-        progress = Progress()
-        for report in StageRunner(plan, progress.start).stages():
-            reports.append(report)
-            progress.clear()
-            _print_report(report, args, command, printed)
+        reports = _run(plan, args.out)
         if args.json is not None:
-            write_text(args.json, json.dumps(document(command, args.seed, reports), ensure_ascii=False, indent=1))
+            report = document(program.command, args.seed, reports)
+            write_text(args.json, json.dumps(report, ensure_ascii=False, indent=1))
     except FileError as error:
         print_error(f"orbital-raft: {error}")
         return BAD_INPUT
@@ -84,6 +89,45 @@ def execute(args: argparse.Namespace) -> int:
         print_error(f"orbital-raft: {not_started(args.program, error)}")
         return BAD_INPUT
     return FAILED if any(report.state == "failed" for report in reports) else 0
+
+
+def _run(plan: Plan, out: Path | None) -> list[StageReport]:
+    """Run the stages, and print each failure and each stage's result as soon as it is known."""
+    from app.own_raft.console import Console
+    from app.own_raft.earlier_failures import EarlierFailures
+    from app.own_raft.running import STOPPED, StageRunner
+
+    console, progress = Console(plan.program.command, _options(plan), out), Progress()
+
+    def show(lines: Iterable[str]) -> None:
+        progress.clear()
+        for line in lines:
+            print(line, flush=True)
+
+    def fails(stage: Stage, check: Check) -> None:
+        path = console.path_of(stage, check)
+        if path is not None and check.script is not None:
+            write_text(str(path), check.script)
+            if check.log:
+                write_text(str(path.with_suffix(".jsonl")), check.log)
+        show(console.failure(stage, check))
+
+    runner = StageRunner(plan, progress.start, fails, EarlierFailures.of(plan.program.command, plan.seed))
+    reports = []
+    for report in runner.stages():
+        reports.append(report)
+        if report.says != STOPPED:
+            show(console.stage(report, runner.profile))
+    if any(report.says == STOPPED for report in reports):
+        show(["The run stops here, because the program could not answer. --keep-going runs the other checks anyway."])
+    return reports
+
+
+def _options(plan: Plan) -> list[str]:
+    """Return the options that another run needs to find the same failures."""
+    options = ["--seed", str(plan.seed)] if plan.seed != DEFAULT_SEED else []
+    options += ["--schedules", str(plan.schedules)] if plan.schedules != DEFAULT_SCHEDULES else []
+    return options if plan.crashes else [*options, "--no-crashes"]
 
 
 class Progress:
@@ -104,7 +148,7 @@ class Progress:
             print("\r\x1b[K", end="", file=sys.stderr, flush=True)
 
 
-def _replay(name: str, program: Program, out: Path | None) -> int:
+def _replay(name: str, plan: Plan, out: Path | None) -> int:
     """Run one script against the program, save the log in `out` if given, and return the exit code."""
     from app.own_raft.replay import replay
     from raft_core.script import MAX_BYTES, ScriptError, decode, parse
@@ -117,65 +161,12 @@ def _replay(name: str, program: Program, out: Path | None) -> int:
         if out is not None:
             out.mkdir(parents=True, exist_ok=True)
             keep = partial(write_text, str(out / f"{Path(name).stem}.jsonl"))
-        return 0 if replay(program, script, print, keep) else FAILED
+        return 0 if replay(plan.program, script, print, keep, plan.stages[-1].judges) else FAILED
     except (FileError, ScriptError) as error:
         print_error(f"orbital-raft: {error}")
     except OSError as error:
-        print_error(f"orbital-raft: {not_started(program.command[0], error)}")
+        print_error(f"orbital-raft: {not_started(plan.program.command[0], error)}")
     return BAD_INPUT
-
-
-def _print_report(report: StageReport, args: argparse.Namespace, command: tuple[str, ...], printed: set[str]) -> None:
-    """Print a stage's result and its failures. Repeated failures are shortened to one line."""
-    stage = report.stage
-    print(f"{stage.name:<12} {WORDS[report.state]:<14} {stage.title}")
-    if report.state == "not_attempted":
-        print(
-            f'    It needs an input for which the program did not ask: "wants":["{stage.needs}"] in its first answer.'
-        )
-    for check in report.checks:
-        if check.state == "failed" and check.says in printed:
-            print(f"    {check.name}: {check.says}")
-        elif check.state == "failed":
-            printed.add(check.says)
-            _print_failure(report, check, args, command)
-    sys.stdout.flush()
-
-
-def _print_failure(report: StageReport, check: Check, args: argparse.Namespace, command: tuple[str, ...]) -> None:
-    print(f"\n  {check.name}: {check.says}")
-    if check.waits:
-        print(f"  Why nothing more happens: {check.waits}")
-    if check.property is not None:
-        print(f"  Broken: {check.property}")
-    # Suggest --out, so that the counterexample can be inspected and replayed.
-    again = [
-        "orbital-raft",
-        "test",
-        "--stage",
-        report.stage.name,
-        "--seed",
-        str(args.seed),
-        "--out",
-        "found",
-        *command,
-    ]
-    if args.out is not None and check.script is not None:
-        path = args.out / f"{report.stage.name}-{check.name.replace(' ', '-')}.raft"
-        write_text(str(path), check.script)
-        again = ["orbital-raft", "test", "--replay", str(path), *command]
-        if check.log:
-            write_text(str(path.with_suffix(".jsonl")), check.log)
-            print(
-                f"  To look at it: orbital-raft import {path.with_suffix('.jsonl')} --out {path.with_suffix('.html')}"
-            )
-    if check.script is not None:
-        print("  The schedule:")
-        for line in check.script.splitlines():
-            print(f"    {line}")
-    if check.figure_2:
-        print(f"  Figure 2: {check.figure_2}")
-    print(f"  Again: {shlex.join(again)}\n")
 
 
 def _integer(text: str, lowest: int, highest: int) -> int:

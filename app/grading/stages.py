@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from pathlib import Path
 from typing import Any, Final
 
@@ -12,13 +12,11 @@ from app.grading.results import GoalResult, Result
 from app.grading.rubric import Rubric
 from app.lessons.model import Goal, Scenario, Step
 from app.own_raft.report import FORMAT, VERSION
-from app.own_raft.stage import STAGES, Stage, scenes
+from app.own_raft.stage import SCHEDULES, STAGES, Stage, scenes
 from app.own_raft.talk import CHECKS
 
 LESSON: Final = "your-own-raft"
 TITLE: Final = "Your own Raft"
-SCHEDULES: Final = "schedules of faults"
-"""The suffix of the fault schedule check's name, which starts with the number of schedules."""
 STATES: Final = ("passed", "failed")
 
 
@@ -29,8 +27,8 @@ def assignment_of_stages(rubric: Rubric | None = None) -> Assignment:
 
 
 def checks_of(stage: Stage) -> list[str]:
-    """Return the names of a stage's checks, in order."""
-    names = [scene.name for scene in scenes(stage.name)]
+    """Return the names of a stage's checks that have their own point, in order. The other scripts share one."""
+    names = [scene.name for scene in scenes(stage.name) if scene.goal == scene.name]
     return [*names, *(CHECKS if stage.name == "talk" else ()), *([SCHEDULES] if stage.faults else [])]
 
 
@@ -38,7 +36,7 @@ def grade_report(assignment: Assignment, file: str, content: bytes, created: int
     """Return one result per graded stage, or a single `unreadable` result if the file is not a report."""
     try:
         report = json.loads(content)
-        found = {stage["name"]: _found(stage["checks"]) for stage in report["stages"]}
+        found = {stage["name"]: _found(stage) for stage in report["stages"]}
         if (report["format"], report["version"]) != (FORMAT, VERSION):
             raise ValueError("another format")
     except (ValueError, KeyError, TypeError, AttributeError, RecursionError):
@@ -57,18 +55,28 @@ def _scenario(number: int, stage: Stage) -> Scenario:
     return Scenario(stage.name, number, stage.name, stage.title, 0, (), (), {}, (step,), "", "", "", Path())
 
 
-def _found(checks: Sequence[Mapping[str, Any]]) -> dict[str, Mapping[str, Any]]:
-    """Index a stage's checks by name, dropping the number of schedules from the name."""
-    return {SCHEDULES if check["name"].endswith(SCHEDULES) else check["name"]: check for check in checks}
+def _found(stage: Mapping[str, Any]) -> dict[str, Mapping[str, Any]]:
+    """Return the check that decides each goal: the first one that failed, or else the one with the goal's name."""
+    checks = [*stage["checks"], *({**check, "state": "skipped"} for check in stage.get("skipped", ()))]
+    found = {_without_count(check["name"]): check for check in checks}
+    for check in reversed(checks):
+        if check["state"] == "failed":
+            found[_without_count(check.get("goal", check["name"]))] = check
+    return found
+
+
+def _without_count(name: str) -> str:
+    return SCHEDULES if name.endswith(SCHEDULES) else name
 
 
 def _result(
     assignment: Assignment, scenario: Scenario, found: Mapping[str, Mapping[str, Any]], file: str, created: int
 ) -> Result:
     """Grade one stage. Later checks count only if the first passed, since an idle program violates no rule."""
-    passed = {goal.title: found.get(goal.title, {}).get("state") == "passed" for goal in scenario.goals}
+    passed = {goal.title: _has_passed(found.get(goal.title, {})) for goal in scenario.goals}
     first = scenario.goals[0].title
-    others = all(held for name, held in passed.items() if name != SCHEDULES)
+    skipped = {name for name, check in found.items() if check["state"] == "skipped"}
+    others = all(held or name in skipped for name, held in passed.items() if name != SCHEDULES)
     goals = []
     for goal in scenario.goals:
         needs = "" if passed[first] else f"{first!r} passes"
@@ -92,10 +100,17 @@ def _result(
     )
 
 
+def _has_passed(check: Mapping[str, Any]) -> bool:
+    """Return whether a check passed, or was skipped only because it does not apply to the program's design."""
+    return check.get("state") == "passed" or check.get("counts") is True
+
+
 def _says(check: Mapping[str, Any] | None, needs: str) -> str:
     if check is None:
         return "Not attempted: the program did not ask for this input, or an earlier check of the stage failed."
     if check["state"] == "passed":
         return f"Passed. It counts once {needs}." if needs else "Passed."
+    if check["state"] == "skipped":
+        return f"Skipped, because {check['says']}."
     script = check.get("script")
     return f"{check['says']}\n\nThe schedule:\n{script}" if script else str(check["says"])

@@ -8,13 +8,14 @@ import signal
 import subprocess
 import sys
 import time
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
 from inspect import signature
 from pathlib import Path
 from typing import Any, Final
 
-from raft_core.outside.moment import ProgramError, ProgramTimeoutError
+from raft_core.outside.moment import ProgramError, ProgramOutputError, ProgramTimeoutError
 
 MAX_BYTES: Final = 4 * 1024 * 1024
 MAX_STDERR_BYTES: Final = 4_096
@@ -28,11 +29,16 @@ IDLE_S: Final = 0.02
 
 @dataclass(slots=True, frozen=True)
 class Timeouts:
-    """The time limits for a response, in seconds: CPU time, wall-clock time, and time spent blocked on stdin."""
+    """The time limits for a response, in seconds: CPU time, wall-clock time, and time spent blocked.
+
+    A process's first response includes its start-up. Later ones may take only `later_working_s` of CPU time, and may be
+    blocked on nothing for longer than `waiting_s`.
+    """
 
     working_s: float = 10.0
     wall_clock_s: float = 60.0
     waiting_s: float = 3.0
+    later_working_s: float = 3.0
 
 
 class ProcessGroup:
@@ -83,6 +89,7 @@ class Process:
         self._poll.register(self._out, select.POLLIN)
         self._poll.register(self._err, select.POLLIN)
         self._is_full = False
+        self._has_answered = False
         self._stderr = b""
 
     def ask(self, line: bytes) -> tuple[bytes, str]:
@@ -97,7 +104,7 @@ class Process:
         while text[-1:] != b"\n" or rest:
             ready = self._poll.poll(TICK_S * 1000)
             if not ready:
-                watchdog = watchdog or _Watchdog(self._process.pid, self._in, self._timeouts)
+                watchdog = watchdog or _Watchdog(self._process.pid, self._in, self._timeouts, self._has_answered)
                 watchdog.check()
                 continue
             for pipe, _ in ready:
@@ -110,7 +117,8 @@ class Process:
         if text.count(b"\n") != 1:
             first, second = text.split(b"\n")[:2]
             says = "it printed more than one line for one input"
-            raise ProgramError(f"{says}: {shown(first)} and {shown(second)}. Print other output to stderr")
+            raise ProgramOutputError(f"{says}: {shown(first)} and {shown(second)}. Print other output to stderr")
+        self._has_answered = True
         return text, self._stderr.decode(errors="replace")
 
     def is_quiet(self, for_s: float) -> bool:
@@ -179,26 +187,33 @@ class Process:
 class _Watchdog:
     """A watchdog that enforces the timeouts on a slow response."""
 
-    def __init__(self, process: int, pipe: int, timeouts: Timeouts) -> None:
+    def __init__(self, process: int, pipe: int, timeouts: Timeouts, has_answered: bool) -> None:
         self._process = process
+        self._has_answered = has_answered
+        self._working_s = min(timeouts.working_s, timeouts.later_working_s) if has_answered else timeouts.working_s
         self._pipe = pipe
         self._timeouts = timeouts
         self._since_s = time.monotonic()
         self._worked_s = self._last_s = processor_s(process)
-        self._idle_since_s = self._since_s
+        self._idle_since_s = self._asleep_since_s = self._since_s
 
     def check(self) -> None:
         """Raise `ProgramTimeoutError` if a timeout has expired."""
         now_s, worked_s = time.monotonic(), processor_s(self._process)
         if worked_s - self._last_s > IDLE_S or not self._is_waiting():
             self._idle_since_s = now_s
+        if worked_s - self._last_s > IDLE_S or not self._has_answered or not _is_asleep(self._process):
+            self._asleep_since_s = now_s
         self._last_s = worked_s
         if now_s - self._idle_since_s >= self._timeouts.waiting_s:
             says = "it is waiting for the next line without answering this one"
             raise ProgramTimeoutError(f"{says}. Does it answer every input, and flush stdout afterwards?")
-        if worked_s - self._worked_s >= self._timeouts.working_s:
-            says = f"it did not answer within {self._timeouts.working_s:g} s of processor time"
+        if worked_s - self._worked_s >= self._working_s:
+            says = f"it did not answer within {self._working_s:g} s of processor time"
             raise ProgramTimeoutError(f"{says}. Is there an endless loop?")
+        if now_s - self._asleep_since_s >= self._timeouts.waiting_s + TICK_S:
+            says = f"it did nothing for {self._timeouts.waiting_s:g} s instead of answering"
+            raise ProgramTimeoutError(f"{says}. Does it sleep, or wait for a lock or another process?")
         if now_s - self._since_s >= self._timeouts.wall_clock_s:
             says = f"it did not answer within {self._timeouts.wall_clock_s:g} s"
             raise ProgramTimeoutError(f"{says}. Does it sleep, or wait for a lock or another process?")
@@ -217,6 +232,31 @@ class _Watchdog:
         except OSError:
             return False
         return any("pipe_read" in where for where in threads)
+
+
+def _is_asleep(process: int) -> bool:
+    """Return whether all threads of a process and of its descendants sleep. Return False where that is unknown.
+
+    A thread that only waits for a processor does not sleep, so a busy machine causes no timeout.
+    """
+    try:
+        threads = list(Path(f"/proc/{process}/task").iterdir())
+        for thread in threads:
+            if (thread / "stat").read_text().rpartition(")")[2].split()[0] not in ("S", "Z"):
+                return False
+        return all(_is_asleep(child) for child in _children(process))
+    except OSError:
+        return False
+
+
+def _children(process: int) -> list[int]:
+    """Return the IDs of a process's children. Not every kernel lists them, so look at each process's parent."""
+    children = []
+    for stat in Path("/proc").glob("[0-9]*/stat"):
+        with suppress(OSError):
+            if int(stat.read_text().rpartition(")")[2].split()[1]) == process:
+                children.append(int(stat.parent.name))
+    return children
 
 
 def _in_group(group: int) -> dict[str, Any]:

@@ -9,9 +9,10 @@ from typing import TYPE_CHECKING, Final
 
 from app.own_raft.process import Process, ProcessGroup, Timeouts, shown
 from raft_core.ids import SERVER_NAMES, ServerId
-from raft_core.outside.answer import Answer, AnswerFormatError, read_answer
-from raft_core.outside.moment import Moment, ProgramError, ProgramTimeoutError
+from raft_core.outside.answer import Answer, AnswerFormatError, NotJsonError, read_answer
+from raft_core.outside.moment import Moment, ProgramError, ProgramOutputError, ProgramTimeoutError
 from raft_core.outside.program_cluster import ProgramCluster
+from raft_core.sim.world import ExternalCluster
 
 if TYPE_CHECKING:
     from typing import Self
@@ -37,7 +38,6 @@ class ProgramProcesses(ProgramCluster):
     The program must be deterministic, so a process that has exited or is at another point in the history is restored by
     replaying its input. With `remembers`, responses are cached until the next cluster starts, which makes seeking
     cheap. With `renews`, each server start gets a new process, as after a real crash; otherwise the process is reused.
-    `was_slow` records whether any process timed out.
 
     The constructor raises OSError if the program cannot be started.
     """
@@ -52,7 +52,8 @@ class ProgramProcesses(ProgramCluster):
         super().__init__(remembers)
         self._renews = renews
         self.command = command
-        self.was_slow = False
+        # A cluster's first timeout. Its other servers get the same error at once, instead of hanging one by one.
+        self._timeout: ProgramError | None = None
         self._timeouts = timeouts
         # Cache short answers, such as {} and {"not_leader":null}. They are frequent and contain no messages.
         self._short: dict[bytes, Answer] = {}
@@ -80,6 +81,10 @@ class ProgramProcesses(ProgramCluster):
         if self._group is not None:
             self._group.end()
             self._group = None
+
+    def begin(self) -> ExternalCluster:
+        self._timeout = None
+        return super().begin()
 
     def noisy(self, for_s: float) -> str:
         """Return the name of the first server that writes to stdout without input, or "" if none does."""
@@ -129,6 +134,8 @@ class ProgramProcesses(ProgramCluster):
         return known
 
     def answer(self, server: ServerId, at: Moment | None, line: bytes) -> Moment | ProgramError:
+        if self._timeout is not None and not self._renews:
+            return self._timeout
         try:
             running = self._process_at(server, at)
         except OSError as error:
@@ -140,15 +147,20 @@ class ProgramProcesses(ProgramCluster):
             text, remarks = running.process.ask(line)
             running.at = Moment(at, line, text, self._read(text), remarks)
         except AnswerFormatError as error:
-            running.at = None
+            self.was_garbled = self.was_garbled or isinstance(error, NotJsonError)
+            # The real answer may follow, and would be taken for the answer to the next input.
+            self._processes.pop(server).process.end()
             return ProgramError(
                 f"{error}. The input was {shown(line, MAX_SHOWN_INPUT)}, and the answer was {shown(text)}"
             )
         except ProgramError as trouble:
-            self.was_slow = self.was_slow or isinstance(trouble, ProgramTimeoutError)
+            self.was_garbled = self.was_garbled or isinstance(trouble, ProgramOutputError)
             running.process.end()
             del self._processes[server]
-            return ProgramError(f"{_as_sentence(trouble.says)} The input was {shown(line, MAX_SHOWN_INPUT)}")
+            failure = ProgramError(f"{_as_sentence(trouble.says)} The input was {shown(line, MAX_SHOWN_INPUT)}")
+            if isinstance(trouble, ProgramTimeoutError):
+                self.was_slow, self._timeout = True, failure
+            return failure
         return running.at
 
 

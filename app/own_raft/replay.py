@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 
 from app.own_raft.processes import ProgramProcesses
 from app.own_raft.trial import Program
+from raft_core.check import PROPERTIES
 from raft_core.ids import SERVER_NAMES
 from raft_core.node import Node
 from raft_core.outside.moment import Moment
@@ -37,11 +38,16 @@ class Printer:
 
 
 def replay(
-    program: Program, script: Script, tell: Callable[[str], None], keep: Callable[[str], None] | None = None
+    program: Program,
+    script: Script,
+    tell: Callable[[str], None],
+    keep: Callable[[str], None] | None = None,
+    judges: Collection[str] = PROPERTIES,
 ) -> bool:
     """Run a script, pass each line of output to `tell`, and return whether it passed.
 
-    `keep` receives a log of the run. Raises OSError if the program cannot be started.
+    `keep` receives a log of the run. Only the properties in `judges` count. Raises OSError if the program cannot be
+    started.
     """
     with ProgramProcesses(program.command, program.timeouts) as processes:
         transcript = Transcript(Reference())
@@ -51,7 +57,9 @@ def replay(
         )
     if keep is not None:
         keep(transcript.text)
-    findings = outcome.session.checks(outcome.branch).findings
+    for refused in outcome.refused:
+        tell(f"{refused.time_us / 1_000_000:9.6f} s  '{refused.directive}' had no effect: {refused.refusal.says}.")
+    findings = [finding for finding in outcome.session.checks(outcome.branch).findings if finding.property in judges]
     for finding in findings:
         tell(f"{finding.time_us / 1_000_000:9.6f} s  {finding.property}: {finding.says}")
     failure = outcome.failure

@@ -2,39 +2,62 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from typing import Final
 
 from app.own_raft.processes import ProgramProcesses
+from app.own_raft.profile import Profile
 from app.own_raft.stage import Scene, Stage
 from app.own_raft.trial import FoundError, play
-from app.own_raft.verdict import Check
+from app.own_raft.verdict import Check, passed, unanswered
 from raft_core.edition import first_world
 from raft_core.role import NEVER
 
 QUIET_S = 0.05
 """The time to watch an idle program for unexpected output."""
 
+CHECKS: Final = {
+    "says the same again": "gives the same answers again",
+    "prints nothing else": "prints nothing else",
+    "sets its election timer": "sets its election timer",
+}
+"""The names and titles of the checks that follow the stage's script."""
 
-CHECKS: Final = ("says the same again", "prints nothing else", "sets its election timer")
-"""The names of the checks that follow the stage's script."""
+
+@dataclass(slots=True, frozen=True)
+class Interview:
+    """The checks of the first stage, and what they showed about the program."""
+
+    checks: list[Check]
+    profile: Profile
+
+    @property
+    def can_answer(self) -> bool:
+        """Whether the program answered every line."""
+        return self.checks[0].state == "passed"
 
 
 def talk(processes: ProgramProcesses, stage: Stage, scene: Scene, seed: int) -> list[Check]:
     """Run the checks of the first stage."""
+    return interview(processes, stage, scene, seed).checks
+
+
+def interview(processes: ProgramProcesses, stage: Stage, scene: Scene, seed: int) -> Interview:
+    """Run the checks of the first stage, and find out what the program reports."""
     try:
-        play(processes, scene, seed, stage)
+        session = play(processes, scene, seed, stage).session
     except FoundError as found:
-        return [Check(scene.name, "failed", None, found.finding.says, scene.text)]
-    checks = [Check(scene.name)]
-    says = processes.contradiction()
-    same, quiet, timer = CHECKS
-    checks.append(Check(same, "failed" if says else "passed", None, says))
+        profile = Profile(frozenset({"snapshot", "change"}) - processes.wants)
+        return Interview([unanswered(scene, seed, found.finding)], profile)
+    profile = Profile.of(session.world(session.main), processes.wants)
+    contradiction = processes.contradiction()
     noisy = processes.noisy(QUIET_S)
-    says = f"{noisy} printed to stdout without an input. Print exactly one line for each input." if noisy else ""
-    checks.append(Check(quiet, "failed" if says else "passed", None, says))
-    says = _idle(processes, scene)
-    checks.append(Check(timer, "failed" if says else "passed", None, says))
-    return checks
+    noise = f"{noisy} printed to stdout without an input. Print exactly one line for each input." if noisy else ""
+    checks = [
+        Check(name, "failed" if says else "passed", None, says, causes=frozenset({name}), title=title)
+        for (name, title), says in zip(CHECKS.items(), (contradiction, noise, _idle(processes, scene)), strict=True)
+    ]
+    return Interview([passed(scene), *checks], profile)
 
 
 def _idle(processes: ProgramProcesses, scene: Scene) -> str:

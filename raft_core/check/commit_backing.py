@@ -7,7 +7,7 @@ independently of the protocol, so it detects miscounting even when another rule 
 from collections.abc import Mapping
 
 from raft_core.check.checker import Checker, Watch, node_of
-from raft_core.check.finding import Findings
+from raft_core.check.finding import Findings, is_known
 from raft_core.check.shared_history import SharedHistory, log_reaching
 from raft_core.check.texts import Found
 from raft_core.configuration import Configuration
@@ -20,7 +20,11 @@ from raft_core.sim.world import World
 
 
 class CommitBacking(Checker):
-    """Checker for `commit_backing`: whenever a leader commits, a quorum has the entry on disk."""
+    """Checker for `commit_backing`: whenever a leader commits, a quorum has the entry on disk.
+
+    If an external program has replicated the entry but not saved it, that violates `durability` instead, so that
+    replication can be tested before persistence is written.
+    """
 
     __slots__ = ()
 
@@ -48,7 +52,20 @@ class CommitBacking(Checker):
                     count=len(holders),
                     needed=needed,
                 )
-                self.findings.report(world, "commit_backing", (event.server,), says)
+                name = "commit_backing"
+                if world.external is not None:
+                    stores = [voter for voter in voters if voter in holders or _stores(world, voter, index, term)]
+                    if len(stores) >= needed and is_known(world, "log") and is_known(world, "commit"):
+                        name = "durability"
+                    else:
+                        says = Found.committed_without_copies(
+                            server=SERVER_NAMES[event.server],
+                            index=index,
+                            holders=server_names(stores),
+                            count=len(stores),
+                            needed=needed,
+                        )
+                self.findings.report(world, name, (event.server,), says)
 
 
 def latest_configuration(
@@ -84,6 +101,15 @@ def _appended_later(shared_history: SharedHistory, world: World, event: CommitAd
         for appended in after
         if isinstance(appended, ConfigurationAppended) and appended.server == event.server
     )
+
+
+def _stores(world: World, voter: ServerId, index: int, term: int) -> bool:
+    """Return whether a server has the entry in memory."""
+    server = world.servers[voter]
+    if server is None:
+        return False
+    node = server.node
+    return node.snapshot.index >= index or log_reaching(node.log, index).term_at(index) == term
 
 
 def _holds(world: World, voter: ServerId, index: int, term: int) -> bool:

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from typing import TypeAlias
 
 from raft_core.check.checker import Checker, Watch, node_of
-from raft_core.check.finding import Findings
+from raft_core.check.finding import Findings, is_known
 from raft_core.check.shared_history import SharedHistory
 from raft_core.check.texts import Found
 from raft_core.configuration import Configuration
@@ -135,7 +135,7 @@ class Membership(Checker):
             return
         for voters in node.configuration.majorities:
             votes = [voter for voter in voters if voter in event.votes]
-            if len(votes) < majority(len(voters)):
+            if len(votes) < majority(len(voters)) and is_known(world, "ballots"):
                 says = Found.led_without_majority(
                     server=name,
                     term=event.term,

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 
 from raft_core.check.checker import Checker, Watch, node_of
-from raft_core.check.finding import Findings
+from raft_core.check.finding import Findings, is_known
 from raft_core.check.shared_history import SharedHistory, log_reaching
 from raft_core.check.texts import Found
 from raft_core.event import EntriesTruncated, VoteCounted
@@ -31,7 +31,8 @@ class Durability(Checker):
     def _on_vote_sent(self, world: World, message: RequestVoteReply) -> None:
         disk = node_of(world, message.source).disk
         if disk.current_term > message.term or (
-            disk.current_term == message.term and (disk.voted_for == message.target or not message.vote_granted)
+            disk.current_term == message.term
+            and (disk.voted_for == message.target or not message.vote_granted or not is_known(world, "vote"))
         ):
             return
         name, candidate = SERVER_NAMES[message.source], SERVER_NAMES[message.target]
@@ -52,7 +53,7 @@ class Durability(Checker):
 
     def _on_installation_sent(self, world: World, message: InstallSnapshotReply) -> None:
         disk, index = node_of(world, message.source).disk, message.last_included_index
-        if message.installed and max(disk.snapshot.index, disk.log.last_index) < index:
+        if message.installed and max(disk.snapshot.index, disk.log.last_index) < index and is_known(world, "log"):
             name, target = SERVER_NAMES[message.source], SERVER_NAMES[message.target]
             says = Found.snapshot_not_on_disk(server=name, target=target, index=index)
             self.findings.report(world, "durability", (message.source,), says)
@@ -61,7 +62,7 @@ class Durability(Checker):
         node, index = node_of(world, message.source), message.match_index
         disk, log, memory = node.disk, node.disk.log, node.log
         if disk.current_term >= message.term:
-            if index <= disk.snapshot.index:
+            if index <= disk.snapshot.index or not is_known(world, "log"):
                 return
             if log.last_index == memory.last_index and log.last_term == memory.last_term:
                 return

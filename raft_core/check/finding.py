@@ -31,6 +31,33 @@ PROPERTIES: Final = (
 )
 """The property names that `violated.NAME` accepts in scripts."""
 
+NEEDS: Final[dict[str, tuple[str, ...]]] = {
+    "election_safety": ("term", "role"),
+    "leader_append_only": ("term", "role", "log"),
+    "log_matching": ("log",),
+    "leader_completeness": ("term", "role", "log"),
+    "leader_term": ("term", "role"),
+    "one_vote_per_term": ("term",),
+    "durability": ("term",),
+    "commit_backing": ("term", "role", "log", "commit"),
+    "own_term_commit": ("term", "role", "log", "commit"),
+    "monotonic_term": ("term",),
+    "configuration": ("term", "role", "log", "commit"),
+    "liveness": ("term", "role"),
+}
+"""The state that an external program must reveal before a property is checked."""
+
+
+def is_known(world: World, state: str) -> bool:
+    """Return whether a part of the servers' state is known, which it always is for the built-in protocol.
+
+    All servers run the same program, so one server that has revealed it is enough: the others have nothing to report
+    yet.
+    """
+    return world.external is None or any(
+        server.external is not None and server.external.reveals(state) for server in world.members()
+    )
+
 
 @dataclass(slots=True, frozen=True)
 class Finding:
@@ -59,7 +86,9 @@ class Findings:
         return twin
 
     def report(self, world: World, name: str, servers: tuple[ServerId, ...], says: str) -> None:
-        """Record a violation, unless the same servers have already violated this property."""
+        """Record a violation, unless it rests on unknown state or the same servers have already violated it."""
+        if world.external is not None and not all(is_known(world, state) for state in NEEDS.get(name, ())):
+            return
         about = (name, tuple(sorted(set(servers))))
         if about not in self._seen:
             self._seen.add(about)

@@ -27,6 +27,9 @@ class Programs(Checker):
         """Create the checker for an initial world."""
         checker = cls(shared_history, findings)
         checker._are_there = world.external is not None
+        for server in world.members():
+            # The first start precedes the first step, so no event reports its failure.
+            checker._report_trouble(world, server.id)
         return checker
 
     def copy(self, shared_history: SharedHistory, findings: Findings) -> "Programs":
@@ -38,9 +41,12 @@ class Programs(Checker):
         return {ServerCrashed: self._on_stopped, WriteCompleted: self._on_written} if self._are_there else {}
 
     def _on_stopped(self, world: World, event: ServerCrashed) -> None:
-        external = _external(world, event.server)
+        self._report_trouble(world, event.server)
+
+    def _report_trouble(self, world: World, server: int) -> None:
+        external = _external(world, server)
         if external is not None and external.trouble:
-            self.findings.report(world, "program", (event.server,), external.trouble)
+            self.findings.report(world, "program", (server,), external.trouble)
 
     def _on_written(self, world: World, event: WriteCompleted) -> None:
         external = _external(world, event.server)

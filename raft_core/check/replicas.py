@@ -42,7 +42,7 @@ class Replicas(Checker):
     def _on_applied(self, world: World, event: EntriesApplied) -> None:
         node, last = node_of(world, event.server), event.last_index
         log = node.log
-        if node.last_applied != last or last > log.last_index:
+        if node.last_applied != last or not log_reaching(log, last).base_index < last <= log.last_index:
             return
         found = sample(node.machine, log_reaching(log, last).entry(last))
         first, known = self.samples.setdefault(last, (event.server, found))

@@ -134,7 +134,8 @@ class StateMachineSafety(Checker):
             self._extend(log, last, event.server)
         else:
             known = last
-        if known >= event.first_index and not self._same(log, event.first_index, known):
+        # Applying an entry that a snapshot has replaced violates `apply_order`, and there is nothing to compare.
+        if log.base_index < event.first_index <= known and not self._same(log, event.first_index, known):
             self._compare(world, event, log, known)
 
     def _same(self, log: Log, first: int, last: int) -> bool:

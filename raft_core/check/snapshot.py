@@ -109,6 +109,10 @@ class Snapshots(Checker):
             )
             self.findings.report(world, "snapshot", (server,), says)
             return
+        term = self.shared_history.committed.term_at(index)
+        if world.external is not None and snapshot.term != term:
+            says = Found.snapshot_has_wrong_term(server=name, did=did, index=index, term=snapshot.term, entry_term=term)
+            self.findings.report(world, "snapshot", (server,), says)
         wrong = self._difference(snapshot)
         if wrong:
             says = Found.snapshot_is_wrong(server=name, did=did, index=index, what=wrong)

@@ -20,6 +20,9 @@ class Found(Texts):
     committed_without_majority = Text(
         "{server} committed index {index}, which is on the disk of {holders}: {count} of the {needed} needed."
     )
+    committed_without_copies = Text(
+        "{server} committed index {index}, which is in the log of {holders}: {count} of the {needed} needed."
+    )
     committed_distant_configuration = Text(
         "{server} committed {new} at index {index}, right after {old}: two majorities might not share a server."
     )
@@ -118,6 +121,9 @@ class Found(Texts):
     )
     snapshot_of_uncommitted = Text(
         "{server} {did} a snapshot up to index {index}, but the log is only committed up to {committed}."
+    )
+    snapshot_has_wrong_term = Text(
+        "{server} {did} a snapshot up to index {index} with term {term}, but the entry there has term {entry_term}."
     )
     snapshot_is_wrong = Text("{server} {did} a snapshot up to index {index} with the wrong {what}.")
     voted_twice = Text("{server} voted for {first} and for {second} in term {term}.")

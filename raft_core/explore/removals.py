@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
+from raft_core.explore.planned import pause
 from raft_core.explore.seeded_random import SeededRandom
 from raft_core.ids import ServerId
 from raft_core.role import LEADER
@@ -23,7 +24,6 @@ from raft_core.sim.intervention import (
     remove,
 )
 from raft_core.sim.settings import Scenario
-from raft_core.sim.step import Step
 from raft_core.sim.world import World
 
 STEPS: Final = 600
@@ -45,29 +45,13 @@ def fit(scenario: Scenario) -> Scenario:
     return replace(scenario, servers=(1, 2, 3), learners=(), settings=settings)
 
 
-class Removals:
-    """An adversary that follows a fixed plan, with a limit on each wait."""
-
-    __slots__ = ("_plan", "is_busy")
-
-    def __init__(self, world: World, random: SeededRandom) -> None:
-        self._plan = _plan(world, random)
-        self.is_busy = True
-
-    def next(self, step: Step | None) -> Intervention | None:
-        """Return the intervention to apply after a step, or None."""
-        for act in self._plan:
-            return act
-        self.is_busy = False
-        return None
-
-
-def _plan(world: World, random: SeededRandom) -> Iterator[Intervention | None]:
+def plan(world: World, random: SeededRandom) -> Iterator[Intervention | None]:
+    """Yield the schedule's interventions, and None for each step between them."""
     newcomer = 4
     yield from _until_leader(world, None)
     yield from _first_write("c1")
     yield add_server(newcomer)
-    yield from _pause(random.between(40, 80))
+    yield from pause(random.between(40, 80))
     yield TransferLeadership(newcomer)
     yield from _until_leader(world, newcomer)
     yield from _first_write("c2")
@@ -76,7 +60,7 @@ def _plan(world: World, random: SeededRandom) -> Iterator[Intervention | None]:
         yield InvokeClient("c3", "put", "x", "last")
     yield Isolate(newcomer)
     yield remove(newcomer, to=newcomer)
-    yield from _pause(random.between(4, 12))
+    yield from pause(random.between(4, 12))
     yield Crash(newcomer)
     yield HealEverything()
     yield Restart(newcomer)
@@ -93,9 +77,4 @@ def _until_leader(world: World, wanted: ServerId | None) -> Iterator[None]:
 def _first_write(client: str) -> Iterator[Intervention | None]:
     """Commit an entry of the leader's term, which a membership change requires if there is no no-op."""
     yield InvokeClient(client, "put", "x", client)
-    yield from _pause(30)
-
-
-def _pause(steps: int) -> Iterator[None]:
-    for _ in range(steps):
-        yield None
+    yield from pause(30)

@@ -6,11 +6,11 @@ from typing import Final, Protocol
 
 from raft_core.check import Checks, Finding
 from raft_core.edition import checks_of, first_world
-from raft_core.explore import convergence, removals
+from raft_core.explore import compactions, convergence, removals
 from raft_core.explore.adversary import Adversary
+from raft_core.explore.planned import Planned
 from raft_core.explore.prefix import DirectedPrefix
 from raft_core.explore.priorities import Priorities
-from raft_core.explore.removals import Removals
 from raft_core.explore.seeded_random import SeededRandom
 from raft_core.explore.situation import draw_scenario, preparations
 from raft_core.explore.stories import STORIES, Story
@@ -22,7 +22,7 @@ from raft_core.sim.step import Step, happen
 from raft_core.sim.world import World
 
 STEPS: Final = 200
-STRATEGIES: Final = ("faults", "priorities", "prefix", "removals")
+STRATEGIES: Final = ("faults", "priorities", "prefix", "removals", "compactions")
 PORTFOLIO: Final = "portfolio"
 REMOVALS_EVERY: Final = 8
 """The portfolio uses the `removals` strategy once in this many schedules."""
@@ -82,13 +82,15 @@ def run_schedule(
     players: Players | None = None,
     spares: Callable[[Intervention], bool] | None = None,
     edition: int = EDITION,
+    adapt: Callable[[Scenario], Scenario] | None = None,
 ) -> Outcome:
     """Run the schedule of a seed against a variant.
 
     The run stops at the first violation of a `wanted` property, or of any property if none is named. With a `given`
     cluster, it first sets the variant and the drawn options. With `converge`, it heals all faults at the end and
     reports a `liveness` finding if the cluster does not recover. `players` replace the built-in servers, and `spares`
-    selects the interventions never to apply to them. Raises ValueError for an unknown variant or strategy.
+    selects the interventions never to apply to them. `adapt` changes the drawn cluster. Raises ValueError for an
+    unknown variant or strategy.
     """
     if strategy != PORTFOLIO and strategy not in STRATEGIES:
         raise ValueError(f"{strategy!r} is not a strategy; strategies are {', '.join(STRATEGIES)} and {PORTFOLIO}")
@@ -105,8 +107,12 @@ def run_schedule(
         scenario = story.fit(scenario, smallest, largest)
     if chosen == "removals":
         scenario = removals.fit(scenario)
+    if chosen == "compactions":
+        scenario = compactions.fit(scenario)
     if players is not None:
         scenario = players.fit(scenario)
+    if adapt is not None:
+        scenario = adapt(scenario)
     first = preparations(given, scenario) if given is not None else []
     world = first_world(given or scenario, players)
     world.is_recorded = players is not None
@@ -126,7 +132,9 @@ def _opponent(strategy: str, world: World, random: SeededRandom, story: Story) -
     if strategy == "priorities":
         return Priorities(world, random)
     if strategy == "removals":
-        return Removals(world, random)
+        return Planned(removals.plan(world, random))
+    if strategy == "compactions":
+        return Planned(compactions.plan(world, random))
     return DirectedPrefix(world, random, story) if strategy == "prefix" else Adversary(world, random)
 
 

@@ -21,6 +21,10 @@ class AnswerFormatError(ValueError):
     """Raised for a malformed answer. The message names the field, its value and the valid values."""
 
 
+class NotJsonError(AnswerFormatError):
+    """Raised for a line that is not JSON at all."""
+
+
 class Entry:
     """A log entry as a program reports it. A no-op has no command or servers, and `index` is 0 if omitted."""
 
@@ -95,7 +99,7 @@ def read_answer(text: str) -> Answer:
     try:
         said = _json_of(text)
     except (ValueError, RecursionError):
-        raise AnswerFormatError(
+        raise NotJsonError(
             "its answer is not JSON; print remarks to stderr, and nothing but answers to stdout"
         ) from None
     if not isinstance(said, dict):

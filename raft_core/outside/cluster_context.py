@@ -1,10 +1,14 @@
 """State shared by the program-run servers of one cluster: the command registry and the observers."""
 
+from collections import Counter
+from collections.abc import Sequence
 from typing import Protocol
 
+from raft_core import event as happened
 from raft_core.node import Node
 from raft_core.outside.moment import Moment
 from raft_core.outside.texts import Texts
+from raft_core.role import LEADER
 from raft_core.sim.server import Server
 from raft_core.sim.world import World
 
@@ -17,10 +21,34 @@ class Witness(Protocol):
 
 
 class ClusterContext:
-    """The state that a cluster's program-run servers share."""
+    """The state that a cluster's program-run servers share. `coverage` counts what they have been through."""
 
-    __slots__ = ("texts", "witnesses")
+    __slots__ = ("coverage", "texts", "witnesses")
 
-    def __init__(self, witnesses: tuple[Witness, ...] = ()) -> None:
+    def __init__(self, witnesses: tuple[Witness, ...] = (), coverage: "Counter[str] | None" = None) -> None:
         self.texts = Texts()
         self.witnesses = witnesses
+        self.coverage: Counter[str] = Counter() if coverage is None else coverage
+
+    def count(self, events: Sequence[happened.Event], node: Node, *, is_restart: bool) -> None:
+        """Add the events of one answer to `coverage`."""
+        coverage, leads = self.coverage, node.role.kind == LEADER
+        if is_restart:
+            coverage["crashes"] += 1
+        for event in events:
+            if isinstance(event, happened.MessageSent):
+                continue
+            if isinstance(event, happened.BecameLeader):
+                coverage["elections"] += 1
+            elif isinstance(event, happened.CommitAdvanced) and leads:
+                coverage["commits"] += 1
+            elif isinstance(event, happened.EntriesTruncated):
+                coverage["logs_repaired"] += 1
+            elif isinstance(event, happened.ConfigurationAppended) and leads:
+                coverage["changes"] += 1
+            elif isinstance(event, happened.SnapshotInstalled):
+                coverage["snapshots_installed"] += 1
+            elif isinstance(event, happened.SnapshotTaken):
+                coverage["snapshots_taken"] += 1
+                if node.configurations[-1][0] > event.index:
+                    coverage["snapshots_during_changes"] += 1

@@ -1,7 +1,5 @@
 """Application of a program's answer to the node, the network, the state machine and the clients."""
 
-from typing import Final
-
 from raft_core import event as happened
 from raft_core.ids import NOBODY, ServerId
 from raft_core.log import same_entry
@@ -19,8 +17,6 @@ from raft_core.role import FOLLOWER
 from raft_core.sim.server import Server
 from raft_core.sim.world import World
 
-STATE: Final = ("term", "role", "vote")
-
 
 def take_effect(player: Player, world: World, machine: Server, answer: Answer, cause: object, starts: bool) -> None:
     """Apply an answer to the message or command `cause`. Raises `ProgramError`."""
@@ -34,6 +30,7 @@ def take_effect(player: Player, world: World, machine: Server, answer: Answer, c
         # A follower's refusal of a command is frequent and changes no state, so reply at once.
         reply(world, machine.id, cause, "not_leader", None, 0, answer.leader or NOBODY)
         return
+    _note_habits(player, answer, cause)
     try:
         _report(player, world, machine, answer, cause, starts)
         if answer.apply:
@@ -54,32 +51,54 @@ def reply(
     world.answers.append(Reply(server, command.client_id, command.serial_number, outcome, result, hint, index))
 
 
+def _note_habits(player: Player, answer: Answer, cause: object) -> None:
+    """Record what an answer reveals, which determines the properties that can be checked."""
+    for name, value in (("term", answer.term), ("role", answer.role), ("vote", answer.vote), ("log", answer.log)):
+        if value is not None:
+            player.note(name)
+    # A commitIndex means nothing to the checkers without the entries that it refers to.
+    if answer.commit is not None and "log" in player.tells:
+        player.note("commit")
+    if answer.apply:
+        player.note("applies later" if cause is None else "applies at once")
+    if answer.role == "candidate":
+        player.note("candidate")
+    if isinstance(cause, RequestVoteReply):
+        player.note("vote replies")
+    if answer.send:
+        player.note("messages")
+    if "log" not in player.tells and _may_append(answer, cause):
+        player.note("entries")
+    if answer.write:
+        player.note("disk")
+
+
+def _may_append(answer: Answer, cause: object) -> bool:
+    """Return whether an input may have put entries into a log that the program does not report."""
+    if isinstance(cause, AppendEntries):
+        logged = program_messages.logged_message_of(cause.payload, cause.source, cause.target)
+        return logged is not None and bool(logged.count)
+    return answer.role == "leader" or (isinstance(cause, Command) and answer.leader is None)
+
+
 def _report(player: Player, world: World, machine: Server, answer: Answer, cause: object, starts: bool) -> None:
     """Copy the state that the program reported into the node."""
     node, events = machine.node, world.events
-    report = Report(machine, answer, world.time_us, events)
+    report = Report(machine, answer, world.time_us, events, has_log="log" in player.tells)
     if starts:
         player.forgotten = report.forgotten()
-    if len(player.tells) < len(STATE):
-        player.tells |= {name for name in STATE if getattr(answer, name) is not None}
     report.term()
     if isinstance(cause, RequestVoteReply) and cause.term == node.current_term:
         report.count(cause.source, granted=cause.vote_granted)
     elif isinstance(cause, AppendEntries | InstallSnapshot) and cause.term == node.current_term:
         node.leader_id = cause.source
-    told = len(events)
     resigns = report.resigns
     if not resigns:
         report.role()
-    if player.is_opaque:
-        # The program's messages are opaque, so its votes are unknown and the election cannot be checked.
-        events[told:] = [event for event in events[told:] if not isinstance(event, happened.BecameLeader)]
     _compact(player, report, answer, starts=starts)
     if answer.log is not None:
-        player.tells_log = True
         report.entries(player.context.texts)
-    if answer.commit is not None:
-        player.tells_commit = True
+    if "commit" in player.tells:
         report.commit()
     if resigns:
         report.role()
@@ -92,6 +111,9 @@ def _compact(player: Player, report: Report, answer: Answer, *, starts: bool) ->
     if starts:
         # A new process starts with an empty state machine, unless it restores a snapshot.
         report.node.machine = Machine()
+        if "log" not in player.tells:
+            # Such a log consists of the applied entries, and the new process has applied none.
+            report.node.change_log().keep_until(report.node.log.base_index)
     if answer.restore is not None:
         try:
             report.install(*unpacked(answer.restore[1]), starts=starts)
@@ -113,17 +135,17 @@ def _apply(player: Player, world: World, machine: Server, answer: Answer) -> Non
     for place, told in enumerate(answer.apply):
         if told.index != first + place:
             raise ProgramError(f"it applies index {told.index} right after index {first + place - 1}")
-    if not player.tells_log:
+    if "log" not in player.tells:
         entry = node.log.entry(first - 1) if node.log.base_index < first - 1 <= node.log.last_index else None
         for told in answer.apply:
             entry = texts.entry(entry, Entry(told.index, 0, told.command, told.servers))
             append_applied_entry(node, told.index, entry)
-    if not player.tells_commit and last > node.commit_index:
+    if "commit" not in player.tells and last > node.commit_index:
         world.events.append(happened.CommitAdvanced(node.id, node.commit_index, last))
         node.commit_index = last
     repeated: list[int] = []
     for told in answer.apply:
-        if player.tells_log:
+        if "log" in player.tells:
             _compare(player, node, told)
         if told.command is not None:
             _execute(player, world, machine, texts.command(told.command), told.index, repeated)

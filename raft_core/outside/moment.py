@@ -18,6 +18,10 @@ class ProgramError(Exception):
         self.says = says
 
 
+class ProgramOutputError(ProgramError):
+    """Raised when a program prints something that is not exactly one line."""
+
+
 class ProgramTimeoutError(ProgramError):
     """Raised when a program does not answer in time."""
 

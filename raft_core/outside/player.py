@@ -1,6 +1,6 @@
 """The state of a program-run server: its position in the input tree, its disk, timers and pending answers."""
 
-from typing import Any
+from typing import Any, Final
 
 from raft_core.ids import ServerId
 from raft_core.outside.cluster_context import ClusterContext
@@ -10,6 +10,9 @@ from raft_core.sim import chance
 from raft_core.sim.external_server import ExternalServer
 from raft_core.sim.server import Server
 from raft_core.sim.world import World
+
+MANUAL_TIMERS: Final = ("election", "heartbeat")
+"""The timers that `timers=manual` holds back. No directive fires a program's other timers, so they keep running."""
 
 
 class Held:
@@ -34,7 +37,7 @@ class Player(ExternalServer):
     - `offers`: the snapshots that the program has been offered and may still adopt.
     - `asked_until`: the index of the last snapshot scheduled by `snapshot_every`.
     - `sent`: the number of messages since `sent_since_us`, to detect flooding.
-    - `tells`: which of term, role and vote the program has ever reported.
+    - `tells`: the fields that the program has ever reported, and the habits that `reveals` derives state from.
     - `members`: the initial voters, as far as this server knew them.
     """
 
@@ -47,7 +50,6 @@ class Player(ExternalServer):
         "conversation",
         "disk",
         "held",
-        "is_opaque",
         "issued",
         "latest",
         "members",
@@ -56,8 +58,6 @@ class Player(ExternalServer):
         "sent_since_us",
         "starts",
         "tells",
-        "tells_commit",
-        "tells_log",
         "timers",
         "took_effect_at",
         "wants",
@@ -75,7 +75,6 @@ class Player(ExternalServer):
         self.took_effect_at = NEVER
         self.wants: frozenset[str] = frozenset()
         self.tells: frozenset[str] = frozenset()
-        self.tells_log = self.tells_commit = False
         # Volatile state.
         self.at: Moment | None = None
         self.held: tuple[Held, ...] = ()
@@ -83,7 +82,6 @@ class Player(ExternalServer):
         self.accepted: frozenset[tuple[str, int]] = frozenset()
         self.offers: tuple[tuple[int, str], ...] = ()
         self.asked_until = 0
-        self.is_opaque = False
         self.sent = self.sent_since_us = 0
         # For each timer: its deadline, and the range from which its duration was drawn.
         self.timers: dict[str, tuple[int, int, int]] = {}
@@ -93,7 +91,7 @@ class Player(ExternalServer):
         twin = self._after_crash()
         twin.trouble, twin.forgotten = self.trouble, self.forgotten
         twin.at, twin.held, twin.latest, twin.accepted = self.at, self.held, self.latest, self.accepted
-        twin.offers, twin.asked_until, twin.is_opaque = self.offers, self.asked_until, self.is_opaque
+        twin.offers, twin.asked_until = self.offers, self.asked_until
         twin.sent, twin.sent_since_us = self.sent, self.sent_since_us
         twin.timers, twin._due = self.timers.copy(), self._due
         return twin
@@ -108,12 +106,26 @@ class Player(ExternalServer):
         twin = type(self)(self.conversation, self.context)
         twin.disk, twin.members = self.disk, self.members
         twin.starts, twin.issued, twin.took_effect_at = self.starts, self.issued, self.took_effect_at
-        twin.wants, twin.tells_log, twin.tells_commit = self.wants, self.tells_log, self.tells_commit
-        twin.tells = self.tells
+        twin.wants, twin.tells = self.wants, self.tells
         return twin
 
     def takes(self, input_: str) -> bool:
         return input_ in self.wants
+
+    def reveals(self, state: str) -> bool:
+        tells = self.tells
+        if state == "commit":
+            # Applied entries show commitIndex, unless the program applies them some time after it commits them.
+            return "commit" in tells or ("applies at once" in tells and "applies later" not in tells)
+        if state == "ballots":
+            # The votes that elected a leader are known if it was seen to be a candidate and to receive them.
+            return "candidate" in tells and "vote replies" in tells
+        return state in tells
+
+    def note(self, habit: str) -> None:
+        """Add a reported field or a habit to `tells`."""
+        if habit not in self.tells:
+            self.tells |= {habit}
 
     # Timers.
 
@@ -126,7 +138,8 @@ class Player(ExternalServer):
 
     def delay(self, by_us: int) -> None:
         self.timers = {name: (due + by_us, least, most) for name, (due, least, most) in self.timers.items()}
-        self.find_due()
+        if self.due_us() != NEVER:
+            self._due = self.due_us() + by_us, self.due_timer
 
     def set_timer(self, world: World, machine: Server, name: str, least: int, most: int) -> None:
         """Start a timer with a random duration in the given range. Call `find_due` after setting timers."""
@@ -136,7 +149,8 @@ class Player(ExternalServer):
         # A timer with a zero timeout would fire again at the same instant, forever.
         self.timers[name] = machine.local_us(world.time_us) + max(1, after), least, most
 
-    def find_due(self) -> None:
+    def find_due(self, world: World) -> None:
         """Update the cached next timer."""
-        due = [(timer[0], name) for name, timer in self.timers.items()]
+        held_back = MANUAL_TIMERS if world.settings.timers == "manual" else ()
+        due = [(timer[0], name) for name, timer in self.timers.items() if name not in held_back]
         self._due = min(due) if due else (NEVER, "")

@@ -1,6 +1,7 @@
 """A cluster whose servers are all run by one program. Answers are cached, so that runs can be replayed."""
 
 from abc import abstractmethod
+from collections import Counter
 from dataclasses import replace
 
 from raft_core.ids import ServerId
@@ -16,11 +17,14 @@ class ProgramCluster(Players, Conversation):
     """Runs successive clusters with one program. Subclasses implement the communication with it.
 
     With `remembers`, answers are cached until the next cluster begins. Changes to `witnesses` apply to the next
-    cluster.
+    cluster. `coverage` counts what the servers of all clusters have been through. `was_slow` is true if
+    the program timed out in the latest cluster, and `was_garbled` if it printed something besides its answers.
     """
 
     def __init__(self, remembers: bool = True) -> None:
         self.witnesses: tuple[Witness, ...] = ()
+        self.coverage: Counter[str] = Counter()
+        self.was_slow = self.was_garbled = False
         self._remembers = remembers
         self._starts: dict[bytes, Moment | ProgramError] = {}
 
@@ -41,7 +45,8 @@ class ProgramCluster(Players, Conversation):
 
     def begin(self) -> ExternalCluster:
         self._starts = {}
-        return ProgramServers(self, ClusterContext(self.witnesses))
+        self.was_slow = self.was_garbled = False
+        return ProgramServers(self, ClusterContext(self.witnesses, self.coverage))
 
     def ask(self, server: ServerId, at: Moment | None, line: bytes) -> Moment:
         known = self._starts if at is None else at.next

@@ -13,12 +13,12 @@ from raft_core.configuration import Change
 from raft_core.event import WriteStarted
 from raft_core.ids import SERVER_NAMES, ServerId
 from raft_core.machine import Command
-from raft_core.messages import Carrier, ProgramMessage
+from raft_core.messages import Carrier
 from raft_core.node import Write
 from raft_core.outside.cluster_context import ClusterContext
 from raft_core.outside.effect import reply, take_effect
 from raft_core.outside.moment import Conversation, Moment, ProgramError
-from raft_core.outside.player import Held, Player
+from raft_core.outside.player import MANUAL_TIMERS, Held, Player
 from raft_core.outside.texts import packed
 from raft_core.protocol.clients import on_command, on_local_read
 from raft_core.protocol.dispatch import receive
@@ -64,14 +64,16 @@ class ProgramServer(Player):
                 reply(world, machine.id, input_, "ok", state.machine.read(input_.key), state.last_applied)
             elif handle is start_timers:
                 for name, (_, least, most) in self.timers.items():
-                    self.set_timer(world, machine, name, least, most)
-                self.find_due()
+                    if name in MANUAL_TIMERS:
+                        self.set_timer(world, machine, name, least, most)
+                self.find_due(world)
             else:
                 self._tell(world, machine, handle, input_)
         except ProgramError as trouble:
             stop(world, machine.id)
+            ending = "" if trouble.says.endswith("?") else "."
             if machine.external is not None:
-                machine.external.trouble = f"{machine.node.name}: {trouble.says}."
+                machine.external.trouble = f"{machine.node.name}: {trouble.says}{ending}"
         else:
             world.set_alarm(machine)
 
@@ -87,8 +89,10 @@ class ProgramServer(Player):
             else:
                 self.set_timer(world, machine, name, *span)
                 machine.node.timer_armed_at_position = world.position
+                if name in MANUAL_TIMERS:
+                    self.note(name)
         if moment.answer.timers or "timer" in told:
-            self.find_due()
+            self.find_due(world)
         self._count(world, moment)
         cause = input_.command if isinstance(input_, ReadRequest) else input_
         if moment.answer.write or self.held or self.took_effect_at == world.position:
@@ -109,7 +113,6 @@ class ProgramServer(Player):
     ) -> dict[str, object] | None:
         """Return the program's input for a handler call, or None if the program does not need one."""
         if handle is receive and isinstance(input_, Carrier):
-            self.is_opaque = self.is_opaque or isinstance(input_, ProgramMessage)
             return {"receive": {"from": SERVER_NAMES[input_.source], "message": input_.payload}}
         if handle is on_election_timer or handle is on_leader_timer:
             due_us, name = self.due_us(), self.due_timer
@@ -195,7 +198,9 @@ class ProgramServer(Player):
         self.latest = moment, cause
         witnesses = self.context.witnesses
         before = machine.node.copy() if witnesses else None
+        first_event = len(world.events)
         take_effect(self, world, machine, moment.answer, cause, starts=moment.starts)
+        self.context.count(world.events[first_event:], machine.node, is_restart=moment.starts and self.starts > 1)
         self._offer_snapshot(world, machine)
         if before is not None:
             for witness in witnesses:

@@ -17,7 +17,7 @@ from raft_core.outside.program_messages import logged_message_of
 from raft_core.protocol.dispatch import receive
 from raft_core.protocol.pre_votes import on_election_by_hand
 from raft_core.reaction import Reaction
-from raft_core.role import LEADER, PRE_CANDIDATE, ROLE_NAMES, Leader, Progress
+from raft_core.role import FOLLOWER, LEADER, PRE_CANDIDATE, ROLE_NAMES, Leader, Progress
 from raft_core.rules import RAFT
 from raft_core.sim.server import Server
 from raft_core.sim.world import World
@@ -31,9 +31,20 @@ DECIDES: Final[dict[str, tuple[str, ...]]] = {
     "last entry": ("merged_log",),
     "commitIndex": ("may_commit", "follower_commit_index"),
     "currentTerm": ("observed_term", "may_campaign"),
-    "role": ("wins_election", "counts_vote", "steps_down", "accepts_entries", "may_campaign"),
+    "role": ("wins_election", "counts_vote", "steps_down", "may_campaign"),
 }
 """The rules that determine each compared value."""
+TIMER: Final = "election timer"
+_FOLLOWS_FROM: Final[dict[str, tuple[str, ...]]] = {
+    "vote granted": ("currentTerm",),
+    "success": ("currentTerm",),
+    "votedFor": ("currentTerm", "vote granted"),
+    "role": ("currentTerm",),
+    "last entry": ("currentTerm", "success"),
+    "commitIndex": ("currentTerm", "success", "last entry"),
+    TIMER: ("currentTerm", "vote granted", "success", "role"),
+}
+"""For each value, the values that make it differ as a mere consequence."""
 _BY_LOG: Final = frozenset({"vote granted", "votedFor", "success", "last entry", "commitIndex"})
 """The compared values that depend on log contents."""
 
@@ -68,10 +79,19 @@ class Comparison:
         """The first value that differs, if any."""
         return next((row for row in self.rows if row.differs), None)
 
+    @property
+    def causes(self) -> list[Compared]:
+        """The values that differ, except those that only follow from another difference."""
+        differing = {row.what for row in self.rows if row.differs}
+        return [row for row in self.rows if row.differs and differing.isdisjoint(_FOLLOWS_FROM.get(row.what, ()))]
+
 
 @dataclass(slots=True, frozen=True)
 class Deviation:
-    """A point where a program deviates from Figure 2: the time, the input, the difference and the deciding clause."""
+    """A point where a program deviates from Figure 2: the time, the input, the difference and the deciding clause.
+
+    `what` is the value that differs. Deviations of the same `kind` probably come from the same line of the program.
+    """
 
     time_us: int
     position: int
@@ -79,6 +99,8 @@ class Deviation:
     about: str
     differs: str
     clause: str
+    what: str = ""
+    kind: str = ""
 
     @property
     def says(self) -> str:
@@ -96,6 +118,14 @@ class Reference:
         # The matchIndex of each follower, by leader and term.
         self._match: dict[tuple[ServerId, int], dict[ServerId, int]] = {}
 
+    @property
+    def kinds(self) -> list[Deviation]:
+        """The first deviation of each kind, in order."""
+        first: dict[str, Deviation] = {}
+        for deviation in self.deviations:
+            first.setdefault(deviation.kind, deviation)
+        return list(first.values())
+
     def saw(self, world: World, before: Node, machine: Server, moment: Moment, cause: object) -> None:
         """Compare an answer that has taken effect, and record any deviation."""
         match = self._match.setdefault((before.id, before.current_term), {})
@@ -103,15 +133,17 @@ class Reference:
         self.latest = compare(world, before, machine.node, moment, cause, match)
         if isinstance(cause, AppendEntriesReply) and cause.success and cause.term == was_in:
             match[cause.source] = max(match.get(cause.source, 0), cause.match_index)
-        row = self.latest.difference if self.latest is not None else None
-        if self.latest is not None and row is not None:
+        if self.latest is None:
+            return
+        for row in self.latest.causes:
             differs = f"{row.what}: your program {row.yours}, Figure 2 {row.reference}"
-            clause = _clause(self.latest.verdicts, row.what)
+            clause = _reason(row, cause, was_in) or _clause(self.latest.verdicts, row.what)
             if row.what == "vote granted" and row.yours == "no" and voted_for and machine.node.current_term > was_in:
                 name = SERVER_NAMES[voted_for]
                 clause = f"A new term clears votedFor, which was {name} in term {was_in} (Figure 2, State). {clause}"
-            about = self.latest.about
-            self.deviations.append(Deviation(world.time_us, world.position, before.id, about, differs, clause))
+            where = world.time_us, world.position, before.id
+            kind = _kind(row, cause, was_in)
+            self.deviations.append(Deviation(*where, self.latest.about, differs, clause, row.what, kind))
 
 
 def compare(
@@ -125,6 +157,9 @@ def compare(
     if not isinstance(player, Player) or "term" not in player.tells:
         return None
     uncheckable = _uncomparable(player, before, cause)
+    timer = _timer(before, moment, cause, _sent(world.events)) if player.reveals("election") else []
+    # Whether the program saves its log is a matter of `durability`, not of how it counts.
+    before.durable_index = before.log.last_index
     listener = Listener()
     reaction = Reaction(before, RAFT, world.options, world.time_us, world.position, [], [], listener)
     if isinstance(cause, RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply):
@@ -146,7 +181,36 @@ def compare(
         for name, value in mine.items()
         if name in theirs
     ]
-    return Comparison(about, rows, _once(listener.verdicts))
+    if "last entry" not in uncheckable:
+        rows += _overstated_match(after, cause, _sent(world.events))
+    return Comparison(about, [*rows, *timer], _once(listener.verdicts))
+
+
+def _timer(before: Node, moment: Moment, cause: object, sent: Sequence[Message]) -> list[Compared]:
+    """Compare whether a request restarts the election timer, where Figure 2 decides that."""
+    if isinstance(cause, AppendEntries):
+        is_due = cause.term >= before.current_term
+    elif isinstance(cause, RequestVote):
+        is_due = any(isinstance(reply, RequestVoteReply) and reply.vote_granted for reply in sent)
+    else:
+        return []
+    if not is_due and before.role.kind != FOLLOWER:
+        # A leader or candidate may step down here, and begins to wait as a follower.
+        return []
+    words = {True: "restarted", False: "left running"}
+    return [Compared(TIMER, words[moment.answer.timers.get("election") is not None], words[is_due])]
+
+
+def _overstated_match(after: Node, cause: object, sent: Sequence[Message]) -> list[Compared]:
+    """Compare a reply's matchIndex if it claims more than the request and the committed entries prove."""
+    if not isinstance(cause, AppendEntries):
+        return []
+    proven = cause.prev_log_index + len(cause.entries)
+    return [
+        Compared("matchIndex", str(reply.match_index), str(proven))
+        for reply in sent
+        if isinstance(reply, AppendEntriesReply) and reply.match_index > max(proven, after.commit_index)
+    ]
 
 
 def _uncomparable(player: Player, node: Node, cause: object) -> set[str]:
@@ -156,11 +220,17 @@ def _uncomparable(player: Player, node: Node, cause: object) -> set[str]:
     """
     names = {name for field, name in (("role", "role"), ("vote", "votedFor")) if field not in player.tells}
     logged = logged_message_of(cause.payload, cause.source, cause.target) if isinstance(cause, Carrier) else None
+    if not player.reveals("candidate"):
+        names.add("role")
+    if "applies later" in player.tells and "commit" not in player.tells:
+        names.add("commitIndex")
     if logged is None:
         return names
     if "vote" not in player.tells:
         names.add("vote granted")
-    if not player.tells_log and (node.log.last_index or logged.prev_index or logged.count):
+    if "log" not in player.tells and (
+        "entries" in player.tells or node.log.last_index or logged.prev_index or logged.count
+    ):
         names |= _BY_LOG
     if isinstance(cause, AppendEntries):
         if cause.prev_log_index and None in (logged.prev_index, logged.prev_term):
@@ -226,12 +296,50 @@ def _words(value: object) -> str:
     return str(value)
 
 
+def _kind(row: Compared, cause: object, was_in: int) -> str:
+    """Classify a difference by its input and its value, without the numbers."""
+    if isinstance(cause, Carrier):
+        age = "stale " if cause.term < was_in else ""
+        input_ = "newer term" if row.what == "currentTerm" and not age else f"{age}{cause.type_name}"
+    else:
+        input_ = "timeout"
+    has_numbers = any(letter.isdigit() for letter in row.yours + row.reference)
+    return f"{input_}: {row.what}" if has_numbers else f"{input_}: {row.what} {row.yours}"
+
+
+def _reason(row: Compared, cause: object, was_in: int) -> str:
+    """Return the sentence of Figure 2 for a difference that no single clause of the reference explains, or ""."""
+    if row.what == TIMER:
+        return (
+            "A server restarts its election timer when it grants a vote or hears from the current leader, and at no "
+            "other request (Figure 2, Followers)."
+        )
+    if row.what == "matchIndex":
+        return "A request proves only that the logs match up to its last entry; later entries may be stale (5.3)."
+    if not isinstance(cause, Carrier) or row.what not in ("currentTerm", "role"):
+        return ""
+    if cause.term > was_in:
+        return "A request or reply with a newer term makes a server a follower in that term (Figure 2, All Servers)."
+    if cause.term < was_in:
+        return "A message of an older term changes nothing (5.1)."
+    if isinstance(cause, AppendEntries):
+        return "A candidate that hears from the leader of its term becomes a follower (Figure 2, Candidates)."
+    if (row.yours, row.reference) == ("follower", "candidate"):
+        return "A server stays a candidate until it wins, hears from a leader, or its timer runs out (5.2)."
+    return ""
+
+
 def _clause(verdicts: Sequence[Verdict], name: str) -> str:
     """Return the clause that determines the value `name`, with its citation."""
-    for rule in DECIDES[name]:
+    for rule in DECIDES.get(name, ()):
         for verdict in reversed(verdicts):
             deciding = verdict.deciding
+            if verdict.rule == rule == "may_commit" and verdict.holds:
+                # The reference commits too, so its reason would be about another index than the program's.
+                continue
             if verdict.rule == rule and deciding is not None:
                 says = deciding.says[:1].upper() + deciding.says[1:]
                 return f"{says} ({deciding.citation})."
+    if name == "commitIndex":
+        return "A leader commits the highest index of its own term that a majority has acknowledged to it (5.3)."
     return ""

@@ -16,13 +16,28 @@ from raft_core.snapshot import Snapshot
 
 
 class Report(ObservedReaction):
-    """Applies one answer to a server. Unlike an imported log line, an answer is not assumed to be durable."""
+    """Applies one answer to a server. Unlike an imported log line, an answer is not assumed to be durable.
 
-    def __init__(self, server: Server, answer: Answer, time_us: int, events: list[happened.Event]) -> None:
+    Without `has_log`, the terms of entries are unknown, and both entries and snapshots get term 0.
+    """
+
+    def __init__(
+        self, server: Server, answer: Answer, time_us: int, events: list[happened.Event], has_log: bool = True
+    ) -> None:
         seen = Observation(0, SERVER_NAMES[server.id], "", None, answer.term, answer.role, commit=answer.commit)
         super().__init__(server, seen, answer.vote, time_us)
         self.answer = answer
         self.events = events
+        self._has_log = has_log
+        # The disk's contents are opaque, so any write is assumed to save everything that has been reported.
+        self._is_persistent = bool(answer.write)
+
+    def commit(self) -> None:
+        """Apply the reported commitIndex. A snapshot is committed, even if commitIndex starts again from 0."""
+        node, commit = self.node, self.answer.commit
+        if commit is not None and (commit := max(commit, node.snapshot.index)) != node.commit_index:
+            self.events.append(happened.CommitAdvanced(node.id, node.commit_index, commit))
+            node.commit_index = commit
 
     def entries(self, texts: Texts) -> None:
         """Apply the reported log change (5.3) and any configurations in it (dissertation 4.1)."""
@@ -61,7 +76,7 @@ class Report(ObservedReaction):
         """Apply a snapshot that the program has taken, and compact the log (section 7)."""
         if self.answer.snapshot is None or self.answer.snapshot[0] <= self.node.snapshot.index:
             return
-        index, term = self.answer.snapshot
+        index, term = self.answer.snapshot[0], self.answer.snapshot[1] if self._has_log else 0
         node, log = self.node, self.node.change_log()
         if not log.base_index <= index <= log.last_index:
             raise ProgramError(f"it took a snapshot up to index {index}, and its log ends at {log.last_index}")
@@ -82,13 +97,14 @@ class Report(ObservedReaction):
             return
         index = restored[0]
         term = self.answer.snapshot[1] if self.answer.snapshot is not None else node.log.term_at(index)
+        term = term if self._has_log else 0
         node.machine = machine.copy()
         if starts and index == node.snapshot.index:
             node.commit_index = max(node.commit_index, index)
             node.last_applied = index
             return
         log = node.change_log()
-        is_kept = log.base_index <= index <= log.last_index and log.term_at(index) == term
+        is_kept = self._keeps_log(index, term)
         node.snapshot = Snapshot.of(node.machine, index, max(0, term), configuration)
         if is_kept:
             log.discard_until(index)
@@ -100,6 +116,16 @@ class Report(ObservedReaction):
         node.commit_index = node.last_applied = index
         self._is_persistent = True
         self.events.append(happened.SnapshotInstalled(node.id, node.leader_id, index, max(0, term), is_kept))
+
+    def _keeps_log(self, index: int, term: int) -> bool:
+        """Return whether the server keeps its log after an installed snapshot, rightly or not (Figure 13)."""
+        log, change = self.node.log, self.answer.log
+        if not log.base_index <= index <= log.last_index:
+            return False
+        if change is None or index == log.last_index or change[0] > index + 1:
+            return log.term_at(index) == term
+        following = change[1][index + 1 - change[0] :]
+        return bool(following) and following[0].term == log.term_at(index + 1)
 
     def forgotten(self) -> str:
         """Describe the durable entries that a restarted program has lost, or return "" if it has them all."""

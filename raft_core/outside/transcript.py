@@ -29,6 +29,8 @@ class Transcript:
     def __init__(self, reference: Reference) -> None:
         self._reference = reference
         self._lines: list[dict[str, Any]] = []
+        # For each position with an answer, the number of lines up to that answer.
+        self._count_at: dict[int, int] = {}
         self._servers: list[str] = []
         self._started: set[str] = set()
         self._stopped: set[str] = set()
@@ -41,9 +43,13 @@ class Transcript:
         """The log as JSON Lines."""
         return self._log({})
 
-    def of_failure(self, says: str) -> str:
-        """Return the log of a failed test, with the failure message in its first line."""
-        return self._log({"note": {"failed": says}})
+    def of_failure(self, says: str, position: int | None = None) -> str:
+        """Return the log of a failed test. Its first line has the failure message, and the line of the mistake.
+
+        The mistake is the answer that took effect at `position`, or else the last line.
+        """
+        count = len(self._lines) if position is None else self._count_at.get(position, len(self._lines))
+        return self._log({"note": {"failed": says, "line": count + 1}})
 
     def _log(self, note: dict[str, Any]) -> str:
         lines = [{"cluster": self._servers} | note, *self._lines]
@@ -80,6 +86,7 @@ class Transcript:
         self._reference.saw(world, before, machine, moment, cause)
         line["note"] = Account(moment, self._reference.latest).document
         self._lines.append(line)
+        self._count_at[world.position] = len(self._lines)
 
     def look(self, world: World) -> None:
         """Log newly stopped servers and changes to the cut links."""

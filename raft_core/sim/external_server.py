@@ -26,7 +26,7 @@ class ExternalServer(ABC):
 
     @abstractmethod
     def due_us(self) -> int:
-        """Return the local time at which the next timer expires, or NEVER."""
+        """Return the local time at which the next timer expires by itself, or NEVER."""
 
     @property
     @abstractmethod
@@ -36,6 +36,10 @@ class ExternalServer(ABC):
     @abstractmethod
     def delay(self, by_us: int) -> None:
         """Postpone every timer by `by_us` of local time."""
+
+    @abstractmethod
+    def reveals(self, state: str) -> bool:
+        """Return whether the program has revealed a part of its state, such as "log" or "vote"."""
 
     @abstractmethod
     def takes(self, input_: str) -> bool:

@@ -402,7 +402,7 @@ class World:
 
     def set_alarm(self, machine: Server) -> None:
         """Ensure that the queue has an alarm for the server's next timer."""
-        if self.settings.timers == "manual" or not machine.up or machine.paused:
+        if (self.settings.timers == "manual" and machine.external is None) or not machine.up or machine.paused:
             return
         due, server = machine.due_us(), machine.node.id
         if due == NEVER:
@@ -473,7 +473,8 @@ class World:
             return True
         machine = self.server(server)
         due = machine.due_us()
-        if machine.runs and due != NEVER and due <= time_us and self.settings.timers != "manual":
+        is_automatic = self.settings.timers != "manual" or machine.external is not None
+        if machine.runs and due != NEVER and due <= time_us and is_automatic:
             return False
         self.alarms[server] = NEVER
         self.set_alarm(machine)

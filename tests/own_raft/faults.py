@@ -9,15 +9,19 @@ WHOLE: Final = Path(__file__).parent / "programs" / "raft.py"
 
 
 class Fault(NamedTuple):
-    """A fault: its name (a variant's, if there is one), its stage, and the source replacements that cause it."""
+    """A fault: its name (a variant's, if there is one), its stage, and the source replacements that cause it.
+
+    `says` is a part of the first failure's report that leads to the mistake.
+    """
 
     name: str
     stage: str
     changes: tuple[tuple[str, str], ...]
+    says: str = ""
 
 
-def fault(name: str, stage: str, *changes: str) -> Fault:
-    return Fault(name, stage, tuple(zip(changes[::2], changes[1::2], strict=True)))
+def fault(name: str, stage: str, *changes: str, says: str = "") -> Fault:
+    return Fault(name, stage, tuple(zip(changes[::2], changes[1::2], strict=True)), says)
 
 
 PROBES: Final = (
@@ -136,6 +140,224 @@ FAULTS: Final = (
     ),
     fault("waits_at_every_term", "liveness", "self.vote_for(None)\n", "self.vote_for(None)\n        self.wait()\n"),
 )
+
+NO_NOOP: Final = ('self.append({"term": self.term})', "self.on_heartbeat_timer()")
+NEWER_TERM: Final = 'if message["term"] > self.term:'
+
+SUBTLE: Final = (
+    fault(
+        "ignores_term_of_replies",
+        "election",
+        NEWER_TERM,
+        'if message["term"] > self.term and "Reply" not in message["type"]:',
+        says="reply with a newer term",
+    ),
+    fault(
+        "ignores_term_of_vote_replies",
+        "election",
+        NEWER_TERM,
+        'if message["term"] > self.term and message["type"] != "RequestVoteReply":',
+        says="reply with a newer term",
+    ),
+    fault(
+        "candidate_ignores_leader",
+        "election",
+        'self.become("follower")\n        self.leader = leader',
+        "self.leader = leader",
+        says="hears from the leader of its term",
+    ),
+    fault(
+        "candidate_obeys_old_leader",
+        "election",
+        'if asked["term"] < self.term:\n',
+        'if asked["term"] < self.term:\n            if self.role == "candidate":\n'
+        '                self.become("follower")\n',
+        says="older term changes nothing",
+    ),
+    fault(
+        "old_leader_restarts_timer",
+        "election",
+        'if asked["term"] < self.term:\n',
+        'if asked["term"] < self.term:\n            if self.role != "leader":\n                self.wait()\n',
+        says="election timer: your program restarted",
+    ),
+    fault(
+        "vote_restarts_no_timer",
+        "election",
+        "self.vote_for(candidate)\n            self.wait()",
+        "self.vote_for(candidate)",
+        says="election timer: your program left running",
+    ),
+    fault(
+        "heartbeat_clears_vote",
+        "election",
+        "self.leader = leader\n",
+        "self.leader = leader\n        self.vote_for(None)\n",
+        says="no longer has that vote",
+    ),
+    fault(
+        "votes_for_old_candidates",
+        "election",
+        'asked["term"] == self.term and self.vote in',
+        "self.vote in",
+        says="vote granted: your program yes",
+    ),
+    fault(
+        "stands_only_once",
+        "election",
+        'self.wait()\n        if self.role == "leader" or',
+        'if self.role == "leader" or',
+        says="A candidate restarts its election timer",
+    ),
+    fault(
+        "fixed_election_timeout",
+        "election",
+        'start["election_timeout"], start',
+        'start["election_timeout"][0], start',
+        says="Random election timeouts",
+    ),
+    fault(
+        "needs_newer_and_longer_log",
+        "replication",
+        '(asked["last_term"], asked["last_index"]) >= mine',
+        'asked["last_term"] >= mine[0] and asked["last_index"] >= mine[1]',
+        says="vote granted: your program no",
+    ),
+    fault(
+        "heartbeat_skips_check",
+        "replication",
+        "if before > self.last_index() or (before ==",
+        "if before > self.last_index() or (entries and before ==",
+        *NO_NOOP,
+        says="success: your program yes",
+    ),
+    fault(
+        "heartbeat_truncates",
+        "replication",
+        "        match = before + len(entries)\n",
+        "        match = before + len(entries)\n"
+        "        if match < self.last_index():\n            self.replace_after(match, [])\n",
+        says="last entry: your program",
+    ),
+    fault(
+        "commit_goes_back",
+        "replication",
+        'self.commit_until(min(asked["commit"], match))',
+        'self.commit = self.answer["commit"] = min(asked["commit"], match)\n        self.commit_until(0)',
+        says="commitIndex went back",
+    ),
+    fault(
+        "keeps_match_index",
+        "replication",
+        "self.match = dict.fromkeys(self.peers(), 0)",
+        "pass",
+        says="sets every matchIndex to 0",
+    ),
+    fault(
+        "match_is_own_last_index",
+        "replication",
+        'max(self.match.get(peer, 0), reply["match"])\n',
+        "self.last_index()\n",
+        says="commitIndex: your program",
+    ),
+    fault(
+        "saves_term_only_with_vote",
+        "persistence",
+        "self.vote_for(None)\n",
+        'self.vote = self.answer["vote"] = None\n',
+        says="saves currentTerm whenever it changes",
+    ),
+    fault(
+        "candidate_saves_nothing",
+        "persistence",
+        "self.vote_for(self.me)",
+        'self.vote = self.answer["vote"] = self.me',
+        says="own vote in term 1 before that vote was on disk",
+    ),
+    fault(
+        "leader_saves_no_log",
+        "persistence",
+        "        self.save(log=self.log)",
+        '        if self.role != "leader":\n            self.save(log=self.log)',
+        says="on the disk of",
+    ),
+    fault(
+        "saves_only_longer_logs",
+        "persistence",
+        "        self.log = self.log[: index",
+        "        length = len(self.log)\n        self.log = self.log[: index",
+        "        self.save(log=self.log)",
+        "        if len(self.log) > length:\n            self.save(log=self.log)",
+        says="even if it gets no longer",
+    ),
+    fault(
+        "snapshot_has_current_term",
+        "snapshots",
+        "self.entries_after(index), self.term_at(index),",
+        "self.entries_after(index), self.term,",
+        says="with term 2, but the entry there has term 1",
+    ),
+    fault(
+        "applies_snapshot_again",
+        "snapshots",
+        'self.answer["restore"] = {"index": last["index"], "data": last["data"]}',
+        'self.answer["restore"] = {"index": last["index"], "data": last["data"]}\n'
+        '            self.answer["apply"] = [{"index": last["index"]}]',
+        says="Restoring a snapshot sets lastApplied",
+    ),
+    fault(
+        "installed_snapshot_is_not_saved",
+        "snapshots",
+        "if agrees else [])\n",
+        'if agrees else [])\n            self.answer["write"] = {"term": self.term}\n',
+        says="saves a snapshot before it acknowledges",
+    ),
+    fault(
+        "compares_snapshot_with_snapshot",
+        "snapshots",
+        'if last["index"] > self.commit:',
+        'if last["index"] > self.snapshot["index"]:',
+        says="where the snapshot ends",
+    ),
+    fault(
+        "empty_log_has_term_0",
+        "snapshots",
+        "mine = self.term_at(self.last_index()), self",
+        'mine = self.log[-1]["term"] if self.log else 0, self',
+        says="those of the snapshot",
+    ),
+    fault(
+        "install_ignores_configuration",
+        "membership",
+        'last = asked["last"]',
+        'last = {**asked["last"], "servers": self.snapshot["servers"]}',
+        says="InstallSnapshot carries the configuration",
+    ),
+    fault(
+        "snapshot_has_latest_configuration",
+        "membership",
+        "self.term_at(index), self.configuration(index)[1]",
+        "self.term_at(index), self.servers()",
+        says="not the newest one in the log",
+    ),
+    fault(
+        "restart_forgets_configuration",
+        "membership",
+        '        self.log = disk.get("log", [])',
+        '        self.snapshot = {**self.snapshot, "servers": self.first_servers}\n'
+        '        self.log = disk.get("log", [])',
+        says="saves the configuration with its snapshot",
+    ),
+    fault(
+        "every_request_restarts_timer",
+        "liveness",
+        '        self.send(candidate, type="RequestVoteReply"',
+        '        if self.role != "leader":\n            self.wait()\n'
+        '        self.send(candidate, type="RequestVoteReply"',
+        says="election timer: your program restarted",
+    ),
+)
+"""Faults that random schedules find late or never, so each has a script."""
 
 
 def source(fault: Fault) -> str:

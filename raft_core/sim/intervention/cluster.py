@@ -48,7 +48,7 @@ class SetSetting(Intervention):
         """Stop or restart all timers, depending on the `timers` setting."""
         for server in world.members():
             world.alarms[server.id] = NEVER
-            if world.settings.timers == "auto" and server.up:
+            if server.up and (world.settings.timers == "auto" or server.external is not None):
                 world.react(server.id, start_timers, None)
 
 

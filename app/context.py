@@ -8,6 +8,7 @@ from starlette.requests import HTTPConnection
 
 from app.assets.static_files import Files
 from app.classroom.classes import Classes
+from app.courses.registry import Courses
 from app.homework.registry import HomeworkRegistry
 from app.journal import Journal
 from app.languages import COOKIE, Languages, Words
@@ -45,6 +46,7 @@ class Context:
     homework: HomeworkRegistry
     lti: Tool
     grade_sync: GradeSync
+    courses: Courses
     guest: GuestProgram | None = None
     practice: Practice = field(default_factory=Practice)
 

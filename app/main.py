@@ -16,6 +16,7 @@ from starlette.middleware.trustedhost import TrustedHostMiddleware
 from app.assets.static_files import Files
 from app.classroom.classes import Classes
 from app.context import Context
+from app.courses.registry import Courses
 from app.data import data_folder
 from app.homework.registry import HomeworkRegistry
 from app.http.forwarded import ProxyMiddleware
@@ -34,11 +35,13 @@ from app.monitoring.logging_json import RequestLog
 from app.monitoring.loop_lag import measure_loop_lag
 from app.monitoring.metrics import Metrics
 from app.own_raft.live import LOOPBACK, GuestProgram
+from app.practice.service import Practice
 from app.routes.api import api_router, downloads_router, reading_router
 from app.routes.authoring import authoring_router
 from app.routes.classes import control, exports, join
 from app.routes.classes.pages import class_pages_router
 from app.routes.classes.socket import class_socket_router
+from app.routes.courses import ROUTERS as COURSE_ROUTERS
 from app.routes.homework import instructor, student
 from app.routes.homework.pages import homework_pages_router
 from app.routes.homework.problems import homework_problems_router
@@ -124,7 +127,7 @@ def store_added_lessons(library: Library, journal: Journal) -> None:
 
 
 def build_context(settings: Settings, open_journal: OpenJournal | None = None) -> Context:
-    """Create the application's shared services, and restore its classes and homework."""
+    """Create the application's shared services, and restore its classes, homework and courses."""
     metrics = Metrics()
     signer = Signer(settings.data_dir)
     journal = (open_journal or partial(SqliteJournal, settings.data_dir))(commit_lag(metrics.registry).observe)
@@ -138,6 +141,8 @@ def build_context(settings: Settings, open_journal: OpenJournal | None = None) -
     rooms = Rooms(settings, metrics, store)
     classes = Classes(settings, rooms, signer, journal)
     homework = HomeworkRegistry(settings, rooms, signer, journal, library.history)
+    practice = Practice()
+    courses = Courses(settings, classes, homework, practice, library, journal, signer, workers)
     tool = Tool(settings, signer)
     pages = Templates(templates, languages, settings.root_path, lambda: files.address)
     context = Context(
@@ -155,6 +160,8 @@ def build_context(settings: Settings, open_journal: OpenJournal | None = None) -
         homework,
         tool,
         GradeSync(tool, homework, signer, workers),
+        courses,
+        practice=practice,
     )
     restore(context)
     return context
@@ -164,6 +171,7 @@ def restore(context: Context) -> None:
     """Load everything that the journal lists, except rooms, which are loaded when someone enters them."""
     context.classes.restore()
     context.homework.restore()
+    context.courses.restore()
 
 
 async def _keep_running(task: Callable[[], Awaitable[None]]) -> None:
@@ -184,6 +192,7 @@ async def housekeeping(context: Context) -> AsyncIterator[None]:
         context.rooms.save_forever,
         context.classes.tidy_forever,
         context.homework.tidy_forever,
+        context.courses.tick_forever,
         context.grade_sync.run_forever,
         partial(measure_loop_lag, context.metrics),
     ]
@@ -191,6 +200,7 @@ async def housekeeping(context: Context) -> AsyncIterator[None]:
     yield
     for task in tasks:
         task.cancel()
+    context.courses.close()
     await context.rooms.save_all(SAVE_TIMEOUT_S)
     context.classes.close_all()
     context.rooms.close_all()
@@ -211,7 +221,7 @@ def routers(context: Context) -> Iterator[APIRouter]:
         yield authoring_router(context)
     for router in (*join.ROUTERS, *control.ROUTERS, *exports.ROUTERS, class_socket_router):
         yield router(context, context.classes)
-    for each in (*student.ROUTERS, *instructor.ROUTERS):
+    for each in (*student.ROUTERS, *instructor.ROUTERS, *COURSE_ROUTERS):
         yield each(context)
     yield launching.launching_router(context)
     yield choosing.choosing_router(context)

@@ -12,7 +12,7 @@ from ipaddress import ip_network
 from pathlib import Path
 from typing import Any, Final
 
-from pydantic import BaseModel, ConfigDict, Field, ValidationError, field_validator
+from pydantic import BaseModel, ConfigDict, Field, ValidationError, ValidationInfo, field_validator
 
 from raft_core.text import TextError, text_of
 
@@ -27,6 +27,7 @@ GRADE_DAYS: Final = 366
 _PATH: Final = re.compile(r"(?:/[A-Za-z0-9._~-]+)+")
 _ADDRESS: Final = re.compile(r"(?:[A-Za-z0-9._-]+|\[[0-9A-Fa-f:]+\])(?::[0-9]{1,5})?")
 _PASSWORD: Final = re.compile(r"(://[^:/@]*:).*(?=@)|(password\s*=\s*)(?:'[^']*'|[^\s&]*)")
+_HEADER: Final = re.compile(r"[A-Za-z0-9_-]+")
 _ORIGIN: Final = re.compile(r"https?://(?:\*\.)?[a-z0-9-]+(?:\.[a-z0-9-]+)*(?::[0-9]{1,5})?")
 
 
@@ -65,7 +66,7 @@ class Settings(BaseModel):
     max_openings: int = Field(600, ge=1, le=100_000, description="rooms opened a minute, from one address")
     max_connections: int = Field(1_000, ge=1, le=100_000, description="viewers connected at a time, from one address")
     max_classes: int = Field(50, ge=0, le=10_000, description="classes open at a time")
-    max_members: int = Field(400, ge=1, le=100_000, description="members of one class")
+    max_members: int = Field(400, ge=1, le=100_000, description="members of one class or homework outside a course")
     class_days: int = Field(CLASS_DAYS, ge=1, le=3_650, description="days that a class stays open and its cookies last")
     max_frame_bytes: int = Field(65_536, ge=1_024, le=16_777_216, description="size of one frame from a browser")
     idle_minutes: int = Field(120, ge=1, le=100_000, description="minutes without viewers before a room is unloaded")
@@ -91,6 +92,9 @@ class Settings(BaseModel):
     )
     lease_seconds: float = Field(
         5.0, ge=2, le=600, description="seconds before other servers take over from a silent one"
+    )
+    sign_on_header: str = Field(
+        "", description="header in which trusted proxies name the signed-on user, such as X-Forwarded-Email"
     )
 
     @property
@@ -144,6 +148,15 @@ class Settings(BaseModel):
                 ip_network(each)
             except ValueError as error:
                 raise ValueError(f"{error}; expected addresses or networks such as 127.0.0.1 or 10.0.0.0/8") from None
+        return value
+
+    @field_validator("sign_on_header")
+    @classmethod
+    def _trusted_header(cls, value: str, info: ValidationInfo) -> str:
+        if value and not _HEADER.fullmatch(value):
+            raise ValueError("expected the name of a header, such as X-Forwarded-Email")
+        if value and info.data.get("trusted_proxies") == ():
+            raise ValueError("the header is believed only from trusted_proxies, so set those too")
         return value
 
     @field_validator("log_level")

@@ -54,7 +54,7 @@ NOT_RELIED_ON: Final[Mapping[type, Sequence[str]]] = {
     server.Why: ("played",),
     server.Goal: ("late", "missed_at_position", "missed_at_us"),
     server.Question: ("decided_on",),
-    classroom.Head: ("refused", "low_limits", "problem", "demonstration"),
+    classroom.Head: ("refused", "low_limits", "problem", "demonstration", "course"),
     EVENT_MODELS["EntriesApplied"]: ("repeated",),
     EVENT_MODELS["ClientCompleted"]: ("server",),
 }

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import csv
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator, Container, Iterator
 from dataclasses import dataclass
 from io import StringIO
 from time import gmtime, time
@@ -47,18 +47,22 @@ class Job:
 
 
 async def archive(
-    session: ClassSession, signer: Signer, names: bool, lost: list[Job] | None = None
+    session: ClassSession,
+    signer: Signer,
+    names: bool,
+    lost: list[Job] | None = None,
+    only: Container[str] | None = None,
 ) -> AsyncIterator[bytes]:
     """Yield the archive in chunks: the traces of the class, of private rooms, and of answers given while following.
 
-    Rooms that cannot be opened are appended to `lost`.
+    Rooms that cannot be opened are appended to `lost`. `only` restricts it to the students with these member IDs.
     """
     sink = _Sink()
     index = StringIO()
     table = csv.writer(index)
     table.writerow(COLUMNS)
     with ZipFile(sink, "w", ZIP_DEFLATED) as folder:
-        for job in _jobs(session):
+        for job in _jobs(session, only):
             was_awake = session.known_room(job.room) is not None
             room = await session.woken(job.room)
             participant = job.member.name if names else job.member.pseudonym
@@ -86,11 +90,13 @@ async def archive(
     yield sink.take()
 
 
-def _jobs(session: ClassSession) -> Iterator[Job]:
+def _jobs(session: ClassSession, only: Container[str] | None) -> Iterator[Job]:
     state, presenter = session.state, session.state.presenter
     if presenter is not None:
         yield from (Job("class", presenter, each) for each in state.rounds)
     for member in state.students:
+        if only is not None and member.id not in only:
+            continue
         yield from (Job("own", member, state.rounds[private.round], private) for private in member.rooms)
         for each in state.rounds:
             if any(_ballot(poll, member) for poll in each.polls.values()):

@@ -125,6 +125,8 @@ class Classes(Registry[ClassSession]):
     def expires_at(self, session: ClassSession) -> int:
         """Return when the class will be deleted, unless its members work in it again."""
         state = session.state
+        if state.course:
+            return self.retention.expires_at(state.course_ends)
         steps = (member.since for member in state.members.values())
         votes = (vote.at for each in state.rounds for poll in each.polls.values() for vote in poll.votes.values())
         return self.retention.expires_at(max([state.opened, *steps, *votes]))
@@ -133,7 +135,7 @@ class Classes(Registry[ClassSession]):
         """End a class that was open for `class_days`, and delete one that has expired, unless it is in use."""
         if len(session.subscribers):
             return
-        if self._clock() >= self.expires_at(session):
+        if not session.state.course and self._clock() >= self.expires_at(session):
             await self.forget(session)
         elif not session.state.ended and not self._is_running(session):
             await actions.end(session)
@@ -170,10 +172,23 @@ class Classes(Registry[ClassSession]):
             known = session.state.roster.by_account(account.id)
             if known is not None:
                 return Joined(session, session.state.members[known.id], is_new=False)
-            self._check_can_join(session)
+            self._check_can_join(session, is_enrolled=bool(session.state.course))
             joined = await self._add(session, read_name(account.person.name[:MAX_NAME_LENGTH]), role, account=account)
         session.subscribers.mark_all_changed()
         return joined
+
+    def admit_staff(self, session: ClassSession, account: Account) -> Member:
+        """Return the member of a course's staff, adding them as another owner if necessary.
+
+        The record is not awaited. If it is lost, the next request adds them again.
+        """
+        state = session.state
+        if (known := state.roster.by_account(account.id)) is not None:
+            return state.members[known.id]
+        identity, pseudonym = actions.new_member(), new_pseudonym({each.pseudonym for each in state.members.values()})
+        name = account.person.name
+        session.log.note("joined", member=identity, name=name, pseudonym=pseudonym, role="owner", account=account.id)
+        return state.members[identity]
 
     def member(self, session: ClassSession, token: str) -> Member | None:
         """Return a token's member, or None if the token is invalid or expired, or the member was removed."""
@@ -243,13 +258,14 @@ class Classes(Registry[ClassSession]):
         state = session.state
         return not state.ended and self._clock() - state.opened < self.settings.class_days * DAY_S
 
-    def _check_can_join(self, session: ClassSession) -> None:
+    def _check_can_join(self, session: ClassSession, *, is_enrolled: bool = False) -> None:
         """Raises RequestError when nobody new is let in."""
         if session.state.locked:
             says = Errors.class_locked()
             raise RequestError("class_locked", says, where="code", status=403)
         limit = self.settings.max_members
-        if len(session.state.present_members) >= limit:
+        # A course's roster limits the number of its students.
+        if not is_enrolled and len(session.state.present_members) >= limit:
             raise RequestError("class_full", Errors.class_full(), legal=Legal.most_members(limit), status=503)
 
     async def _add(self, session: ClassSession, name: str, role: Role, *, account: Account | None = None) -> Joined:

@@ -55,13 +55,19 @@ class _Class:
 
 
 async def grades(
-    session: ClassSession, signer: Signer, workers: Workers, history: LessonHistory, wanted: GradeRequest
+    session: ClassSession,
+    signer: Signer,
+    workers: Workers,
+    history: LessonHistory,
+    wanted: GradeRequest,
+    groups: Sequence[Sequence[str]] | None = None,
 ) -> Graded:
-    """Grade everybody in the class, also those who have done nothing."""
+    """Grade everybody in the class, or only some `groups` of members, each of which is one student."""
     assigned, problems = await _assignments(session, history, wanted)
     lost: list[Job] = []
-    pieces = [piece async for piece in archive(session, signer, names=False, lost=lost)]
-    members, matching = session.state.members, session.state.roster.matching
+    only = {member for group in groups for member in group} if groups is not None else None
+    pieces = [piece async for piece in archive(session, signer, names=False, lost=lost, only=only)]
+    members, matching = session.state.members, session.state.roster.grouped(groups)
     people = {members[member].pseudonym: person for member, person in matching.people.items()}
     same = {members[member].pseudonym: members[first].pseudonym for member, first in matching.primary.items()}
     missing = [_lost(job) for job in lost if job.kind != "class" and job.round.lesson in assigned]
@@ -69,7 +75,15 @@ async def grades(
     for student in session.state.students:
         joined_as.setdefault(same.get(student.pseudonym, student.pseudonym), []).append(student.id)
     a_class = _Class(b"".join(pieces), missing, signer.key, assigned, people, same, deepcopy(problems), joined_as)
-    return await workers.submit(graded, a_class, wanted)
+    return await workers.submit(graded, a_class, replace(wanted, title=wanted.title or _title(session, assigned)))
+
+
+def _title(session: ClassSession, assigned: Mapping[str, Assignment]) -> str:
+    """Return the name of the gradebook column. A class that had several lessons gets one column for each."""
+    state = session.state
+    if len(assigned) == 1 and len({each.lesson for each in state.rounds} - {None}) > 1:
+        return f"{state.title}: {next(iter(assigned.values())).title}"
+    return state.title
 
 
 async def _assignments(
@@ -131,7 +145,11 @@ def _lost(job: Job) -> Result:
 def graded(a_class: _Class, wanted: GradeRequest) -> Graded:
     """Execute every run again and write the grades. For a worker: it takes as long as all the runs together."""
     book = _book(a_class, Grader(a_class.assigned, a_class.key, wanted.lesson, detailed=wanted.form == REPORTS))
-    return write(book, Naming(wanted.names, a_class.people, a_class.key), wanted)
+    return write(
+        with_empty_sheets(book, a_class.assigned, wanted.absent),
+        Naming(wanted.names, a_class.people, a_class.key),
+        wanted,
+    )
 
 
 def _book(a_class: _Class, grader: Grader) -> Book:

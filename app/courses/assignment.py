@@ -33,8 +33,8 @@ class Correction:
 class Assignment:
     """An assignment. Its kind defines the keys of `weights` and `options`.
 
-    `target` is the ID of its class or homework. If that was moved into the course, `members` maps the IDs of its
-    earlier members to student IDs.
+    `target` is the ID of its class or homework. If that was moved into the course, `members` has the IDs of its
+    earlier members by student ID.
     """
 
     id: str
@@ -48,9 +48,13 @@ class Assignment:
     options: dict[str, Any] = field(default_factory=dict)
     revision: str = ""
     target: str = ""
-    members: dict[str, str] = field(default_factory=dict)
+    members: dict[str, list[str]] = field(default_factory=dict)
     extensions: dict[str, Extension] = field(default_factory=dict)
     corrections: dict[str, Correction] = field(default_factory=dict)
+
+    def is_visible(self, now: float) -> bool:
+        """Return whether students see the assignment."""
+        return self.opens is None or now >= self.opens
 
     def due_for(self, student: str | None) -> int | None:
         """Return a student's due date, or with None the general one."""
@@ -62,7 +66,7 @@ class Assignment:
 
     def state_for(self, student: str | None, now: float) -> AssignmentState:
         """Return whether the dates allow a student to work."""
-        if self.opens is not None and now < self.opens:
+        if not self.is_visible(now):
             return "scheduled"
         closes = self.closes_for(student)
         return "closed" if closes is not None and now >= closes else "open"

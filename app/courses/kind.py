@@ -3,13 +3,20 @@
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import ClassVar
 
+from app.classroom.classes import Classes
 from app.courses.assignment import Assignment
 from app.courses.course import Course
+from app.homework.registry import HomeworkRegistry
+from app.journal import Journal
+from app.lessons import Library
+from app.practice.service import Practice
+from app.security import Signer
 from app.wire.courses import AssignmentState, KindName, Reason
+from app.workers import Workers
 
 
 @dataclass(slots=True, frozen=True)
@@ -40,15 +47,35 @@ class Marks:
     attempts: Sequence[AttemptResult] = ()
 
 
+@dataclass(slots=True, frozen=True)
+class Services:
+    """The parts of the server that kinds use. `work_arrived` takes a student's ID, or None for all students."""
+
+    classes: Classes
+    homework: HomeworkRegistry
+    practice: Practice
+    library: Library
+    journal: Journal
+    signer: Signer
+    workers: Workers
+    work_arrived: Callable[[Course, Assignment, str | None], None]
+    clock: Callable[[], float]
+
+
 class Kind(ABC):
     """A kind of assignment. It keeps the students' work and grades it; the course stores the result.
 
-    Students are given by their IDs. After saving new work, call `Courses.work_arrived`. A crash between the two loses
+    Students are given by their IDs. After saving new work, call `work_arrived`. A crash between the two loses
     nothing, because a stored grade names the `version` of the work that it was computed from.
     """
 
     name: ClassVar[KindName]
     has_reports: ClassVar[bool] = False
+    batch_size: ClassVar[int | None] = 25
+    """The maximum number of students in one call of `grade`, or None for all of them."""
+
+    def __init__(self, services: Services) -> None:
+        self.services = services
 
     @abstractmethod
     async def configure(self, course: Course, assignment: Assignment, previous: Assignment | None) -> None:
@@ -88,6 +115,15 @@ class Kind(ABC):
         """Return whether a student, or with None the class, can work on the assignment."""
         return assignment.state_for(student, now)
 
+    def is_overdue(self, course: Course, assignment: Assignment, student: str, now: float) -> bool:
+        """Return whether a student who has submitted nothing is listed as missing."""
+        due = assignment.due_for(student)
+        return (due is not None and now >= due) or self.state(course, assignment, student, now) == "closed"
+
+    def is_busy(self, course: Course, assignment: Assignment) -> bool:
+        """Return whether grading must wait. The kind then calls `work_arrived` once it may go ahead."""
+        return False
+
     def withholds(self, course: Course, assignment: Assignment, student: str, now: float) -> bool:
         """Return whether the student must not see the points and reasons yet."""
         return False
@@ -102,6 +138,9 @@ class Kind(ABC):
 
     async def sync(self, course: Course, assignment: Assignment) -> None:  # noqa: B027 - optional
         """Act on the assignment's settings and dates. It is called after each change and every few seconds."""
+
+    def load(self, course: Course) -> None:  # noqa: B027 - optional
+        """Prepare for a course that was created or loaded."""
 
     def unload(self, course: Course) -> None:  # noqa: B027 - optional
         """Drop whatever is cached for a course."""

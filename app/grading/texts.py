@@ -50,4 +50,7 @@ class Grades(Texts):
         " roster"
     )
     not_in_moodle = Text("{student} has no username, ID number or e-mail address in the roster, so is left out")
+    not_started = Text(
+        "{count:student|students} of the class list did not take part, and the file has no grade for them"
+    )
     moodle_maximum = Text("Moodle takes at most {points} points, so grades are out of {points}")

@@ -39,6 +39,7 @@ def homework_document(state: HomeworkState, catalogue: Catalogue) -> wire.Task:
         "has_problems": bool(state.exercises),
         "open": state.open,
         "in_course": state.resource_link is not None,
+        "course": state.course or None,
     }
 
 
@@ -50,6 +51,8 @@ def student_document(homework: HomeworkSession, student: Student, catalogue: Cat
         "shares": _shares(assignment) if assignment else None,
         "exercises": problem_set(homework, assignment, student).progress() if assignment else [],
         "points": stored_points(homework, assignment, student) if assignment else None,
+        "due": homework.state.due_for(student),
+        "open": homework.state.is_open_for(student, homework.now()),
         "you": student.identity,
         "taken": {name: {"met": each.met, "goals": each.goals} for name, each in student.attempts.items()},
         "handed_in": student.handed_in,
@@ -76,7 +79,7 @@ def results_document(homework: HomeworkSession, catalogue: Catalogue, expires_at
                 "began_as": state.former_identities.get(student.id, []),
                 "taken": {name: {"met": each.met, "goals": each.goals} for name, each in student.attempts.items()},
                 "handed_in": student.handed_in,
-                "late": state.days_late(student.handed_in) if student.handed_in is not None else 0,
+                "late": state.days_late(student, student.handed_in) if student.handed_in is not None else 0,
                 "ahead": student.has_unsubmitted_work,
                 "files": student.files,
                 "section": student.section,

@@ -17,7 +17,7 @@ from app.grading.judge import Grader
 from app.grading.naming import PSEUDONYM, Naming
 from app.grading.people import Person, plain
 from app.grading.results import Result
-from app.grading.sheet import Book, book_of
+from app.grading.sheet import Book, Sheet, book_of
 from app.grading.texts import Grades
 from app.grading.weights import rubric_keys, with_problem_share
 from app.homework.inbox import Recording
@@ -50,6 +50,7 @@ class _GradingJob:
     missing: Mapping[str, Sequence[str]]
     exercises: Sequence[Exercise]
     outcomes: Mapping[str, Mapping[str, Sequence[Outcome]]]
+    extensions: Mapping[str, int | None]
 
 
 async def grades(
@@ -58,9 +59,11 @@ async def grades(
     workers: Workers,
     wanted: GradeRequest,
     only: Student | None = None,
+    groups: Sequence[Sequence[str]] | None = None,
 ) -> Graded:
-    """Grade everybody who came, also those who have handed in nothing; or `only` one student."""
-    return await workers.submit(graded, await _create_job(homework, signer, wanted, only), wanted)
+    """Grade everybody who came, or `only` one student, or some `groups` of members, each of which is one student."""
+    job = await _create_job(homework, signer, wanted, [[only.id]] if only is not None else groups)
+    return await workers.submit(graded, job, replace(wanted, title=wanted.title or homework.state.title))
 
 
 async def report(homework: HomeworkSession, signer: Signer, workers: Workers, student: Student) -> str:
@@ -72,18 +75,15 @@ async def report(homework: HomeworkSession, signer: Signer, workers: Workers, st
 
 async def score_traces(homework: HomeworkSession, signer: Signer, workers: Workers, student: Student) -> TraceScore:
     """Replay one student's traces under the saved weights."""
-    return await workers.submit(_trace_score, await _create_job(homework, signer, GradeRequest(), student))
+    return await workers.submit(_trace_score, await _create_job(homework, signer, GradeRequest(), [[student.id]]))
 
 
 async def _create_job(
-    homework: HomeworkSession, signer: Signer, wanted: GradeRequest, only: Student | None
+    homework: HomeworkSession, signer: Signer, wanted: GradeRequest, groups: Sequence[Sequence[str]] | None
 ) -> _GradingJob:
     state = homework.state
-    matching = state.roster.matching
-    if only is not None:
-        people, same = {only.id: matching.people[only.id]}, {only.id: only.id}
-    else:
-        people, same = matching.people, matching.primary
+    matching = state.roster.grouped(groups)
+    people, same = matching.people, matching.primary
     students = list(people)
     handed_in = await asyncio.to_thread(lambda: {student: homework.inbox.read(student) for student in students})
     return _GradingJob(
@@ -97,6 +97,7 @@ async def _create_job(
         {student: state.students[student].missing for student in students},
         state.exercises,
         await homework.attempts.snapshot(students if state.exercises else ()),
+        {each: state.due_for(state.students[each]) for each in students if each in state.extensions},
     )
 
 
@@ -121,12 +122,15 @@ def problem_set(homework: HomeworkSession, assignment: Assignment, student: Stud
     """Return a student's graded problems. There are none while they have no weight."""
     exercises = homework.state.exercises if assignment.problem_points else ()
     points = assignment.problem_points * assignment.scale / max(1, len(exercises))
-    return ProblemSet(homework.attempts, student.id, exercises, points, homework.state.open)
+    return ProblemSet(
+        homework.attempts, student.id, exercises, points, homework.state.is_open_for(student, homework.now())
+    )
 
 
 def graded(job: _GradingJob, wanted: GradeRequest) -> Graded:
     """Execute every run again and write the grades. For a worker: it takes as long as all the runs together."""
-    return write(_book(job, detailed=wanted.form == REPORTS), Naming(wanted.names, job.people, job.key), wanted)
+    book = with_empty_sheets(_book(job, detailed=wanted.form == REPORTS), job.assigned, wanted.absent)
+    return write(book, Naming(wanted.names, job.people, job.key), wanted)
 
 
 def _trace_score(job: _GradingJob) -> TraceScore:
@@ -149,12 +153,21 @@ def _book(job: _GradingJob, detailed: bool) -> Book:
         for scenario in scenarios
     ]
     book = with_empty_sheets(book_of(traces, assigned), assigned, dict.fromkeys(job.same.values()))
+    book = replace(book, sheets=tuple(_extend(sheet, job.extensions) for sheet in book.sheets))
     outcomes = _first_outcomes(job)
     return book.with_problems(
         lambda sheet: score_exercises(
             job.exercises, outcomes.get(sheet.student, {}), sheet.assignment.problem_points, sheet.assignment.rubric
         )
     )
+
+
+def _extend(sheet: Sheet, extensions: Mapping[str, int | None]) -> Sheet:
+    """Return a sheet with its student's own due date."""
+    if sheet.student not in extensions:
+        return sheet
+    rubric = replace(sheet.assignment.rubric, due_s=extensions[sheet.student])
+    return replace(sheet, assignment=replace(sheet.assignment, rubric=rubric))
 
 
 def _first_outcomes(job: _GradingJob) -> dict[str, dict[str, Sequence[Outcome]]]:

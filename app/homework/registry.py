@@ -101,7 +101,8 @@ class HomeworkRegistry(Registry[HomeworkSession]):
 
     def expires_at(self, homework: HomeworkSession) -> int:
         """Return when the homework will be deleted, unless students work on it again."""
-        return self.retention.expires_at(homework.state.last_active_at)
+        state = homework.state
+        return self.retention.expires_at(state.course_ends if state.course else state.last_active_at)
 
     async def forget(self, homework: HomeworkSession, *, expired: bool = False) -> None:
         """Delete homework with everything that was done for it."""
@@ -116,7 +117,7 @@ class HomeworkRegistry(Registry[HomeworkSession]):
     async def _tidy(self, session: HomeworkSession) -> None:
         """Collect work that is due, and delete homework that has expired."""
         await session.collect()
-        if self._clock() >= self.expires_at(session):
+        if not session.state.course and self._clock() >= self.expires_at(session):
             await self.forget(session, expired=True)
 
     # Students
@@ -151,8 +152,10 @@ class HomeworkRegistry(Registry[HomeworkSession]):
             known = state.student_of(account)
             if known is not None:
                 return known
-            _check_open(state)
-            self._check_space(state)
+            # A course has checked the student's own dates, and its roster limits the number of students.
+            if not state.course:
+                _check_open(state)
+                self._check_space(state)
             identity = read_identity(state.roster.unique_identity(person.name, MAX_IDENTITY_LENGTH))
             return await homework.enrol(identity, account=account, person=asdict(person))
 
@@ -207,7 +210,7 @@ def _choose_identity(
     state: HomeworkState, typed: str, sure: bool, student: Student | None = None
 ) -> tuple[str, str | None]:
     """Return the identity to sign into traces, and its entry's ID. `student` may choose their own identity again."""
-    if state.resource_link is not None:
+    if state.resource_link is not None or state.course:
         raise RequestError("opens_elsewhere", Errors.opens_in_course(), where="homework", status=403)
     _check_open(state)
     roster = state.roster

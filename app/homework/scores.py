@@ -9,7 +9,7 @@ from __future__ import annotations
 import asyncio
 import json
 import logging
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from hashlib import sha256
 
 from app.grading.assignment import Assignment
@@ -24,7 +24,7 @@ from app.workers import Workers
 
 
 def _version(state: HomeworkState, student: Student) -> str:
-    inputs = [state.points, state.weights, student.submissions]
+    inputs = [state.points, state.weights, student.submissions, state.due_for(student)]
     return sha256(json.dumps(inputs, sort_keys=True).encode()).hexdigest()[:16]
 
 
@@ -39,7 +39,12 @@ def stored_points(homework: HomeworkSession, assignment: Assignment, student: St
     if traces is None or _is_stale(state, student):
         return None
     outcomes = homework.attempts.outcomes(student.id) if state.exercises else {}
-    results = score_exercises(state.exercises, outcomes, assignment.problem_points, assignment.rubric)
+    rubric = (
+        replace(assignment.rubric, due_s=state.due_for(student))
+        if student.id in state.extensions
+        else assignment.rubric
+    )
+    results = score_exercises(state.exercises, outcomes, assignment.problem_points, rubric)
     problems = sum(each.points for each in results)
     return {
         "points": round((traces.points + problems) * assignment.scale, 2),

@@ -234,7 +234,10 @@ class HomeworkSession:
                     self._tell(student)
 
     async def collect(self) -> None:
-        """Collect work that was not handed in, once at the due date and once when the homework is closed."""
+        """Collect work that was not handed in, once at the due date and once when the homework is closed.
+
+        A student who has an extension is left out until it ends, and their work is collected then.
+        """
         state = self.state
         async with self._collecting:
             due, closed_at = state.due, state.closed_at
@@ -248,12 +251,25 @@ class HomeworkSession:
             # Rooms stay usable after closing, but that work does not count.
             if is_due and (closed_at is not None or await self._hand_in_all(due)):
                 await self.log.write("collected")
+            for member in list(state.uncollected_extensions):
+                await self._collect_extension(member)
+
+    async def _collect_extension(self, member: str) -> None:
+        state = self.state
+        student, ends = state.students.get(member), state.extensions.get(member)
+        if student is None or ends is None or self._clock() < ends:
+            return
+        was_collected_on_closing = state.closed_at is not None and state.closed_at >= ends
+        if (student.has_unsubmitted_work or student.missing) and not was_collected_on_closing:
+            await self.hand_in(student, ends)
+        await self.log.write("extension_collected", member=member)
 
     async def _hand_in_all(self, at: int | None) -> bool:
         """Hand in for every student who has new work, and return whether all of it could be saved."""
         is_complete = True
         for student in list(self.state.students.values()):
-            if student.has_unsubmitted_work or student.missing:
+            has_more_time = at is not None and self.state.extensions.get(student.id, 0) > at
+            if (student.has_unsubmitted_work or student.missing) and not has_more_time:
                 try:
                     await self.hand_in(student, at)
                 except RequestError:
@@ -286,7 +302,7 @@ class HomeworkSession:
             if error.code in LOST:
                 return []
             raise
-        found, days = [], self.state.days_late(now)
+        found, days = [], self.state.days_late(student, now)
         for entry in entries_of_private_room(room, None) if room.guide is not None else ():
             header = replace(room.header(entry.branch), participant=student.identity, created=now)
             text = signed_trace(room.session, entry.branch, self._signer, header, entry.extras)
@@ -332,9 +348,8 @@ class HomeworkSession:
                 self._rooms.detach(name)
 
     def _tell(self, student: Student) -> None:
-        if self.state.resource_link is not None:
-            for listener in self._listeners:
-                listener(self, student)
+        for listener in self._listeners:
+            listener(self, student)
 
     def lock_of(self, student: Student) -> asyncio.Lock:
         """Return the lock that serializes a student's requests."""

@@ -114,6 +114,9 @@ class HomeworkState(RosterState):
         self.closed_at: int | None = None
         """When it was closed. None while it is open, and if an earlier version closed it without collecting."""
         self.collected_on_closing = False
+        self.extensions: dict[str, int] = {}
+        """The due dates of the students who have more time, by member ID. A course grants them."""
+        self.uncollected_extensions: set[str] = set()
         self.services: Mapping[str, str] = {}
         """Where that platform takes scores and tells names, by what a launch calls them."""
         self.room_owners: dict[str, tuple[Student, str]] = {}
@@ -130,9 +133,18 @@ class HomeworkState(RosterState):
         worked = [max(each.began, each.acted_at, each.handed_in or 0) for each in self.students.values()]
         return max(self.set, self.due or 0, *worked)
 
-    def days_late(self, at: int) -> int:
+    def due_for(self, student: Student) -> int | None:
+        """Return a student's due date, which an extension can only postpone."""
+        return max(self.due, self.extensions.get(student.id, 0)) if self.due is not None else None
+
+    def is_open_for(self, student: Student, now: float) -> bool:
+        """Return whether a student can work. Closed homework stays open until their extension ends."""
+        return self.open or now < self.extensions.get(student.id, 0)
+
+    def days_late(self, student: Student, at: int) -> int:
         """The days that have begun since the homework was due."""
-        return max(0, -((self.due - at) // DAY_S)) if self.due is not None and at > self.due else 0
+        due = self.due_for(student)
+        return -((due - at) // DAY_S) if due is not None and at > due else 0
 
     @property
     def points(self) -> dict[str, Any]:
@@ -214,6 +226,17 @@ class HomeworkState(RosterState):
             member.picked = entry.id
         self.roster.enrol(member)
 
+    def _on_extended(self, data: Mapping[str, Any]) -> None:
+        if data["due"] is not None and data["member"] in self.students:
+            self.extensions[data["member"]] = data["due"]
+            self.uncollected_extensions.add(data["member"])
+        else:
+            self.extensions.pop(data["member"], None)
+            self.uncollected_extensions.discard(data["member"])
+
+    def _on_extension_collected(self, data: Mapping[str, Any]) -> None:
+        self.uncollected_extensions.discard(data["member"])
+
     def _on_placed(self, data: Mapping[str, Any]) -> None:
         self.students[data["member"]].section = data["section"]
 
@@ -263,6 +286,7 @@ class HomeworkState(RosterState):
 
     def _on_forgotten(self, data: Mapping[str, Any]) -> None:
         super()._on_forgotten(data)
+        self._on_extended({**data, "due": None})
         student = self.students.pop(data["member"], None)
         for _, room in student.rooms if student is not None else ():
             del self.room_owners[room]

@@ -71,7 +71,9 @@ class GradeSync:
         self._listing: dict[str, asyncio.Task[None]] = {}
         self._list_again: dict[str, float] = {}
         self._log = logging.getLogger(f"{LOGGER}.lti")
-        registry.listeners.append(self._note)
+        registry.listeners.append(
+            lambda homework, student: self._note(homework, student) if homework.state.resource_link else None
+        )
 
     # Launches.
 

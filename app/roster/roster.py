@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Final, Literal, get_args
@@ -95,8 +95,9 @@ class Roster:
     Entry IDs depend only on the sequence of `update` and `add` calls, so replaying a journal restores them.
     """
 
-    def __init__(self) -> None:
-        self.entries: dict[str, Entry] = {}
+    def __init__(self, entries: Iterable[Entry] = ()) -> None:
+        """Index existing `entries`, and set their labels. A course keeps its entries with IDs of its own."""
+        self.entries = {entry.id: entry for entry in entries}
         """All entries by ID, including dropped ones."""
         self.members: dict[str, RosterMember] = {}
         self._index = _Index([])
@@ -104,6 +105,9 @@ class Roster:
         self._by_identity: dict[str, RosterMember] = {}
         self._by_account: dict[str, RosterMember] = {}
         self._matching: Matching | None = None
+        for entry in self.entries.values():
+            entry.label = entry.person.name
+        self._list([entry for entry in self.entries.values() if not entry.dropped])
 
     # Entries
 
@@ -150,10 +154,12 @@ class Roster:
         for entry in self.listed:
             entry.dropped = True
         names = [_normalize(entry.person.name) for entry in listed]
-        counts = Counter(names)
+        counts, seen = Counter(names), Counter[str]()
         for entry, name in zip(listed, names, strict=True):
             person, entry.dropped = entry.person, False
-            entry.label = person.name if counts[name] == 1 else f"{person.name} ({key_of(person)})"
+            seen[name] += 1
+            suffix = key_of(person) if person.has_identifier else seen[name]
+            entry.label = person.name if counts[name] == 1 else f"{person.name} ({suffix})"
             # Earlier keys stay, so that links survive when the list gains or changes identifiers.
             self._by_key[key_of(person)] = entry
         self._index, self._matching = _Index(listed), None
@@ -199,6 +205,13 @@ class Roster:
         if self._matching is None:
             self._matching = self._match()
         return self._matching
+
+    def grouped(self, groups: Sequence[Sequence[str]] | None) -> Matching:
+        """Return the matching of only some members, where each group is one student; or with None, that of all."""
+        if groups is None:
+            return self.matching
+        primary = {member: group[0] for group in groups for member in group}
+        return Matching({member: self.matching.people[first] for member, first in primary.items()}, primary=primary)
 
     @property
     def free(self) -> list[Entry]:

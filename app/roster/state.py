@@ -30,6 +30,10 @@ class RosterState(Fold, ABC):
         """The saved weights, which `app.grading.weights` describes."""
         self.resource_link: ResourceLink | None = None
         """The link on a learning platform that leads here."""
+        self.course = ""
+        """The ID of the course that this belongs to, if any. The course then decides who takes part."""
+        self.course_ends = 0
+        """The time from which that course's retention period counts."""
         self.former_identities: dict[str, list[str]] = {}
         """By member, the names under which they worked before they chose another."""
         self.deletions: list[int] = []
@@ -77,6 +81,9 @@ class RosterState(Fold, ABC):
     def _on_listed(self, data: Mapping[str, Any]) -> None:
         self.roster.update([Person(**person) for person in data["people"]])
         self.listed_at = data["at"]
+
+    def _on_adopted(self, data: Mapping[str, Any]) -> None:
+        self.course, self.course_ends = data["course"], data["ends"]
 
     def _on_identified(self, data: Mapping[str, Any]) -> None:
         if data["member"] in self.roster.members:

@@ -12,6 +12,7 @@ from app.errors import RequestError
 from app.http.own_pages import check_origin, check_type
 from app.http.request_body import read_body
 from app.roster.tokens import INSTRUCTOR_COOKIE, read_cookie
+from app.routes.course_access import CourseAccess
 from app.texts import Errors
 from app.wire.validation import invalid_field
 
@@ -31,7 +32,7 @@ class EmptyRequest(Body):
     """An empty request body."""
 
 
-B = TypeVar("B", bound=Body)
+B = TypeVar("B", bound=BaseModel)
 
 
 class Auth:
@@ -40,6 +41,7 @@ class Auth:
     def __init__(self, context: Context) -> None:
         self._settings = context.settings
         self._classes = context.classes
+        self.courses = CourseAccess(context)
 
     async def body(self, request: Request, kind: type[B], largest: int = MAX_BODY_BYTES) -> B:
         """Parse and validate the body. It must be same-origin JSON, which cross-site forms cannot send."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from base64 import b64encode
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import asdict
 from typing import Any, Final, Literal, TypeVar
 
@@ -17,10 +17,13 @@ from app.errors import RequestError, as_sentence, message_of
 from app.grading.formats.canvas import GradebookError
 from app.grading.formats.dashboard import REPORTS, TOTALS, TOTALS_CSV, Graded, GradeRequest
 from app.grading.formats.exports import ExportError
+from app.grading.texts import Grades
 from app.languages import Words
 from app.roster.class_list import read_class_list
 from app.roster.documents import attempt_notes, list_document
 from app.roster.registry import Session
+from app.roster.roster import Entry
+from app.routes.course_access import check_stands_alone
 from app.routes.requests import MAX_TABLE_BYTES, NO_STORE, Auth, Body
 from app.texts import Errors
 
@@ -54,17 +57,24 @@ class Points(Weights):
 
 
 class GradesRequest(Body):
-    """A request for grades. The Canvas format also needs the exported gradebook to fill in."""
+    """A request for grades. The Canvas format also needs the exported gradebook to fill in.
+
+    `column` names the gradebook column, by default after the class or homework. `missing` is what happens to the
+    students on the class list who did not take part.
+    """
 
     form: Literal["totals", "totals-csv", "canvas-csv", "moodle-csv", "reports"]
     lesson: str | None = Field(None, max_length=200)
     points: Points = Points()
     gradebook: str | None = None
+    column: str = Field("", max_length=200)
+    missing: Literal["omit", "zero"] = "omit"
 
-    def options(self, words: Words) -> GradeRequest:
+    def options(self, words: Words, absent: Sequence[Entry]) -> GradeRequest:
         """Return the grading options, with warnings in the language of `words`."""
         points = self.points.model_dump(exclude_none=True)
-        return GradeRequest(self.form, True, self.lesson, points, self.gradebook, words.tag)
+        zeros = {f"absent-{entry.id}": entry.person for entry in absent if self.missing == "zero"}
+        return GradeRequest(self.form, True, self.lesson, points, self.gradebook, words.tag, self.column.strip(), zeros)
 
 
 class ClassListRequest(Body):
@@ -96,8 +106,9 @@ def roster_router(
         """Grade all students, and return the totals or a file."""
         body = await auth.body(request, GradesRequest, MAX_TABLE_BYTES)
         session, words = managed(request, identity), context.words(request)
+        absent = session.state.roster.free
         try:
-            graded = await grade(session, body.options(words))
+            graded = await grade(session, body.options(words, absent))
         except (ExportError, GradebookError) as error:
             raise RequestError("bad_grades", as_sentence(message_of(error)), where="form", status=422) from None
         state = session.state
@@ -108,7 +119,10 @@ def roster_router(
             document["notes"] += notes
             document |= {"list": list_document(state.roster), "expires_at": expires_at(session)}
             document["weights"] = dict(state.weights)
+            document["missing"] = [entry.label for entry in absent]
         else:
+            if absent and body.missing == "omit" and body.form != REPORTS:
+                notes.append(words(Grades.not_started(len(absent))))
             name = f"orbital-raft-{state.code}-with-names{ENDINGS[body.form]}"
             document = {"name": name, "content": b64encode(graded.content).decode(), "notes": [*graded.notes, *notes]}
         return JSONResponse(document, headers=NO_STORE)
@@ -118,7 +132,13 @@ def roster_router(
         """Replace the saved weights."""
         body = await auth.body(request, Weights)
         session = managed(request, identity)
-        await save_weights(session, body.model_dump(exclude_none=True))
+        weights = body.model_dump(exclude_none=True)
+        if session.state.course:
+            await auth.courses.change(
+                request, session.state, {"weights": dict.fromkeys(session.state.weights) | weights}
+            )
+        else:
+            await save_weights(session, weights)
         return JSONResponse(dict(session.state.weights), headers=NO_STORE)
 
     @router.get("/retention")
@@ -131,6 +151,7 @@ def roster_router(
         """Replace the class list."""
         body = await auth.body(request, ClassListRequest, MAX_TABLE_BYTES)
         session = managed(request, identity)
+        check_stands_alone(session.state)
         people = read_class_list(body.text)
         async with session.lock:
             await session.log.write("listed", people=[asdict(person) for person in people])
@@ -141,6 +162,7 @@ def roster_router(
         """Link a member to a class list entry."""
         body = await auth.body(request, IdentifyRequest)
         session = managed(request, identity)
+        check_stands_alone(session.state)
         async with session.lock:
             if member not in session.state.roster.members:
                 raise RequestError("unknown_member", Errors.no_such_student(), where="member", status=404)

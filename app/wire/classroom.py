@@ -123,6 +123,7 @@ class Head(Document):
     rounds: list[str] = Field(default_factory=list, description="what the class has done, the newest last")
     problem: ShownProblem | None = None
     demonstration: Demonstration | None = None
+    course: str | None = Field(None, description="the ID of the course that the class belongs to")
 
 
 class Ballot(Document):

@@ -211,13 +211,17 @@ class Export(CourseRequest):
 
 
 class CourseSummary(TypedDict):
-    """A course. All its data is deleted at `expires_at`; `expires_soon` is true when pages should warn of that."""
+    """A course. All its data is deleted at `expires_at`; `expires_soon` is true when pages should warn of that.
+
+    `platform` is the name of the learning platform from which it opens, or "".
+    """
 
     id: str
     title: str
     ends: int
     expires_at: int
     expires_soon: bool
+    platform: str
 
 
 class ListedCourse(CourseSummary):
@@ -416,7 +420,10 @@ class GradeDetails(Grade):
 
 
 class StudentPage(TypedDict):
-    """A student's grades, for the student or for staff. `may_release` is false if a platform or proxy named them."""
+    """A student's grades, for the student or for staff. `may_release` is false if a platform or proxy named them.
+
+    `total` and `possible` cover the assignments that have a score or are missing.
+    """
 
     course: CourseSummary
     student: Student
@@ -442,6 +449,7 @@ class Welcome(TypedDict):
     is_staff: bool
     sign_on: bool
     user: str | None
+    platform: str
 
 
 class Destination(TypedDict):

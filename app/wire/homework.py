@@ -67,6 +67,7 @@ class Task(TypedDict):
     has_problems: bool
     open: bool
     in_course: bool
+    course: str | None
 
 
 class Own(Task):

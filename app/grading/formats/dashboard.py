@@ -15,6 +15,7 @@ from app.grading.assignment import Assignment
 from app.grading.compile import assignment_of
 from app.grading.formats.exports import export
 from app.grading.formats.files import files_of
+from app.grading.formats.marks import sheet_marks
 from app.grading.formats.tables import csv_text
 from app.grading.formats.telling import number, result_says, revision_notes
 from app.grading.naming import Naming
@@ -29,6 +30,7 @@ from app.lessons import Lesson
 TOTALS: Final = "totals"
 TOTALS_CSV: Final = "totals-csv"
 REPORTS: Final = "reports"
+MARKS: Final = "marks"
 
 
 @dataclass(slots=True, frozen=True)
@@ -36,7 +38,8 @@ class GradeRequest:
     """The options of a grade export request.
 
     `points` overrides keys of the rubric. `lesson` is required if there are several. `gradebook` is a Canvas export to
-    fill in. `language` is that of the problems and warnings; files are always in English.
+    fill in. `language` is that of the problems and warnings; files are always in English. `title` names the
+    gradebook column. The `absent` students never took part, and are graded as 0.
     """
 
     form: str = "csv"
@@ -45,6 +48,8 @@ class GradeRequest:
     points: Mapping[str, Any] = field(default_factory=dict)
     gradebook: str | None = None
     language: str = ENGLISH_TAG
+    title: str | None = None
+    absent: Mapping[str, Person] = field(default_factory=dict)
 
 
 @dataclass(slots=True, frozen=True)
@@ -79,13 +84,16 @@ def with_empty_sheets(book: Book, assigned: Mapping[str, Assignment], students: 
 def write(book: Book, naming: Naming, wanted: GradeRequest) -> Graded:
     """Export the grades in the requested format. Raises ExportError and GradebookError."""
     words = _languages().words(wanted.language)
+    naming = replace(naming, roster={**naming.roster, **wanted.absent})
+    if wanted.form == MARKS:
+        return Graded(json.dumps([sheet_marks(sheet) for sheet in book.sheets]).encode())
     if wanted.form == TOTALS:
         return Graded(json.dumps(_totals(book, naming, words)).encode())
     if wanted.form == TOTALS_CSV:
         return Graded(_totals_csv(book, naming).encode())
     if wanted.form == REPORTS:
         return Graded(_zipped(files_of("html", book, naming)))
-    exported = export(wanted.form, book, naming, None, wanted.gradebook)
+    exported = export(wanted.form, book, naming, wanted.title, wanted.gradebook)
     return Graded(exported.text.encode(), tuple(map(words, exported.notes)))
 
 

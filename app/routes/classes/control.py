@@ -13,6 +13,7 @@ from app.classroom.classes import TICKET_S, Classes
 from app.classroom.gradebook import lesson_of
 from app.classroom.snapshot import earlier_scene, snapshot_of
 from app.context import Context
+from app.courses.texts import CourseErrors
 from app.errors import RequestError
 from app.roster.names import read_title
 from app.roster.tokens import cookie_of, delete_cookie
@@ -116,6 +117,8 @@ def presenting_router(context: Context, classes: Classes) -> APIRouter:
         switches: dict[str, Any] = body.model_dump(exclude_none=True)
         if body.title is not None:
             switches["title"] = read_title(body.title)
+        if session.state.course and "title" in switches:
+            await auth.courses.change(request, session.state, {"title": switches.pop("title")})
         await actions.switch(session, **switches)
         return JSONResponse(actions.head_of(session).model_dump())
 
@@ -180,6 +183,8 @@ def presenting_router(context: Context, classes: Classes) -> APIRouter:
         await auth.body(request, EmptyRequest)
         session = auth.session(request, identity, "owner")
         await actions.end(session)
+        if (course := context.courses.get(session.state.course)) is not None:
+            await context.courses.sync(course)
         return JSONResponse({})
 
     return router
@@ -195,6 +200,9 @@ def members_router(context: Context, classes: Classes) -> APIRouter:
         """Issue a ticket with which a member can rejoin on another device."""
         await auth.body(request, EmptyRequest)
         session = auth.session(request, identity, *PRESENTING)
+        if session.state.course and actions.member_of(session, other).role == "owner":
+            # A ticket would outlast the revocation of the staff member who used it.
+            raise RequestError("not_allowed", CourseErrors.staff_need_links(), where="member", status=409)
         return JSONResponse({"ticket": classes.ticket(session, other), "minutes": TICKET_S // 60}, headers=NO_STORE)
 
     @router.post("/members/{other}/hand")
@@ -210,6 +218,7 @@ def members_router(context: Context, classes: Classes) -> APIRouter:
         """Change a member's role to presenter or learner."""
         body = await auth.body(request, RoleRequest)
         session = auth.session(request, identity, "owner")
+        auth.courses.check_owner(request, session.state)
         await actions.set_role(session, other, body.role)
         return JSONResponse({})
 

@@ -65,7 +65,8 @@ def exports_router(context: Context, classes: Classes) -> APIRouter:
         """Delete the requesting member's name and work."""
         await auth.body(request, EmptyRequest)
         session, member = auth.member(request, identity, may_be_over=True)
-        await forget_member(session, member, by_student=True)
+        if not await auth.courses.delete_work(request, session, member.id, is_own=True):
+            await forget_member(session, member, by_student=True)
         answer = JSONResponse({})
         delete_cookie(request, answer, cookie_of(identity), in_frames=context.lti.is_used)
         return answer
@@ -75,7 +76,9 @@ def exports_router(context: Context, classes: Classes) -> APIRouter:
         """Delete another member's name, answers and private rooms."""
         await auth.body(request, EmptyRequest)
         session = auth.session(request, identity, *PRESENTING, may_be_over=True)
-        await forget_member(session, actions.member_of(session, other, may_be_removed=True))
+        member = actions.member_of(session, other, may_be_removed=True)
+        if not await auth.courses.delete_work(request, session, member.id, is_own=False):
+            await forget_member(session, member)
         return JSONResponse({})
 
     @router.delete("")
@@ -83,7 +86,7 @@ def exports_router(context: Context, classes: Classes) -> APIRouter:
         """Delete the class and all its data."""
         auth.check_origin(request)
         session = auth.session(request, identity, "owner", may_be_over=True)
-        await classes.forget(session)
+        await (auth.courses.delete(request, session.state) if session.state.course else classes.forget(session))
         answer = JSONResponse({})
         delete_cookie(request, answer, cookie_of(identity), in_frames=context.lti.is_used)
         return answer

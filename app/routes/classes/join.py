@@ -125,6 +125,11 @@ def opening_router(context: Context, classes: Classes) -> APIRouter:
     async def own_again(request: Request, identity: str) -> JSONResponse:
         """Sign in as a class's owner from another browser."""
         await auth.body(request, EmptyRequest)
+        session = classes.get(identity)
+        if session is not None and session.state.course:
+            auth.courses.check_staff(request, session.state)
+            _, member = auth.member(request, identity, may_be_over=True)
+            return _welcome(request, classes, Joined(session, member, is_new=False), remember=False)
         if not _taught(context, request, identity):
             auth.check_instructor(request)
         session = classes.find(identity)
@@ -155,7 +160,7 @@ def joining_router(context: Context, classes: Classes) -> APIRouter:
         """Look up a class by its join code, and report whether the client is already a member."""
         body = await auth.body(request, CodeRequest)
         session = classes.look(body.code, address_of(request))
-        member = classes.member(session, read_cookie(request, cookie_of(session.state.id)))
+        member = auth.courses.class_member(request, session)
         presenter = session.state.presenter
         return JSONResponse(
             {
@@ -164,7 +169,8 @@ def joining_router(context: Context, classes: Classes) -> APIRouter:
                 "presenter": presenter.name if presenter is not None else "",
                 "locked": session.state.locked,
                 "you": member.name if member is not None else None,
-                "names": session.state.free_names,
+                "names": session.state.free_names if not session.state.course else [],
+                "course": session.state.course or None,
             }
         )
 
@@ -173,7 +179,12 @@ def joining_router(context: Context, classes: Classes) -> APIRouter:
         """Join a class."""
         body = await auth.body(request, JoinRequest)
         session = classes.look(body.code, address_of(request))
-        member = classes.member(session, read_cookie(request, cookie_of(session.state.id)))
+        member = auth.courses.class_member(request, session)
+        if session.state.course and (member is not None or body.role == "learner"):
+            joined = (
+                Joined(session, member, is_new=False) if member else await auth.courses.join_class(request, session)
+            )
+            return _welcome(request, classes, joined, remember=False)
         return _welcome(request, classes, await classes.join(session, body.name, body.role, member, picked=body.picked))
 
     @router.post("/api/classes/{identity}/back")
@@ -193,8 +204,8 @@ def _taught(context: Context, request: Request, identity: str) -> bool:
     return is_teacher(state.resource_link, read_cookie(request, state.resource_link.cookie), context.signer, time())
 
 
-def _welcome(request: Request, classes: Classes, joined: Joined) -> JSONResponse:
-    """Respond with the member's identity and room key, and set the class cookie."""
+def _welcome(request: Request, classes: Classes, joined: Joined, *, remember: bool = True) -> JSONResponse:
+    """Respond with the member's identity and room key. Members whom a course identifies need no class cookie."""
     session, member = joined.session, joined.member
     document = {
         "class": session.state.id,
@@ -206,7 +217,8 @@ def _welcome(request: Request, classes: Classes, joined: Joined) -> JSONResponse
         "seat": session.seat(member, session.state.round.shown_room).model_dump(),
     }
     answer = JSONResponse(document, 201 if joined.is_new else 200, headers=NO_STORE)
-    set_cookie(request, answer, cookie_of(session.state.id), *classes.token(session, member))
+    if remember:
+        set_cookie(request, answer, cookie_of(session.state.id), *classes.token(session, member))
     return answer
 
 

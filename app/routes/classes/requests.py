@@ -17,7 +17,6 @@ from app.context import Context
 from app.errors import RequestError
 from app.live.opening import OpenRoomRequest, open_room
 from app.live.room import Room
-from app.roster.tokens import cookie_of, read_cookie
 from app.routes.requests import MAX_TABLE_BYTES, NO_STORE, Auth, Body, EmptyRequest
 from app.texts import Errors
 from app.wire.classroom import Role
@@ -154,7 +153,7 @@ class ClassAuth(Auth):
     ) -> tuple[ClassSession, Member]:
         """Return the class and the requesting member, who must have one of `roles` if any are given."""
         session = self._classes.find(identity)
-        member = self._classes.member(session, read_cookie(request, cookie_of(identity)))
+        member = self.courses.class_member(request, session)
         if member is None:
             says = Errors.not_in_class()
             status = HTTPStatus.UNAUTHORIZED

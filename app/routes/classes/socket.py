@@ -16,7 +16,6 @@ from app.classroom.state import Member
 from app.classroom.subscribers import Watcher
 from app.context import Context
 from app.errors import RequestError
-from app.roster.tokens import cookie_of, read_cookie
 from app.routes.connections import (
     BAD_KEY,
     ROOM_OVER,
@@ -28,6 +27,7 @@ from app.routes.connections import (
     received,
     run_duplex,
 )
+from app.routes.course_access import CourseAccess
 from app.texts import Errors, Legal
 from app.wire import PROTOCOL
 from app.wire.classroom import Show, View
@@ -52,7 +52,7 @@ def class_socket_router(context: Context, classes: Classes) -> APIRouter:
             return
         await websocket.accept(subprotocol=PROTOCOL)
         try:
-            session, member = _admit(classes, websocket, identity)
+            session, member = _admit(classes, CourseAccess(context), websocket, identity)
             await session.woken(session.state.round.room)
         except RequestError as error:
             codes = {"unknown_class": UNKNOWN_ROOM, "not_a_member": BAD_KEY, "class_over": ROOM_OVER}
@@ -68,9 +68,9 @@ def class_socket_router(context: Context, classes: Classes) -> APIRouter:
     return router
 
 
-def _admit(classes: Classes, websocket: WebSocket, identity: str) -> tuple[ClassSession, Member]:
+def _admit(classes: Classes, access: CourseAccess, websocket: WebSocket, identity: str) -> tuple[ClassSession, Member]:
     session = classes.find(identity)
-    member = classes.member(session, read_cookie(websocket, cookie_of(identity)))
+    member = access.class_member(websocket, session)
     if member is None:
         raise RequestError("not_a_member", Errors.not_in_class(), where="cookie", status=401)
     if session.state.ended:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Final
+from typing import Any, Final
 
 import segno
 from fastapi import APIRouter, Request, Response
@@ -84,7 +84,10 @@ def results_router(context: Context) -> APIRouter:
         if body.title is not None:
             changes["title"] = read_title(body.title)
         changes = {name: value for name, value in changes.items() if value is not None or name == "due"}
-        await homework.change(changes)
+        if homework.state.course:
+            await auth.courses.change(request, homework.state, _assignment_changes(homework, changes))
+        else:
+            await homework.change(changes)
         return _results(context, homework)
 
     @router.post("/scores")
@@ -99,7 +102,8 @@ def results_router(context: Context) -> APIRouter:
     async def forget(request: Request, identity: str) -> JSONResponse:
         """Delete the assignment and all student work."""
         auth.check_origin(request)
-        await registry.forget(auth.managed(request, identity))
+        homework = auth.managed(request, identity)
+        await (auth.courses.delete(request, homework.state) if homework.state.course else registry.forget(homework))
         return JSONResponse({})
 
     @router.get("/handed-in")
@@ -142,14 +146,14 @@ def grades_router(context: Context) -> APIRouter:
 def students_router(context: Context) -> APIRouter:
     """Create the routes for managing one student."""
     router = APIRouter(prefix="/api/homework/{identity}/members/{member}")
-    auth, registry = HomeworkAuth(context), context.homework
+    auth = HomeworkAuth(context)
 
     @router.post("/link")
     async def link(request: Request, identity: str, member: str) -> JSONResponse:
         """Return a token for a student who has lost their personal link."""
         await auth.body(request, EmptyRequest)
         homework = auth.managed(request, identity)
-        token, _ = registry.token(homework, homework.find(member))
+        token = await auth.token(request, homework, homework.find(member), is_own=False)
         return JSONResponse({"token": token}, headers=NO_STORE)
 
     @router.post("/forget")
@@ -157,7 +161,9 @@ def students_router(context: Context) -> APIRouter:
         """Delete a student's name and work."""
         await auth.body(request, EmptyRequest)
         homework = auth.managed(request, identity)
-        await homework.forget_student(homework.find(member))
+        student = homework.find(member)
+        if not await auth.courses.delete_work(request, homework, student.id, is_own=False):
+            await homework.forget_student(student)
         return JSONResponse({})
 
     return router
@@ -177,6 +183,16 @@ def qr_code_router(context: Context) -> APIRouter:
         return JSONResponse({"rows": ["".join(map(str, row)) for row in rows]})
 
     return router
+
+
+def _assignment_changes(homework: HomeworkSession, changes: dict[str, Any]) -> dict[str, Any]:
+    """Translate changes to a homework into those of its assignment in a course."""
+    translated: dict[str, Any] = {name: changes[name] for name in ("title", "due", "late_per_day") if name in changes}
+    if "unsigned" in changes:
+        translated["options"] = {"unsigned": changes["unsigned"]}
+    if changes.get("open", homework.state.open) != homework.state.open:
+        translated["closes"] = None if changes["open"] else homework.now()
+    return translated
 
 
 def _results(context: Context, homework: HomeworkSession, status: int = 200) -> JSONResponse:

@@ -26,7 +26,7 @@ def homework_problems_router(context: Context) -> APIRouter:
             problem_set(homework, assignment_of(homework), student),
             homework.now(),
             state.title,
-            state.due,
+            state.due_for(student),
             f"/homework#{format_code(state.code)}",
             partial(homework.note_answer, student),
             {name: f"/lab?{urlencode({'homework': state.id, 'scenario': name})}" for name in state.scenarios},

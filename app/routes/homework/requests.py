@@ -90,9 +90,14 @@ class HomeworkAuth(Auth):
     def __init__(self, context: Context) -> None:
         super().__init__(context)
         self._registry = context.homework
+        self._homework_kind = context.courses.homework
 
     def known(self, request: Request, homework: HomeworkSession) -> Student | None:
-        """Return the student identified by the request's cookie, or None."""
+        """Return the student whom the course or the homework's own cookie identifies, or None."""
+        course, assignment = self.courses.assignment_of(homework.state) if homework.state.course else (None, None)
+        student = self.courses.student(request, course) if course is not None else None
+        if student is not None and assignment is not None:
+            return self._homework_kind.member(assignment, student.id)
         return self._registry.student(homework, read_cookie(request, cookie_of(homework.state.id)))
 
     def student(self, request: Request, identity: str) -> tuple[HomeworkSession, Student]:
@@ -105,8 +110,11 @@ class HomeworkAuth(Auth):
         return homework, student
 
     def managed(self, request: Request, identity: str) -> HomeworkSession:
-        """Return the assignment if the client is the instructor or a teacher of its LMS course."""
-        if not self._teaches(request, identity):
+        """Return the assignment if the client is the instructor, or teaches the course that it belongs to."""
+        homework = self._registry.get(identity)
+        if homework is not None and homework.state.course:
+            self.courses.check_staff(request, homework.state)
+        elif not self._teaches(request, identity):
             self.check_instructor(request)
         return self._registry.find(identity)
 
@@ -118,6 +126,16 @@ class HomeworkAuth(Auth):
             and resource_link is not None
             and self._registry.is_teacher(homework, read_cookie(request, resource_link.cookie))
         )
+
+    async def token(self, request: Request, homework: HomeworkSession, student: Student, *, is_own: bool) -> str:
+        """Return the token of a student's personal link. In a course, it signs in to the whole course.
+
+        A cookie from before the homework was moved into a course proves less, so it gets only the homework's token.
+        """
+        course = self.courses.assignment_of(homework.state)[0] if homework.state.course else None
+        if course is not None and (not is_own or self.courses.student(request, course) is not None):
+            return await self.courses.issue_token(request, homework, student.id, is_own=is_own)
+        return self._registry.token(homework, student)[0]
 
     def remember(self, request: Request, answer: Response, homework: HomeworkSession, student: Student) -> None:
         """Set the cookie that identifies the student."""

@@ -47,7 +47,8 @@ def enrolment_router(context: Context) -> APIRouter:
 
     def welcome(request: Request, homework: HomeworkSession, student: Student, status: int) -> JSONResponse:
         answer = JSONResponse(student_document(homework, student, homework.catalogue), status, headers=NO_STORE)
-        auth.remember(request, answer, homework, student)
+        if not homework.state.course:
+            auth.remember(request, answer, homework, student)
         return answer
 
     @router.post("/look")
@@ -56,9 +57,11 @@ def enrolment_router(context: Context) -> APIRouter:
         body = await auth.body(request, CodeRequest)
         homework = registry.look(body.code, address_of(request))
         student, state = auth.known(request, homework), homework.state
-        if student is None and state.resource_link is not None:
+        if student is None and state.course:
+            student = await auth.courses.begin_homework(request, homework, required=False)
+        elif student is None and state.resource_link is not None:
             raise RequestError("opens_elsewhere", Errors.opens_in_course(), where="homework", status=403)
-        free = [entry.label for entry in state.roster.free] if state.asks == "name" else []
+        free = [entry.label for entry in state.roster.free] if state.asks == "name" and not state.course else []
         you = student.identity if student is not None else None
         return JSONResponse(
             {**homework_document(state, homework.catalogue), "names": free, "you": you}, headers=NO_STORE
@@ -70,7 +73,8 @@ def enrolment_router(context: Context) -> APIRouter:
         body = await auth.body(request, BeginRequest)
         homework = registry.look(body.code, address_of(request))
         known = auth.known(request, homework)
-        student = known if known is not None else await registry.begin(homework, body.identity, body.sure)
+        admitted = await auth.courses.begin_homework(request, homework) if homework.state.course and not known else None
+        student = known or admitted or await registry.begin(homework, body.identity, body.sure)
         return welcome(request, homework, student, 200 if known is not None else 201)
 
     @router.post("/{identity}/back")
@@ -79,10 +83,24 @@ def enrolment_router(context: Context) -> APIRouter:
         body = await auth.body(request, PersonalLinkRequest)
         homework = registry.find(identity)
         student = registry.student(homework, body.token)
+        if student is None and homework.state.course:
+            return await sign_in_to_course(request, homework, body.token)
         if student is None:
             says = Errors.link_not_valid()
             raise RequestError("bad_ticket", says, where="token", status=403)
-        return welcome(request, homework, student, 200)
+        answer = welcome(request, homework, student, 200)
+        if homework.state.course:
+            # A link from before the move into the course opens only this homework.
+            auth.remember(request, answer, homework, student)
+        return answer
+
+    async def sign_in_to_course(request: Request, homework: HomeworkSession, token: str) -> JSONResponse:
+        course, assignment = auth.courses.assignment_of(homework.state)
+        person = await auth.courses.sign_in(course, token)
+        student = await context.courses.homework.admit(course, assignment, course.find_student(person.id).id)
+        answer = welcome(request, homework, student, 200)
+        auth.courses.remember(request, answer, course, person)
+        return answer
 
     return router
 
@@ -119,7 +137,7 @@ def work_router(context: Context) -> APIRouter:
     async def link(request: Request, identity: str) -> JSONResponse:
         """Return the token for the student's personal link."""
         homework, student = auth.student(request, identity)
-        token, _ = registry.token(homework, student)
+        token = await auth.token(request, homework, student, is_own=True)
         return JSONResponse({"token": token}, headers=NO_STORE)
 
     @router.put("/identity")
@@ -138,8 +156,7 @@ def work_router(context: Context) -> APIRouter:
         words = context.words(request)
 
         async def new_room() -> Room:
-            if not homework.state.open:
-                raise RequestError("homework_closed", Errors.homework_closed(), where="homework", status=403)
+            _check_open(homework, student)
             context.rooms.check_space()
             wanted = OpenRoomRequest(lesson=homework.state.lesson, scenario=body.scenario)
             return await open_room(
@@ -154,7 +171,7 @@ def work_router(context: Context) -> APIRouter:
         """Submit all of the student's work so far."""
         await auth.body(request, EmptyRequest)
         homework, student = auth.student(request, identity)
-        _check_open(homework)
+        _check_open(homework, student)
         await homework.hand_in(student)
         return JSONResponse(student_document(homework, student, homework.catalogue), headers=NO_STORE)
 
@@ -163,7 +180,7 @@ def work_router(context: Context) -> APIRouter:
         """Submit a trace or offline page that was recorded elsewhere."""
         body = await auth.body(request, UploadRequest, MAX_FILE_BYTES)
         homework, student = auth.student(request, identity)
-        _check_open(homework)
+        _check_open(homework, student)
         content = body.text.encode()
         traces = [trace.decode() for trace in traces_in(content).values()] if is_page(content) else [body.text]
         if not traces and b"</html>" not in content.lower():
@@ -187,7 +204,8 @@ def work_router(context: Context) -> APIRouter:
         """Delete the student's identity and work."""
         await auth.body(request, EmptyRequest)
         homework, student = auth.student(request, identity)
-        await homework.forget_student(student, by_student=True)
+        if not await auth.courses.delete_work(request, homework, student.id, is_own=True):
+            await homework.forget_student(student, by_student=True)
         answer = JSONResponse({})
         delete_cookie(request, answer, cookie_of(identity), in_frames=context.lti.is_used)
         return answer
@@ -195,8 +213,8 @@ def work_router(context: Context) -> APIRouter:
     return router
 
 
-def _check_open(homework: HomeworkSession) -> None:
-    if not homework.state.open:
+def _check_open(homework: HomeworkSession, student: Student) -> None:
+    if not homework.state.is_open_for(student, homework.now()):
         raise RequestError("homework_closed", Errors.homework_closed(), where="homework", status=403)
 
 

@@ -111,6 +111,7 @@
  * @property {string[]} rounds
  * @property {ShownProblem|null} [problem]
  * @property {Demonstration|null} [demonstration]
+ * @property {string|null} [course]
  */
 
 /**

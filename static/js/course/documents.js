@@ -161,12 +161,15 @@
 
 /**
  * A course. All its data is deleted at `expires_at`; `expires_soon` is true when pages should warn of that.
+ *
+ * `platform` is the name of the learning platform from which it opens, or "".
  * @typedef {object} CourseSummary
  * @property {string} id
  * @property {string} title
  * @property {number} ends
  * @property {number} expires_at
  * @property {boolean} expires_soon
+ * @property {string} platform
  */
 
 /**
@@ -177,6 +180,7 @@
  * @property {number} ends
  * @property {number} expires_at
  * @property {boolean} expires_soon
+ * @property {string} platform
  * @property {"owner"|"assistant"|"student"} role
  * @property {number} students
  * @property {number} assignments
@@ -272,6 +276,7 @@
  * @property {number} ends
  * @property {number} expires_at
  * @property {boolean} expires_soon
+ * @property {string} platform
  * @property {Staff} you
  * @property {"name"|"id"|"email"} asks
  * @property {boolean} self_enrol
@@ -420,6 +425,8 @@
 
 /**
  * A student's grades, for the student or for staff. `may_release` is false if a platform or proxy named them.
+ *
+ * `total` and `possible` cover the assignments that have a score or are missing.
  * @typedef {object} StudentPage
  * @property {CourseSummary} course
  * @property {Student} student
@@ -444,6 +451,7 @@
  * @property {boolean} is_staff
  * @property {boolean} sign_on
  * @property {string|null} user
+ * @property {string} platform
  */
 
 /**

@@ -63,6 +63,7 @@
  * @property {boolean} has_problems
  * @property {boolean} open
  * @property {boolean} in_course
+ * @property {string|null} course
  */
 
 /**
@@ -83,6 +84,7 @@
  * @property {boolean} has_problems
  * @property {boolean} open
  * @property {boolean} in_course
+ * @property {string|null} course
  * @property {string} you
  * @property {Shares|null} shares
  * @property {ExerciseProgress[]} exercises
@@ -145,6 +147,7 @@
  * @property {boolean} has_problems
  * @property {boolean} open
  * @property {boolean} in_course
+ * @property {string|null} course
  * @property {Shares|null} shares
  * @property {Row[]} students
  * @property {string[]} missing

@@ -1,0 +1,56 @@
+"""The error messages and warnings of courses."""
+
+from raft_core.phrase import Text, Texts
+
+
+class CourseErrors(Texts):
+    """Reasons why a request about a course is refused."""
+
+    no_such_course = Text("There is no such course. It may have been deleted.")
+    no_such_staff = Text("There is no such staff member in this course.")
+    no_such_assignment = Text("There is no such assignment in this course.")
+    no_report = Text("There is no report for this assignment yet.")
+    staff_only = Text("Only the staff of this course can do this. Open your personal link first.")
+    owner_only = Text("Only an owner of this course can do this.")
+    not_identified = Text("This browser is not signed in to the course. Say who you are, or open your personal link.")
+    identify_in_course = Text("This belongs to a course. Open the course and say who you are first.")
+    managed_by_course = Text("This belongs to a course, so change the roster of the course instead.")
+    staff_need_links = Text("The staff of a course sign in on another device with their personal link.")
+    last_owner = Text("A course needs at least one owner.")
+    login_taken = Text("Another staff member has this login.")
+    not_on_roster = Text("{identity} is not on the roster of this course. Ask your instructor to add you.")
+    on_roster_already = Text("{identity} is on the roster already.")
+    identity_taken = Text(
+        "Somebody has already joined as {identity}. If that was you, open your personal link, or ask your instructor "
+        "for it."
+    )
+    roster_lacks_ids = Text("Students identify themselves by their ID, but the roster has none for {name}.")
+    roster_lacks_emails = Text("Students identify themselves by e-mail address, but the roster has none for {name}.")
+    sign_on_needed = Text("Sign in with your university account, or open your personal link.")
+    opens_on_platform = Text("Open this course from {platform}.")
+    cannot_release = Text("Your university account says who you are, so the name cannot be changed here.")
+    has_work = Text("Work was done under this name. It will be deleted if you give up the name.")
+    assignments_limit = Text("A course can have at most {count} assignments.")
+    unknown_option = Text("This kind of assignment has no setting {name}.")
+    bad_option = Text("The setting {name} has a value that is not allowed.")
+    fixed_option = Text("The setting {name} cannot be changed, because students may have worked with it.")
+    dates_out_of_order = Text("An assignment must open before it is due and before it closes.")
+    extension_too_early = Text("An extension must end after the due date.")
+    nothing_to_extend = Text("This assignment has no due date to extend.")
+    already_in_course = Text("This already belongs to a course.")
+    not_open = Text("This assignment is not open.")
+    link_not_valid = Text("This personal link is not valid. Ask the staff of the course for a new one.")
+    lecture_not_started = Text("This lecture has not started yet.")
+    wrong_kind = Text("This kind of assignment does not take this file.")
+    not_a_report = Text("This is not a test report. The command orbital-raft test --json FILE writes one.")
+    uploads_limit = Text("You can upload at most {count} reports.")
+    not_gradescope_scores = Text("This is not a file of scores from Gradescope. It needs the column {column}.")
+    bad_score = Text("The score in line {line} is not a number of points.")
+
+
+class CourseNotes(Texts):
+    """Warnings about an exported gradebook."""
+
+    outdated = Text("{title}: the grades of {count:student|students} are not up to date yet")
+    running = Text("{title} is still running, so its grades are not final")
+    self_reported = Text("{title}: the scores of {count:student|students} are self-reported")

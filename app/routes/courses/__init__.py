@@ -1,0 +1,7 @@
+"""The HTTP API of courses."""
+
+from typing import Final
+
+from app.routes.courses import assignments, course, roster, student
+
+ROUTERS: Final = (*course.ROUTERS, roster.roster_router, *assignments.ROUTERS, *student.ROUTERS)

@@ -75,10 +75,10 @@ def test_class_list_enables_lms_exports(serve: Serve) -> None:
     assert (listed["students"], listed["unknown"], listed["members"]) == (3, [], [])
     moodle = grades(owner, "moodle-csv")
     assert moodle["name"].endswith("-with-names-moodle.csv")
-    assert {row["ID number"]: row["The Raft algorithm"] for row in table(moodle)} == {"S1": "2", "S2": "0"}
+    assert {row["ID number"]: row["Tuesday group"] for row in table(moodle)} == {"S1": "2", "S2": "0"}
     export = 'Student,ID,SIS User ID,SIS Login ID,Section\n"Stone, Ben",71,S1,ben,One\n"Hopper, Grace",72,S3,g,One\n'
     canvas = grades(owner, "canvas-csv", gradebook=export)
-    assert [row["The Raft algorithm"] for row in table(canvas)] == ["2", ""]
+    assert [row["Tuesday group"] for row in table(canvas)] == ["2", ""]
     assert any("Ada Lovelace is not in the gradebook" in note for note in canvas["notes"])
     totals = b64decode(grades(owner, "totals-csv")["content"])
     assert totals.startswith(b"student,id,login,email,lesson,points,possible\n")

@@ -44,7 +44,7 @@ def test_homework_is_started_submitted_and_graded(serve: Serve) -> None:
     assert (rows["Ben Stone"]["handed_in"], results["missing"]) == (None, ["Wei Wang"])
     assert scores(teacher, homework) == {"Ada Lovelace": 2, "Ben Stone": 0}
     moodle = b64decode(grades(teacher, homework, "moodle-csv")["content"]).decode("utf-8-sig")
-    points = {row["ID number"]: row["The Raft algorithm"] for row in DictReader(StringIO(moodle))}
+    points = {row["ID number"]: row["Week 3"] for row in DictReader(StringIO(moodle))}
     assert points == {"S1": "2", "S2": "0"}
     assert ben.refused("GET", f"/api/homework/{homework['homework']}/results") == (403, "instructor_only")
 

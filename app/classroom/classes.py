@@ -1,4 +1,4 @@
-"""All classes of the server: opening, joining, finding them, and bringing them back after a restart."""
+"""The registry of all classes: creation, joining, tickets and instructor sign-in."""
 
 from __future__ import annotations
 
@@ -36,14 +36,14 @@ from app.texts import Errors, Legal
 from app.wire.classroom import ClassOver, Role
 
 INSTRUCTOR_S: Final = DAY_S // 2
-"""How long a browser counts as the instructor's after it has shown the key."""
+"""The lifetime of an instructor's sign-in."""
 TICKET_S: Final = 600
 INSTRUCTOR: Final = "instructor"
 
 
 @dataclass(slots=True, frozen=True)
 class Account:
-    """Somebody whom a learning platform knows."""
+    """A user of a course or a learning platform."""
 
     id: str
     person: Person
@@ -51,7 +51,7 @@ class Account:
 
 @dataclass(slots=True, frozen=True)
 class Joined:
-    """Who joined a class. Not `is_new`: they were in it already. `renamed`: their name was taken."""
+    """The result of joining. `is_new` is false for a returning member, and `renamed` true if the name was taken."""
 
     session: ClassSession
     member: Member
@@ -60,7 +60,7 @@ class Joined:
 
 
 class Classes(Registry[ClassSession]):
-    """The classes by their ids, and who may open another."""
+    """The server's classes by ID, and the instructor key that creates them."""
 
     KIND = "class"
     TIDY_S = 3_600.0
@@ -73,15 +73,15 @@ class Classes(Registry[ClassSession]):
         journal: Journal,
         clock: Callable[[], float] = time,
     ) -> None:
-        """Raises OSError or ValueError when the instructor key cannot be read or made."""
+        """Create the registry. Raises OSError or ValueError if the instructor key cannot be read or created."""
         super().__init__(settings, rooms, signer, journal, clock)
         self.instructor = Instructor(settings.data_dir)
         self._used_tickets: dict[str, int] = {}
 
-    # The classes.
+    # Classes
 
     def check_space(self) -> None:
-        """Raises RequestError when no other class may be opened."""
+        """Raise RequestError if the maximum number of classes is running."""
         running = [session for session in self.sessions if self._is_running(session)]
         limit = self.settings.max_classes
         if len(running) >= limit:
@@ -98,7 +98,7 @@ class Classes(Registry[ClassSession]):
         resource_link: ResourceLink | None = None,
         account: Account | None = None,
     ) -> Joined:
-        """Open a class in a new room. The person who opens it owns it."""
+        """Create a class in a new room, and return its owner."""
         title, name = read_title(title), read_name(name)
         session = self._new_session(secrets.token_hex(8))
         more = {"place": asdict(resource_link)} if resource_link is not None else {}
@@ -109,7 +109,7 @@ class Classes(Registry[ClassSession]):
         return joined
 
     def at(self, resource_link: ResourceLink) -> ClassSession | None:
-        """The class behind a link of a course, if one is going on."""
+        """Return the latest running class of a resource link, or None."""
         running = [
             session
             for session in self.sessions
@@ -118,7 +118,7 @@ class Classes(Registry[ClassSession]):
         return max(running, key=lambda session: session.state.opened, default=None)
 
     async def forget(self, session: ClassSession) -> None:
-        """Delete a class. Raises RequestError when that cannot be kept."""
+        """Delete a class. Raises RequestError if the journal cannot be written."""
         await forget_class(session)
         self._sessions.pop(session.state.id, None)
 
@@ -141,18 +141,18 @@ class Classes(Registry[ClassSession]):
             await actions.end(session)
 
     def close_all(self) -> None:
-        """The server is stopping."""
+        """Disconnect all subscribers, because the server is stopping."""
         for session in self.sessions:
             session.subscribers.end(ClassOver(code="stopping", says=Errors.server_stopping()))
 
-    # Coming in.
+    # Members
 
     async def join(
         self, session: ClassSession, typed: str, role: Role, member: Member | None, *, picked: bool = False
     ) -> Joined:
-        """Come in; `member` is who the browser was in this class before, and then still is.
+        """Add a member to a class, unless the client already is that `member`.
 
-        The name may have been `picked` from the class list: then it is known which student this is.
+        A name that was `picked` from the class list links the member to its entry.
         """
         if member is not None:
             return Joined(session, member, is_new=False)
@@ -198,10 +198,10 @@ class Classes(Registry[ClassSession]):
         """Return a member's token and its lifetime in seconds."""
         return self._seal(session, member.id, member.role, self.settings.class_days * DAY_S)
 
-    # Tickets: coming back on another device.
+    # Tickets for rejoining on another device
 
     def ticket(self, session: ClassSession, identity: str) -> str:
-        """A ticket for a member, valid once and for a few minutes. Raises RequestError if there is no such member."""
+        """Return a single-use ticket that is valid for `TICKET_S`. Raises RequestError for an unknown member."""
         member = actions.member_of(session, identity)
         expires = int(self._clock()) + TICKET_S
         return seal(
@@ -209,7 +209,7 @@ class Classes(Registry[ClassSession]):
         )
 
     def come_back(self, session: ClassSession, ticket: str, address: str) -> Joined:
-        """Be the member of a ticket. Raises RequestError for one that is used up, forged or expired."""
+        """Redeem a ticket and return its member. Raises RequestError if it is used, forged or expired."""
         self.throttle.check(address)
         capability = unseal(ticket, f"ticket {session.state.id}", self._signer, self._clock())
         member = session.member(capability.member) if capability is not None else None
@@ -222,10 +222,10 @@ class Classes(Registry[ClassSession]):
         self._used_tickets[ticket] = capability.expires
         return Joined(session, member, is_new=False)
 
-    # The instructor.
+    # Instructor sign-in
 
     def instructor_token(self, key: str, address: str) -> str:
-        """A token in return for the instructor key. Raises RequestError for a wrong key."""
+        """Exchange the instructor key for a token. Raises RequestError for a wrong key."""
         self.throttle.check(address)
         if not self.instructor.holds(key):
             self.throttle.count(address)
@@ -235,7 +235,7 @@ class Classes(Registry[ClassSession]):
         return seal(Capability(INSTRUCTOR, self.instructor.mark, "instructor", expires), self._signer)
 
     def is_instructor(self, token: str) -> bool:
-        """Whether a token is the instructor's, of the key that holds now."""
+        """Return whether a token was issued for the current instructor key."""
         capability = unseal(token, INSTRUCTOR, self._signer, self._clock())
         return capability is not None and capability.member == self.instructor.mark
 
@@ -259,7 +259,7 @@ class Classes(Registry[ClassSession]):
         return not state.ended and self._clock() - state.opened < self.settings.class_days * DAY_S
 
     def _check_can_join(self, session: ClassSession, *, is_enrolled: bool = False) -> None:
-        """Raises RequestError when nobody new is let in."""
+        """Raise RequestError if the class is locked or full."""
         if session.state.locked:
             says = Errors.class_locked()
             raise RequestError("class_locked", says, where="code", status=403)

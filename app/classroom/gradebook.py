@@ -1,4 +1,4 @@
-"""The grades of a class: its traces, executed again and judged like any that are handed in."""
+"""Grading of a class by replaying its traces, in the same way as submitted ones."""
 
 from __future__ import annotations
 
@@ -38,10 +38,10 @@ PROBLEMS_ONLY: Final = "practice"
 
 @dataclass(slots=True, frozen=True)
 class _Class:
-    """What a process needs to grade a class.
+    """The input of a grading worker.
 
-    `assigned` has the scenarios that the class was in, by lesson; `people` is who its students are, by pseudonym.
-    `same` has the pseudonym that counts for each of them: a student may have joined twice.
+    `assigned` has the scenarios that were taught, by lesson. `people` and `same` are keyed by pseudonym; `same` maps
+    students who joined twice to the pseudonym that is graded.
     """
 
     traces: bytes
@@ -143,7 +143,7 @@ def _lost(job: Job) -> Result:
 
 
 def graded(a_class: _Class, wanted: GradeRequest) -> Graded:
-    """Execute every run again and write the grades. For a worker: it takes as long as all the runs together."""
+    """Replay all traces and format the grades. This is slow, so it runs in a worker process."""
     book = _book(a_class, Grader(a_class.assigned, a_class.key, wanted.lesson, detailed=wanted.form == REPORTS))
     return write(
         with_empty_sheets(book, a_class.assigned, wanted.absent),
@@ -153,7 +153,7 @@ def graded(a_class: _Class, wanted: GradeRequest) -> Graded:
 
 
 def _book(a_class: _Class, grader: Grader) -> Book:
-    """The traces of everybody, and an empty sheet for those who handed in none of a lesson."""
+    """Grade the archive, and add an empty sheet for each student without a trace of a lesson."""
     with TemporaryDirectory() as folder:
         path = Path(folder) / "class.zip"
         path.write_bytes(a_class.traces)

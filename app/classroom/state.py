@@ -1,4 +1,4 @@
-"""What a class remembers: a fold of its records. The same records lead to the same class, on any server."""
+"""The state of a class, computed from its journal records."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ OTHER: Final = "other"
 
 @dataclass(slots=True)
 class Private:
-    """A member's own room, and where it left the class."""
+    """A member's private room, and the point at which it was forked from the presenter's."""
 
     room: str
     round: int
@@ -32,7 +32,7 @@ class Private:
 
 @dataclass(slots=True)
 class Standing:
-    """How far a member is in the own room."""
+    """A member's progress in their private room."""
 
     step: int = 0
     goals: list[Cell] = field(default_factory=list)
@@ -43,7 +43,7 @@ class Standing:
     done: bool = False
 
     def document(self) -> dict[str, Any]:
-        """The same as a record holds it."""
+        """Return the fields as a journal record stores them."""
         return {
             "step": self.step,
             "goals": [cell.model_dump() for cell in self.goals],
@@ -57,7 +57,7 @@ class Standing:
 
 @dataclass(slots=True)
 class Member:
-    """A member of the class. `since` is when their current step began."""
+    """A member of the class. `since` is the time at which their current step began."""
 
     id: str
     name: str
@@ -71,19 +71,19 @@ class Member:
     last_act: int = 0
     removed: bool = False
     hand: int | None = None
-    """Since when their hand is up."""
+    """The time at which the member raised their hand."""
     account: str = ""
     """The member's ID in a course or on a learning platform."""
 
     @property
     def presents(self) -> bool:
-        """Whether the dashboard is theirs."""
+        """Whether the member may use the dashboard."""
         return self.role in ("owner", "presenter")
 
 
 @dataclass(slots=True)
 class Vote:
-    """A member's answer to a question of the class; `choice` None is a skip. `alone`: the private room has it."""
+    """A member's answer to a poll. A `choice` of None is a skip, and `alone` marks an answer from a private room."""
 
     choice: str | None
     position: int
@@ -95,7 +95,7 @@ class Vote:
 
 @dataclass(slots=True, frozen=True)
 class ProblemAnswer:
-    """What the class needs of an attempt. `group` is CORRECT, the name of a misconception, or OTHER."""
+    """A summary of an attempt. `group` is CORRECT, the name of a misconception, or OTHER."""
 
     response: Response
     group: str
@@ -114,10 +114,10 @@ class PosedProblem:
 
 @dataclass(slots=True)
 class Poll:
-    """A question that the class was asked, as it was worded then, and everybody's answers.
+    """A question with its wording at the time it was asked, and the votes by member.
 
-    `own` is one that the presenter made up: the run knows nothing of it. `asked` are the members of the class when it
-    was closed, `away` those of them who were not here. The votes on a `problem` only record who has answered.
+    An `own` question was written by the presenter and is not part of the run. `asked` has the members at closing time,
+    and `away` those who were absent. The votes on a `problem` only record who has answered.
     """
 
     id: str
@@ -136,9 +136,9 @@ class Poll:
 
 @dataclass(slots=True)
 class Round:
-    """One presenter's room: what the class does together, until it moves to another.
+    """The part of a class that takes place in one presenter's room.
 
-    `standings` is how far everybody had come alone when it moved. `revision` is that of the lesson; rounds of early
+    `standings` has each member's progress at the end of the round. `revision` is that of the lesson; rounds of early
     versions have none, and their rooms are matched to one.
     """
 
@@ -165,7 +165,7 @@ class Round:
 
 
 class ClassState(RosterState):
-    """A class: its members, its rounds, its switches."""
+    """A class's settings, members and rounds."""
 
     def __init__(self, identity: str) -> None:
         super().__init__(identity)
@@ -179,40 +179,40 @@ class ClassState(RosterState):
         self.members: dict[str, Member] = {}
         self.rounds: list[Round] = []
         self.durations: dict[int, list[int]] = {}
-        """How long members took for each step of this round, in seconds."""
+        """By step, the seconds that members needed for it in this round."""
 
     @property
     def round(self) -> Round:
-        """What the class does now."""
+        """The current round."""
         return self.rounds[-1]
 
     @property
     def present_members(self) -> list[Member]:
-        """Those who were not taken out."""
+        """The members who have not been removed."""
         return [member for member in self.members.values() if not member.removed]
 
     @property
     def students(self) -> list[Member]:
-        """Those who have a row on the dashboard."""
+        """The members who have a row on the dashboard."""
         return [member for member in self.present_members if member.role == "learner"]
 
     @property
     def free_names(self) -> list[str]:
-        """The names of the class list that nobody in the class has; none while names are hidden."""
+        """The unclaimed names on the class list, or none while names are hidden."""
         return [entry.label for entry in self.roster.free] if not self.names_hidden else []
 
     @property
     def room_names(self) -> list[str]:
-        """Every room that the class ever had."""
+        """The IDs of all rooms, past and present."""
         private = [private.room for member in self.members.values() for private in member.rooms]
         return [*(room for each in self.rounds for room in (each.room, *each.demonstration_rooms)), *private]
 
     @property
     def presenter(self) -> Member | None:
-        """Who opened the class."""
+        """The member who created the class."""
         return next((member for member in self.members.values() if member.role == "owner"), None)
 
-    # The class.
+    # Records about the class
 
     def _on_opened(self, data: Mapping[str, Any]) -> None:
         self.code, self.title, self.opened = data["code"], data["title"], data["at"]
@@ -241,7 +241,7 @@ class ClassState(RosterState):
     def _on_ended(self, _: Mapping[str, Any]) -> None:
         self.ended = True
 
-    # Its members.
+    # Records about members
 
     def _on_joined(self, data: Mapping[str, Any]) -> None:
         at = data["at"]
@@ -306,7 +306,7 @@ class ClassState(RosterState):
                 if poll.problem is not None:
                     poll.problem.answers.pop(member, None)
 
-    # Its questions.
+    # Records about questions
 
     def _on_asked(self, data: Mapping[str, Any]) -> None:
         options = [(option[0], option[1]) for option in data["options"]]
@@ -337,7 +337,7 @@ class ClassState(RosterState):
     def _on_revealed(self, data: Mapping[str, Any]) -> None:
         self._poll(data).revealed = data["revealed"]
 
-    # Its practice problems.
+    # Records about practice problems
 
     def _on_posed(self, data: Mapping[str, Any]) -> None:
         problem = PosedProblem(ProblemKey(**data["key"]), data["digest"])
@@ -368,11 +368,11 @@ class ClassState(RosterState):
     # A record can be written while the class moves to another room, and then comes after the record of the move.
 
     def _round_of(self, room: str | None) -> int:
-        """Which round has a room; the one of now where none is named."""
+        """Return the index of a room's round, or of the current round if the room is unknown."""
         rooms = [each.room for each in self.rounds]
         return rooms.index(room) if room in rooms else len(rooms) - 1
 
     def _poll(self, data: Mapping[str, Any]) -> Poll:
-        """The poll of a question in the newest round that asked it."""
+        """Return a question's poll from the newest round that asked it."""
         question = data["question"]
         return next(each.polls[question] for each in reversed(self.rounds) if question in each.polls)

@@ -1,4 +1,4 @@
-"""What the instructor and the students see of a homework."""
+"""The JSON documents of the homework API."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from app.wire import homework as wire
 
 
 def homework_document(state: HomeworkState, catalogue: Catalogue) -> wire.Task:
-    """What everybody knows of homework. A scenario that is no longer in the catalogue has its id for a title."""
+    """Return an assignment's public description. A scenario missing from the catalogue has its ID as its title."""
     try:
         lesson = catalogue.lesson(state.lesson)
     except KeyError:
@@ -44,7 +44,7 @@ def homework_document(state: HomeworkState, catalogue: Catalogue) -> wire.Task:
 
 
 def student_document(homework: HomeworkSession, student: Student, catalogue: Catalogue) -> wire.Own:
-    """Homework as one of its students sees it."""
+    """Return an assignment with one student's progress."""
     assignment = _assignment(homework)
     return {
         **homework_document(homework.state, catalogue),
@@ -62,7 +62,7 @@ def student_document(homework: HomeworkSession, student: Student, catalogue: Cat
 
 
 def results_document(homework: HomeworkSession, catalogue: Catalogue, expires_at: float) -> wire.Results:
-    """Homework as the instructor sees it: a row for everybody who came, and who on the class list has not."""
+    """Return the instructor's view: a row for each enrolled student, and the listed students who have not started."""
     state, roster = homework.state, homework.state.roster
     people, entries = state.people, roster.matching.entries
     assignment = _assignment(homework)

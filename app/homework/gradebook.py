@@ -1,4 +1,4 @@
-"""The grades of homework: what was handed in, executed again and judged. Another's run earns nothing."""
+"""Grading of homework by replaying the submitted traces. A trace signed for another student earns nothing."""
 
 from __future__ import annotations
 
@@ -34,10 +34,9 @@ NOT_COLLECTED: Final = Grades.not_collected()
 
 @dataclass(slots=True, frozen=True)
 class _GradingJob:
-    """What a process needs to grade homework.
+    """The input of a grading worker. All mappings but `assigned` are keyed by student ID.
 
-    `identities` is how the students said who they are, `people` who they are, `same` which of their ids counts for
-    each: all by their ids.
+    `identities` has the names signed into traces. `same` maps students who enrolled twice to the ID that is graded.
     """
 
     assigned: Mapping[str, Assignment]
@@ -128,7 +127,7 @@ def problem_set(homework: HomeworkSession, assignment: Assignment, student: Stud
 
 
 def graded(job: _GradingJob, wanted: GradeRequest) -> Graded:
-    """Execute every run again and write the grades. For a worker: it takes as long as all the runs together."""
+    """Replay all traces and format the grades. This is slow, so it runs in a worker process."""
     book = with_empty_sheets(_book(job, detailed=wanted.form == REPORTS), job.assigned, wanted.absent)
     return write(book, Naming(wanted.names, job.people, job.key), wanted)
 
@@ -181,9 +180,9 @@ def _first_outcomes(job: _GradingJob) -> dict[str, dict[str, Sequence[Outcome]]]
 
 
 def _own(result: Result, recording: Recording, identity: str) -> Result:
-    """The result of a recording as that of the student who handed it in.
+    """Adjust the result of an uploaded file.
 
-    A file is as late as it was handed in, whatever it says. If it is signed, it must not name somebody else.
+    Lateness depends on the upload time, not on the file's header. A signed file must not name another student.
     """
     if not recording.is_file:
         return result
@@ -196,7 +195,7 @@ def _own(result: Result, recording: Recording, identity: str) -> Result:
 
 
 def recordings_zip(recordings: Mapping[str, Sequence[tuple[str, str]]]) -> bytes:
-    """Traces as an archive: a folder for each student, or none where there is but one."""
+    """Return a ZIP archive of traces by folder. The folder "" is the archive's root."""
     out = io.BytesIO()
     with zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as archive:
         for folder, traces in recordings.items():

@@ -1,4 +1,4 @@
-"""All homework of the server: setting it, finding it, and bringing it back after a restart."""
+"""The registry of all homework assignments: creation, enrolment and deletion."""
 
 from __future__ import annotations
 
@@ -29,13 +29,13 @@ from app.settings import Settings
 from app.texts import Errors, Legal
 
 MAX_HOMEWORK: Final = 2_000
-"""Homework that one server holds."""
+"""The maximum number of assignments on one server."""
 TEACHER_S: Final = DAY_S // 2
-"""How long a browser counts as that of somebody who teaches a course."""
+"""The lifetime of the token of a teacher from a learning platform."""
 
 
 class HomeworkRegistry(Registry[HomeworkSession]):
-    """The homework by its ids."""
+    """The server's homework assignments by ID."""
 
     KIND = "homework"
     TIDY_S = 20.0
@@ -54,15 +54,15 @@ class HomeworkRegistry(Registry[HomeworkSession]):
         self.deleted_links = DeletedLinks(journal)
         self._linking = asyncio.Lock()
         self.listeners: list[Listener] = []
-        """They hear of students of a course on a learning platform whose score may be better now."""
+        """Callbacks for when a student's score may have changed."""
 
     @property
     def all(self) -> list[HomeworkSession]:
-        """Everything that was set, the newest first."""
+        """All assignments, newest first."""
         return sorted(self._sessions.values(), key=lambda homework: homework.state.set, reverse=True)
 
     async def set(self, settings: dict[str, Any], people: Sequence[Person]) -> HomeworkSession:
-        """Set homework. Raises RequestError when it cannot be kept."""
+        """Create an assignment. Raises RequestError if the limit is reached or the journal cannot be written."""
         if len(self._sessions) >= MAX_HOMEWORK:
             says = Errors.homework_limit()
             raise RequestError("homework_limit", says, legal=Legal.most_homework(MAX_HOMEWORK), status=503)
@@ -88,13 +88,13 @@ class HomeworkRegistry(Registry[HomeworkSession]):
         return lesson.revision.id
 
     async def at(self, resource_link: ResourceLink, settings: dict[str, Any]) -> HomeworkSession:
-        """The homework behind a link of a course. The first who follows the link sets it."""
+        """Return a resource link's assignment, creating it on the first launch."""
         async with self._linking:
             known = self.known(resource_link)
             return known if known is not None else await self.set({**settings, "place": asdict(resource_link)}, [])
 
     def known(self, resource_link: ResourceLink) -> HomeworkSession | None:
-        """The homework behind a link of a course, if somebody has followed it before."""
+        """Return a resource link's assignment, or None if it has none yet."""
         return next(
             (homework for homework in self._sessions.values() if homework.state.resource_link == resource_link), None
         )
@@ -105,7 +105,7 @@ class HomeworkRegistry(Registry[HomeworkSession]):
         return self.retention.expires_at(state.course_ends if state.course else state.last_active_at)
 
     async def forget(self, homework: HomeworkSession, *, expired: bool = False) -> None:
-        """Delete homework with everything that was done for it."""
+        """Delete an assignment and all student work."""
         state = homework.state
         if state.resource_link is not None and (
             expired or any(each.has_sent_score for each in state.students.values())
@@ -160,11 +160,11 @@ class HomeworkRegistry(Registry[HomeworkSession]):
             return await homework.enrol(identity, account=account, person=asdict(person))
 
     def teacher_token(self, resource_link: ResourceLink) -> tuple[str, int]:
-        """By which somebody is known who teaches the course of a place, and for how many seconds it holds."""
+        """Return a token for a teacher of the link's course, and its lifetime in seconds."""
         return teacher_token(resource_link, self._signer, int(self._clock()) + TEACHER_S), TEACHER_S
 
     def is_teacher(self, homework: HomeworkSession, token: str) -> bool:
-        """Whether a token is that of somebody who teaches the course of this homework."""
+        """Return whether a token belongs to a teacher of the assignment's course on a learning platform."""
         return is_teacher(homework.state.resource_link, token, self._signer, self._clock())
 
     def token(self, homework: HomeworkSession, student: Student) -> tuple[str, int]:

@@ -1,4 +1,4 @@
-"""A homework while people work at it: between its rooms, who is in them, and what was handed in."""
+"""A running homework assignment: its students' rooms, and the collection of their work."""
 
 from __future__ import annotations
 
@@ -33,12 +33,12 @@ from app.wire.server import Question, ServerFrame
 from raft_core.sim.timeline import Branch
 
 PREFIX: Final = "homework:"
-"""What the streams of homework begin with."""
+"""The prefix of the journal streams of homework."""
 MAX_ROOMS: Final = 12
-"""Times that a student may start one scenario over; every run of theirs is handed in."""
+"""The maximum number of runs per student and scenario. All of them are submitted."""
 MAX_FILES: Final = 20
 LOST: Final = ("unknown_room", "room_damaged")
-"""What is said of a room that cannot be had any more; what was handed in from it stays."""
+"""The error codes of rooms that are permanently lost. Their earlier submissions are kept."""
 GRADING_SETTINGS: Final = ("due", "late_per_day", "unsigned", "weights")
 """Settings that can change the score of work that is already handed in."""
 
@@ -47,9 +47,9 @@ Listener = Callable[["HomeworkSession", Student], None]
 
 
 class HomeworkSession:
-    """The host of the students' rooms. Everybody works alone, and has the control of their own rooms.
+    """The `RoomOwner` of an assignment's rooms. Each student works alone and controls their own rooms.
 
-    `lock` is held while a student joins, so that two cannot get the same identity.
+    `lock` serializes enrolment, so that two students cannot get the same identity.
     """
 
     def __init__(
@@ -62,7 +62,7 @@ class HomeworkSession:
         history: LessonHistory,
         listeners: Sequence[Listener] = (),
     ) -> None:
-        """`listeners` hear of students of a course whose score may be better now."""
+        """Create a session. `listeners` are called when a student's score may have changed."""
         self.state = state
         self.log = EventLog(state, journal, clock, PREFIX)
         self.inbox = Inbox(state.id, journal)
@@ -98,28 +98,28 @@ class HomeworkSession:
         return Catalogue(tuple(self.revisions()[:1]))
 
     def find(self, identity: str) -> Student:
-        """A student. Raises RequestError if there is no such student."""
+        """Return the student with this ID. Raises RequestError if there is none."""
         student = self.state.students.get(identity)
         if student is None:
             raise RequestError("unknown_member", Errors.no_such_student(), where="member", status=404)
         return student
 
     async def enrol(self, identity: str, **more: Any) -> Student:  # noqa: ANN401 - what a record holds
-        """Let a student begin who has said who they are, or of whom a platform has said `more`."""
+        """Enrol a student. `more` has further fields of the record: the picked entry, or an account and its person."""
         member = secrets.token_hex(6)
         await self.log.write("came", member=member, identity=identity, **more)
         return self.state.students[member]
 
-    # Rooms.
+    # Rooms
 
     def seat(self, student: Student, room: str) -> Seat:
-        """A room and the student's key to it."""
+        """Return a room's ID with the student's key to it."""
         return Seat(room=room, key=seat_key(self.state.id, room, student.id, self._signer))
 
     async def seat_of(
         self, student: Student, scenario: str, anew: bool, open_room: Callable[[], Awaitable[Room]]
     ) -> Seat:
-        """The room in which a student takes a scenario; another one where there is none yet, or to start over."""
+        """Return the student's room for a scenario. Open a new one if there is none, or if `anew` is set."""
         if scenario not in self.state.scenarios:
             legal = list(self.state.scenarios)
             raise RequestError("unknown_scenario", Errors.not_in_homework(), legal=legal, status=404)
@@ -136,17 +136,17 @@ class HomeworkSession:
             await self.log.write("began", member=student.id, scenario=scenario, room=room.id)
         return self.seat(student, room.id)
 
-    # What a room asks of its host.
+    # The RoomOwner interface
 
     def admit(self, room: str, key: str) -> Admitted | None:
-        """The student to whom a key belongs: everybody controls their own rooms."""
+        """Admit the room's student with full control, or return None for any other key."""
         owner = self.state.room_owners.get(room)
         if owner is None or member_of(key, self.state.id, room, self._signer) != owner[0].id:
             return None
         return Admitted(owner[0].id, "control")
 
     def handle_frame(self, room: Room, viewer: Viewer, frame: AnyBrowserFrame) -> Awaitable[ServerFrame] | None:
-        """Note that there is something to hand in; whatever a student does is for the room."""
+        """Record that the student has unsubmitted work. The room itself handles the frame."""
         student = self.state.students.get(viewer.member or "")
         if student is None or isinstance(frame, WATCHER_FRAMES):
             return None
@@ -156,10 +156,10 @@ class HomeworkSession:
         return None
 
     def asked(self, room: Room, question: Question) -> None:
-        """Questions are between the student and the room."""
+        """Do nothing, because the room itself records the student's answers."""
 
     def room_changed(self, room: Room) -> None:
-        """Note how many goals a student has met."""
+        """Record the student's progress, and notify the listeners of new points."""
         owner = self.state.room_owners.get(room.id)
         if owner is None or room.guide is None:
             return
@@ -177,23 +177,23 @@ class HomeworkSession:
             self._tell(student)
 
     def whose(self, room: str, branch: Branch) -> tuple[str, int | None]:
-        """How the owner of a room has said who they are; the whole run is theirs."""
+        """Return the identity of the room's student. No part of the run is a presenter's work."""
         owner = self.state.room_owners.get(room)
         return (owner[0].identity if owner is not None else ""), None
 
     def keeps(self, room: Room) -> bool:
-        """A room that nobody is in may be unloaded: it is replayed when its student returns."""
+        """Return False: an empty room may be unloaded, and is replayed when its student returns."""
         return False
 
-    # Handing in.
+    # Submissions
 
     async def hand_in(self, student: Student, at: int | None = None) -> None:
-        """Hand in everything that a student has done so far. Raises RequestError when it cannot be kept."""
+        """Submit all of a student's work so far. Raises RequestError if it cannot be saved."""
         await self.submit_silently(student, at)
         self._tell(student)
 
     async def submit_silently(self, student: Student, at: int | None = None) -> None:
-        """Hand it in for the student, without telling anybody."""
+        """Submit a student's work without notifying the listeners."""
         async with self.lock_of(student):
             points = {room: self._points[room] for _, room in student.rooms if room in self._points}
             recordings, missing = await self._record(student, at)
@@ -203,7 +203,7 @@ class HomeworkSession:
                 self.log.note("acted", member=student.id)
 
     async def hand_in_files(self, student: Student, texts: Sequence[str]) -> None:
-        """Hand in recordings that were made elsewhere."""
+        """Submit uploaded recordings."""
         async with self.lock_of(student):
             if student.files + len(texts) > MAX_FILES:
                 says = Errors.too_many_files()
@@ -278,7 +278,7 @@ class HomeworkSession:
         return is_complete
 
     async def recordings(self, student: Student, at: int | None = None) -> list[Recording]:
-        """The signed traces of everything that a student has done so far, as of now or of a time."""
+        """Return signed traces of all of a student's work, dated `at` or now."""
         recordings, _ = await self._record(student, at)
         return recordings
 
@@ -314,7 +314,7 @@ class HomeworkSession:
             self._rooms.close(room, "idle", Errors.room_closed_after_viewing())
         return found
 
-    # The end.
+    # Deletion
 
     async def forget_student(self, student: Student, *, by_student: bool = False) -> None:
         """Delete a student's identity, rooms and submissions.
@@ -322,15 +322,14 @@ class HomeworkSession:
         The class list keeps its entry. Work that is deleted `by_student` leaves a note for the instructor.
         """
         async with self.lock_of(student):
-            has_work = bool(student.attempts or student.files or student.problem_answers)
-            fingerprints = self.state.fingerprints(student.id) if by_student and has_work else []
+            fingerprints = self.state.fingerprints(student.id) if by_student and student.has_work else []
             await self._forget_rooms([student])
             await self.inbox.forget(student.id)
             await self.attempts.forget(student.id)
             await self.log.forget_member(student.id, fingerprints)
 
     async def forget(self) -> None:
-        """Let nothing be left of the homework."""
+        """Delete the assignment's rooms, submissions and records."""
         students = list(self.state.students.values())
         await self._forget_rooms(students)
         for student in students:

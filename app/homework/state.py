@@ -1,4 +1,4 @@
-"""What a homework remembers: a fold of its records. The same records lead to the same homework, on any server."""
+"""The state of a homework assignment, computed from its journal records."""
 
 from __future__ import annotations
 
@@ -14,17 +14,17 @@ from app.roster.roster import Entry, RosterMember
 from app.roster.state import RosterState
 
 IdentityKind = Literal["name", "id", "email"]
-"""How students say who they are."""
+"""The ways in which students can identify themselves."""
 DAY_S: Final = 86_400
 MAX_DUE: Final = 32_503_680_000
-"""The year 3000, in seconds since 1970: no homework is due later."""
+"""The latest due date: the year 3000, as a Unix timestamp."""
 SETTINGS: Final = ("title", "due", "late_per_day", "unsigned", "open", "weights")
-"""What can be changed later."""
+"""The settings that can change after an assignment is created."""
 
 
 @dataclass(slots=True)
 class Attempt:
-    """A scenario as one student takes it: the rooms, the newest last, and how far it came."""
+    """A student's work on one scenario: its rooms, oldest first, and the number of goals met."""
 
     rooms: list[str] = field(default_factory=list)
     met: int = 0
@@ -33,10 +33,10 @@ class Attempt:
 
 @dataclass(slots=True)
 class Score:
-    """Points as the replay confirmed them, and what became of telling the learning platform.
+    """A verified score, and the status of its delivery to the learning platform.
 
-    `told_at` is when it took them; until then `trouble` says why it has not. A `refusal` is the code of a reason that
-    will not go away by itself, so the score is not sent again.
+    `told_at` is the time at which the platform accepted it. Until then, `trouble` describes the last failure. `refusal`
+    is the code of a permanent failure, after which the score is not sent again.
     """
 
     given: float
@@ -58,21 +58,21 @@ class TraceScore:
 
 @dataclass(slots=True)
 class Student:
-    """A student who takes the homework. `identity` is what the server signs into all their traces."""
+    """An enrolled student. The server signs `identity` into all their traces."""
 
     id: str
     identity: str
     began: int
     attempts: dict[str, Attempt] = field(default_factory=dict)
     has_unsubmitted_work: bool = False
-    """Whether something was done that is not handed in."""
+    """Whether the student has worked since the last submission."""
     handed_in: int | None = None
     files: int = 0
-    """Recordings that were made elsewhere."""
+    """The number of uploaded recordings."""
     account: str = ""
-    """Who it is on the learning platform of the homework."""
+    """The student's ID in a course or on a learning platform."""
     section: str = ""
-    """The part of the course that they are in, as that platform calls it."""
+    """The student's section, as the learning platform names it."""
     score: Score | None = None
     missing: tuple[str, ...] = ()
     """The scenarios of the rooms that could not be opened at the last hand-in."""
@@ -84,16 +84,21 @@ class Student:
     """The number of answers to generated problems, which count without being handed in."""
     trace_score: TraceScore | None = None
     acted_at: int = 0
-    """When the student last worked in a room, accurate to a day."""
+    """The time of the student's last action in a room, accurate to a day."""
+
+    @property
+    def has_work(self) -> bool:
+        """Whether the student has opened a scenario, uploaded a file or answered a problem."""
+        return bool(self.attempts or self.files or self.problem_answers)
 
     @property
     def rooms(self) -> list[tuple[str, str]]:
-        """Every room of theirs, with its scenario."""
+        """The student's rooms as pairs of scenario and room ID."""
         return [(scenario, room) for scenario, attempt in self.attempts.items() for room in attempt.rooms]
 
 
 class HomeworkState(RosterState):
-    """A homework: its scenarios, its due date and its students."""
+    """An assignment's settings and students."""
 
     def __init__(self, identity: str) -> None:
         super().__init__(identity)
@@ -110,21 +115,21 @@ class HomeworkState(RosterState):
         self.set = 0
         self.students: dict[str, Student] = {}
         self.collected = False
-        """Whether the server has taken in what was there on the due date."""
+        """Whether the server has collected the work at the due date."""
         self.closed_at: int | None = None
-        """When it was closed. None while it is open, and if an earlier version closed it without collecting."""
+        """The closing time. None while it is open, and if an earlier version closed it without collecting."""
         self.collected_on_closing = False
         self.extensions: dict[str, int] = {}
         """The due dates of the students who have more time, by member ID. A course grants them."""
         self.uncollected_extensions: set[str] = set()
         self.services: Mapping[str, str] = {}
-        """Where that platform takes scores and tells names, by what a launch calls them."""
+        """The URLs of the learning platform's grade and roster services, by name."""
         self.room_owners: dict[str, tuple[Student, str]] = {}
         """The student and the scenario of each room."""
 
     @property
     def room_names(self) -> list[str]:
-        """Every room of the homework."""
+        """The IDs of all students' rooms."""
         return list(self.room_owners)
 
     @property
@@ -142,18 +147,18 @@ class HomeworkState(RosterState):
         return self.open or now < self.extensions.get(student.id, 0)
 
     def days_late(self, student: Student, at: int) -> int:
-        """The days that have begun since the homework was due."""
+        """Return the days between the due date and `at`, rounded up, or 0 if `at` is not late."""
         due = self.due_for(student)
         return -((due - at) // DAY_S) if due is not None and at > due else 0
 
     @property
     def points(self) -> dict[str, Any]:
-        """What a rubric says of lateness and of runs that are not signed."""
+        """The rubric settings for late and unsigned work."""
         due = {"due": datetime.fromtimestamp(self.due, UTC).isoformat()} if self.due is not None else {}
         return {**due, "late_per_day": self.late_per_day, "unsigned": self.unsigned}
 
     def person(self, identity: str) -> Person:
-        """A student of whom only the typed identity is known."""
+        """Return a Person for a typed identity."""
         match self.asks:
             case "name":
                 return Person(identity)
@@ -174,7 +179,7 @@ class HomeworkState(RosterState):
         member = self.roster.by_account(account)
         return self.students[member.id] if member is not None else None
 
-    # The homework.
+    # Records about the assignment
 
     def _on_set(self, data: Mapping[str, Any]) -> None:
         self.set, self.code, self.lesson = data["at"], data["code"], data["lesson"]
@@ -204,7 +209,7 @@ class HomeworkState(RosterState):
     def _on_collected_on_closing(self, _: Mapping[str, Any]) -> None:
         self.collected_on_closing = True
 
-    # Its students.
+    # Records about students
 
     def _on_came(self, data: Mapping[str, Any]) -> None:
         student = self.students[data["member"]] = Student(data["member"], data["identity"], data["at"])
@@ -213,7 +218,7 @@ class HomeworkState(RosterState):
 
     def _on_renamed(self, data: Mapping[str, Any]) -> None:
         student = self.students[data["member"]]
-        if student.attempts:
+        if student.has_work:
             self.former_identities.setdefault(student.id, []).append(student.identity)
         student.identity = data["identity"]
         self._enrol(student, data)

@@ -42,7 +42,7 @@ function askWho(task, code) {
   const form = el("form", { class: "cl-form", id: "begin", novalidate: true }, head(task), who.node, trouble, el("button", { class: "btn primary big", type: "submit" }, words.begin));
   if (task.you !== null) {
     who.node.before(el("p", {}, words.notMeSays(task.you)));
-    form.append(el("button", { class: "btn ghost", type: "button", on: { click: () => void start() } }, words.keepName));
+    form.append(el("button", { class: "btn", type: "button", on: { click: () => void start() } }, words.keepName));
   }
   /** The unlisted identity that the student was warned about. Submitting it again confirms it. */
   let sure = "";
@@ -144,7 +144,7 @@ function otherWays({ homework, open }) {
 /** Create the line with the student's name, which they can correct until they hand in. @param {Own} own */
 function identityLine({ you, code, open, in_course, handed_in }) {
   const correct = () => ask("POST", "/look", { code }).then((task) => askWho(task, code), start);
-  const button = el("button", { class: "btn sm ghost", type: "button", on: { click: () => void correct() } }, words.notMe);
+  const button = el("button", { class: "btn sm", type: "button", on: { click: () => void correct() } }, words.notMe);
   return el("p", { class: "hw-you" }, words.you(you), " ", open && !in_course && handed_in === null && button);
 }
 

@@ -31,7 +31,7 @@ def asked_questions(state: ClassState, lesson: str) -> set[tuple[str, str]]:
 
 
 def restrict_to_asked(assignment: Assignment, asked: Collection[tuple[str, str]]) -> Assignment:
-    """Return the assignment without points for other questions, and without the scenarios that then have none."""
+    """Return the assignment without points for other questions."""
     rubric = assignment.rubric
     unasked = {
         f"{scenario.id}/{question.id}": 0.0
@@ -42,11 +42,13 @@ def restrict_to_asked(assignment: Assignment, asked: Collection[tuple[str, str]]
     }
     worth = {key: points for key, points in rubric.worth.items() if rubric.goals != 0 or tuple(key.split("/")) in asked}
     rubric = replace(rubric, worth=worth | unasked)
-    weighted = replace(assignment, rubric=rubric)
-    # Otherwise a student would lose the participation points for a scenario that they could only watch.
-    kept = tuple(each for each in assignment.scenarios if weighted.possible(each) > rubric.participation)
-    others = tuple(replace(other, rubric=rubric) for other in assignment.others)
-    return replace(weighted, scenarios=kept, others=others)
+    return replace(assignment, rubric=rubric, others=tuple(replace(each, rubric=rubric) for each in assignment.others))
+
+
+def without_watched(assignment: Assignment) -> Assignment:
+    """Remove the scenarios that have no points to earn, in which students could not take part either."""
+    kept = (each for each in assignment.scenarios if assignment.possible(each) > assignment.rubric.participation)
+    return replace(assignment, scenarios=tuple(kept))
 
 
 def posed_problems(state: ClassState, lessons: Sequence[str]) -> dict[str, dict[str, PosedProblem]]:

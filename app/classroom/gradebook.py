@@ -10,7 +10,14 @@ from tempfile import TemporaryDirectory
 from typing import Final
 
 from app.classroom.archive import Job, archive
-from app.classroom.asked import asked_questions, posed_problems, problem_points, restrict_to_asked, score_problems
+from app.classroom.asked import (
+    asked_questions,
+    posed_problems,
+    problem_points,
+    restrict_to_asked,
+    score_problems,
+    without_watched,
+)
 from app.classroom.session import ClassSession
 from app.classroom.state import PosedProblem, Round
 from app.grading.assignment import Assignment
@@ -99,11 +106,12 @@ async def _assignments(
         if lesson is not None and each.scenario is not None:
             taught.setdefault(lesson.id, {})[each.scenario] = lesson
     # The table of all goals and questions covers whole lessons; the other forms cover what the class did.
-    is_whole = wanted.form == "csv" and not asked_only
+    is_whole = wanted.form == "csv"
     assigned = {lesson: _assignment(scenarios, history, wanted, is_whole) for lesson, scenarios in taught.items()}
     problems = {}
     if asked_only:
         assigned = {name: restrict_to_asked(each, asked_questions(state, name)) for name, each in assigned.items()}
+        assigned = assigned if is_whole else {name: without_watched(each) for name, each in assigned.items()}
         problems = posed_problems(state, list(assigned) or [PROBLEMS_ONLY])
         for name, posed in problems.items():
             base = assigned.get(name) or Assignment(name, state.title, (), read_rubric(wanted.points))

@@ -30,9 +30,10 @@ class Outcome:
 class Exercise:
     """A series of at most `tries` problems, which ends once `needed` of them are answered correctly.
 
-    Each correct answer earns an equal part of the points. With a `window`, the exercise is graded by mastery instead:
-    the correct answers must be among that many consecutive problems, and there is no partial credit. An assignment
-    saves its exercises, so that a later change of a default never changes a grade.
+    The points grow with the square of the correct answers: one of two earns a quarter, because one may be luck. With a
+    `window`, the exercise is graded by mastery instead: the correct answers must be among that many consecutive
+    problems, and there is no partial credit. An assignment saves its exercises, so that a later change of a default
+    never changes a grade.
     """
 
     id: str
@@ -59,7 +60,8 @@ class Exercise:
     def credits(self, outcomes: Sequence[Outcome]) -> list[tuple[float, int]]:
         """Return the fractions of the points that were earned, each with the time at which it was earned."""
         if not self.window:
-            return [(1 / self.needed, each.at_s) for each in outcomes if each.correct][: self.needed]
+            times = [each.at_s for each in outcomes if each.correct][: self.needed]
+            return [((count**2 - (count - 1) ** 2) / self.needed**2, at) for count, at in enumerate(times, 1)]
         for end, outcome in enumerate(outcomes, 1):
             if sum(each.correct for each in outcomes[max(0, end - self.window) : end]) >= self.needed:
                 return [(1.0, outcome.at_s)]

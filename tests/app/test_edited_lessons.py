@@ -85,6 +85,8 @@ def recorded(served) -> str:
 def test_homework_and_classes_keep_their_revision(serve, lessons, edit) -> None:
     served = serve(lessons_dir=lessons, replace_course=True)
     teacher = presenter(served, LESSON)
+    # Without weights, work that a student did alone counts too.
+    teacher.ask("PUT", f"{teacher.path}/weights", {})
     work(explorer(teacher))
     homework = teacher.ask("POST", "/api/homework", {"title": "Week 1", "lesson": LESSON}, 201)
     paths = teacher.path, f"/api/homework/{homework['homework']}"

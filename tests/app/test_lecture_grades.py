@@ -1,0 +1,54 @@
+"""A lecture is graded out of the questions and generated problems that were asked."""
+
+from __future__ import annotations
+
+from base64 import b64decode
+
+import pytest
+
+from tests.app.classmates import act, ask_class, presenter, student, vote
+from tests.app.graded import parts_of, right, spy_on_keys, wrong
+
+
+def totals(owner, **more):
+    students = owner.ask("POST", f"{owner.path}/grades", {"form": "totals", **more})["students"]
+    assert not [problem for each in students for problem in each["problems"]]
+    return {each["student"]: (each["score"], each["possible"]) for each in students}
+
+
+def ask_problem(owner, keys, responders):
+    question = owner.ask("POST", f"{owner.path}/problems", {"type": "who-can-win", "level": 2}, 201)["question"]
+    for who, respond in responders:
+        response = respond(parts_of(keys[-1])[0], None)
+        who.ask("POST", f"{owner.path}/problems/{question}/answer", {"response": response})
+    owner.ask("POST", f"{owner.path}/problems/{question}/dismiss", {})
+
+
+@pytest.mark.slow
+def test_student_who_answers_everything_correctly_gets_full_points(serve, monkeypatch):
+    keys, owner = spy_on_keys(monkeypatch), presenter(serve())
+    ada, ben, _ = (student(owner, name) for name in ("Ada", "Ben", "Cy"))
+    lead = owner.enter()
+    ask_class(lead)
+    vote(ada.enter(), "stands")
+    vote(ben.enter(), "asks")
+    vote(lead, None)
+    act(lead, "timeout S4")
+    ask_problem(owner, keys, [(ada, right), (ben, wrong)])
+    ask_problem(owner, keys, [])
+    # The class leaves a scenario with a question open, and then only watches another.
+    owner.ask("POST", f"{owner.path}/scenario", {"lesson": "the-raft-algorithm", "scenario": "split-votes"})
+    assert totals(owner) == {"Ada": (2, 2), "Ben": (0, 2), "Cy": (0, 2)}
+
+    owner.ask("PUT", f"{owner.path}/weights", {"asked_only": 1, "goals": 0, "participation": 1})
+    assert totals(owner) == {"Ada": (4, 4), "Ben": (2, 4), "Cy": (0, 4)}
+    assert totals(owner, points={"asked_only": 0, "goals": 1, "participation": 0})["Ada"] == (1, 34)
+
+
+@pytest.mark.slow
+def test_problems_are_graded_in_a_class_without_a_lesson(serve, monkeypatch):
+    keys, owner = spy_on_keys(monkeypatch), presenter(serve(), None, None)
+    ada, ben = student(owner, "Ada"), student(owner, "Ben")
+    ask_problem(owner, keys, [(ada, right), (ben, wrong)])
+    assert totals(owner) == {"Ada": (1, 1), "Ben": (0, 1)}
+    assert b64decode(owner.ask("POST", f"{owner.path}/grades", {"form": "reports"})["content"]).startswith(b"PK")

@@ -37,7 +37,7 @@ def test_student_who_answers_everything_correctly_gets_full_points(serve, monkey
     ask_problem(owner, keys, [(ada, right), (ben, wrong)])
     ask_problem(owner, keys, [])
     # The class leaves a scenario with a question open, and then only watches another.
-    owner.ask("POST", f"{owner.path}/scenario", {"lesson": "the-raft-algorithm", "scenario": "split-votes"})
+    owner.ask("POST", f"{owner.path}/room", {"lesson": "the-raft-algorithm", "scenario": "split-votes"})
     assert totals(owner) == {"Ada": (2, 2), "Ben": (0, 2), "Cy": (0, 2)}
 
     owner.ask("PUT", f"{owner.path}/weights", {"asked_only": 1, "goals": 0, "participation": 1})

@@ -101,13 +101,28 @@ def test_a_problem_from_a_link_does_not_solve_the_challenge(page: Page, short_co
     expect(page.locator("#completion")).to_contain_text("Solve one problem")
 
 
-def test_homework_offers_the_challenge_without_points(page: Page, short_course: Server) -> None:
-    url = short_course.url
-    ask(page.request, url, "/api/instructor", {"key": short_course.instructor_key})
-    code = ask(page.request, url, "/api/homework", {"title": "Week 3", "lesson": "every-kind"})["code"]
+def play_homework(page: Page, server: Server, **settings: object) -> Lab:
+    """Set the lesson as homework, and play its scenario as a student."""
+    url = server.url
+    ask(page.request, url, "/api/instructor", {"key": server.instructor_key})
+    code = ask(page.request, url, "/api/homework", {"title": "Week 3", "lesson": "every-kind", **settings})["code"]
     own = ask(page.request, url, "/api/homework/begin", {"code": code, "identity": "Amara", "sure": True})
     page.goto(f"{url}/lab?homework={own['homework']}&scenario=pick-a-server")
-    lab = play(page, skip=False)
+    return play(page, skip=False)
+
+
+def test_homework_leads_to_its_graded_challenge(page: Page, short_course: Server) -> None:
+    lab = play_homework(page, short_course)
+    expect(lab.lesson.get_by_role("link", name="Optional challenge (no points)")).to_be_hidden()
+    for link in page.locator(".topbar a").all():
+        assert "/homework#" in link.get_attribute("href")
+    lab.lesson.get_by_role("button", name="Solve the graded problems").click()
+    expect(page.get_by_text("Solve 2 of at most 3 problems")).to_be_visible()
+    assert "seed" not in page.url
+
+
+def test_homework_without_problems_offers_the_challenge_without_points(page: Page, short_course: Server) -> None:
+    lab = play_homework(page, short_course, weights={"problems": 0})
     expect(lab.lesson.get_by_role("button", name="Take the challenge")).to_have_count(0)
     with page.expect_popup() as opened:
         lab.lesson.get_by_role("link", name="Optional challenge (no points)").click()

@@ -1,0 +1,118 @@
+"""Homework with graded problems, from setting it to the scores, by mouse, keyboard and touch."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from tests.app.conftest import make_settings, serve  # noqa: F401 - fixtures
+from tests.app.graded import parts_of, spy_on_keys
+from tests.browser.axe import violations
+from tests.browser.class_states import ask
+from tests.browser.puzzle import PuzzlePage
+
+
+@pytest.fixture
+def keys(monkeypatch):
+    return spy_on_keys(monkeypatch)
+
+
+@pytest.fixture
+def served(serve):  # noqa: F811
+    """Start a server in this process, so that the test can learn the secret keys of its problems."""
+    return serve()
+
+
+class GradedPage(PuzzlePage):
+    """The graded problem that a page shows."""
+
+    def __init__(self, page: Page, keys) -> None:
+        self.page, self.root = page, page.locator(".problem")
+        self.picture, self.verdict = self.root.locator(".problem-picture"), self.root.locator(".problem-verdict")
+        self.lab = page.frame_locator(".puzzle-dialog iframe")
+        self.status, self.score = self.lab.locator(".puzzle-status"), self.lab.locator(".puzzle-score b")
+        expect(self.root).to_have_attribute("data-state", "open")
+        self.part = parts_of(keys[-1])[0]
+
+    def boxes(self):
+        return [self.root.locator(f'input[value="{name}"]') for name in self.part.solution["answer"]]
+
+
+def set_homework(page, served, scenario):
+    ask(page.request, served.http, "/api/instructor", {"key": served.context.classes.instructor.fresh})
+    page.goto(f"{served.http}/homework/new")
+    expect(page.get_by_label("Share of the points from generated problems")).to_have_value("80")
+    page.locator("#lesson").select_option(f"the-raft-algorithm/{scenario}")
+    page.locator("#title").fill("Week 3")
+    page.get_by_text("Weights", exact=True).click()
+    page.get_by_label("Scale the total to").fill("100")
+    page.locator("button[type=submit]").click()
+    page.wait_for_url("**/results#*")
+    return served.context.homework.all[0].state.code
+
+
+def begin(page, served, code):
+    page.goto(f"{served.http}/homework#{code}")
+    page.get_by_label("Your name").fill("Amara")
+    page.keyboard.press("Enter")
+
+
+def test_student_solves_problems_on_a_phone_and_sees_the_score(page, new_context, served, keys):
+    code = set_homework(page, served, "the-election-restriction")
+    phone = new_context(390, 844, has_touch=True).new_page()
+    begin(phone, served, code)
+    expect(phone.locator(".hw-w")).to_contain_text("80 (80%)")
+    phone.get_by_role("link", name="Start: Who can win").tap()
+
+    problem = GradedPage(phone, keys)
+    question = problem.root.inner_text()
+    phone.reload()
+    expect(problem.root).to_have_text(question, use_inner_text=True)
+    assert violations(phone) == []
+    for box in problem.boxes():
+        box.tap()
+    phone.get_by_role("button", name="Submit my answer").tap()
+    expect(problem.verdict).to_have_attribute("data-verdict", "correct")
+    problem.show_me()
+    expect(phone.locator("a.brand")).to_have_attribute("href", re.compile("/homework#"))
+    phone.get_by_role("link", name="Back to the problem").tap()
+    expect(problem.verdict).to_have_attribute("data-verdict", "correct")
+    assert all("/homework" in link.get_attribute("href") for link in phone.locator("a").all())
+
+    phone.get_by_role("link", name="Next problem").press("Enter")
+    for box in GradedPage(phone, keys).boxes():
+        box.press("Space")
+    phone.get_by_role("button", name="Submit my answer").press("Enter")
+    expect(problem.verdict).to_be_focused()
+    expect(phone.get_by_text("You have completed this exercise.")).to_be_visible()
+    phone.get_by_role("link", name="Overview").tap()
+    phone.get_by_role("button", name="Hand in").tap()
+    expect(phone.get_by_text("Your score: 40 of 100")).to_be_visible()
+    assert violations(phone) == []
+
+    phone.goto(f"{served.http}/lab?lesson=the-raft-algorithm&scenario=the-election-restriction")
+    expect(phone.get_by_text("This copy does not count for your homework “Week 3”.").first).to_be_visible()
+
+    page.reload()
+    expect(page.get_by_role("row", name="Amara")).to_contain_text(re.compile(r"40 of 100\s*40 of 80\s*0 of \d"))
+    assert violations(page) == []
+    page.get_by_role("button", name="Grades").click()
+    expect(page.get_by_label("Generated problems, in percent")).to_have_value("80")
+    page.get_by_label("Generated problems, in percent").fill("50")
+    page.get_by_role("button", name="Update").click()
+    expect(page.locator(".grade-t")).to_contain_text("25 of 100")
+    page.reload()
+    expect(page.get_by_role("row", name="Amara")).to_contain_text("25 of 100")
+
+
+def test_graded_puzzle_is_played_in_the_lab(page, served, keys):
+    begin(page, served, set_homework(page, served, "a-leader-that-does-not-know"))
+    page.get_by_role("link", name="Start: Puzzle").click()
+    puzzle = GradedPage(page, keys)
+    puzzle.open_lab()
+    puzzle.play(puzzle.part.solution["answer"])
+    puzzle.let_messages_arrive()
+    assert puzzle.check_in_lab() == "correct"
+    expect(page.locator(".solving-level")).to_contain_text("Points: 80 of 80")

@@ -52,7 +52,7 @@ def without_watched(assignment: Assignment) -> Assignment:
 
 
 def posed_problems(state: ClassState, lessons: Sequence[str]) -> dict[str, dict[str, PosedProblem]]:
-    """Return the closed problems that somebody answered, by lesson and poll.
+    """Return the closed problems that have an answer, by lesson and poll.
 
     Those that were posed outside the given lessons belong to the first.
     """

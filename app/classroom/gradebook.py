@@ -69,7 +69,7 @@ async def grades(
     wanted: GradeRequest,
     groups: Sequence[Sequence[str]] | None = None,
 ) -> Graded:
-    """Grade everybody in the class, or only some `groups` of members, each of which is one student."""
+    """Grade all students of a class, or only some `groups` of members, each of which is one student."""
     assigned, problems = await _assignments(session, history, wanted)
     lost: list[Job] = []
     only = {member for group in groups for member in group} if groups is not None else None

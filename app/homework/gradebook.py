@@ -60,7 +60,7 @@ async def grades(
     only: Student | None = None,
     groups: Sequence[Sequence[str]] | None = None,
 ) -> Graded:
-    """Grade everybody who came, or `only` one student, or some `groups` of members, each of which is one student."""
+    """Grade all enrolled students, or `only` one student, or some `groups` of members, each of which is one student."""
     job = await _create_job(homework, signer, wanted, [[only.id]] if only is not None else groups)
     return await workers.submit(graded, job, replace(wanted, title=wanted.title or homework.state.title))
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Final, TypeVar
 
 from fastapi import Request
-from pydantic import BaseModel, ConfigDict, ValidationError
+from pydantic import BaseModel, ConfigDict, Field, ValidationError
 
 from app.context import Context
 from app.errors import RequestError
@@ -30,6 +30,18 @@ class Body(BaseModel):
 
 class EmptyRequest(Body):
     """An empty request body."""
+
+
+class QrCodeRequest(Body):
+    """A link to show as a QR code."""
+
+    link: str = Field(min_length=1, max_length=400)
+
+
+class CodeRequest(Body):
+    """A request to look up a join code."""
+
+    code: str = Field(max_length=200)
 
 
 B = TypeVar("B", bound=BaseModel)

@@ -23,16 +23,15 @@ from app.routes.classes.requests import (
     MAX_TABLE_BYTES,
     NO_STORE,
     ClassAuth,
-    CodeRequest,
     CreateClassRequest,
     EmptyRequest,
     JoinRequest,
-    QrCodeRequest,
     SignInRequest,
     TicketRequest,
     lesson_ids,
     new_room,
 )
+from app.routes.requests import CodeRequest, QrCodeRequest
 from app.texts import Errors
 
 MAX_LISTS: Final = 10

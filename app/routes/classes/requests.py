@@ -24,12 +24,6 @@ from app.wire.classroom import Role
 __all__ = ["MAX_TABLE_BYTES", "NO_STORE", "Body", "EmptyRequest"]
 
 
-class QrCodeRequest(Body):
-    """A link to show as a QR code."""
-
-    link: str = Field(min_length=1, max_length=400)
-
-
 class SignInRequest(Body):
     """A request to sign in with the instructor key."""
 
@@ -51,12 +45,6 @@ class MoveClassRequest(Body):
 
     lesson: str | None = Field(None, max_length=200)
     scenario: str | None = Field(None, max_length=200)
-
-
-class CodeRequest(Body):
-    """A request to look up a join code."""
-
-    code: str = Field(max_length=200)
 
 
 class JoinRequest(Body):

@@ -21,8 +21,8 @@ from app.homework.session import HomeworkSession
 from app.homework.state import HomeworkState
 from app.roster.class_list import read_class_list
 from app.roster.names import read_title
-from app.routes.classes.requests import MAX_TABLE_BYTES, NO_STORE, EmptyRequest, QrCodeRequest
 from app.routes.homework.requests import CreateHomeworkRequest, HomeworkAuth, UpdateHomeworkRequest
+from app.routes.requests import MAX_TABLE_BYTES, NO_STORE, EmptyRequest, QrCodeRequest
 from app.routes.roster import roster_router
 from app.texts import Errors
 

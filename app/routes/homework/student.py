@@ -23,7 +23,6 @@ from app.http.rate_limits import address_of
 from app.live.opening import OpenRoomRequest, open_room
 from app.live.room import Room
 from app.roster.tokens import delete_cookie
-from app.routes.classes.requests import NO_STORE, CodeRequest, EmptyRequest
 from app.routes.homework.requests import (
     MAX_FILE_BYTES,
     BeginRequest,
@@ -34,6 +33,7 @@ from app.routes.homework.requests import (
     UploadRequest,
     cookie_of,
 )
+from app.routes.requests import NO_STORE, CodeRequest, EmptyRequest
 from app.security import POLICY_HEADER
 from app.texts import Errors, Legal, Parts
 from raft_core.text import TextError, text_of

@@ -80,7 +80,7 @@ function actionsFor({ id: member, name }, in_course) {
 /** @param {Row} row @param {Results} known */
 function rowOf(row, { scenarios, listed, in_course, shares }) {
   const remarks = [row.section, row.late > 0 && words.late_by(row.late), row.handed_in !== null && row.ahead && words.ahead, row.files > 0 && words.file, listed > 0 && !row.listed && words.notListed, row.deleted > 0 && words.deleted(row.deleted), row.began_as.length > 0 && words.beganAs(row.began_as)];
-  const says = remarks.filter((remark) => typeof remark === "string").join(", ");
+  const says = remarks.filter((remark) => typeof remark === "string" && remark !== "").join(", ");
   return el(
     "tr",
     {},

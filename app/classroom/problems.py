@@ -74,9 +74,16 @@ async def pose(session: ClassSession, practice: Practice, signer: Signer, type_n
     """Show a new problem to the class, and return the ID of its poll. Raises RequestError."""
     if type_name in UNAVAILABLE:
         raise RequestError("unavailable_type", UNAVAILABLE[type_name](), where="type", status=422)
+    question = _new_poll_id()
+    return await pose_key(
+        session, practice, problem_key(signer, session.state.id, question, type_name, level), question
+    )
+
+
+async def pose_key(session: ClassSession, practice: Practice, key: ProblemKey, question: str = "") -> str:
+    """Show the problem with a secret key to the class, and return the ID of its poll. Raises RequestError."""
     voting.check_question_limit(session)
-    question = f"problem-{secrets.token_hex(4)}"
-    judge = CachedJudge(practice, problem_key(signer, session.state.id, question, type_name, level))
+    question, judge = question or _new_poll_id(), CachedJudge(practice, key)
     part = await judge.pose()
     async with session.lock:
         voting.close_own_polls(session)
@@ -152,6 +159,10 @@ async def find_demonstration(
         if each.name == group and number < len(found):
             return found[number]
     raise RequestError("unknown_demonstration", LectureTexts.no_demonstration(), where="group", status=404)
+
+
+def _new_poll_id() -> str:
+    return f"problem-{secrets.token_hex(4)}"
 
 
 def _find(session: ClassSession, question: str) -> tuple[Poll, PosedProblem]:

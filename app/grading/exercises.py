@@ -63,7 +63,7 @@ def _score(exercise: Exercise, outcomes: Sequence[Outcome], worth: float, rubric
     finished = [each for each in outcomes if each.finished]
     return ProblemResult(
         exercise.id,
-        f"{exercise.title}, level {exercise.level}",
+        f"{exercise.title} (level {exercise.level})",
         exercise.scenario,
         worth,
         earned=worth * sum(part for part, _ in earned),

@@ -10,7 +10,7 @@ from http import HTTPStatus
 from typing import Final, TypeVar, TypeVarTuple, Unpack
 
 from app.errors import RequestError, as_sentence
-from app.practice import jobs
+from app.practice import examples, jobs
 from app.practice.documents import Document
 from app.practice.jobs import Answer, JudgedPart, ProblemChangedError
 from app.practice.texts import PracticeErrors
@@ -110,6 +110,11 @@ class Practice:
         check_key(key)
         with _refusing_bad_answers():
             return await self._run(jobs.preview_answer, key, answer)
+
+    async def find_example(self, type_name: str, level: int, misconception: str) -> examples.Example | None:
+        """Search for a problem with a secret seed that shows a misconception, and answer it accordingly."""
+        keys = [ProblemKey(type_name, level, secrets.randbelow(MAX_SEED)) for _ in range(SEARCHED_SEEDS)]
+        return await self._run(examples.find_example, keys, misconception)
 
     async def solve(self, key: ProblemKey) -> JudgedPart:
         """Return the solution of a problem's first part, with its verdict."""

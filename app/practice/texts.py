@@ -19,13 +19,18 @@ class PracticeErrors(Texts):
 
 
 class GradedErrors(Texts):
-    """The reasons for refusing a request about a graded problem."""
+    """The reasons for refusing a request about graded problems."""
 
     unknown_exercise = Text("This assignment has no such exercise.")
     unknown_problem = Text("This problem is not available. The problems of an exercise open one after the other.")
     not_posed = Text("This problem has not been opened. Reload the page.")
     already_answered = Text("You have already answered this, and the first answer counts. Reload the page to see it.")
     closed = Text("This assignment is closed.")
+    too_many = Text("A quiz can have at most {count} problems.")
+    quiz_started = Text("Students have started this quiz, so its problems cannot change.")
+    quiz_never_closes = Text("A quiz needs a due date, because students see their results only after it.")
+    no_example = Text("There is no example of this misconception that a lecture can show.")
+    no_lecture = Text("Start a lecture of this course first.")
 
 
 class Outcomes(Texts):

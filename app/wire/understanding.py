@@ -33,7 +33,7 @@ class OutcomeSummary(TypedDict):
 
 
 class Example(TypedDict):
-    """A problem with a student's wrong response and the verdict, as `mountProblem` takes them. It names nobody."""
+    """A new problem with the response that the misconception gives and the verdict, as `mountProblem` takes them."""
 
     part: Any
     response: Any

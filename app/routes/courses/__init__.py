@@ -2,6 +2,6 @@
 
 from typing import Final
 
-from app.routes.courses import assignments, course, roster, student
+from app.routes.courses import assignments, course, problems, roster, student
 
-ROUTERS: Final = (*course.ROUTERS, roster.roster_router, *assignments.ROUTERS, *student.ROUTERS)
+ROUTERS: Final = (*course.ROUTERS, roster.roster_router, *assignments.ROUTERS, *student.ROUTERS, *problems.ROUTERS)

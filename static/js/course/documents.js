@@ -533,7 +533,7 @@
  */
 
 /**
- * A problem with a student's wrong response and the verdict, as `mountProblem` takes them. It names nobody.
+ * A new problem with the response that the misconception gives and the verdict, as `mountProblem` takes them.
  * @typedef {object} Example
  * @property {unknown} part
  * @property {unknown} response

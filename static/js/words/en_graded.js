@@ -7,10 +7,10 @@ import { t, tc } from "./translate.js";
 export const shownPoints = (points) => count(Math.round(points * 100) / 100);
 
 export const graded = {
-  exercise: (/** @type {string} */ title, /** @type {number} */ level) => t("{title}, level {level}", { title, level }),
+  exercise: (/** @type {string} */ title, /** @type {number} */ level) => t("{title} (level {level})", { title, level }),
   quizProblem: (/** @type {number} */ number, /** @type {string} */ title) => t("Problem {number}: {title}", { number, title }),
   oneTry: t("You have one attempt."),
-  tries: (/** @type {number} */ needed, /** @type {number} */ tries) => t("Solve {needed} of at most {tries} problems. A mistake gets you a new problem.", { needed, tries }),
+  tries: (/** @type {number} */ needed, /** @type {number} */ tries) => t("Solve {needed} of at most {tries} problems. One mistake costs nothing.", { needed, tries }),
   mastery: (/** @type {number} */ needed, /** @type {number} */ window) => t("Get {needed} of your last {window} right.", { needed, window }),
   worth: (/** @type {number} */ points) => t("Points: {points}", { points: shownPoints(points) }),
   earned: (/** @type {number} */ earned, /** @type {number} */ points) => t("Points: {earned} of {points}", { earned: shownPoints(earned), points: shownPoints(points) }),

@@ -1,0 +1,160 @@
+"""Practice sets, quizzes, and the summary of what a course has not understood."""
+
+import json
+import time
+
+import pytest
+
+from raft_core.practice import TYPES
+from tests.app.graded import Solver, parts_of, right, spy_on_keys, wrong
+from tests.courses.term import DAY, Term, in_days
+
+WHO_CAN_WIN = {"type": "who-can-win", "level": 2}
+QUIZ = {"exercises": [{**WHO_CAN_WIN, "count": 2}, {"type": "after-the-partition", "level": 1}]}
+
+
+@pytest.fixture
+def keys(monkeypatch):
+    return spy_on_keys(monkeypatch)
+
+
+@pytest.fixture
+def term(serve, keys):
+    return Term.create(serve())
+
+
+def assign(term, kind, options, **more):
+    wanted = {"kind": kind, "title": kind, "options": options, "due": in_days(1), **more}
+    return term.owner.ask("POST", f"{term.path}/assignments", wanted, 201)
+
+
+def solver(term, who, assignment, keys):
+    page = who.ask("POST", f"{term.mine(assignment)}/open", {})["path"]
+    assert f'data-api="{page}"' in who.client.get(page).text
+    return Solver(who, f"/api{page}", keys)
+
+
+def wait(term, days):
+    term.served.context.courses.clock = lambda: time.time() + days * DAY
+
+
+def test_practice_is_graded_by_mastery_until_it_is_due(term, keys):
+    options = {"exercises": [{**WHO_CAN_WIN, "needed": 2, "window": 3}, {"type": "who-votes", "level": 1}]}
+    practice = assign(term, "practice", options)
+    assert practice["options"]["exercises"][1]["needed"] >= 6, "level 1 can be guessed, so it needs a longer streak"
+    ada = solver(term, term.join("Ada Lovelace"), practice, keys)
+    for number, respond in enumerate([right, wrong, wrong, right], 1):
+        ada.solve("who-can-win-2", number, respond)
+    assert term.grade(ada.who, practice)["points"] == 0
+    ada.solve("who-can-win-2", 5, right)
+    assert ada.progress()["who-can-win-2"]["next"] is None
+    grade = term.grade(ada.who, practice)
+    assert (grade["points"], grade["possible"]) == (50, 100)
+    assert grade["reasons"][0]["says"].startswith("Mastered, with 3 of 5")
+
+    wait(term, 2)
+    assert ada.who.refused("GET", f"{ada.path}/who-votes-1/1") == (403, "assignment_closed")
+    term.change(practice, due=in_days(3), weights={"total": 10})
+    assert ada.show("who-votes-1")["results"] == []
+    assert term.column()["Ada Lovelace"] == 5
+
+
+def test_quiz_reveals_nothing_until_it_closes_for_the_student(term, keys):
+    quiz = assign(term, "quiz", QUIZ, weights={"total": 30})
+    ada, ben = (solver(term, term.join(name), quiz, keys) for name in ("Ada Lovelace", "Ben Stone"))
+    term.owner.ask("PUT", f"{term.of(quiz, ben.who)}/extension", {"due": in_days(3)})
+    replies = [each.solve("3", 1, respond) for each, respond in ((ada, right), (ben, wrong))]
+    assert len(parts_of(keys[0])) > 1
+    assert replies[0]["verdict"] is replies[1]["verdict"] is None
+    assert replies[0]["progress"]["exercises"] == replies[1]["progress"]["exercises"]
+    ada.solve("1", 1, right)
+    assert ada.who.refused("GET", f"{ada.path}/3/2") == (404, "unknown_problem")
+    again = {"answers": [{"digest": ben.show("3")["part"]["digest"], "response": parts_of(keys[1])[0].solution}]}
+    assert ben.who.refused("POST", f"{ben.path}/3/1/answers", again) == (409, "already_answered")
+
+    def is_held(each):
+        grade, page = term.grade(each.who, quiz), each.who.ask("GET", f"{term.path}/me")
+        hidden = (grade["points"], grade["computed"], grade["reasons"], page["total"], each.show("3")["results"])
+        return hidden == (None, None, [], 0, []) and each.progress()["3"]["results"] == [None]
+
+    assert is_held(ada)
+    assert term.column()["Ada Lovelace"] == 20
+    wait(term, 2)
+    assert term.grade(ada.who, quiz)["points"] == 20
+    (result,) = ada.show("3")["results"]
+    assert (result["verdict"]["correct"], result["verdict"]["next_part"]) == (True, None)
+    assert ada.who.refused("GET", f"{ada.path}/2/1") == (403, "assignment_closed")
+    assert is_held(ben)
+    ben.solve("2", 1, right)
+    wait(term, 4)
+    assert (term.grade(ben.who, quiz)["points"], ben.progress()["3"]["results"]) == (10, [False])
+
+
+def test_settings_are_checked(term, keys):
+    def refused(**wanted):
+        body = {"kind": "quiz", "title": "Quiz", "options": QUIZ, "due": in_days(1), **wanted}
+        return term.owner.refused("POST", f"{term.path}/assignments", body)[1]
+
+    assert refused(due=None) == "bad_dates"
+    assert refused(options={}) == refused(weights={"goals": 1}) == "bad_option"
+    assert refused(options={"exercises": [{**WHO_CAN_WIN, "count": 50}] * 2}) == "bad_option"
+    assert refused(options={"exercises": [{"type": "chess", "level": 1}]}) == "unknown_type"
+    assert refused(options={"exercises": [{**WHO_CAN_WIN, "level": 4}]}) == "bad_level"
+    ada, later = term.join("Ada Lovelace"), assign(term, "quiz", QUIZ, opens=in_days(0.5))
+    assert ada.refused("GET", f"{term.mine(later)}/problems/1/1") == (404, "unknown_assignment")
+    quiz = assign(term, "quiz", QUIZ)
+    solver(term, ada, quiz, keys).show("1")
+    change = {"options": {"exercises": [WHO_CAN_WIN]}}
+    assert term.owner.refused("PATCH", f"{term.path}/assignments/{quiz['id']}", change) == (409, "quiz_started")
+    for days in (5, 2):
+        assert term.change(quiz, due=(due := in_days(days)))["closes"] == due
+
+
+def test_attempts_survive_a_restart_and_are_deleted_with_the_work(term, keys, serve):
+    quiz, ada = assign(term, "quiz", QUIZ), term.join("Ada Lovelace")
+    solver(term, ada, quiz, keys).solve("1", 1, right)
+    term.served.stop()
+    term = term.again(serve())
+    assert term.column()["Ada Lovelace"] == 33.33
+    term.owner.ask("DELETE", f"{term.path}/students/{ada.id}/work")
+    journal = term.served.context.journal
+    assert journal.streams("attempts:") + journal.streams("outcomes:") == []
+    assert term.column()["Ada Lovelace"] == "none"
+
+
+def test_summary_finds_the_common_misconception_and_projects_an_example(term, keys):
+    misconception = TYPES["who-can-win"].levels[1].misconceptions[0]
+    practice, homework = assign(term, "practice", {"exercises": [WHO_CAN_WIN]}), term.assign("homework", weights={})
+    ada, ben = term.join("Ada Lovelace"), term.join("Ben Stone")
+    solver(term, ada, practice, keys).finish(right)
+    ben.ask("POST", f"{term.mine(homework)}/open", {})
+    Solver(ben, f"/api/homework/{homework['target']}/problems", keys).finish(right)
+    mistaken, number, found = solver(term, ben, practice, keys), 0, None
+    while not found or found["name"] != misconception.name:
+        number += 1
+        reply = mistaken.solve("who-can-win-2", number, lambda part, _: mistake(part, misconception))
+        found = reply["verdict"]["misconception"]
+    assert term.column(1)["Ben Stone"] == 80
+
+    summary = term.invite().ask("GET", f"{term.path}/understanding")
+    outcomes = {each["number"]: (each["students"], each["mastered"]) for each in summary["outcomes"]}
+    assert (summary["students"], outcomes[3], outcomes[6], outcomes[5]) == (2, (2, 1), (1, 1), (0, 0))
+    (common,) = [each for each in summary["misconceptions"] if each["name"] == misconception.name]
+    assert (common["students"], common["can_project"]) == (1, True)
+    assert common["example"]["verdict"]["misconception"]["name"] == misconception.name
+    assert "Ben" not in json.dumps(summary)
+
+    project = f"{term.path}/understanding/{misconception.name}/project"
+    assert ada.refused("POST", project, {})[0] == 403
+    assert term.owner.refused("POST", project, {}) == (409, "no_lecture")
+    lecture = term.present(term.owner, term.assign("lecture"))
+    term.owner.ask("POST", project, {})
+    question = term.served.context.classes.find(lecture.rpartition("/")[2]).state.round.shown_problem.id
+    assert (
+        term.owner.ask("GET", f"{lecture}/problems/{question}")["part"]["digest"] == common["example"]["part"]["digest"]
+    )
+
+
+def mistake(part, misconception):
+    response = part.respond_with(misconception)
+    return wrong(part, None) if part.is_correct(response) else response

@@ -17,6 +17,7 @@ from app.assets.static_files import Files
 from app.lessons import library
 from app.memory import tune_garbage_collector
 from app.monitoring.logging_json import JsonFormatter
+from app.own_raft import earlier_failures
 from tests import worker_pools
 from tools import browser
 from tools.environment import ROOT
@@ -58,6 +59,14 @@ def static_files(folder: Path, generated: dict[str, str]) -> Files:
 
 main.Files = static_files
 workers.ProcessPoolExecutor = worker_pools.LentPool
+
+
+@pytest.fixture(autouse=True, scope="session")
+def private_cache(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
+    """Keep the failures that `orbital-raft test` remembers out of the user's cache."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(earlier_failures, "cache_folder", lambda: tmp_path_factory.getbasetemp() / "cache")
+        yield
 
 
 def pytest_sessionfinish() -> None:

@@ -94,7 +94,8 @@ def page_of_run(
     findings, servers = len(observed.findings), len(observed.servers)
     # A failed test cuts the run short, so the cluster only looks stuck. `failed` gives the real reason.
     waits = why_stuck(observed) if not log.failed else []
-    imported = Imported(observed.form, nodes, observed.judged, findings, servers, waits, program, log.failed)
+    mistake = next((position for position, line in enumerate(observed.lines, 1) if line.line == log.mistake), 0)
+    imported = Imported(observed.form, nodes, observed.judged, findings, servers, waits, program, log.failed, mistake)
     return offline_page(told, Origin(name, 0, int(time()), imported), []), observed
 
 

@@ -61,7 +61,7 @@ class Imported:
 
     `servers` is the total count; servers missing from `nodes` are checked but not drawn. `waits` explains why the run
     makes no more progress. `program` is the lesson's name for the implementation. `failed` is the test's failure
-    message.
+    message, and `mistake` the position at which the page then opens.
     """
 
     form: str
@@ -72,6 +72,7 @@ class Imported:
     waits: Sequence[str]
     program: str = ""
     failed: str = ""
+    mistake: int = 0
 
 
 @dataclass(slots=True, frozen=True)

@@ -10,6 +10,12 @@ from hashlib import sha256
 from pathlib import Path
 
 
+def cache_folder() -> Path:
+    """Return Orbital Raft's folder in the user's cache."""
+    cache = os.environ.get("XDG_CACHE_HOME") or os.path.expanduser("~/.cache")  # noqa: PTH111 - never raises
+    return Path(cache) / "orbital-raft"
+
+
 class EarlierFailures:
     """The seed or schedule number that each failed check failed with, by stage and check.
 
@@ -28,8 +34,7 @@ class EarlierFailures:
     def of(cls, command: Sequence[str], seed: int) -> EarlierFailures:
         """Load the failures of a command in the current folder from the user's cache."""
         key = sha256(json.dumps([str(Path.cwd()), list(command), seed]).encode()).hexdigest()[:16]
-        cache = os.environ.get("XDG_CACHE_HOME") or os.path.expanduser("~/.cache")  # noqa: PTH111 - never raises
-        return cls(Path(cache) / "orbital-raft" / "failures" / f"{key}.json")
+        return cls(cache_folder() / "failures" / f"{key}.json")
 
     def get(self, stage: str, check: str) -> int | None:
         """Return the number that a check failed with, or None."""

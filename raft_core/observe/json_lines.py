@@ -122,18 +122,20 @@ def is_json_line(fields: Mapping[str, Any]) -> bool:
 def read_json_lines(lines: list[tuple[int, str, dict[str, Any]]]) -> ObservedLog:
     """Parse a log from (line number, text, JSON object) tuples. Raises LogError."""
     voters: tuple[str, ...] = ()
-    failed = ""
+    failed, mistake = "", 0
     read: list[Observation] = []
     for number, text, fields in lines:
         if "cluster" in fields:
             voters = _cluster(_Line(number, fields))
             note = fields.get("note")
             failed = str(note.get("failed", "")) if isinstance(note, dict) else ""
+            mistake = note["line"] if failed and isinstance(note, dict) and type(note.get("line")) is int else 0
             continue
         read.append(_observation(_Line(number, fields), text))
     nodes = nodes_of(read, voters)
     joined = frozenset(nodes).difference(voters) if voters else frozenset[str]()
-    return ObservedLog("JSON lines", nodes, voters, read, uncheckable(read), joined=joined, failed=failed)
+    skips = uncheckable(read)
+    return ObservedLog("JSON lines", nodes, voters, read, skips, joined=joined, failed=failed, mistake=mistake)
 
 
 def read_by_pattern(lines: list[tuple[int, str, dict[str, Any]]]) -> ObservedLog:

@@ -89,7 +89,7 @@ class ObservedLog:
     `voters` are the initial voters, if the log lists them, and `joined` the nodes added later. `skips` names the
     properties that the log has too little data to check. `title` is the test's name. `is_guessed` is true if the start
     of the run was inferred rather than marked. `failed` describes the failure if a failed test of a program wrote the
-    log.
+    log, and `mistake` is then the number of the line that most likely shows its cause.
     """
 
     form: str
@@ -102,6 +102,7 @@ class ObservedLog:
     voters_change: bool = False
     joined: frozenset[str] = frozenset()
     failed: str = ""
+    mistake: int = 0
 
 
 @dataclass(slots=True, frozen=True)

@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
+from app.cli import main
 from tests.browser.axe import violations_in_both_themes
 from tests.browser.conftest import Server
 from tests.browser.lab import Lab
@@ -67,3 +68,15 @@ def test_why_compares_the_program_with_figure_2_live_and_in_its_log(
     lab.ready()
     page.keyboard.press("End")
     expect(find_the_vote(lab)).to_be_visible()
+
+
+def test_a_counterexample_opens_at_the_mistake(page: Page, tmp_path: Path) -> None:
+    faulty = tmp_path / "my_raft.py"
+    faulty.write_text(source(next(fault for fault in FAULTS if fault.name == "votes_twice")), encoding="utf-8")
+    assert main(["test", "--check", "votes once", "--out", str(tmp_path), sys.executable, str(faulty)]) == 1
+    log, html = tmp_path / "election-a-server-votes-once-in-a-term.jsonl", tmp_path / "page.html"
+    main(["import", str(log), "--out", str(html)])
+    page.goto(html.as_uri())
+    inspector = Lab(page).inspector
+    expect(inspector.get_by_role("heading", name="Your program and the paper differ")).to_be_visible()
+    expect(inspector.get_by_role("row", name="vote granted yes no")).to_be_visible()

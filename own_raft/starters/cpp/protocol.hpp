@@ -26,16 +26,17 @@ struct Start {
 class Answer {
 public:
     Json fields = Json::object();
+    int64_t now = 0;  // the time of the input on this server's clock, in microseconds; set for every input but the start
 
     // Write a key of your disk; null removes it.
     void save(const std::string &key, Json value) { fields.set("write").set(key) = std::move(value); }
 
-    // Send a message: any JSON. With the fields of docs/importing.md, the lab shows it and the tests understand it.
+    // Send a message: any JSON. With the fields of Figure 2, the lab shows it and the tests understand it.
     void send(const std::string &to, Json message) {
         fields.set("send").push(Json::object({{"to", to}, {"message", std::move(message)}}));
     }
 
-    // Start or restart a timer, "election" or "heartbeat". The time is drawn for you, from `least` to `most`.
+    // Start or restart a timer: "election", "heartbeat", or your own. The time is drawn for you, from `least` to `most`.
     void set_timer(const std::string &name, int64_t least, int64_t most) {
         fields.set("timers").set(name) = std::vector<Json>{least, most};
     }
@@ -58,4 +59,15 @@ public:
     void tell_log(int64_t from, std::vector<Json> entries) {
         tell("log", Json::object({{"from", from}, {"entries", std::move(entries)}}));
     }
+
+    // Ask for optional inputs, in the first answer: want({"snapshot", "change"}).
+    void want(std::initializer_list<std::string> inputs) {
+        for (const std::string &input : inputs) fields.set("wants").push(input);
+    }
+
+    // Report that a snapshot now replaces your log up to `index`, where the entry had `term`.
+    void tell_snapshot(int64_t index, int64_t term) { tell("snapshot", Json::object({{"index", index}, {"term", term}})); }
+
+    // Load a snapshot into the state machine: the leader's when you install it, and your own when you start.
+    void restore(int64_t index, const std::string &data) { tell("restore", Json::object({{"index", index}, {"data", data}})); }
 };

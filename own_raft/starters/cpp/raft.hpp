@@ -16,6 +16,9 @@ public:
     // It is time for the leader's next heartbeat (5.2).
     void on_heartbeat_timer() {}
 
+    // A timer of your own ran out. The time is in `answer.now`.
+    void on_other_timer(const std::string &name) {}
+
     // A message of another server arrived, as it was sent (5.2, 5.3).
     void on_message(const std::string &from, const Json &message) {}
 
@@ -26,7 +29,7 @@ public:
     // The state after `index`, to be kept in place of the log up to there (7). Comes only if you ask for "snapshot".
     void on_snapshot(int64_t index, const std::string &data) {}
 
-    // These servers are to be the cluster (6, dissertation 4.1). Comes only if you ask for "change".
+    // These servers are to be the cluster (6, dissertation 4.1). Comes only if you ask for "change". To refuse, do nothing.
     void on_change(const std::vector<std::string> &servers) {}
 
 private:

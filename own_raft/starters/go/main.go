@@ -21,13 +21,19 @@ func main() {
 		if err := json.Unmarshal(line, &told); err != nil {
 			log.Fatal(err)
 		}
-		switch {
-		case told.Start != nil:
+		if told.Start != nil {
 			raft = NewRaft(*told.Start)
+		}
+		raft.Answer.Now = told.Now
+		switch {
 		case told.Timer == "election":
 			raft.OnElectionTimer()
 		case told.Timer == "heartbeat":
 			raft.OnHeartbeatTimer()
+		case told.Timer != "":
+			if other, ok := any(raft).(OtherTimers); ok {
+				other.OnOtherTimer(told.Timer)
+			}
 		case told.Receive != nil:
 			raft.OnMessage(told.Receive.From, told.Receive.Message)
 		case told.Request != nil:

@@ -23,6 +23,11 @@ type Start struct {
 	Disk            map[string]json.RawMessage `json:"disk"` // what you saved before the crash, key by key
 }
 
+// OtherTimers is implemented by a Raft that sets timers besides "election" and "heartbeat".
+type OtherTimers interface {
+	OnOtherTimer(name string)
+}
+
 // Letter is a message that arrived.
 type Letter struct {
 	From    string          `json:"from"`
@@ -51,6 +56,9 @@ type Log struct {
 
 // Answer is what follows from an input. All of it happens when everything that you saved is on the disk.
 type Answer struct {
+	// Now is the time of the input on this server's clock, in microseconds. It is set for every input but the start.
+	Now int64 `json:"-"`
+
 	Write     map[string]any `json:"write,omitempty"`
 	Send      []Sent         `json:"send,omitempty"`
 	Timers    map[string]any `json:"timers,omitempty"`
@@ -99,12 +107,12 @@ func (answer *Answer) Save(key string, value any) {
 	answer.Write[key] = value
 }
 
-// SendTo sends a message. With the fields of docs/importing.md, the lab shows it and the tests understand it.
+// SendTo sends a message. With the fields of Figure 2, the lab shows it and the tests understand it.
 func (answer *Answer) SendTo(server string, message any) {
 	answer.Send = append(answer.Send, Sent{server, message})
 }
 
-// SetTimer starts or restarts a timer, "election" or "heartbeat". The time is drawn for you, from least to most.
+// SetTimer starts or restarts a timer: "election", "heartbeat", or your own. The time is drawn for you, from least to most.
 func (answer *Answer) SetTimer(name string, least, most int64) {
 	answer.timer(name, []int64{least, most})
 }

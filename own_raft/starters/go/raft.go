@@ -24,6 +24,9 @@ func (raft *Raft) OnElectionTimer() {}
 // OnHeartbeatTimer: it is time for the leader's next heartbeat (5.2).
 func (raft *Raft) OnHeartbeatTimer() {}
 
+// OnOtherTimer: a timer of your own ran out. The time is in raft.Now.
+func (raft *Raft) OnOtherTimer(name string) {}
+
 // OnMessage: a message of another server arrived, as it was sent (5.2, 5.3).
 func (raft *Raft) OnMessage(from string, message json.RawMessage) {}
 
@@ -35,5 +38,5 @@ func (raft *Raft) OnRequest(command string) {}
 // the first answer asks for it: Wants: []string{"snapshot", "change"}.
 func (raft *Raft) OnSnapshot(index int, data string) {}
 
-// OnChange: these servers are to be the cluster (6, dissertation 4.1). Comes only if you want "change".
+// OnChange: these servers are to be the cluster (6, dissertation 4.1). Comes only if you want "change". To refuse, do nothing.
 func (raft *Raft) OnChange(servers []string) {}

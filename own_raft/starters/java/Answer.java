@@ -4,17 +4,20 @@ import java.util.List;
 public class Answer {
     private final Json fields = Json.object();
 
+    /** The time of the input on this server's clock, in microseconds. It is set for every input but the start. */
+    public long now;
+
     /** Write a key of your disk; null removes it. */
     public void save(String key, Object value) {
         fields.getOrSet("write", Json.object()).set(key, value);
     }
 
-    /** Send a message: any JSON. With the fields of docs/importing.md, the lab shows it and the tests understand it. */
+    /** Send a message: any JSON. With the fields of Figure 2, the lab shows it and the tests understand it. */
     public void send(String to, Json message) {
         fields.getOrSet("send", Json.list(List.of())).add(Json.object("to", to, "message", message));
     }
 
-    /** Start or restart a timer, "election" or "heartbeat". The time is drawn for you, from least to most. */
+    /** Start or restart a timer: "election", "heartbeat", or your own. The time is drawn for you, from least to most. */
     public void setTimer(String name, long least, long most) {
         fields.getOrSet("timers", Json.object()).set(name, List.of(least, most));
     }
@@ -41,6 +44,21 @@ public class Answer {
     /** Report your log: from an index on it now holds these entries, and nothing behind them. */
     public void tellLog(long from, List<Json> entries) {
         tell("log", Json.object("from", from, "entries", entries));
+    }
+
+    /** Ask for optional inputs, in the first answer: want("snapshot", "change"). */
+    public void want(String... inputs) {
+        tell("wants", List.of(inputs));
+    }
+
+    /** Report that a snapshot now replaces your log up to an index, where the entry had this term. */
+    public void tellSnapshot(long index, long term) {
+        tell("snapshot", Json.object("index", index, "term", term));
+    }
+
+    /** Load a snapshot into the state machine: the leader's when you install it, and your own when you start. */
+    public void restore(long index, String data) {
+        tell("restore", Json.object("index", index, "data", data));
     }
 
     @Override

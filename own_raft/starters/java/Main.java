@@ -13,8 +13,10 @@ public class Main {
         for (String line = in.readLine(); line != null; line = in.readLine()) {
             Json told = Json.parse(line);
             if (told.has("start")) raft = new Raft(new Start(told.get("start")));
+            raft.answer.now = told.get("now").number();
             if (told.get("timer").text().equals("election")) raft.onElectionTimer();
-            if (told.get("timer").text().equals("heartbeat")) raft.onHeartbeatTimer();
+            else if (told.get("timer").text().equals("heartbeat")) raft.onHeartbeatTimer();
+            else if (told.has("timer")) raft.onOtherTimer(told.get("timer").text());
             if (told.has("receive")) raft.onMessage(told.get("receive").get("from").text(), told.get("receive").get("message"));
             if (told.has("request")) raft.onRequest(told.get("request").text());
             if (told.has("snapshot")) raft.onSnapshot(told.get("snapshot").get("index").number(), told.get("snapshot").get("data").text());

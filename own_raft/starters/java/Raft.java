@@ -23,6 +23,9 @@ public class Raft {
     /** It is time for the leader's next heartbeat (5.2). */
     public void onHeartbeatTimer() {}
 
+    /** A timer of your own ran out. The time is in answer.now. */
+    public void onOtherTimer(String name) {}
+
     /** A message of another server arrived, as it was sent (5.2, 5.3). */
     public void onMessage(String from, Json message) {}
 
@@ -35,6 +38,6 @@ public class Raft {
     /** The state after an index, to be kept in place of the log up to there (7). Comes only if you ask for "snapshot". */
     public void onSnapshot(long index, String data) {}
 
-    /** These servers are to be the cluster (6, dissertation 4.1). Comes only if you ask for "change". */
+    /** These servers are to be the cluster (6, dissertation 4.1). Comes only if you ask for "change". To refuse, do nothing. */
     public void onChange(List<String> servers) {}
 }

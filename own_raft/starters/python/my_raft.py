@@ -44,11 +44,12 @@ class Raft(Server):
     def on_snapshot(self, index, data):
         """Store the snapshot `data` in place of the log up to `index` (section 7).
 
-        To receive snapshots and membership changes, call self.tell(wants=["snapshot", "change"]) in __init__.
+        Report it with self.tell_snapshot. To receive snapshots and membership changes, call
+        self.want("snapshot", "change") in __init__.
         """
 
     def on_change(self, servers):
-        """Change the cluster's membership to `servers` (section 6, dissertation 4.1)."""
+        """Change the cluster's membership to `servers` (section 6, dissertation 4.1). To refuse, do nothing."""
 
 
 play(Raft)

@@ -7,6 +7,9 @@ import sys
 class Server:
     """The base class of your server. Its methods collect the effects of the current input in `self.answer`."""
 
+    now = 0
+    """The time of the current input on this server's clock, in microseconds."""
+
     def __init__(self):
         self.answer = {}
 
@@ -37,9 +40,24 @@ class Server:
         """
         self.answer["log"] = {"from": first, "entries": entries}
 
+    def want(self, *inputs):
+        """Ask for optional inputs, in __init__: self.want("snapshot", "change")."""
+        self.answer["wants"] = list(inputs)
+
+    def tell_snapshot(self, index, term):
+        """Report that a snapshot now replaces your log up to `index`, where the entry had `term`."""
+        self.answer["snapshot"] = {"index": index, "term": term}
+
+    def restore(self, index, data):
+        """Load a snapshot into the state machine: the leader's when you install it, and your own when you start."""
+        self.answer["restore"] = {"index": index, "data": data}
+
     def not_leader(self, leader):
         """Redirect the client to `leader`. Pass None if the leader is unknown."""
         self.answer["not_leader"] = leader
+
+    def on_other_timer(self, name):
+        """Handle a timer that is called neither election nor heartbeat, if you set one."""
 
     def on_request(self, command):
         """See my_raft.py."""
@@ -56,10 +74,15 @@ def play(raft):
     server = None
     for line in sys.stdin:
         told = json.loads(line)
+        Server.now = told["now"]
         if "start" in told:
             server = raft(told["start"])
+        elif told.get("timer") == "election":
+            server.on_election_timer()
+        elif told.get("timer") == "heartbeat":
+            server.on_heartbeat_timer()
         elif "timer" in told:
-            server.on_election_timer() if told["timer"] == "election" else server.on_heartbeat_timer()
+            server.on_other_timer(told["timer"])
         elif "receive" in told:
             server.on_message(told["receive"]["from"], told["receive"]["message"])
         elif "request" in told:

@@ -19,7 +19,9 @@ export function placeIn(fragment) {
 export function open(text) {
   const recording = new Recording(text);
   const lab = openLab((lab, listeners) => recording.playedTo(lab, listeners), recording.about);
-  goTo(lab, placeIn(location.hash));
+  const place = placeIn(location.hash);
+  // The log of a failed test opens at the mistake, unless the address names an event.
+  goTo(lab, { ...place, position: place.position ?? recording.about.imported?.mistake ?? null });
   addEventListener("hashchange", () => goTo(lab, placeIn(location.hash)));
 }
 

@@ -1,6 +1,6 @@
 // The top bar: breadcrumbs, connection status, export, theme and help.
 
-/** @import { FileFormat, Send, ViewModel } from "../view_types.js" */
+/** @import { FileFormat, Recorded, Send, ViewModel } from "../view_types.js" */
 
 import { at } from "../page/base.js";
 import { top as words } from "../words/en.js";
@@ -31,6 +31,11 @@ function crumbs({ lesson, title, inClass, recorded }) {
   return [{ title: lesson.title, href: recorded || inClass ? undefined : at("/") }, current];
 }
 
+/** Return whether a recording differs from its replay, has findings, or failed a test. @param {Recorded} recorded */
+function isFlawed({ difference, imported }) {
+  return Boolean(difference || imported?.findings || imported?.failed);
+}
+
 /**
  * Return the connection status, or the details of the recording on an offline page.
  * @param {ViewModel} vm
@@ -38,7 +43,7 @@ function crumbs({ lesson, title, inClass, recorded }) {
  */
 function sessionStatus({ recorded, connection, viewers, edge }) {
   if (!recorded) return [connection.state === "open" && viewers > 1 ? words.viewers(viewers) : words.connection[connection.state]];
-  const sign = el("span", { class: "rec-ok" }, icon(recorded.difference || recorded.imported?.findings ? "alert" : "check"), el("span", {}, recording.isVerified(recorded)));
+  const sign = el("span", { class: "rec-ok" }, icon(isFlawed(recorded) ? "alert" : "check"), el("span", {}, recording.isVerified(recorded)));
   // For an imported log, the export date is meaningless, so show the log's duration.
   const when = recorded.imported ? recording.length(edge.time_us) : recording.date(recorded.recorded_s || recorded.exported_s);
   return [el("b", {}, recorded.imported && !recorded.imported.program ? recording.log : recording.eyebrow), el("span", { class: "rec-of" }, recorded.source), sign, el("span", { class: "rec-at faint" }, when)];
@@ -111,7 +116,7 @@ export function createTop(root, send) {
       document.title = `${parts.at(-1)?.title} | Orbital Raft`;
       setAttribute(session, "data-state", vm.connection.state);
       said.replaceChildren(...sessionStatus(vm));
-      setAttribute(session, "data-recorded", vm.recorded ? (vm.recorded.difference || vm.recorded.imported?.findings ? "differs" : "verified") : null);
+      setAttribute(session, "data-recorded", vm.recorded ? (isFlawed(vm.recorded) ? "differs" : "verified") : null);
       exportButton.hidden = Boolean(vm.recorded?.imported);
       setAttribute(session, "aria-label", vm.recorded ? recording.eyebrow : words.session);
       setAttribute(session, "title", vm.recorded ? recording.line(vm.recorded) : null);

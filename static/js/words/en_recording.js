@@ -12,6 +12,7 @@ const date = (s) => DATE.format(s * 1000);
 
 /** @param {Recorded} recorded */
 function state({ difference, imported }) {
+  if (imported?.failed && !imported.findings) return t("failed a test");
   if (imported) return imported.findings ? t("{findings:finding|findings}", { findings: imported.findings }) : t("no findings");
   return difference ? t("not verified") : t("verified");
 }

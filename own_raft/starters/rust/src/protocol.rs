@@ -8,6 +8,7 @@ use std::fmt;
 
 /// A new process: it knows nothing but this. Times are in microseconds.
 pub struct Start {
+    pub now: i64,
     pub you: String,
     /// All servers, you included; empty if you are to join a cluster that is already there.
     pub servers: Vec<String>,
@@ -19,9 +20,10 @@ pub struct Start {
 }
 
 impl Start {
-    pub fn read(told: &Json) -> Start {
+    pub fn read(told: &Json, now: i64) -> Start {
         let timeout = told["election_timeout"].list();
         Start {
+            now,
             you: told["you"].text().into(),
             servers: told["servers"].texts(),
             election_timeout: (timeout[0].number(), timeout[1].number()),
@@ -32,9 +34,16 @@ impl Start {
     }
 }
 
+/// Ignores timers other than "election" and "heartbeat". A method of `Raft` with the same name takes its place.
+pub trait OtherTimers {
+    fn on_other_timer(&mut self, _name: &str) {}
+}
+
 /// What follows from an input. All of it happens when everything that you saved is on the disk.
 #[derive(Default)]
 pub struct Answer {
+    /// The time of the input on this server's clock, in microseconds. At the start, it is in `Start`.
+    pub now: i64,
     fields: BTreeMap<&'static str, Json>,
 }
 
@@ -44,12 +53,12 @@ impl Answer {
         self.field("write", Json::object()).set(key, value);
     }
 
-    /// Send a message: any JSON. With the fields of docs/importing.md, the lab shows it and the tests understand it.
+    /// Send a message: any JSON. With the fields of Figure 2, the lab shows it and the tests understand it.
     pub fn send(&mut self, to: &str, message: Json) {
         self.field("send", Json::List(Vec::new())).push(Json::object().with("to", to).with("message", message));
     }
 
-    /// Start or restart a timer, "election" or "heartbeat". The time is drawn for you, from `least` to `most`.
+    /// Start or restart a timer: "election", "heartbeat", or your own. The time is drawn for you, from `least` to `most`.
     pub fn set_timer(&mut self, name: &str, least: i64, most: i64) {
         self.field("timers", Json::object()).set(name, vec![Json::from(least), Json::from(most)]);
     }
@@ -76,6 +85,21 @@ impl Answer {
     /// Report your log: from index `from` on it now holds these entries, and nothing behind them.
     pub fn tell_log(&mut self, from: i64, entries: Vec<Json>) {
         self.tell("log", Json::object().with("from", from).with("entries", entries));
+    }
+
+    /// Ask for optional inputs, in the first answer: `want(&["snapshot", "change"])`.
+    pub fn want(&mut self, inputs: &[&str]) {
+        self.tell("wants", inputs.iter().map(|input| Json::from(*input)).collect::<Vec<_>>());
+    }
+
+    /// Report that a snapshot now replaces your log up to `index`, where the entry had `term`.
+    pub fn tell_snapshot(&mut self, index: i64, term: i64) {
+        self.tell("snapshot", Json::object().with("index", index).with("term", term));
+    }
+
+    /// Load a snapshot into the state machine: the leader's when you install it, and your own when you start.
+    pub fn restore(&mut self, index: i64, data: &str) {
+        self.tell("restore", Json::object().with("index", index).with("data", data));
     }
 
     fn field(&mut self, name: &'static str, empty: Json) -> &mut Json {

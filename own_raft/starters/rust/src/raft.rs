@@ -39,6 +39,9 @@ impl Raft {
     /// It is time for the leader's next heartbeat (5.2).
     pub fn on_heartbeat_timer(&mut self) {}
 
+    /// A timer of your own ran out. The time is in `self.answer.now`.
+    pub fn on_other_timer(&mut self, name: &str) {}
+
     /// A message of another server arrived, as it was sent (5.2, 5.3).
     pub fn on_message(&mut self, from: &str, message: &Json) {}
 
@@ -46,9 +49,10 @@ impl Raft {
     /// If you do not lead, say who does with `self.answer.not_leader(..)`. The client asks that server next.
     pub fn on_request(&mut self, command: &str) {}
 
-    /// The state after `index`, to be kept in place of the log up to there (7). Comes only if you ask for "snapshot".
+    /// The state after `index`, to be kept in place of the log up to there (7). Report it with `tell_snapshot`.
+    /// Comes only if the first answer asks for it: `answer.want(&["snapshot", "change"])`.
     pub fn on_snapshot(&mut self, index: i64, data: &str) {}
 
-    /// These servers are to be the cluster (6, dissertation 4.1). Comes only if you ask for "change".
+    /// These servers are to be the cluster (6, dissertation 4.1). Comes only if you ask for "change". To refuse, do nothing.
     pub fn on_change(&mut self, servers: Vec<String>) {}
 }

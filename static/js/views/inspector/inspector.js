@@ -87,6 +87,8 @@ class Inspector {
   /** Mark the Safety tab with a tick, or with an alert icon after a violation. @param {ViewModel} vm */
   #markSafety(vm) {
     const safe = vm.violations.length === 0 && vm.state?.linearizable !== "no";
+    // In the log of a failed test, a tick would suggest that the program is right.
+    setHidden(this.#mark, safe && Boolean(vm.recorded?.imported?.failed));
     const key = safe ? "check" : "alert";
     if (key === this.#safe) return;
     this.#safe = key;

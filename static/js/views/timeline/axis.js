@@ -71,6 +71,14 @@ export class Axis {
     this.#view(edge_us - this.span_us * .6, edge_us + this.span_us * .4);
   }
 
+  /** End the axis just after a recording that will not grow, however short it is. @param {number} end_us */
+  fit(end_us) {
+    const reach_us = Math.max(MIN_SPAN_US, end_us * 1.05);
+    if (reach_us === this.#reach_us) return;
+    this.#reach_us = this.#target_us = reach_us;
+    this.#view(0, reach_us);
+  }
+
   /**
    * @param {number} x the pointer position
    * @param {number} pixels the wheel movement; positive zooms out

@@ -94,8 +94,9 @@ class Timeline {
     this.#forks.learn(vm);
     this.#transport.update(vm, this.#forks);
     const now = performance.now();
+    if (vm.recorded?.imported?.failed) this.#axis.fit(this.#furthest(vm));
     // Freeze the axis while the user is pointing at it, so that click targets do not move.
-    if (now - this.#pointerMoved_ms >= HOVER_FREEZE_MS) this.#axis.grow(this.#furthest(vm), vm.live, vm.playing && !vm.calm, now);
+    else if (now - this.#pointerMoved_ms >= HOVER_FREEZE_MS) this.#axis.grow(this.#furthest(vm), vm.live, vm.playing && !vm.calm, now);
     this.#draw();
     markTargets(this.#slider, vm);
   }

@@ -26,8 +26,8 @@ class PuzzleTexts(Texts):
 
     title = Text("Puzzle")
     summary = Text("Reach a goal in the lab with a limited number of moves.")
-    level_1 = Text("Decide who leads.")
-    level_2 = Text("Make a write disappear, or rescue a shrinking cluster.")
+    level_1 = Text("Decide who leads, or that nobody does.")
+    level_2 = Text("Make a write disappear, rescue a shrinking cluster, or force a snapshot.")
     level_3 = Text("Be the adversary: stall elections, and exploit a bug.")
     label = Text("You have {limit:move|moves}. You may {moves}.")
     cut = Text("cut a link")
@@ -37,6 +37,7 @@ class PuzzleTexts(Texts):
     crash = Text("crash a server")
     restart = Text("restart a server")
     remove = Text("remove a server from the cluster")
+    snapshot = Text("make a server take a snapshot")
     drop = Text("drop a message")
     delay = Text("delay a message")
     above_par = Text("You solved it in {moves:move|moves}. It can be done in {par}.")
@@ -60,12 +61,19 @@ _MOVES: Final[Mapping[str, Phrase]] = {
     "crash": PuzzleTexts.crash(),
     "restart": PuzzleTexts.restart(),
     "remove": PuzzleTexts.remove(),
+    "snapshot": PuzzleTexts.snapshot(),
     "drop": PuzzleTexts.drop(),
     "delay": PuzzleTexts.delay(),
 }
 _LEVELS: Final = (
-    Level(PuzzleTexts.level_1(), (IGNORES_LOGS,), topics=("two-leaders", "elect-the-straggler")),
-    Level(PuzzleTexts.level_2(), (IGNORES_LOGS,), topics=("lose-a-write", "drop-a-write", "shrink")),
+    Level(
+        PuzzleTexts.level_1(),
+        (IGNORES_LOGS,),
+        topics=("two-leaders", "elect-the-straggler", "late-vote", "slow-network", "split-vote", "depose"),
+    ),
+    Level(
+        PuzzleTexts.level_2(), (IGNORES_LOGS,), topics=("lose-a-write", "drop-a-write", "shrink", "install-a-snapshot")
+    ),
     Level(PuzzleTexts.level_3(), (IGNORES_LOGS,), topics=("three-leaders", "forgotten-vote", "lost-tail", "stall")),
 )
 _MIN_PAR: Final = (2, 2, 3)

@@ -21,6 +21,7 @@ class Puzzle:
     `setup` is the script that leads to the situation. `verbs` are the first words of the allowed directives. `claim` is
     a predicate that holds after a solution, and `idea` explains why a solution works. A run for which `is_lost` becomes
     true cannot reach the goal any more. `required` is a verb that a solution must use, because the puzzle practises it.
+    `has_race` says that a solution needs two servers to time out before any message arrives.
     """
 
     setup: str
@@ -31,6 +32,7 @@ class Puzzle:
     idea: str
     is_lost: Callable[[World], bool] | None = None
     required: str = ""
+    has_race: bool = False
 
     def allows(self, move: Intervention) -> bool:
         """Return whether a move is allowed. Directives for all links or all messages would be several moves in one."""

@@ -62,9 +62,13 @@ def _turns(puzzle: Puzzle, world: World, length: int) -> Iterator[Turn]:
         actions = [f"timeout {name}"]
         if server.node.role_name == "leader":
             members = server.node.configuration.members
-            actions = [f"heartbeat {name}", *(f"remove {server_name(member)}" for member in members)]
+            actions = [f"heartbeat {name}", f"snapshot {name}", *(f"remove {server_name(each)}" for each in members)]
         for faults in combinations(_faults(puzzle, world, server.id), length - 1):
             yield from _allowed(puzzle, actions, faults)
+        if puzzle.has_race and length > 1:
+            rivals = [f"timeout {server_name(each.id)}" for each in servers if each.up and each.id != server.id]
+            for faults in combinations(_faults(puzzle, world, server.id), length - 2):
+                yield from _allowed(puzzle, rivals, (*faults, f"timeout {name}"))
 
 
 def _allowed(puzzle: Puzzle, actions: list[str], faults: Turn) -> Iterator[Turn]:
@@ -113,7 +117,7 @@ def _fingerprint(world: World) -> object:
     servers = []
     for server in world.members():
         node = server.node
-        log = tuple(entry.term for entry in node.log.entries(1, node.log.last_index))
+        log = tuple(entry.term for entry in node.log.entries(node.snapshot.index + 1, node.log.last_index))
         state = node.current_term, node.voted_for, node.role.kind, node.commit_index, node.configuration.voters
-        servers.append((server.up, log, state))
+        servers.append((server.up, node.snapshot.index, log, state))
     return tuple(servers), world.network, world.is_settled()

@@ -1,5 +1,6 @@
 """The kinds of puzzle. Each function draws a starting situation, or returns None if the draw does not suit its goal."""
 
+from collections import Counter
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import replace
 from itertools import combinations
@@ -7,6 +8,7 @@ from typing import Final
 
 from raft_core.explore.seeded_random import SeededRandom
 from raft_core.ids import ServerId, server_name, server_names
+from raft_core.messages import InstallSnapshotReply
 from raft_core.node import Node
 from raft_core.phrase import Text, Texts
 from raft_core.practice.histories import History, electable, hold_election, random_histories, replicate
@@ -16,6 +18,8 @@ from raft_core.script.predicate.view import leaders
 from raft_core.sim.world import World
 
 STALLED_TERMS: Final = 5
+_REAL_TIMERS: Final = "timing=classroom election_timeout=3s..6s latency=600ms..900ms fsync=0us"
+_MANUAL_TIMERS: Final = "timing=classroom timers=manual fsync=0us latency=400ms"
 
 
 class Goals(Texts):
@@ -68,11 +72,47 @@ class Goals(Texts):
         "A vote that arrives after the next timeout is useless, and a candidate with an old log needs no help to lose. "
         "Raft stays safe under any delays, but it only makes progress if messages are timely (§5.6)."
     )
+    late_vote = Text(
+        "{down} is down, so {servers} need each other's votes. Keep them from electing a leader until term {term} "
+        "begins, by delaying messages only."
+    )
+    slow_network = Text(
+        "Any two of these servers can elect a leader, and their timeouts are random. Keep them from doing so until "
+        "term {term} begins, by delaying messages only."
+    )
+    late_idea = Text(
+        "A vote that arrives after the next timeout is useless. But you have to interfere in every term: "
+        "as soon as messages are fast, random timeouts produce a leader (§5.6)."
+    )
+    split_vote = Text("There is no leader. Cause a split vote in which two candidates get two votes each.")
+    split_idea = Text(
+        "A server votes once per term, for the first candidate that it hears. Two votes are no majority here, "
+        "so the term ends without a leader, and random timeouts decide the next one (§5.2)."
+    )
+    depose = Text(
+        "{leader} is the leader, and PreVote is off. Make it step down, so that there is no leader once all messages "
+        "have arrived."
+    )
+    depose_idea = Text(
+        "A candidate that cannot win still spreads its term, and a leader that sees a higher term steps down (§5.1). "
+        "With PreVote, it would not have raised its term (dissertation §9.6)."
+    )
+    install = Text("{leader} is the leader, and {server} is behind. Make {leader} send {server} a snapshot.")
+    install_idea = Text(
+        "A snapshot replaces only committed entries. The leader sends it only to a follower that needs one of them, "
+        "so it must commit and discard such an entry before that follower gets it (§7)."
+    )
 
 
 def _history(random: SeededRandom, size: int) -> History:
     """Draw a history after which the servers have at least three different logs."""
     return next(each for each in random_histories(random, size, range(2, 5), 4) if len(set(each.logs)) >= 3)
+
+
+def _equal_logs(random: SeededRandom, size: int) -> History:
+    """Draw a history in which all logs are equal, for puzzles that do not need the election restriction."""
+    history = _history(random, size)
+    return replace(history, logs=(max(history.logs, key=len),) * size)
 
 
 def _cluster(history: History, settings: str) -> Recorder:
@@ -188,7 +228,7 @@ def _shrink(random: SeededRandom) -> Puzzle:
     history = _history(random, size)
     leader = random.pick(electable(history.logs))
     dead = random.shuffled([server for server in range(1, size + 1) if server != leader])[: size // 2 - 1]
-    run = _cluster(history, "timing=classroom timers=manual fsync=0us latency=400ms")
+    run = _cluster(history, _MANUAL_TIMERS)
     run.do(f"timeout {server_name(leader)}", "settle", *(f"crash {server_name(each)}" for each in dead))
     name = server_name(leader)
     return Puzzle(
@@ -249,20 +289,109 @@ def _has_write(node: Node, index: int, term: int) -> bool:
     return node.log.term_at(index) == term
 
 
-def _stall(random: SeededRandom) -> Puzzle:
-    history = _history(random, 3)
-    timing = "timing=classroom election_timeout=3s..6s latency=600ms..900ms fsync=0us"
-    run = _cluster(history, f"{timing} seed={random.between(1, 999_999)}")
-    term = len(history.terms) + STALLED_TERMS + 1
+def _prevent_elections(run: Recorder, term: int, goal: str, idea: str) -> Puzzle:
+    """Return the puzzle of delaying messages so that nobody is elected before `term`."""
     return Puzzle(
         setup=run.script,
-        goal=Goals.stall(term),
+        goal=goal,
         verbs=("delay",),
         is_solved=lambda world: any(each.node.current_term >= term for each in world.members()),
         claim=f"max_term = {term} and leaders = 0",
-        idea=Goals.stall_idea(),
+        idea=idea,
         is_lost=lambda world: bool(leaders(world)),
     )
+
+
+def _timed_cluster(random: SeededRandom, history: History) -> Recorder:
+    return _cluster(history, f"{_REAL_TIMERS} seed={random.between(1, 999_999)}")
+
+
+def _stall(random: SeededRandom) -> Puzzle:
+    history = _history(random, 3)
+    term = len(history.terms) + STALLED_TERMS + 1
+    return _prevent_elections(_timed_cluster(random, history), term, Goals.stall(term), Goals.stall_idea())
+
+
+def _late_vote(random: SeededRandom) -> Puzzle:
+    history = _equal_logs(random, 3)
+    run, term = _timed_cluster(random, history), len(history.terms) + 3
+    down, *others = random.shuffled([1, 2, 3])
+    run.do(f"crash {server_name(down)}")
+    goal = Goals.late_vote(down=server_name(down), servers=server_names(sorted(others)), term=term)
+    return _prevent_elections(run, term, goal, Goals.late_idea())
+
+
+def _slow_network(random: SeededRandom) -> Puzzle:
+    history = _equal_logs(random, 3)
+    term = len(history.terms) + 3
+    return _prevent_elections(_timed_cluster(random, history), term, Goals.slow_network(term), Goals.late_idea())
+
+
+def _split_vote(random: SeededRandom) -> Puzzle:
+    size = random.pick((4, 5))
+    run = _cluster(_equal_logs(random, size), _MANUAL_TIMERS)
+    servers = random.shuffled(list(range(1, size + 1)))
+    run.do(*(f"crash {server_name(each)}" for each in servers[4:]))
+    _cut(run, random.shuffled(list(combinations(servers[:4], 2)))[: random.between(1, 2)])
+    return Puzzle(
+        setup=run.script,
+        goal=Goals.split_vote(),
+        verbs=("cut", "heal", "timeout"),
+        is_solved=_is_tied,
+        claim="leaders = 0",
+        idea=Goals.split_idea(),
+        has_race=True,
+    )
+
+
+def _is_tied(world: World) -> bool:
+    """Return whether two candidates of one term have two votes each."""
+    nodes = [each.node for each in world.members() if each.up]
+    term = max(node.current_term for node in nodes)
+    votes = Counter(node.voted_for for node in nodes if node.current_term == term and node.voted_for is not None)
+    return list(votes.values()) == [2, 2]
+
+
+def _depose(random: SeededRandom) -> Puzzle:
+    run = _cluster(_equal_logs(random, 5), _MANUAL_TIMERS)
+    leader, outsider, *others = random.shuffled(list(range(1, 6)))
+    run.do(f"timeout {server_name(leader)}", "settle")
+    _cut(run, [(outsider, each) for each in (leader, *others[: random.between(1, 2)])])
+    return Puzzle(
+        setup=run.script,
+        goal=Goals.depose(server_name(leader)),
+        verbs=("cut", "heal", "heartbeat", "timeout"),
+        is_solved=lambda world: not leaders(world) and world.is_settled(),
+        claim="leaders = 0 and quiet",
+        idea=Goals.depose_idea(),
+    )
+
+
+def _install_a_snapshot(random: SeededRandom) -> Puzzle | None:
+    run, leader, (server, *others) = _elect(random, random.pick((3, 5)))
+    if len(run.log(server)) >= len(run.log(leader)):
+        return None
+    run.do(f"client c1 put x 1 to={server_name(leader)}")
+    name = server_name(server)
+    if random.happens(50):
+        run.do(f"crash {name}")
+    else:
+        _cut(run, [(leader, server)])
+    _cut(run, [(leader, each) for each in others[2:]])
+    return Puzzle(
+        setup=_hand_over(run),
+        goal=Goals.install(leader=server_name(leader), server=name),
+        verbs=("heal", "restart", "heartbeat", "snapshot"),
+        is_solved=lambda world: _is_receiving_snapshot(world, server),
+        claim=f"{name}.snapshot != none",
+        idea=Goals.install_idea(),
+    )
+
+
+def _is_receiving_snapshot(world: World, server: ServerId) -> bool:
+    """Return whether `server` has just answered an InstallSnapshot. A snapshot that it takes itself does not count."""
+    messages = (flight.message for flight in world.flights())
+    return any(isinstance(each, InstallSnapshotReply) and each.source == server for each in messages)
 
 
 SITUATIONS: Final[Mapping[str, Callable[[SeededRandom], Puzzle | None]]] = {
@@ -275,4 +404,9 @@ SITUATIONS: Final[Mapping[str, Callable[[SeededRandom], Puzzle | None]]] = {
     "forgotten-vote": _forgotten_vote,
     "lost-tail": _lost_tail,
     "stall": _stall,
+    "late-vote": _late_vote,
+    "slow-network": _slow_network,
+    "split-vote": _split_vote,
+    "depose": _depose,
+    "install-a-snapshot": _install_a_snapshot,
 }

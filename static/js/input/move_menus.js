@@ -13,7 +13,7 @@ import { scriptTime } from "./menus.js";
 /** @typedef {(vm: ViewModel, state: State) => Item[]} ListItems */
 
 /** @type {Record<Move, string>} */
-export const MOVE_ICONS = { cut: "scissors", heal: "heal", timeout: "clock", heartbeat: "beat", crash: "power", restart: "restart", remove: "users", drop: "cross", delay: "clock" };
+export const MOVE_ICONS = { cut: "scissors", heal: "heal", timeout: "clock", heartbeat: "beat", crash: "power", restart: "restart", remove: "users", snapshot: "camera", drop: "cross", delay: "clock" };
 
 /** @param {string} key @param {(id: string) => string} says @returns {ListItems} */
 const onServers = (key, says) => (vm, { servers }) => Object.keys(servers).flatMap((id) => itemOf(vm, { kind: "server", id }, key, says(id)));
@@ -36,6 +36,7 @@ const ITEMS = {
   crash: onServers("C", actions.crash),
   restart: onServers("R", actions.restart),
   remove: onServers("⇧V", actions.remove),
+  snapshot: onServers("S", words.snapshot),
   drop: onMessages("X"),
   delay: onMessages("W", (item, way, state) => ({ ...item, prompt: undefined, script: `delay ${way} ${longestTimeout(state)}` })),
 };

@@ -12,6 +12,7 @@ export const moveNames = {
   crash: t("Crash a server"),
   restart: t("Restart a server"),
   remove: t("Remove a server"),
+  snapshot: t("Take a snapshot"),
   drop: t("Drop a message"),
   delay: t("Delay a message"),
 };
@@ -19,6 +20,7 @@ export const moveNames = {
 export const moves = {
   timeout: (/** @type {string} */ id) => t("Make {id} time out", { id }),
   heartbeat: (/** @type {string} */ id) => t("Make {id} send heartbeats", { id }),
+  snapshot: (/** @type {string} */ id) => t("Make {id} take a snapshot", { id }),
   message: (/** @type {string} */ type, /** @type {string} */ from, /** @type {string} */ to, /** @type {number} */ term) => `${from} → ${to} ${type}, T${term}`,
   by: (/** @type {string} */ time) => tc("delay", "by {time}", { time }),
   none: t("There is none at the moment"),

@@ -19,6 +19,11 @@ def confirm(problem):
         "forgotten_vote": ("expect violations = 0", "expect violated.election_safety"),
         "lost_tail": ("expect committed.x = 1 and violations = 0", "expect violated.leader_completeness"),
         "stall": ("never leaders > 0", "expect max_term = {term}"),
+        "late_vote": ("expect not {down}.up; never leaders > 0", "expect max_term = {term}"),
+        "slow_network": ("never leaders > 0", "expect max_term = {term}"),
+        "split_vote": ("never leaders > 0", "expect elections = 2 and quiet"),
+        "depose": ("expect leader = {leader}", "expect leaders = 0 and quiet and {leader}.up"),
+        "install": ("expect {server}.snapshot = none", "expect {server}.snapshot != none"),
     }[goal]
     outcome = run(parse("\n".join([script, before, *problem.solution["answer"], after]).format(**values)))
     assert outcome.passed, outcome.failure

@@ -140,7 +140,7 @@ class _Run:
 
     def became_true(self, condition: Predicate, position: int) -> int:
         """Return the position from which a condition has held. It may be before the question was asked."""
-        if any(name.field in _COUNTED_BY_CHECKERS or name.field.startswith("violat") for name in condition.names):
+        if any(name.field in _COUNTED_BY_CHECKERS or "violat" in name.field for name in condition.names):
             return position
         for step in self._steps_back(position):
             if not condition.holds(self._view(step.position - 1)):

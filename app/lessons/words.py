@@ -41,8 +41,9 @@ def words() -> tuple[Word, ...]:
 
 @cache
 def _pattern() -> re.Pattern[str]:
+    """Match every form of a term, except after a quotation mark, where it is a value such as "commit"."""
     forms = sorted((form for word in words() for form in word.forms), key=len, reverse=True)
-    return re.compile(rf"(?<![\w-])(?:{'|'.join(map(re.escape, forms))})(?![\w-])", re.IGNORECASE)
+    return re.compile(rf"(?<![\w-])(?<!&quot;)(?<!\")(?:{'|'.join(map(re.escape, forms))})(?![\w-])", re.IGNORECASE)
 
 
 @cache

@@ -105,6 +105,10 @@ async def _answer_to(room: Room, viewer: Viewer, frame: Asking) -> ServerFrame |
 
 def play(room: Room, frame: Play) -> None:
     """Start playback. Raises RequestError if a question is open or the step limit is reached."""
+    if not frame.starts and not room.clock.playing:
+        room.clock.speed = frame.speed
+        room.tell_pace(None)
+        return
     room.check_steps()
     check_question(room)
     room.clock.play(frame.speed)

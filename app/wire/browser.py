@@ -48,10 +48,11 @@ class Act(BrowserFrame):
 
 
 class Play(BrowserFrame):
-    """Run simulated time at the live edge of the active branch."""
+    """Run simulated time at the live edge of the active branch. If `starts` is false, only change the speed."""
 
     type: Literal["play"]
     speed: float = Field(ge=MIN_SPEED, le=MAX_SPEED, description=FieldValues.speed())
+    starts: bool = True
 
 
 class Pause(BrowserFrame):

@@ -76,6 +76,10 @@ class Membership(Checker):
 
     def _judge_successor(self, world: World, event: CommitAdvanced, index: int, new: Configuration) -> None:
         old, self._committed = self._committed, new
+        if self.findings.has("leader_completeness"):
+            # The committed history has forked, so the predecessor may be another one, such as a forced one.
+            known = written(node_of(world, event.server), self.shared_history.places)
+            old = next((configuration for place, configuration in reversed(known) if place < index), old)
         if not _is_safe(old, new):
             says = Found.committed_distant_configuration(
                 server=SERVER_NAMES[event.server], new=new.words, index=index, old=old.words

@@ -376,7 +376,7 @@ export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace"
  * @typedef {(
  *   {type: "intervene", directive: string, branch: string, position: number|null} |
  *   {type: "act", text: string, speed: number, branch: string, position: number|null} |
- *   {type: "play", speed: number} |
+ *   {type: "play", speed: number, starts: boolean} |
  *   {type: "pause"} |
  *   {type: "step", count: number} |
  *   {type: "next_interesting"} |

@@ -21,11 +21,11 @@
  * @typedef {Selection|{kind: "region", id: string}|{kind: "cluster", id: ClusterMenu}|{kind: "move", id: Move}} MenuTarget
  */
 
-/** @typedef {"cut"|"heal"|"timeout"|"heartbeat"|"crash"|"restart"|"remove"|"drop"|"delay"} Move a verb of Raft script that a puzzle may allow */
+/** @typedef {"cut"|"heal"|"timeout"|"heartbeat"|"crash"|"restart"|"remove"|"snapshot"|"drop"|"delay"} Move a verb of Raft script that a puzzle may allow */
 
 /** @typedef {"links"|"servers"|"members"} ClusterMenu a menu of the bar of actions */
 
-/** @typedef {{step: string, views: string[], targets: string[]}} Needs the views that a lesson step needs, and what it points at */
+/** @typedef {{step: string, views: string[], targets: string[], awaitsAnswer?: boolean}} Needs a lesson step's views and targets, and whether its question is still unanswered */
 
 /**
  * The arrangement of the panels for a lesson step.
@@ -82,6 +82,7 @@
  * @property {Layout|null} [layout] null outside a lesson
  * @property {readonly string[]} [opened] the panels that the user has opened in this lesson step
  * @property {readonly string[]} [targets] the things that the lesson points at
+ * @property {boolean} [awaitsAnswer] whether the question of the lesson step is still unanswered
  * @property {string|null} [paused] the lesson action that was paused before it finished
  * @property {boolean} [pending] the effects of the last lesson action, answer or pause have not all arrived yet
  * @property {boolean} [rests] playback will stop automatically at a point set by the lesson

@@ -156,6 +156,10 @@ CLUSTER_FIELDS: Final[dict[str, Field[View]]] = {
     "converged": Field("whether all members agree", lambda view: converged(view.world), is_boolean=True),
     "quiet": Field("whether no message is in flight", lambda view: not view.world.flights(), is_boolean=True),
     "violations": Field("how many violations were found", lambda view: len(view.checks.findings)),
+    "safety_violations": Field(
+        "the same, without those of liveness",
+        lambda view: sum(finding.property != "liveness" for finding in view.checks.findings),
+    ),
     "linearizable": Field("yes, no or unknown", lambda view: view.checks.linearizable),
     "changes_of_leader": Field("leaders elected after the first", lambda view: max(0, view.checks.leaders_elected - 1)),
     "elections": Field("how often a server stood for election", lambda view: view.checks.elections),

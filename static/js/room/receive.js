@@ -9,7 +9,7 @@ import { withAct } from "./acted.js";
 import { ask, WAIT } from "../lab.js";
 import { setPhrases, translate } from "../raft/phrases.js";
 import { banner, toast as words } from "../words/en.js";
-import { safety } from "../words/en_inspector.js";
+import { safety, why } from "../words/en_inspector.js";
 import { rules } from "../words/en_side.js";
 
 const FATAL_ERRORS = new Set(["fault", "idle", "stopping", "evicted", "room_over", "unknown_room", "bad_key"]);
@@ -126,6 +126,8 @@ function notifyViolation(lab) {
     lab.send({ type: "tab", tab: "safety" });
     lab.send({ type: "panel", panel: "safety" });
   };
+  // The finding would give away the answer to the step's question.
+  if (lab.uiState.needs?.awaitsAnswer) return lab.notify({ says: words.pausedEarly });
   const says = words.violation(safety.name(found?.property ?? ""), found?.says ?? "");
   lab.notify({ says, action: { says: words.showSafety, does }, stays: true, silent: true });
 }
@@ -218,7 +220,9 @@ function error(lab, frame) {
   }
   // For other errors, `where` is the name of a field in the frame, which means nothing to the user.
   const where = frame.code === "bad_directive" ? frame.where : null;
-  lab.notify({ says: frame.says, rule: [where, legalWords(frame.legal)].filter(Boolean).join(" ") });
+  // While a question is open, `legal` lists types of frames.
+  const legal = frame.code === "question_open" ? null : frame.legal;
+  lab.notify({ says: frame.says, rule: [where, legalWords(legal)].filter(Boolean).join(" ") });
 }
 
 /**
@@ -257,7 +261,7 @@ export function createReceive(lab) {
       const act = lab.pendingActions.get(frame.request);
       lab.pendingActions.delete(frame.request);
       // A `try` action is expected to be refused, so it counts as done.
-      const notice = { says: frame.says, rule: frame.section ?? undefined };
+      const notice = { says: frame.says, rule: frame.section ? why.cite(frame.section) : undefined };
       if (act?.tries && act.id) noteDone(lab, act.id, notice);
       lab.queuedLines.delete(frame.request);
       lab.notify(notice);

@@ -139,6 +139,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     layout: layoutOf(uiState),
     opened: uiState.opened,
     targets: uiState.needs?.targets,
+    awaitsAnswer: uiState.needs?.awaitsAnswer,
     acted: uiState.acted,
     showing: playhead.showing,
     actedAt: uiState.actedAt,

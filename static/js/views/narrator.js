@@ -102,6 +102,6 @@ export class Narrator {
       this.speak(vm.connection.restarting ? words.restarting : words.reconnecting);
     }
     const news = vm.violations.at(before.violations.length);
-    if (news) this.assertive.textContent = words.violation(news.says);
+    if (news && !vm.awaitsAnswer) this.assertive.textContent = words.violation(news.says);
   }
 }

@@ -314,6 +314,7 @@ export const toast = {
   tooNarrow: t("Projector mode needs a window at least 1001 pixels wide."),
   unknownPast: t("This part of the run is still loading."),
   fault: t("Orbital Raft failed, not Raft."),
+  pausedEarly: t("The simulation has paused. Continue with the step."),
   violation: (/** @type {string} */ property, /** @type {string} */ says) => t("Broken: {property}. {says}", { property, says }),
   showSafety: t("Show"),
   nothingBefore: t("This is the start of the run."),

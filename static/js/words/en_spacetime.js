@@ -26,6 +26,7 @@ export const words = {
   callout: (/** @type {string} */ says, /** @type {number} */ position) => t("{says}, event {position}", { says, position: count(position) }),
   leads: (/** @type {string} */ server, /** @type {number} */ term) => t("{server} leads term {term}", { server, term }),
   leadsShort: (/** @type {string} */ server, /** @type {number} */ term) => t("{server}, T{term}", { server, term }),
+  staleRead: t("stale read"),
   commits: (/** @type {number} */ index) => t("index {index} commits", { index: count(index) }),
   folded: (/** @type {number} */ us) => t("{seconds} s folded", { seconds: seconds(us, us < 1e6 ? 2 : 1) }),
   hides: (/** @type {Hidden} */ { elections, faults, commits, messages }) =>

@@ -58,7 +58,7 @@ export function play(lab) {
   if (!mayAct(lab)) return;
   if (openQuestion(uiState, playhead.branch)) return lab.notify({ says: words.held });
   uiState.pace = { ...uiState.pace, playing: true };
-  sendOrNotify(lab, { type: "play", speed: uiState.pace.speed });
+  sendOrNotify(lab, { type: "play", speed: uiState.pace.speed, starts: true });
 }
 
 /** @param {Lab} lab */
@@ -100,5 +100,6 @@ export function interesting(lab, by) {
 export function setSpeed(lab, speed) {
   const { uiState, playhead } = lab;
   uiState.pace = { ...uiState.pace, speed };
-  if (uiState.pace.playing && playhead.live && uiState.role === "control") sendOrNotify(lab, { type: "play", speed });
+  // A lesson's action may end while the frame is on its way, and playback must not start again then.
+  if (uiState.pace.playing && playhead.live && uiState.role === "control") sendOrNotify(lab, { type: "play", speed, starts: false });
 }

@@ -197,7 +197,7 @@ class LessonPanel {
     const begun = !this.#acts.some || this.#acts.begun;
     drawGoals(this.#goals, goals, vm, begun, this.send);
     drawPips(this.#pips, goals, begun);
-    const isAsked = !vm.recorded && question?.state === "open";
+    const isAsked = !vm.recorded && isUndecided(step, question, goals);
     // Draw the navigation first, because its message reduces the height of the text.
     this.#drawNav(scenario, goals);
     this.#showReveal(Boolean(step.reveal) && (isDone(goals) || this.#doneElsewhere !== null) && !isAsked && !this.#acts.unfinished, vm.calm);
@@ -491,9 +491,10 @@ class LessonPanel {
   #showViews(steps, question) {
     const all = this.#vm?.recorded || ((this.#vm?.inClass || isProjecting()) && steps.some(({ shows }) => shows?.includes("inspector")));
     const parts = steps[0].shows?.length && !all ? steps.slice(0, this.#farthest + 1).flatMap(({ shows }) => shows ?? []) : null;
-    const { id, views: own, targets } = steps[this.#at];
+    const { id, views: own, targets, question: asked } = steps[this.#at];
     const views = question?.picks ? [question.picks === "entries" ? "logs" : "stage", ...own] : own;
-    const needs = { step: id, views, targets: targets.length > 0 ? targets : this.#serversNamed(question) };
+    const awaitsAnswer = !this.#vm?.recorded && (question ? question.state === "open" : asked !== null);
+    const needs = { step: id, views, targets: targets.length > 0 ? targets : this.#serversNamed(question), awaitsAnswer };
     const now = JSON.stringify([parts, needs]);
     if (now === this.#shown) return;
     this.#shown = now;
@@ -602,6 +603,16 @@ function questionOf(step, vm) {
  */
 function isDone(goals) {
   return goals.every((goal) => goal.met || !goal.required);
+}
+
+/**
+ * Return whether a step's conclusion must wait for its question. Without required goals, only the verdict ends the step.
+ * @param {LessonStep} step @param {Question|null} question @param {Goal[]} goals
+ */
+function isUndecided(step, question, goals) {
+  if (question?.state === "open") return true;
+  if (!step.question || goals.some(({ required }) => required)) return false;
+  return question === null || (question.state === "locked" && question.chosen !== null);
 }
 
 /**

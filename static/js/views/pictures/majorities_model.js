@@ -11,13 +11,14 @@ export const PLACES = /** @type {const} */ (["first", "both", "second"]);
 
 /**
  * Return the quorums of two servers that could compete: a voter that disagrees with the leader, if there is one, and the leader.
+ * A removed server does not count, although it may never learn of its removal.
  * @param {State} state
  * @returns {Quorum[][]}
  */
 export function competingQuorums(state) {
   const leading = quorumsOf(state);
   const other = Object.entries(state.servers).find(([id, { quorums }]) =>
-    quorums.some(({ voters }) => voters.includes(id)) && JSON.stringify(quorums) !== JSON.stringify(leading)
+    [quorums, leading].every((each) => each.some(({ voters }) => voters.includes(id))) && JSON.stringify(quorums) !== JSON.stringify(leading)
   );
   return [other?.[1].quorums ?? leading, leading];
 }

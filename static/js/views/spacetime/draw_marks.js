@@ -80,14 +80,14 @@ function newSign({ kind, index }, frame) {
   if (kind === "crash") return svg("g", {}, svg("path", { class: "ax", d: CROSS }));
   if (kind === "restart") return svg("g", {}, svg("path", { class: "tick", d: frame.turned ? "M-8,0H8" : "M0,-8V8" }));
   const stem = svg("path", { class: "tick", d: frame.turned ? "M11,0H18" : "M0,11V18" });
-  return svg("g", {}, stem, svg("text", {}, words.commits(index)));
+  return svg("g", {}, stem, svg("text", {}, kind === "stale" ? words.staleRead : words.commits(index)));
 }
 
 /**
- * Place a commit's label after its mark, or before it if there is no room.
+ * Place a sign's label after its mark, or before it if there is no room.
  * @param {Element} node @param {Sign} sign @param {Frame} frame
  */
-function placeCommit(node, { along, across }, frame) {
+function placeLabel(node, { along, across }, frame) {
   const text = /** @type {Element} */ (node.lastElementChild);
   const { x } = frame.point(along, across);
   const after = x + frame.origin.x + COMMIT_ROOM < frame.width;
@@ -133,7 +133,7 @@ export class Marks {
   /** @param {Element} node @param {Sign} sign */
   #placeSign(node, sign) {
     const { kind, dim, along, across } = sign;
-    if (kind === "commit") placeCommit(node, sign, this.#frame);
+    if (kind === "commit" || kind === "stale") placeLabel(node, sign, this.#frame);
     setAttribute(node, "class", `sign ${kind}${dim ? " dim" : ""}`);
     setAttribute(node, "transform", `translate(${this.#frame.text(along, across)})`);
   }

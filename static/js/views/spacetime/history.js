@@ -25,6 +25,7 @@ import { classOf } from "../stage/shapes.js";
  * @property {TermMark[]} terms the term changes
  * @property {Mark[]} crashes
  * @property {Mark[]} restarts
+ * @property {Mark[]} staleReads its answers that returned a replaced value
  * @property {CommitMark[]} commits its commits as leader
  * @property {Mark[]} events all events at this server
  *
@@ -98,7 +99,7 @@ export function emptyHistory(origin) {
  */
 function addLife(history, id, { role, term, up, paused }, time_us) {
   /** @type {Life} */
-  const life = { id, spans: [{ from_us: time_us, to_us: null, role, term, up, paused }], terms: [], crashes: [], restarts: [], commits: [], events: [] };
+  const life = { id, spans: [{ from_us: time_us, to_us: null, role, term, up, paused }], terms: [], crashes: [], restarts: [], staleReads: [], commits: [], events: [] };
   history.lives.set(id, life);
   return life;
 }
@@ -115,6 +116,7 @@ export function takeStep(history, step) {
   for (const message of step.delta.messages?.add ?? []) trackMessage(history, message);
   const arrived = markDelivered(history, step, at);
   for (const event of step.events) takeEvent(history, event, at);
+  markStaleReads(history, step, at);
   const sent = step.events.flatMap((event) => (event.kind === "MessageSent" ? history.byId.get(event.message.id) ?? [] : []));
   markQuiet(step, arrived, sent);
   const servers = placesOf(step);
@@ -243,6 +245,14 @@ function takeEvent(history, event, at) {
   }
   // Links that are cut together count as one fault.
   if (FAULTS.has(event.kind) && tally.faults[tally.faults.length - 1] !== at.time_us) tally.faults.push(at.time_us);
+}
+
+/** @param {History} history @param {Step} step @param {Mark} at */
+function markStaleReads(history, { events, delta }, at) {
+  for (const event of events) {
+    if (event.kind !== "ClientCompleted" || !event.server) continue;
+    if (delta.clients?.[event.client]?.recent[0]?.stale) history.lives.get(event.server)?.staleReads.push(at);
+  }
 }
 
 /**

@@ -59,7 +59,7 @@ const COMMITS_APART = 64;
  *
  * @typedef {object} Sign
  * @property {string} key
- * @property {"crash"|"restart"|"commit"} kind
+ * @property {"crash"|"restart"|"commit"|"stale"} kind
  * @property {string} server
  * @property {number} position
  * @property {number} index of a commit
@@ -226,6 +226,7 @@ function drawMarks(scene, life, across, scale, part) {
   });
   each(life.crashes, sign("crash"));
   each(life.restarts, sign("restart"));
+  each(life.staleReads, sign("stale"));
   let last = -Infinity;
   each(life.commits, (mark, along, dim) => {
     if (along - last < COMMITS_APART || scale.hides(mark.time_us, mark.time_us)) return;

@@ -40,9 +40,12 @@ function crossings(outline, ids, state, ring) {
   }));
 }
 
-/** Return points along the links inside a region. A label there would be crossed out. @param {string[]} ids @param {Ring} ring */
-function innerLinks(ids, ring) {
-  const ways = ids.flatMap((from, at) => ids.slice(at + 1).flatMap((to) => wayBetween(ring, from, to) ?? []));
+/**
+ * Return points along the links between two groups of servers. A link or its messages would cross out a label there.
+ * @param {string[]} ids @param {string[]} others @param {Ring} ring
+ */
+function linkPoints(ids, others, ring) {
+  const ways = ids.flatMap((from) => others.flatMap((to) => from === to ? [] : wayBetween(ring, from, to) ?? []));
   return ways.flatMap((way) => Array.from({ length: Math.ceil(way.length / OFF_MARK) }, (_, at) => along(way, at * OFF_MARK / way.length)));
 }
 
@@ -88,8 +91,9 @@ export function placeName({ outline, ids, width }, words, state, ring) {
     }
     return best;
   };
-  // If nothing is free, overlap a link, or else a cut mark, but never a server.
-  for (const marks of [[...crossed, ...innerLinks(ids, ring)], crossed, []]) {
+  const [all, inner] = [[...ring.spots.keys()], ids].map((others) => [...crossed, ...linkPoints(ids, others, ring)]);
+  // If nothing is free, overlap a cut link, then any link, then a cut mark, but never a server.
+  for (const marks of [all, inner, crossed, []]) {
     const best = search(marks);
     if (best.cost < Infinity) return best;
   }

@@ -1,4 +1,4 @@
-// The cluster stage. Its layers, from bottom to top, are the orbit, regions, links, hub, clients, messages and servers.
+// The cluster stage. Its layers, from bottom to top, are the orbit, regions, links, hub, messages, clients and servers.
 
 /** @import { State } from "../../state_types.js" */
 /** @import { Send, ViewModel } from "../../view_types.js" */
@@ -62,7 +62,7 @@ function loading() {
 }
 
 class Stage {
-  #layers = ["regions", "links", "flows", "center", "clients", "messages", "count", "nodes", "labels", "notes"].map((name) => svg("g", { class: name }));
+  #layers = ["regions", "links", "flows", "center", "messages", "clients", "count", "nodes", "labels", "notes"].map((name) => svg("g", { class: name }));
   #orbit = svg("ellipse", { class: "orbit" });
   #drawing = svg("svg", { class: "stage-svg", role: "group", hidden: true }, hatch(), this.#orbit, ...this.#layers);
   #wait = loading();
@@ -71,9 +71,9 @@ class Stage {
   #links = createLinks(this.#layers[1], this.#layers[9]);
   #flow = new Flow(this.#layers[2]);
   #hub = new Hub(this.#layers[3], this.#layers[6]);
-  #messages = new Messages(this.#layers[5], this.#layers[8]);
+  #messages = new Messages(this.#layers[4], this.#layers[8]);
   #servers = new Servers(this.#layers[7]);
-  #clients = new Clients(this.#layers[4]);
+  #clients = new Clients(this.#layers[5]);
   #empty;
   #header;
   #send;

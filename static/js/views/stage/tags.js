@@ -125,8 +125,8 @@ export function tagOf(id, vm, server) {
  * @returns {Widths}
  */
 export function widestTag(name, sizes, vm) {
-  // Reserve room for the longest role, which would otherwise be clipped on a phone.
-  const longest = onPhone() && vm.state?.settings.pre_vote ? roles.pre_candidate : roles.candidate;
+  // Reserve room for the longest role, which would otherwise be clipped.
+  const longest = vm.state?.settings.pre_vote ? roles.pre_candidate : roles.candidate;
   const role = textWidth(longest, sizes.role, sizes.name ? 680 : 620);
   if (isPlain(vm)) {
     const first = onPhone() ? `${roles.leader}, x = 1, y = 2` : roles.named;

@@ -41,6 +41,7 @@ from app.routes.authoring import authoring_router
 from app.routes.classes import control, exports, join
 from app.routes.classes.pages import class_pages_router
 from app.routes.classes.socket import class_socket_router
+from app.routes.course_pages import course_pages_router
 from app.routes.courses import ROUTERS as COURSE_ROUTERS
 from app.routes.homework import instructor, student
 from app.routes.homework.pages import homework_pages_router
@@ -232,5 +233,6 @@ def routers(context: Context) -> Iterator[APIRouter]:
     yield lesson_endings_router(context)
     yield class_pages_router(context)
     yield homework_pages_router(context)
+    yield course_pages_router(context)
     yield homework_problems_router(context)
     yield reference_router(context)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import argparse
 import re
 import sys
+import time
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
@@ -58,6 +59,10 @@ LESSON: Final = "the-raft-algorithm"
 SCENARIO: Final = "an-election"
 STUDENTS: Final = tuple(f"Student {letter}" for letter in "ABCDEF")
 CLASS_LIST: Final = "Name,ID\n" + "".join(f"{name},{number}\n" for number, name in enumerate(STUDENTS, 1001))
+PROJECT_SCORES: Final = "Name,SID,Total Score,Max Points\n" + "".join(
+    f"{STUDENTS[index]},{1001 + index},{points},50\n" for index, points in enumerate((40, 35, 50, 42.5))
+)
+DAY_S: Final = 86_400
 # The options of the scenario's first question.
 RIGHT: Final = "Start an election"
 WRONG: Final = "Ask whether"
@@ -186,6 +191,66 @@ def homework(site: Site, path: Path) -> None:
     page.screenshot(path=path)
 
 
+def teach_course(site: Site) -> tuple[Page, Page]:
+    """Run the first weeks of a course, and return the instructor's page and a student's."""
+    page, now = site.new_instructor(height=640), int(time.time())
+    ends, due = now + 90 * DAY_S, now - now % DAY_S + 18 * 3_600
+    course = site.post(
+        page, "/api/courses", title="Distributed Systems", owner="Instructor", ends=ends, roster=CLASS_LIST
+    )
+    path = f"/courses/{course['id']}"
+
+    def assign(kind: str, title: str, total: int, **settings: object) -> str:
+        added = site.post(page, f"/api{path}/assignments", kind=kind, title=title, weights={"total": total}, **settings)
+        return f"/assignments/{added['id']}"
+
+    lecture = assign("lecture", "Lecture 1", 10, options={"lesson": LESSON, "scenario": SCENARIO})
+    project = assign("project", "Project 1: elections", 50, due=due - 2 * DAY_S, options={"source": "gradescope"})
+    assign("homework", "Week 2", 100, due=due + 3 * DAY_S, options={"lesson": LESSON})
+    exercises = [{"type": "who-can-win", "level": 2, "count": 4}]
+    assign("quiz", "Quiz 1", 20, due=due + 6 * DAY_S, options={"exercises": exercises})
+
+    page.goto(site.post(page, f"/api{path}{lecture}/open")["path"])
+    students = [site.new_user() for _ in range(5)]
+    for student, name, option in zip(students, STUDENTS, (RIGHT, WRONG, RIGHT, RIGHT, RIGHT), strict=False):
+        site.post(student, f"/api{path}/me", identity=name)
+        student.goto(site.post(student, f"/api{path}/me{lecture}/open")["path"])
+        answer(student, option)
+        student.goto("about:blank")
+    dashboard_url = page.url
+    page.goto(page.get_by_role("link", name="Open the lab").get_attribute("href") or "")
+    page.get_by_role("button", name="Close the vote").click()
+    page.get_by_role("button", name="timer run out").click()
+    page.get_by_role("button", name=re.compile("^S4.*candidate")).wait_for()
+    site.post(page, f"/api/classes/{dashboard_url.rpartition('#')[2]}/end")
+
+    site.post(page, f"/api{path}{project}/scores", text=PROJECT_SCORES)
+    roster = page.request.get(f"/api{path}/gradebook").json()["students"]
+    for student_index, change, body in (
+        (0, "correction", {"points": 46, "comment": "The last test failed only because of a slow machine."}),
+        (4, "extension", {"due": due + 2 * DAY_S, "reason": "Illness"}),
+    ):
+        route = f"/api{path}{project}/students/{roster[student_index]['id']}/{change}"
+        page.request.put(route, data=body, headers={"Origin": site.url}, fail_on_status_code=True)
+    page.goto(f"{path}#gradebook")
+    page.get_by_role("row", name="Student A").get_by_text("56", exact=True).wait_for()
+    students[0].goto(f"{path}/me")
+    return page, students[0]
+
+
+def course(site: Site, path: Path) -> None:
+    """Show the gradebook, with a correction, an extension and missing work."""
+    teach_course(site)[0].screenshot(path=path)
+
+
+def course_student(site: Site, path: Path) -> None:
+    """Show a student's page, with open assignments, scores and a comment."""
+    student = teach_course(site)[1]
+    student.set_viewport_size({"width": 900, "height": 720})
+    student.get_by_text("points so far").wait_for()
+    student.screenshot(path=path)
+
+
 def answer(student: Page, option: str) -> None:
     """Answer the open question."""
     student.get_by_role("radio", name=option).check()
@@ -198,6 +263,8 @@ SCREENSHOTS: Final[Mapping[str, Callable[[Site, Path], None]]] = {
     "practice": practice,
     "dashboard": dashboard,
     "homework": homework,
+    "course": course,
+    "course-student": course_student,
 }
 
 

@@ -12,9 +12,11 @@ from playwright.sync_api import Page
 from tests.browser.axe import violations, violations_at_rest, violations_in_both_themes
 from tests.browser.class_states import CLASS, CLASS_ON_A_PHONE
 from tests.browser.conftest import NewContext, Server, Watch
+from tests.browser.course_states import COURSE, COURSE_ON_A_PHONE
 from tests.browser.states import DESK, PHONE, State, Visitor, no_room, why_tab
 
 ANSWERS_THAT_FAILED: Final = re.compile("status of 404|WebSocket")
+PHONE_TOURS: Final = PHONE | CLASS_ON_A_PHONE | COURSE_ON_A_PHONE
 SPOIL: Final = """
 document.querySelector('h1').style.color = '#ccc';
 document.querySelector('main').append(document.createElement('button'));
@@ -33,14 +35,14 @@ def violations_on(
     return found
 
 
-@pytest.mark.parametrize("tour", (DESK | CLASS).values(), ids=DESK | CLASS)
+@pytest.mark.parametrize("tour", (DESK | CLASS | COURSE).values(), ids=DESK | CLASS | COURSE)
 def test_no_violations_on_a_desktop(page: Page, server: Server, watch: Watch, tour: tuple[State, ...]) -> None:
     assert violations_on(Visitor(page, server), tour) == []
     if no_room in tour:
         watch.errors[:] = [said for said in watch.errors if not ANSWERS_THAT_FAILED.search(said)]
 
 
-@pytest.mark.parametrize("tour", (PHONE | CLASS_ON_A_PHONE).values(), ids=PHONE | CLASS_ON_A_PHONE)
+@pytest.mark.parametrize("tour", PHONE_TOURS.values(), ids=PHONE_TOURS)
 def test_no_violations_on_a_phone(new_context: NewContext, server: Server, tour: tuple[State, ...]) -> None:
     # The desktop test covers the colours of both themes.
     page = new_context(390, 844, has_touch=True, is_mobile=True, color_scheme="dark").new_page()

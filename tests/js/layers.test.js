@@ -12,7 +12,7 @@ const SCRIPTS = new URL("../../static/js/", import.meta.url);
  */
 const LAYERS = [
   ["live.js", "framed/", "offline/", "home.js", "recap.js", "report.js", "theme.js"],
-  ["class/dashboard/", "class/student/", "class/join/", "homework/", "lti/", "practice/page/"],
+  ["class/dashboard/", "class/student/", "class/join/", "homework/", "course_pages/", "lti/", "practice/page/"],
   ["class/"],
   ["course/"],
   ["main.js"],

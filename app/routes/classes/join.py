@@ -6,7 +6,6 @@ from dataclasses import asdict
 from time import time
 from typing import Final
 
-import segno
 from fastapi import APIRouter, Request
 from starlette.responses import JSONResponse
 
@@ -31,6 +30,7 @@ from app.routes.classes.requests import (
     lesson_ids,
     new_room,
 )
+from app.routes.qr_codes import qr_response
 from app.routes.requests import CodeRequest, QrCodeRequest
 from app.texts import Errors
 
@@ -143,8 +143,7 @@ def opening_router(context: Context, classes: Classes) -> APIRouter:
         body = await auth.body(request, QrCodeRequest)
         _, member = auth.member(request, identity)
         check_role(member, *PRESENTING)
-        rows = segno.make_qr(body.link, error="m").matrix
-        return JSONResponse({"rows": ["".join(map(str, row)) for row in rows]})
+        return qr_response(body.link)
 
     return router
 

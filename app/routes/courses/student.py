@@ -19,7 +19,8 @@ from app.roster.tokens import delete_cookie
 from app.routes.course_access import cookie_name
 from app.routes.courses.auth import CourseAuth, respond
 from app.routes.courses.reports import report_response
-from app.routes.requests import MAX_TABLE_BYTES
+from app.routes.qr_codes import qr_response
+from app.routes.requests import MAX_TABLE_BYTES, QrCodeRequest
 from app.wire import courses as wire
 
 
@@ -79,6 +80,14 @@ def entry_router(context: Context) -> APIRouter:
             response = respond(wire.SignedIn(role="student", name=course.label(person)))
         auth.courses.remember(request, response, course, person)
         return response
+
+    @router.post("/qr")
+    async def qr_code(request: Request, identity: str) -> JSONResponse:
+        """Return a link's QR code to a student or a staff member."""
+        body = await auth.body(request, QrCodeRequest)
+        if auth.courses.staff(request, courses.find(identity)) is None:
+            auth.student(request, identity)
+        return qr_response(body.link)
 
     @router.post("/sign-out")
     async def sign_out(request: Request, identity: str) -> JSONResponse:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-import segno
 from fastapi import APIRouter, Request, Response
 from starlette.responses import JSONResponse
 
@@ -22,6 +21,7 @@ from app.homework.state import HomeworkState
 from app.roster.class_list import read_class_list
 from app.roster.names import read_title
 from app.routes.homework.requests import CreateHomeworkRequest, HomeworkAuth, UpdateHomeworkRequest
+from app.routes.qr_codes import qr_response
 from app.routes.requests import MAX_TABLE_BYTES, NO_STORE, EmptyRequest, QrCodeRequest
 from app.routes.roster import roster_router
 from app.texts import Errors
@@ -179,8 +179,7 @@ def qr_code_router(context: Context) -> APIRouter:
         """Return a link's QR code as rows of 0 (light) and 1 (dark)."""
         body = await auth.body(request, QrCodeRequest)
         auth.check_instructor(request)
-        rows = segno.make_qr(body.link, error="m").matrix
-        return JSONResponse({"rows": ["".join(map(str, row)) for row in rows]})
+        return qr_response(body.link)
 
     return router
 

@@ -1,7 +1,8 @@
-// The client for the class and homework HTTP API.
+// The client for the HTTP API of courses, classes and homework.
 
 import { textOf } from "../input/text_of_file.js";
 import { at } from "../page/base.js";
+import { el } from "../page/elements.js";
 import { doors as words } from "../words/en_class.js";
 
 /** A request that the server rejected. `message` states the problem, and `then` what the user can do. */
@@ -64,6 +65,14 @@ export async function readText(file) {
   return await textOf(file, true).catch(() => {
     throw new ApiError("not_utf8", ...words.trouble.not_utf8);
   });
+}
+
+/** Download a file whose content is in base64. @param {{name: string, content: string}} file */
+export function saveFile({ name, content }) {
+  const bytes = Uint8Array.from(atob(content), (letter) => letter.charCodeAt(0));
+  const href = URL.createObjectURL(new Blob([bytes]));
+  el("a", { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
 }
 
 /** @param {string} id @param {string} [path] */

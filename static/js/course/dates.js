@@ -6,6 +6,9 @@ const DAY_S = 86_400;
 /** @param {number} seconds */
 export const shownDate = (seconds) => new Intl.DateTimeFormat(document.documentElement.lang, FORMAT).format(seconds * 1000);
 
+/** @param {number} seconds */
+export const shownDay = (seconds) => new Intl.DateTimeFormat(document.documentElement.lang, { dateStyle: "medium" }).format(seconds * 1000);
+
 /** Format a time for a `datetime-local` field. @param {number|null} seconds */
 export function typedDate(seconds) {
   if (seconds === null) return "";

@@ -24,7 +24,7 @@ export class FieldError extends Error {
 
 /**
  * @param {HTMLFormElement} form
- * @param {string} busy the button's label during the request
+ * @param {string} busy the button's label during the request; empty to keep the label
  * @param {Record<string, string>} fields field IDs by error code
  * @param {() => Promise<void>} does
  */
@@ -32,6 +32,10 @@ export function listenToForm(form, busy, fields, does) {
   const button = /** @type {HTMLButtonElement} */ (form.querySelector("button[type=submit]"));
   const trouble = /** @type {HTMLElement} */ (form.querySelector(".trouble"));
   const plain = button.textContent ?? "";
+  const restore = () => {
+    button.disabled = false;
+    if (busy) button.textContent = plain;
+  };
   // The button starts disabled, because a native submit would put the user's name in the URL.
   button.disabled = false;
 
@@ -51,7 +55,7 @@ export function listenToForm(form, busy, fields, does) {
     for (const node of form.querySelectorAll("[aria-invalid]")) node.removeAttribute("aria-invalid");
     trouble.replaceChildren();
     button.disabled = true;
-    button.textContent = busy;
+    if (busy) button.textContent = busy;
     try {
       await does();
     } catch (error) {
@@ -59,13 +63,11 @@ export function listenToForm(form, busy, fields, does) {
       else if (error instanceof ApiError) tell(error.message, error.then, fields[error.code]);
       else throw error;
     } finally {
-      button.disabled = false;
-      button.textContent = plain;
+      restore();
+      // Disabling the button took the focus from it.
+      if (document.activeElement === document.body) button.focus({ preventScroll: true });
     }
   });
   // Enable the form again when the browser restores the page after Back.
-  addEventListener("pageshow", () => {
-    button.disabled = false;
-    button.textContent = plain;
-  });
+  addEventListener("pageshow", restore);
 }

@@ -4,7 +4,7 @@ import { fetchSheet } from "../page/load_stylesheet.js";
 import { el, setText } from "../page/elements.js";
 import { grading as words } from "../words/en_class.js";
 import { scoring } from "../words/en_graded.js";
-import { ask, readText, ApiError } from "./api.js";
+import { ask, readText, saveFile, ApiError } from "./api.js";
 import { deletionNotice } from "./retention.js";
 
 /** @typedef {{student: string, lesson: string, score: number, possible: number, id: string, listed: boolean, problems: string[]}} Total */
@@ -22,14 +22,6 @@ const PLATFORMS = /** @type {const} */ (["canvas-csv", "moodle-csv", "totals-csv
 export function pointsOf(fields) {
   const typed = Object.keys(fields).filter((name) => fields[name].value.trim() !== "");
   return Object.fromEntries(typed.map((name) => [name, Number(fields[name].value)]));
-}
-
-/** @param {{name: string, content: string}} file */
-function save({ name, content }) {
-  const bytes = Uint8Array.from(atob(content), (letter) => letter.charCodeAt(0));
-  const href = URL.createObjectURL(new Blob([bytes]));
-  el("a", { href, download: name }).click();
-  setTimeout(() => URL.revokeObjectURL(href), 60_000);
 }
 
 /** @param {Totals} totals @param {string} lesson */
@@ -173,7 +165,7 @@ function createForm(of, hasProblems) {
         const book = form === "canvas-csv" ? gradebook.files?.[0] : undefined;
         await saveWeights();
         const file = await ask("POST", `${of}/grades`, { form, ...chosen(), ...(book ? { gradebook: await readText(book) } : {}) });
-        save(file);
+        saveFile(file);
         setText(status, words.saved(file.name));
         tell(file.notes);
       }),

@@ -5,18 +5,16 @@
 import { el, setText } from "../page/elements.js";
 import { retention as words } from "../words/en_homework.js";
 import { ask, ofClass, ApiError } from "./api.js";
+import { shownDay } from "./dates.js";
 
 /** Work in a class postpones its deletion, so an open dashboard asks again this often. */
 const REFRESH_MS = 600_000;
 
-/** @param {number} seconds */
-const day = (seconds) => new Intl.DateTimeFormat(document.documentElement.lang, { dateStyle: "medium" }).format(seconds * 1000);
-
 /** Return the deletion date as a sentence. @param {number} expires_at in seconds since 1970 */
-export const deletionNotice = (expires_at) => words.notice(day(expires_at));
+export const deletionNotice = (expires_at) => words.notice(shownDay(expires_at));
 
 /** Return the deletion date in a few words, for a list. @param {number} expires_at in seconds since 1970 */
-export const deletionLabel = (expires_at) => words.label(day(expires_at));
+export const deletionLabel = (expires_at) => words.label(shownDay(expires_at));
 
 /** Append the deletion date of a class to the dashboard. @param {Element} root @param {string} id @returns {DashView} */
 export function createDeletionNotice(root, id) {

@@ -9,6 +9,7 @@ import { byId } from "../course/form.js";
 import { openGrades } from "../course/grades_dialog.js";
 import { deletionNotice } from "../course/retention.js";
 import { createConfirmButton } from "../course/confirm_button.js";
+import { courseUrl, linkToCourse } from "../course/way_back.js";
 import { el, icon, setText } from "../page/elements.js";
 import { createPopup } from "../page/popup.js";
 import { scoring } from "../words/en_graded.js";
@@ -78,7 +79,7 @@ function actionsFor({ id: member, name }, in_course) {
 }
 
 /** @param {Row} row @param {Results} known */
-function rowOf(row, { scenarios, listed, in_course, shares }) {
+function rowOf(row, { scenarios, listed, in_course, course, shares }) {
   const remarks = [row.section, row.late > 0 && words.late_by(row.late), row.handed_in !== null && row.ahead && words.ahead, row.files > 0 && words.file, listed > 0 && !row.listed && words.notListed, row.deleted > 0 && words.deleted(row.deleted), row.began_as.length > 0 && words.beganAs(row.began_as)];
   const says = remarks.filter((remark) => typeof remark === "string" && remark !== "").join(", ");
   return el(
@@ -92,7 +93,7 @@ function rowOf(row, { scenarios, listed, in_course, shares }) {
     }),
     el("td", {}, row.handed_in === null ? el("span", { class: "faint" }, words.not) : shownDate(row.handed_in), says && el("span", { class: "small" }, ` ${says}`)),
     ...(in_course ? [gradebookCell(row)] : []),
-    el("td", { class: "act" }, actionsFor(row, in_course)),
+    el("td", { class: "act" }, !course && actionsFor(row, in_course)),
   );
 }
 
@@ -155,7 +156,7 @@ function drawTable(known) {
   const order = new Intl.Collator(undefined, { numeric: true });
   const rows = known.students.filter(({ name, identity, section }) => `${name} ${identity} ${section}`.toLocaleLowerCase().includes(wanted)).sort((a, b) => order.compare(a.name, b.name));
   const table = el("table", { class: known.scenarios.length > 4 ? "sg dense" : "sg" }, el("thead", {}, ...headings(known)), el("tbody", {}, ...rows.map((row) => rowOf(row, known))));
-  const nobody = el("div", { class: "nobody" }, el("b", {}, words.nobody), el("span", {}, known.in_course ? words.nobodyInCourse : words.nobodySays));
+  const nobody = el("div", { class: "nobody" }, el("b", {}, words.nobody), el("span", {}, known.in_course || known.course ? words.nobodyInCourse : words.nobodySays));
   find.hidden = known.students.length < 10;
   place.replaceChildren(el("section", { class: "gridsec", "aria-label": words.student, tabindex: 0 }, known.students.length > 0 ? table : nobody), known.missing.length > 0 ? el("p", { class: "muted" }, words.missing(known.missing)) : "", known.deleted > 0 ? el("p", { class: "muted" }, words.deletions(known.deleted)) : "");
 }
@@ -172,12 +173,15 @@ function draw(known) {
     location.replace(at("/classroom"));
   }));
   const handed = students.filter(({ handed_in }) => handed_in !== null).length;
-  const ways = el(
+  const traces = el("a", { class: "btn", href: at(`/api${path}/handed-in`), download: "", title: words.tracesSays }, icon("download"), words.traces);
+  linkToCourse(known.course, true);
+  // A course manages the settings, students and grades of its homework.
+  const ways = known.course ? el("div", { class: "cl-a" }, el("a", { class: "btn", href: `${courseUrl(known.course, true)}#gradebook` }, words.gradebook), traces) : el(
     "div",
     { class: "cl-a" },
     ...(known.in_course ? [] : [button(words.link, () => showCode(known), "btn primary")]),
     button(words.grades, () => void openGrades(path, known.has_problems)),
-    el("a", { class: "btn", href: at(`/api${path}/handed-in`), download: "", title: words.tracesSays }, icon("download"), words.traces),
+    traces,
     ...(known.in_course ? [] : [el("a", { class: "btn", href: at(`/api${path}/autograder`), download: "", title: words.autograderSays }, icon("download"), words.autograder)]),
     el("span", { class: "gap" }),
     button(words.change, () => openChange(known, change)),

@@ -7,6 +7,7 @@ import { ask as askServer, readText, ApiError } from "../course/api.js";
 import { FieldError, byId, listenToForm } from "../course/form.js";
 import { createConfirmButton } from "../course/confirm_button.js";
 import { createIdentityField } from "../course/identity_field.js";
+import { enterThroughCourse, linkToCourse } from "../course/way_back.js";
 import { el } from "../page/elements.js";
 import { drawExercise } from "../practice/exercises.js";
 import { forgetAssigned, rememberAssigned } from "../room/assigned.js";
@@ -100,7 +101,7 @@ function handingIn(own) {
 }
 
 /** @param {Own} own */
-function otherWays({ homework, open }) {
+function otherWays({ homework, open, course }) {
   const trouble = el("div", { class: "trouble", role: "alert" });
   const file = el("input", { type: "file", id: "file", accept: ".jsonl,.json,.html,.txt", "aria-describedby": "file-says", disabled: !open });
   file.addEventListener("change", async () => {
@@ -137,21 +138,23 @@ function otherWays({ homework, open }) {
       el("div", { class: "field" }, el("label", { for: "file" }, words.file), file, el("p", { class: "field-h", id: "file-says" }, words.fileSays)),
       trouble,
     ),
-    el("details", { class: "hw-o" }, el("summary", {}, words.elsewhere), el("p", {}, words.elsewhereSays), el("button", { class: "btn", type: "button", on: { click: () => void copy() } }, words.copyLink), copied, erase, el("p", { class: "field-h" }, words.eraseSays)),
+    // In a course, the student's own page has these.
+    course ? "" : el("details", { class: "hw-o" }, el("summary", {}, words.elsewhere), el("p", {}, words.elsewhereSays), el("button", { class: "btn", type: "button", on: { click: () => void copy() } }, words.copyLink), copied, erase, el("p", { class: "field-h" }, words.eraseSays)),
   ];
 }
 
 /** Create the line with the student's name, which they can correct until they hand in. @param {Own} own */
-function identityLine({ you, code, open, in_course, handed_in }) {
+function identityLine({ you, code, open, in_course, course, handed_in }) {
   const correct = () => ask("POST", "/look", { code }).then((task) => askWho(task, code), start);
   const button = el("button", { class: "btn sm", type: "button", on: { click: () => void correct() } }, words.notMe);
-  return el("p", { class: "hw-you" }, words.you(you), " ", open && !in_course && handed_in === null && button);
+  return el("p", { class: "hw-you" }, words.you(you), " ", open && !in_course && !course && handed_in === null && button);
 }
 
 /** @param {Own} own */
 function showOwn(own) {
   // Put the public code in the URL, so that the page can be reloaded and its link shared.
   history.replaceState(null, "", `#${own.code}`);
+  linkToCourse(own.course, false);
   page.replaceChildren(head(own), identityLine(own), scenarios(own), handingIn(own), own.shares ? drawWeights(own.shares) : "", ...otherWays(own));
   const { homework: id, title, lesson, due } = own;
   if (own.open) rememberAssigned({ id, title, lesson: lesson.id, scenarios: own.scenarios.map((each) => each.id), href: location.href }, due);
@@ -169,6 +172,7 @@ async function start() {
       return showOwn(await ask("POST", `/${id}/back`, { token: token.join(".") }));
     }
     const task = await ask("POST", "/look", { code: given });
+    if (task.you === null && task.course) return enterThroughCourse(task.course, task.homework);
     if (task.you === null) return askWho(task, given);
     showOwn(await ask("GET", `/${task.homework}`));
   } catch (error) {

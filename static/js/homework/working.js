@@ -7,6 +7,7 @@
 import { at } from "../page/base.js";
 import { ask as askServer, ApiError, withErrorNotice } from "../course/api.js";
 import { createBar } from "../course/status_bar.js";
+import { courseCrumbs } from "../course/way_back.js";
 import { problemUrl } from "../practice/exercises.js";
 import { NoRoom } from "../room/session.js";
 import { fetchSheet } from "../page/load_stylesheet.js";
@@ -46,7 +47,7 @@ export class Working {
     this.#lab = lab;
     this.#bar = createBar(/** @type {HTMLElement} */ (document.getElementById("top")), words.bar);
     lab.uiState.inClass = { votes: false, whyNot: "", begins: "", splits: new Map(), goOn: () => location.assign(this.#onward()), goOnSays: this.#exercise ? scoring.toProblems : this.#next ? undefined : words.overview, gradesChallenge: this.own.exercises.length > 0 };
-    lab.uiState.inClass.parents = [{ title: this.own.title, href: this.#overview() }];
+    lab.uiState.inClass.parents = [...courseCrumbs(this.own.course, false), { title: this.own.title, href: this.#overview() }];
     this.#tell();
   }
 

@@ -15,3 +15,9 @@ export async function fetchSheet(name) {
   document.head.append(sheet);
   await dressed;
 }
+
+/** Load the style sheets of practice problems, which the page lists in a `meta` element. */
+export function fetchProblemSheets() {
+  const names = document.querySelector("meta[name=problem-sheets]")?.getAttribute("content")?.split(",") ?? [];
+  return Promise.all(names.map(fetchSheet));
+}

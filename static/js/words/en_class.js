@@ -23,6 +23,8 @@ export const doors = {
     instructor_only: [t("The instructor key is needed"), t("The server printed the key the first time it started.")],
     bad_instructor_key: [t("This is not the instructor key"), t("The server printed the key the first time it started.")],
   }),
+  course: t("Course"),
+  toCourse: t("Back to the course"),
   joining: t("Joining"),
   opening: t("Opening"),
   of: (/** @type {string} */ title, /** @type {string} */ presenter) => t("{title}, with {presenter}.", { title, presenter }),

@@ -109,7 +109,7 @@ export function createHead(root, ask, { lab, projector: projectorUrl, traces, gr
       freeze.hidden = dash.frozen || dash.over;
       lock.hidden = dash.locked || dash.over;
       end.hidden = dash.over || !dash.owner;
-      erase.hidden = !dash.over || !dash.owner;
+      erase.hidden = !dash.over || !dash.owner || dash.course !== null;
       labLink.hidden = move.hidden = projector.hidden = dash.over;
       const holder = dash.students.find(({ control }) => control)?.name;
       const look = JSON.stringify([dash.frozen, dash.locked, dash.over, dash.line, holder, dash.refused, dash.lowLimits]);

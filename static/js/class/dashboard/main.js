@@ -22,6 +22,7 @@ import { createNotes } from "./notes.js";
 import { createPace } from "./progress.js";
 import { createPolls } from "./polls.js";
 import { createDeletionNotice } from "../../course/retention.js";
+import { courseUrl, linkToCourse } from "../../course/way_back.js";
 import { applyFrame, scenarioTitle, presents } from "../document.js";
 import { createTools } from "./toolbar.js";
 
@@ -106,7 +107,7 @@ async function runAction(action) {
     pose: () => openProblemChooser(id),
     hand: () => ask("POST", ofClass(id, `${member}/hand`), { up: false }),
     move: () => known && openMove(id, known),
-    grades: () => openGrades(ofClass(id)),
+    grades: () => known?.head.course ? location.assign(`${courseUrl(known.head.course, true)}#gradebook`) : openGrades(ofClass(id)),
     end: () => ask("POST", ofClass(id, "/end"), {}),
     delete: async () => {
       await ask("DELETE", ofClass(id), {});
@@ -155,6 +156,7 @@ function createViews() {
   const [answers, table] = [createPolls(polls, runAction), createGrid(grid, runAction)];
   return [
     createCode(),
+    { update: ({ course }) => linkToCourse(course, true) },
     createHead(head, runAction, { lab: labOf(id), projector: labOf(id, { mode: "projector" }), traces: at(`/api${ofClass(id, "/traces")}`), gradebook: at(`/api${ofClass(id, "/gradebook?names=1")}`) }),
     { update: (dash) => void (pace.hidden = dash.steps === 0) },
     createPace(pace),

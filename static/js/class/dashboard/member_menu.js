@@ -48,7 +48,7 @@ export function openMemberMenu(button, student, dash, ask) {
       item("link", words.ticket, () => ask({ type: "ticket", member: id })),
       dash.owner && item("users", presents ? words.unpresent : words.present, () => ask({ type: "present", member: id, on: !presents })),
       surely("cross", words.remove, words.removeSure, () => ask({ type: "remove", member: id })),
-      surely("scissors", words.forget, words.forgetSure, () => ask({ type: "forget", member: id })),
+      !dash.course && surely("scissors", words.forget, words.forgetSure, () => ask({ type: "forget", member: id })),
     ),
   );
   popup.open();

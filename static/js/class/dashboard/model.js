@@ -95,6 +95,7 @@ export function dashOf({ head, lesson, me, rows, splits, view }, line, origin) {
     locked: head.locked,
     hidden: head.names_hidden,
     over: head.ended,
+    course: head.course ?? null,
     owner: me.role === "owner",
     line,
     students: students.sort((a, b) => name.compare(a.name, b.name)),

@@ -68,6 +68,7 @@
  * @property {boolean} locked
  * @property {boolean} hidden names are hidden
  * @property {boolean} over
+ * @property {string|null} course the ID of the course, which then manages grades and deletion
  * @property {boolean} owner this user may end the class and appoint presenters
  * @property {"open"|"lost"} line
  * @property {Student[]} students

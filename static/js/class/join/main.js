@@ -6,6 +6,7 @@ import { ask, labOf, ofClass, ApiError } from "../../course/api.js";
 import { FieldError, byId, input, listenToForm } from "../../course/form.js";
 import { createConfirmButton } from "../../course/confirm_button.js";
 import { createIdentityField } from "../../course/identity_field.js";
+import { enterThroughCourse } from "../../course/way_back.js";
 
 const LETTERS = 6;
 /** The name picker, if the class has a class list. @type {ReturnType<typeof createIdentityField>|null} */
@@ -35,6 +36,7 @@ async function look() {
   const says = byId("code-says");
   const found = code.length === LETTERS + 1 ? await ask("POST", "/classes/look", { code }).catch(() => null) : null;
   if (!found || codeOf(input("code").value) !== code) return;
+  if (found.course) return found.you ? location.replace(labOf(found.class)) : enterThroughCourse(found.course, found.class);
   says.replaceChildren(words.of(found.title, found.presenter));
   offerNames(found.you ? [] : found.names);
   if (found.locked && !found.you) says.append(" ", words.locked);

@@ -7,7 +7,7 @@
 import { ApiError, ask, ofClass } from "../../course/api.js";
 import { at } from "../../page/base.js";
 import { el, setHidden, setText } from "../../page/elements.js";
-import { fetchSheet } from "../../page/load_stylesheet.js";
+import { fetchProblemSheets, fetchSheet } from "../../page/load_stylesheet.js";
 import { mountProblem } from "../../practice/problem.js";
 import { dash, lecture as words } from "../../words/en_class.js";
 import { presents } from "../document.js";
@@ -22,12 +22,6 @@ import { drawGroups, firstToDiscuss } from "./groups.js";
  */
 
 const RETRY_MS = 3000;
-
-/** Load the style sheets of problems, which the page's template lists. */
-function fetchSheets() {
-  const names = document.querySelector("meta[name=problem-sheets]")?.getAttribute("content")?.split(",") ?? [];
-  return Promise.all([...names, "class_problem"].map(fetchSheet));
-}
 
 /** Return a value that changes whenever the member's content does. @param {ClassDocument} known @param {ShownProblem} problem */
 function contentVersion(known, { question, closed, revealed, answered }) {
@@ -94,7 +88,7 @@ export function createProblemPanel(id, { isPrivate, onDraw, extra }) {
   async function load(wanted) {
     if (wanted !== version) return;
     try {
-      const [loaded] = await Promise.all([ask("GET", path()), sheets ??= fetchSheets()]);
+      const [loaded] = await Promise.all([ask("GET", path()), sheets ??= Promise.all([fetchProblemSheets(), fetchSheet("class_problem")])]);
       if (wanted !== version) return;
       content = loaded;
       error.replaceChildren();

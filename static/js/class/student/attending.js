@@ -10,10 +10,11 @@ import { mayProject, project } from "../../page/projector.js";
 import { NoRoom } from "../../room/session.js";
 import { fetchSheet } from "../../page/load_stylesheet.js";
 import { onPhone } from "../../page/shell.js";
-import { dash, inLab as words, moving } from "../../words/en_class.js";
+import { dash, doors, inLab as words, moving } from "../../words/en_class.js";
 import { ask, dashboardOf, labOf, ofClass, ApiError, withErrorNotice } from "../../course/api.js";
 import { createBadge } from "./badge.js";
 import { createBar } from "../../course/status_bar.js";
+import { courseCrumbs, courseUrl } from "../../course/way_back.js";
 import { Ballots } from "./ballots.js";
 import { ClassSocket } from "../socket.js";
 import { openMove } from "../move_dialog.js";
@@ -308,13 +309,15 @@ export class Attending {
       splits: this.alone ? new Map() : this.#splits(splits),
       vote: this.#openVote(),
       goOn: teaches && !head.ended ? this.#actions.goOn : null,
+      parents: head.course ? courseCrumbs(head.course, teaches) : undefined,
     };
     document.body.toggleAttribute("data-voting", Boolean(lab.uiState.inClass.vote));
     this.#ballots?.refresh(this.#votes);
     this.#badge?.update(this.known);
     this.#quick?.update(this.known);
     this.#problem?.update(this.known, !this.#over);
-    if (standing && this.#bar?.update(standing)) lab.speak(`${standing.title}. ${standing.text}`);
+    const wayBack = head.course && head.ended ? { href: courseUrl(head.course, teaches), says: doors.toCourse } : null;
+    if (standing && this.#bar?.update(standing, wayBack)) lab.speak(`${standing.title}. ${standing.text}`);
     else if (!standing) this.#bar?.update(null);
     lab.changed();
   }

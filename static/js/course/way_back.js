@@ -1,0 +1,26 @@
+// The way back from a lecture or homework to its course.
+
+import { at } from "../page/base.js";
+import { el, icon } from "../page/elements.js";
+import { doors as words } from "../words/en_class.js";
+
+/** Return the URL of a course's page for its staff or for a student. @param {string} id @param {boolean} forStaff */
+export const courseUrl = (id, forStaff) => at(`/courses/${encodeURIComponent(id)}${forStaff ? "" : "/me"}`);
+
+/** Return the lab's breadcrumb for a course, or none. @param {string|null} id @param {boolean} forStaff */
+export const courseCrumbs = (id, forStaff) => (id ? [{ title: words.course, href: courseUrl(id, forStaff) }] : []);
+
+/**
+ * Replace the main navigation with a link to the course, if there is one. The public lessons look the same, but do not count.
+ * @param {string|null} id @param {boolean} forStaff
+ */
+export function linkToCourse(id, forStaff) {
+  const nav = document.querySelector(".mainnav");
+  if (!id || !nav || nav.querySelector(".to-course")) return;
+  const href = courseUrl(id, forStaff);
+  nav.replaceChildren(el("a", { class: "to-course", href }, icon("chevl"), words.toCourse));
+  document.querySelector("a.brand")?.setAttribute("href", href);
+}
+
+/** Enter a course's class or homework through the student's page, which first asks who they are if it does not know. @param {string} id @param {string} target */
+export const enterThroughCourse = (id, target) => location.replace(`${courseUrl(id, false)}#${new URLSearchParams({ open: target })}`);

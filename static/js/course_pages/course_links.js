@@ -1,0 +1,24 @@
+// Links to the user's courses.
+
+/** @import { ListedCourse } from "../course/documents.js" */
+
+import { shownDay } from "../course/dates.js";
+import { at } from "../page/base.js";
+import { el } from "../page/elements.js";
+import { common, listing as words } from "../words/en_courses.js";
+
+/** @param {ListedCourse} course */
+function courseLink({ id, title, role, students, assignments, expires_at, expires_soon }) {
+  const isStudent = role === "student";
+  const facts = isStudent ? words.studentFacts : [common.roles[role], common.students(students), words.assignments(assignments)].join(" · ");
+  return el(
+    "a",
+    { class: "card", href: at(`/courses/${id}${isStudent ? "/me" : ""}`) },
+    el("b", {}, title),
+    el("span", { class: "muted" }, facts),
+    expires_soon && el("span", { class: "chip fault" }, words.deletedOn(shownDay(expires_at))),
+  );
+}
+
+/** @param {ListedCourse[]} courses */
+export const courseLinks = (courses) => el("ul", { class: "course-links" }, ...courses.map((course) => el("li", {}, courseLink(course))));

@@ -1,0 +1,67 @@
+// Entry point of the list of the user's courses, with the form that creates one.
+
+/** @import { CourseList } from "../course/documents.js" */
+
+import { ApiError, ask } from "../course/api.js";
+import { byId } from "../course/form.js";
+import { at } from "../page/base.js";
+import { el } from "../page/elements.js";
+import { doors } from "../words/en_class.js";
+import { listing as words, roster } from "../words/en_courses.js";
+import { courseFields } from "./course_fields.js";
+import { courseLinks } from "./course_links.js";
+import { createForm, field, textArea, textInput } from "./forms.js";
+
+const TERM_S = 120 * 86_400;
+
+/** @param {boolean} hasKey */
+function creationForm(hasKey) {
+  const course = courseFields({ title: "", ends: Date.now() / 1000 + TERM_S, asks: "name" });
+  const owner = textInput({ required: true, maxlength: 40, autocomplete: "name" });
+  const students = textArea({ class: "input mono", placeholder: roster.example });
+  const key = textInput({ class: "input mono", type: "password", required: true, autocomplete: "current-password" });
+  return createForm({
+    fields: [
+      el("h2", {}, words.create),
+      ...course.nodes,
+      field(doors.yourName, owner, words.ownerHint),
+      field(words.roster, students, words.rosterHint),
+      !hasKey && field(words.key, key, words.keyHint),
+    ],
+    submit: words.submit,
+    async onSubmit() {
+      if (!hasKey) await ask("POST", "/instructor", { key: key.value.trim() });
+      const { id } = await ask("POST", "/courses", { ...course.values(), owner: owner.value, roster: students.value });
+      location.assign(at(`/courses/${id}`));
+    },
+  });
+}
+
+/** Create the form with which an instructor sees all courses in a new browser. */
+function keyForm() {
+  const key = textInput({ class: "input mono", type: "password", required: true, autocomplete: "current-password" });
+  const form = createForm({
+    fields: [field(words.serverKey, key)],
+    submit: words.showAll,
+    async onSubmit() {
+      await ask("POST", "/instructor", { key: key.value.trim() });
+      await show();
+    },
+  });
+  return el("details", {}, el("summary", {}, words.haveKey), form);
+}
+
+async function show() {
+  try {
+    const { courses, may_create } = /** @type {CourseList} */ (await ask("GET", "/courses"));
+    const list = courses.length > 0 ? courseLinks(courses) : el("p", { class: "muted" }, may_create ? words.noneYet : words.none);
+    byId("my-courses").replaceChildren(el("h2", {}, words.mine), list, ...(may_create ? [] : [keyForm()]));
+    byId("new-course").replaceChildren(creationForm(may_create));
+  } catch (error) {
+    if (!(error instanceof ApiError)) throw error;
+    byId("my-courses").replaceChildren(el("p", { class: "trouble", role: "alert" }, error.whole));
+  }
+}
+
+addEventListener("pageshow", ({ persisted }) => void (persisted && show()));
+await show();

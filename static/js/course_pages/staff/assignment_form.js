@@ -1,0 +1,83 @@
+// The form that creates an assignment (#assignments/new/KIND) or edits one (#assignments/ID).
+
+/** @import { Assignment, KindName } from "../../course/documents.js" */
+/** @import { Context } from "./view.js" */
+
+import { ApiError } from "../../course/api.js";
+import { dateIn, inAWeek, typedDate } from "../../course/dates.js";
+import { el } from "../../page/elements.js";
+import { assignments, common, editor as words } from "../../words/en_courses.js";
+import { button, confirmAction, createForm, field, fieldRow, fieldset, numberInput, textInput } from "../forms.js";
+import { api, say } from "../page.js";
+import { OPTION_FIELDS, choices, describeLesson, weightFields } from "./kind_fields.js";
+import { backLink, viewHead } from "./view.js";
+
+/** @typedef {Pick<Assignment, "kind"|"title"|"opens"|"due"|"closes"|"late_per_day"|"weights"|"options"|"target">} Draft */
+
+const showList = () => void (location.hash = "assignments");
+
+/** @param {KindName} kind @returns {Draft} */
+function newDraft(kind) {
+  const due = kind === "lecture" ? null : inAWeek(Date.now());
+  return { kind, title: "", opens: null, due, closes: null, late_per_day: 0, weights: choices.weights[kind], options: {}, target: "" };
+}
+
+/** @param {Draft} draft */
+function dateFields(draft) {
+  const names = /** @type {const} */ (["opens", "due", "closes"]);
+  const inputs = names.map((name) => textInput({ type: "datetime-local", value: typedDate(draft[name]), max: "2999-12-31T23:59" }));
+  const late = numberInput(draft.late_per_day, { max: 100, required: true });
+  // The fields drop the seconds, which must not count as a change.
+  const dates = () => names.map((name, i) => [name, inputs[i].value === typedDate(draft[name]) ? draft[name] : dateIn(inputs[i].value)]);
+  return {
+    node: fieldset(words.dates, fieldRow(...names.map((name, i) => field(words.dateLabels[name], inputs[i], words.dateHints[name])), field(words.late, late))),
+    values: () => ({ ...Object.fromEntries(dates()), late_per_day: late.valueAsNumber }),
+  };
+}
+
+/** @param {Draft} draft @param {string|null} id null for a new assignment */
+function assignmentForm(draft, id) {
+  const { kind, target } = draft;
+  const title = textInput({ value: draft.title, required: true, maxlength: 80 });
+  // The lesson of an existing class or homework cannot change.
+  const options = target ? null : OPTION_FIELDS[kind](draft.options);
+  const dates = kind === "lecture" ? null : dateFields(draft);
+  const weights = weightFields(kind, draft.weights);
+  return createForm({
+    fields: [field(words.title, title, words.titleHint), ...(options?.nodes ?? [el("p", { class: "muted" }, describeLesson(draft.options))]), dates?.node, fieldset(words.points, ...weights.nodes)],
+    submit: id === null ? words.create : common.save,
+    buttons: [el("a", { class: "btn", href: "#assignments" }, common.cancel)],
+    async onSubmit() {
+      const body = { title: title.value, ...dates?.values(), ...(options && { options: options.values() }) };
+      const filled = Object.fromEntries(Object.entries(weights.values()).filter(([, value]) => value !== null));
+      await (id === null ? api("POST", "/assignments", { ...body, kind, weights: filled }) : api("PATCH", `/assignments/${id}`, { ...body, weights: weights.values() }));
+      say(common.saved);
+      showList();
+    },
+  });
+}
+
+/** @param {Context} context @param {Assignment} assignment */
+function actions({ isOwner }, { id, kind, title, state, due }) {
+  const path = `/assignments/${id}`;
+  function close() {
+    const now = Math.floor(Date.now() / 1000);
+    return api("PATCH", path, { closes: now, ...(due !== null && due > now && { due: now }) });
+  }
+  return [
+    state === "open" && kind !== "lecture" && button(words.close.submit, () => confirmAction(words.close, close, showList)),
+    isOwner && button(common.delete, () => confirmAction(words.deletion(title), () => api("DELETE", path), showList)),
+  ];
+}
+
+/** @param {Context} context */
+export function assignmentView(context) {
+  const [id, kind] = context.args;
+  const back = backLink("#assignments", assignments.title);
+  if (id === "new" && Object.hasOwn(OPTION_FIELDS, kind)) {
+    return [back, viewHead(words.headings[kind]), el("p", { class: "view-lead" }, assignments.summaries[kind]), assignmentForm(newDraft(/** @type {KindName} */ (kind)), null)];
+  }
+  const assignment = context.course.assignments.find((each) => each.id === id);
+  if (!assignment) throw new ApiError("unknown_assignment", words.unknown);
+  return [back, viewHead(assignment.title, ...actions(context, assignment)), assignmentForm(assignment, id)];
+}

@@ -1,0 +1,31 @@
+// The student's controls for their identity: another device, a wrongly chosen name, and deleting their work.
+
+/** @import { StudentPage } from "../../course/documents.js" */
+
+import { el } from "../../page/elements.js";
+import { student as words } from "../../words/en_courses.js";
+import { taking } from "../../words/en_homework.js";
+import { button, confirmAction } from "../forms.js";
+import { api, reporting, say, showPath } from "../page.js";
+
+/** Say who the student is, with a way to undo a wrong choice. @param {StudentPage} page @param {() => Promise<void>} reload */
+export function identityLine({ student, grades, may_release }, reload) {
+  const hasWork = grades.some(({ status }) => status !== "none" && status !== "missing");
+  const texts = { title: words.releaseTitle(student.label), text: hasWork ? words.releaseWithWork : words.releaseText, submit: hasWork ? words.releaseAndDelete : words.release };
+  const release = () => confirmAction(texts, () => api("POST", "/me/release", { delete_work: hasWork }), reload);
+  return el("p", { class: "course-you" }, el("span", {}, taking.you(student.label)), may_release && button(words.notMe, release, { class: "btn ghost" }));
+}
+
+/** @param {() => Promise<void>} reload */
+export function accountButtons(reload) {
+  const showLink = async () => showPath(taking.elsewhere, words.linkText, (await api("GET", "/me/link")).path);
+  const signOut = () => confirmAction(words.signOut, () => api("POST", "/sign-out"), reload);
+  const deleteWork = () => confirmAction(words.deleteWork, () => api("DELETE", "/me/work"), () => reload().then(() => say(taking.erased)));
+  return el(
+    "div",
+    { class: "course-actions" },
+    button(taking.elsewhere, reporting(showLink)),
+    button(words.signOut.submit, signOut, { class: "btn ghost" }),
+    button(words.deleteWork.submit, deleteWork, { class: "btn ghost" }),
+  );
+}

@@ -1,0 +1,74 @@
+"""Page objects for the staff's and the students' page of a course."""
+
+from __future__ import annotations
+
+import re
+
+from playwright.sync_api import Locator, Page, expect
+
+
+def read_link(page: Page) -> str:
+    """Return the link in the open dialog, and close it."""
+    dialog = page.get_by_role("dialog").filter(has=page.get_by_role("img", name="QR code"))
+    link = dialog.get_by_text(re.compile("^http")).inner_text()
+    dialog.get_by_role("button", name="Close").click()
+    return link
+
+
+def submit_dialog(page: Page, button: str, **fields: str) -> None:
+    """Fill in the open dialog's fields by the start of their labels, and submit it."""
+    dialog = page.locator("dialog.course-dialog")
+    for label, value in fields.items():
+        dialog.get_by_label(re.compile(f"^{label}")).fill(value)
+    dialog.get_by_role("button", name=button, exact=True).click()
+    expect(dialog).to_have_count(0)
+
+
+class CoursePage:
+    """Either page of a course."""
+
+    def __init__(self, page: Page) -> None:
+        self.page = page
+
+    def item(self, title: str) -> Locator:
+        """Return the list item of an assignment."""
+        return self.page.get_by_role("listitem").filter(has=self.page.get_by_role("heading", name=title, exact=True))
+
+    def press(self, name: str) -> None:
+        self.page.get_by_role("button", name=name, exact=True).click()
+
+    def come_back(self) -> None:
+        """Return from a lecture's dashboard or from homework."""
+        self.page.bring_to_front()
+        self.page.get_by_role("link", name="Back to the course").click()
+
+
+class StaffPage(CoursePage):
+    """The page of a course's owners and assistants."""
+
+    def open(self, part: str) -> None:
+        link = self.page.get_by_role("navigation", name="Parts of the course").get_by_role("link", name=part)
+        link.click()
+        expect(link).to_have_attribute("aria-current", "page")
+
+    def begin_assignment(self, kind: str, title: str) -> None:
+        self.page.get_by_role("region", name="Add an assignment").get_by_role("link", name=kind).first.click()
+        self.page.get_by_label("Title").fill(title)
+
+    def finish_assignment(self, title: str) -> None:
+        self.press("Add to the course")
+        expect(self.item(title)).to_be_visible()
+
+    def cells(self, student: str) -> Locator:
+        """Return a student's cells in the gradebook, starting with the total."""
+        name = self.page.get_by_role("rowheader", name=student, exact=True)
+        return self.page.get_by_role("row").filter(has=name).get_by_role("cell")
+
+
+class StudentPage(CoursePage):
+    """A student's own page."""
+
+    def identify(self, name: str) -> None:
+        self.page.get_by_role("combobox", name="Your name").select_option(name)
+        self.press("Enter the course")
+        expect(self.page.get_by_text(f"You are {name}.")).to_be_visible()

@@ -115,7 +115,7 @@ RENAMED: Final[Mapping[str, Mapping[str, str]]] = {
         "take_back": "delete_cookie",
         "token_in": "read_cookie",
     },
-    "classroom.class_list": {"MOST_PEOPLE": "MAX_ENTRIES", "Named": "RosterMember"},
+    "classroom.class_list": {"MOST_PEOPLE": "MAX_ENTRIES"},
     "classroom.class_log": {"ClassLog": "EventLog"},
     "classroom.conduct": {"MOST_PRIVATE": "MAX_PRIVATE_ROOMS"},
     "classroom.course": {"Course": "ClassState"},

@@ -1,4 +1,4 @@
-"""What instructors see of a roster."""
+"""The documents and warnings about a roster that instructors receive."""
 
 from __future__ import annotations
 

@@ -17,11 +17,12 @@ from app.context import Context
 from app.errors import RequestError
 from app.live.opening import OpenRoomRequest, open_room
 from app.live.room import Room
-from app.routes.requests import MAX_TABLE_BYTES, NO_STORE, Auth, Body, EmptyRequest
+from app.routes.requests import MAX_TABLE_BYTES, NO_STORE, Auth, Body, CodeRequest, EmptyRequest, QrCodeRequest
 from app.texts import Errors
 from app.wire.classroom import Role
 
-__all__ = ["MAX_TABLE_BYTES", "NO_STORE", "Body", "EmptyRequest"]
+# These moved to `app.routes.requests`, and released code imports them from here.
+__all__ = ["MAX_TABLE_BYTES", "NO_STORE", "Body", "CodeRequest", "EmptyRequest", "QrCodeRequest"]
 
 
 class SignInRequest(Body):

@@ -38,6 +38,14 @@ class Workers:
             self._pool.shutdown(wait=wait, cancel_futures=True)
             self._pool = None
 
+    def kill(self) -> None:
+        """Cancel pending work and abort running work, whose futures raise BrokenExecutor."""
+        if self._pool is not None:
+            # The executor has no public method for this before Python 3.14.
+            for process in list(self._pool._processes.values()):
+                process.kill()
+        self.close(wait=True)
+
 
 def _initialize() -> None:
     """Initialize a worker: tune the garbage collector, and exit when the server does.

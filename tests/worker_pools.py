@@ -21,6 +21,11 @@ class LentPool:
         self._given.append(self._pool.submit(work, *given))
         return self._given[-1]
 
+    @property
+    def _processes(self) -> dict[int, Any]:
+        """The processes that `Workers.kill` ends. Idle ones are spared."""
+        return {} if all(future.done() for future in self._given) else self._pool._processes
+
     def shutdown(self, *, wait: bool, cancel_futures: bool) -> None:
         if all(future.done() for future in self._given):
             IDLE.append(self._pool)

@@ -80,7 +80,7 @@ def _output(pieces: Iterator[str], out: str | None) -> None:
 
 
 def _write_worksheet(keys: Sequence[ProblemKey], out: Path) -> None:
-    """Write a worksheet, and its answer key beside it. A path without an extension is a folder."""
+    """Write a worksheet, and the other pages beside it. A path without an extension is a folder."""
     from app.offline.worksheet import create_worksheet
 
     if out.is_dir() or not out.suffix:
@@ -89,12 +89,15 @@ def _write_worksheet(keys: Sequence[ProblemKey], out: Path) -> None:
         except OSError as error:
             raise FileError(f"cannot create the folder {out}: {error.strerror or error}") from None
         out /= WORKSHEET
-    key = out.with_stem(f"{out.stem}-answers")
-    check_writable(str(out), str(key))
+    key, follow_ups = out.with_stem(f"{out.stem}-answers"), out.with_stem(f"{out.stem}-follow-ups")
+    check_writable(str(out), str(key), str(follow_ups))
     worksheet = create_worksheet(keys)
     write_text(str(out), worksheet.problems)
     write_text(str(key), worksheet.answers)
     print(f"Wrote the worksheet {out} and the answer key {key}. Open them in a browser to print them.")
+    if worksheet.follow_ups is not None:
+        write_text(str(follow_ups), worksheet.follow_ups)
+        print(f"Each sheet of {follow_ups} gives away earlier answers. Hand it out after collecting the one before.")
 
 
 def _list_types() -> None:
@@ -153,7 +156,9 @@ def _text(keys: Sequence[ProblemKey]) -> Iterator[str]:
         yield f"{number}. {TYPES[key.type].title} ({key.type}, level {key.level}, seed {key.seed})\n\n"
         for position, (part, verdict) in enumerate(parts):
             label = f"{number}{chr(ord('a') + position) if len(parts) > 1 else ''}. "
-            if len(parts) > 1:
+            if part.is_independent:
+                yield f"   {label.strip()}\n\n"
+            elif len(parts) > 1:
                 yield f"   {label}{'Follow-up, which may reveal earlier answers' if position else 'First part'}\n\n"
             yield indent(_question(part), "   ") + "\n\n"
             answers.append(

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from hashlib import sha256
+from string import ascii_lowercase
 from typing import Final
 
 from app.assets.linker import link_standalone
@@ -24,9 +26,10 @@ class WorksheetTexts(Texts):
 
     title = Text("Raft worksheet {code}")
     key_title = Text("Raft worksheet {code}: answer key")
+    follow_up_title = Text("Raft worksheet {code}: follow-up {letter}")
     name = Text("Name")
     heading = Text("{number}. {title}")
-    follow_up = Text("follow-up, not on the worksheet")
+    follow_up = Text("on a follow-up sheet")
     reasons = Text("Answer and reasons")
     answer = Text("Answer: {answer}")
     mistakes = Text("Typical wrong answers")
@@ -35,39 +38,49 @@ class WorksheetTexts(Texts):
 
 @dataclass(frozen=True)
 class Worksheet:
-    """The HTML of a worksheet and of its answer key."""
+    """The HTML of a worksheet, of its answer key, and of the follow-up sheets if it needs any."""
 
     problems: str
     answers: str
+    follow_ups: str | None
 
 
 def create_worksheet(keys: Sequence[ProblemKey]) -> Worksheet:
-    """Generate the problems and render both pages.
+    """Generate the problems and render the pages.
 
-    The worksheet contains neither answers nor seeds, so it can be handed out as a file. A later part of a problem shows
-    the answer to the one before, so only the key has later parts. A short code on both pages tells versions apart.
+    The worksheet contains neither answers nor seeds, so it can be handed out as a file. A part that gives away the one
+    before it goes on a follow-up sheet, one for each round. A short code on all pages tells versions apart.
     """
-    problems: list[Document] = []
+    rounds: defaultdict[int, list[Document]] = defaultdict(list)
     answers: list[Document] = []
     for number, key in enumerate(keys, 1):
         parts = solve(pose(key))
         heading: Document = {"title": TYPES[key.type].title}
-        problems.append(heading | _question(parts[0][0]) | {"number": str(number)})
         for position, (part, verdict) in enumerate(parts):
-            label = f"{number}{chr(ord('a') + position)}" if position else str(number)
-            place = {"number": label, "later": position > 0}
-            answers.append(heading | place | _question(part) | _answer(key, part, verdict))
+            label = f"{number}{ascii_lowercase[position]}" if len(parts) > 1 else str(number)
+            is_later = position > 0 and not part.is_independent
+            item = heading | {"number": label, "later": is_later} | _question(part)
+            rounds[position if is_later else 0].append(item)
+            answers.append(item | _answer(key, part, verdict))
+    problems = rounds.pop(0, [])
     code = sha256("".join(each["part"]["digest"] for each in problems).encode()).hexdigest()[:4].upper()
     templates = Templates(data_folder("templates"), Languages(data_folder("templates") / "words"))
     shared = {
-        "code": code,
         "sheet": TranslatedTexts(WorksheetTexts, ENGLISH),
         "script": worksheet_script(),
         "style": lambda name: _read(f"css/{name}.css"),
     }
+
+    def render(sheets: Mapping[str, list[Document]], *, is_key: bool = False) -> str:
+        return templates.text("worksheet.html", ENGLISH, sheets=sheets, is_key=is_key, **shared)
+
+    later: dict[str, list[Document]] = {
+        WorksheetTexts.follow_up_title(code=code, letter=ascii_lowercase[at]): rounds[at] for at in sorted(rounds)
+    }
     return Worksheet(
-        templates.text("worksheet.html", ENGLISH, items=problems, is_key=False, **shared),
-        templates.text("worksheet.html", ENGLISH, items=answers, is_key=True, **shared),
+        render({WorksheetTexts.title(code): problems}),
+        render({WorksheetTexts.key_title(code): answers}, is_key=True),
+        render(later) if later else None,
     )
 
 

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from _thread import interrupt_main
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
-from time import process_time
-from typing import Final
+from signal import SIGINT, default_int_handler, signal
+from threading import Timer
+from typing import Final, TypeVar, TypeVarTuple, Unpack
 
 from app.practice.documents import Document, part_document, verdict_document
 from raft_core.phrase import Text, Texts
@@ -14,10 +16,11 @@ from raft_core.practice import MalformedResponseError, Misconception, Problem, P
 from raft_core.practice.catalogue import MISCONCEPTIONS
 from raft_core.practice.fields import parse_response
 
+T = TypeVar("T")
+Ts = TypeVarTuple("Ts")
+
 CACHED_PROBLEMS: Final = 64
 """Problems per worker. Each holds its runs of the simulator. One that is not cached is generated again."""
-SEARCH_S: Final = 0.3
-"""The processor time after which the search for a problem that exposes a misconception stops."""
 
 _pose: Final = lru_cache(maxsize=CACHED_PROBLEMS)(pose)
 
@@ -48,6 +51,22 @@ class JudgedPart:
     part: Document
     response: Response
     verdict: Document
+
+
+def run_within(timeout_s: float, job: Callable[[Unpack[Ts]], T], *args: *Ts) -> T:
+    """Run a job in the main thread. Raises TimeoutError if it takes too long, and leaves the worker usable."""
+    # A server that was started in the background ignores SIGINT, and its workers inherit that.
+    signal(SIGINT, default_int_handler)
+    timer = Timer(timeout_s, interrupt_main)
+    try:
+        timer.start()
+        return job(*args)
+    except KeyboardInterrupt:
+        # The interrupt may have left a cached problem half changed.
+        _pose.cache_clear()
+        raise TimeoutError from None
+    finally:
+        timer.cancel()
 
 
 def warm_up() -> None:
@@ -93,12 +112,8 @@ def judge_solution(key: ProblemKey) -> JudgedPart:
 
 
 def find_exposing(keys: Sequence[ProblemKey], misconception: str) -> ProblemKey:
-    """Return the first key whose problem the misconception gets wrong, or the last that there was time to try."""
-    deadline = process_time() + SEARCH_S
-    for key in keys:
-        if _exposes(_pose(key), MISCONCEPTIONS[misconception]) or process_time() > deadline:
-            return key
-    return keys[-1]
+    """Return the first key whose problem the misconception gets wrong, or else the last key."""
+    return next((key for key in keys if _exposes(_pose(key), MISCONCEPTIONS[misconception])), keys[-1])
 
 
 def _exposes(part: Problem, misconception: Misconception) -> bool:

@@ -6,6 +6,7 @@ import secrets
 from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import BrokenExecutor
 from contextlib import contextmanager
+from dataclasses import replace
 from http import HTTPStatus
 from typing import Final, TypeVar, TypeVarTuple, Unpack
 
@@ -36,7 +37,9 @@ MAX_PENDING: Final = 600
 RETRY_S: Final = 5
 RANDOM_SEEDS: Final = 10**9
 """The number of seeds that `draw` chooses from. It keeps links short."""
-SEARCHED_SEEDS: Final = 12
+SEARCHED_SEEDS: Final = 24
+TIMEOUT_S: Final = 30
+"""The time for which a job may run, without its wait in the queue. Nearly all take less than a second."""
 
 
 def check_type_name(name: str) -> ProblemType:
@@ -64,11 +67,13 @@ class Practice:
     raise RequestError for bad input, and if the workers are overloaded.
     """
 
-    def __init__(self, max_pending: int = MAX_PENDING) -> None:
+    def __init__(self, max_pending: int = MAX_PENDING, timeout_s: float = TIMEOUT_S) -> None:
+        self._timeout_s = timeout_s
         self._max_pending = max_pending
         self._pending = 0
         self._workers = _create_workers()
         self._started = False
+        self._is_closed = False
 
     def warm_up(self) -> None:
         """Start a worker in the background, so that the first problem does not wait for it."""
@@ -87,11 +92,13 @@ class Practice:
             if topic not in topics:
                 raise RequestError("bad_topic", PracticeErrors.bad_topic(), where="topic", legal=list(topics))
             keys = [with_topic(key, topic) for key in keys]
-        # A browser may remember a misconception that this version does not have.
-        known = {each.name for each in TYPES[type_name].levels[level - 1].recognised}
-        if misconception is None or misconception not in known:
-            return keys[0]
-        return await self._run(jobs.find_exposing, keys, misconception)
+        return await self._choose(keys, misconception)
+
+    async def target(self, key: ProblemKey, misconception: str | None) -> ProblemKey:
+        """Return the first key from this one on whose problem the misconception gets wrong, among the next few."""
+        check_key(key)
+        keys = [replace(key, seed=(key.seed + step) % (MAX_SEED + 1)) for step in range(SEARCHED_SEEDS)]
+        return await self._choose(keys, misconception)
 
     async def pose(self, key: ProblemKey) -> Document:
         """Return a problem's type, level, title and first part. The document omits the seed, which may be secret."""
@@ -122,8 +129,16 @@ class Practice:
         return await self._run(jobs.judge_solution, key)
 
     def close(self) -> None:
-        """Stop the workers, whose jobs are short."""
-        self._workers.close(wait=True)
+        """Stop the workers at once. Their jobs have no effects, so nothing is lost."""
+        self._is_closed = True
+        self._workers.kill()
+
+    async def _choose(self, keys: Sequence[ProblemKey], misconception: str | None) -> ProblemKey:
+        # An earlier attempt may name a misconception that this level does not cover.
+        known = {each.name for each in TYPES[keys[0].type].levels[keys[0].level - 1].recognised}
+        if misconception is None or misconception not in known:
+            return keys[0]
+        return await self._run(jobs.find_exposing, keys, misconception)
 
     async def _run(self, job: Callable[[Unpack[Ts]], T], *args: *Ts) -> T:
         if self._pending >= self._max_pending:
@@ -135,8 +150,12 @@ class Practice:
             for _ in range(2):
                 workers = self._workers
                 try:
-                    return await workers.submit(job, *args)
+                    return await workers.submit(jobs.run_within, self._timeout_s, job, *args)
+                except TimeoutError:
+                    break
                 except BrokenExecutor:
+                    if self._is_closed:
+                        break
                     if workers is self._workers:
                         self._workers = _create_workers()
                         workers.close()

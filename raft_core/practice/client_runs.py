@@ -27,24 +27,34 @@ class Request:
 
 
 def plan_requests(
-    random: SeededRandom, writes: int, reads: int, *, with_timeout: bool, goes_back: bool
+    random: SeededRandom, writes: int, reads: int, *, with_timeout: bool, goes_back: bool, is_late: bool
 ) -> list[Request]:
     """Plan a run in which S3 falls behind for a while, and optionally one write times out at an isolated leader.
 
-    With `goes_back`, S3 misses a write, and is read just after the leader was.
+    With `goes_back`, S3 misses a write, and is read just after the leader was. With `is_late`, the write that times out
+    takes effect later: the next read misses it, and the one after that returns it.
     """
-    ops = ["put", *random.shuffled(["put"] * (writes - 1) + ["get"] * (reads - 1)), "get"]
-    missed = [at for at in range(len(ops)) if goes_back and ops[at : at + 3] == ["put", "get", "get"]][:1]
+    # The two reads after a write stay together while the order is shuffled.
+    first = ["put", "get", "get"] if goes_back or is_late else ["put"]
+    rest = [["put"]] * (writes - 1) + [["get"]] * (reads - 1 - first.count("get"))
+    groups = random.shuffled([first, *rest])
+    while groups[0][0] != "put":
+        groups = random.shuffled(groups)
+    ops = [*(op for group in groups for op in group), "get"]
+    first_at = sum(map(len, groups[: groups.index(first)]))
+    missed = [first_at] if goes_back else []
     servers = {at + step: server for at in missed for step, server in ((1, "S1"), (2, "S3"))}
     values = random.shuffled(range(1, 10))
     lost_at = random.pick([at for at, op in enumerate(ops) if op == "put"]) if with_timeout else -1
     lags_from = missed[0] if missed else random.below(len(ops) - 1)
+    if is_late:
+        lost_at = first_at
     requests, leader, is_isolated = [], "S1", False
     for at, op in enumerate(ops):
         before = ["cut S1-S3"] if at == lags_from and leader == "S1" else []
-        if is_isolated and (op == "put" or random.happens(60)):
+        if is_isolated and (at == lost_at + 2 if is_late else op == "put" or random.happens(60)):
             is_isolated = False
-            if random.happens(70):
+            if is_late or random.happens(70):
                 before += ["heal", "heartbeat S1", "run 1500ms", "heartbeat S1", PAUSE]
             else:
                 leader = "S2"

@@ -141,7 +141,7 @@ class LeaseRun:
             for _ in range(max(map(cluster.real_ms, others)) // 2000 + 1):
                 run.do("heartbeat S1", "run 2s")
         run.do("heartbeat S1")
-        self._zero_us = run.branch.now_us
+        self._zero_us = run.now_us
         run.do(f"run {_PAUSE_AFTER_MS}ms", "isolate S1")
         self._pause = _pause_directives(cluster)
         self.picture = LeasesPicture(self._measure(), is_real_time=True)
@@ -181,11 +181,11 @@ class LeaseRun:
         return self.picture.clocks[server - 1].until_ms or 0
 
     def _now_ms(self, run: Recorder) -> int:
-        return -((self._zero_us - run.branch.now_us) // 1000)
+        return -((self._zero_us - run.now_us) // 1000)
 
     def _play(self, run: Recorder, moves: Sequence[tuple[int, str]]) -> None:
         for ms, directive in moves:
-            if (wait_us := self._zero_us + ms * 1000 - run.branch.now_us) > 0:
+            if (wait_us := self._zero_us + ms * 1000 - run.now_us) > 0:
                 run.do(f"run {wait_us // 1000}ms" if wait_us % 1000 == 0 else f"run {wait_us}us")
             run.do(directive)
 

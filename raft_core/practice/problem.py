@@ -75,13 +75,15 @@ class Verdict:
 class Problem(ABC):
     """A generated problem, or one part of it. Only `question`, `picture` and `fields` are shown before the verdict.
 
-    `solution` is a correct response. The judge may accept others.
+    `solution` is a correct response. The judge may accept others. A later part `is_independent` if it does not give
+    away the answers to the parts before it, so that a worksheet can print it.
     """
 
     question: str
     picture: Picture
     fields: tuple[Field, ...]
     solution: Response
+    is_independent = False
 
     @abstractmethod
     def judge(self, response: Response) -> Verdict:
@@ -114,7 +116,7 @@ class Level:
 
     It is mastered with `needed` correct answers among the last `window`. Raise both where guessing would get there.
     `topics` names the kinds of problem that the level mixes. The generator's first draw must pick one of them.
-    `occasional` lists further misconceptions that the judge recognises, but that only some of the problems expose.
+    `occasional` lists further misconceptions that the level covers, but that fewer of its problems expose.
     """
 
     summary: str
@@ -126,7 +128,7 @@ class Level:
 
     @property
     def recognised(self) -> tuple[Misconception, ...]:
-        """All misconceptions that a verdict of this level can name."""
+        """All misconceptions that this level covers."""
         return (*self.misconceptions, *self.occasional)
 
     def is_mastered(self, results: Sequence[bool]) -> bool:

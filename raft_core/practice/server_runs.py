@@ -6,32 +6,37 @@ on which the most wrong rules fail.
 
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
+from itertools import islice
 from typing import Final
 
 from raft_core.explore.seeded_random import SeededRandom
 from raft_core.ids import ServerId, server_name
 from raft_core.messages import AppendEntries, AppendEntriesReply, RequestVote, RequestVoteReply
 from raft_core.node import Node
-from raft_core.practice.histories import Logs, electable, log_end, random_histories, replay
+from raft_core.practice.histories import History, Logs, Terms, electable, log_end, random_histories, replay
 from raft_core.practice.misconceptions.durability import KEEPS_VOLATILE_STATE
-from raft_core.practice.problem import Misconception
+from raft_core.practice.misconceptions.elections import COMPARES_LAST_TERMS, COMPARES_LENGTHS
+from raft_core.practice.misconceptions.replication import IGNORES_PREV_LOG_TERM, LOWERS_MATCH_INDEX
+from raft_core.practice.problem import Misconception, select
 from raft_core.practice.reactions import Input, LocalEvent, Outcome, ServerState, react, rules_of
 from raft_core.practice.recorder import PAUSE, ScriptFailedError
 
 MAX_TERM: Final = 9
 MAX_ENTRIES: Final = 6
 
-_TURNS: Final = (3, 5, 6)
-_SIZES: Final = ((3,), (3, 3, 5), (3, 5, 5))
-_DIVERGENT_PERCENT: Final = (25, 30, 0)
-_RESTART_TURNS: Final = ((None,), (2, 3, 3, 4, 5, None), (6, None, None, None))
+_TURNS: Final = (5, 6, 7)
+_SIZES: Final = ((3, 5, 5, 5), (3, 3, 5), (3, 5, 5))
+_DIVERGENT_PERCENT: Final = (55, 30, 0)
+_RESTART_TURNS: Final = ((None,), (2, 3, 4, 5, 6, 6), (7, None, None))
 """For each level, the turns from which the player may crash. One of them is drawn."""
-_CAMPAIGN_STAGES: Final = ("follower", "candidate", "outvoted", "leader", "leader", *("second election",) * 3)
+_CAMPAIGN_STAGES: Final = ("follower", "outvoted", *("leader", "second timeout", "second election") * 2)
 _LEVEL_1_KINDS: Final[Sequence[tuple[type, ...]]] = (
-    (RequestVote, AppendEntries, AppendEntries),
-    (RequestVote, RequestVote, AppendEntries),
-    (AppendEntries, AppendEntries, RequestVote),
+    *((RequestVote, RequestVote, RequestVote, AppendEntries, AppendEntries),) * 3,
+    (RequestVote, RequestVote, AppendEntries, AppendEntries, RequestVote),
 )
+_COMPARISONS: Final = {COMPARES_LAST_TERMS: 0, COMPARES_LENGTHS: 1}
+"""The wrong ways to compare logs, with the half of `log_end` that each one uses."""
+_STARTS: Final = 120
 _MAX_MOVES: Final = 7
 """The number of moves after which a turn settles for the best input that there is."""
 _WANTED: Final = 10
@@ -82,17 +87,27 @@ class _Run:
         histories = random_histories(random, size, range(2, 5), MAX_ENTRIES - 2)
         diverges = random.happens(_DIVERGENT_PERCENT[level - 1])
         self.kinds = random.pick(_LEVEL_1_KINDS) if level == 1 else ()
-        has_choice = self.kinds[:2] == (RequestVote, RequestVote) and random.happens(60)
+        # Without two rivals whose logs are good enough, the player cannot show that it would vote twice.
+        has_choice = level == 1 and random.happens(85)
+        confusing = [each for each in _COMPARISONS if each in wanted and level == 1]
+        self.wants_conflict = IGNORES_PREV_LOG_TERM in wanted and random.happens(65)
         servers = range(1, size + 1)
         starts = (
             (history, player)
             for history in histories
             for player in random.shuffled(electable(history.logs) if level == 3 else servers)
-            if history.logs[player - 1]
-            and (not diverges or _can_be_overwritten(history.logs, player))
-            and (not has_choice or history.logs[player - 1] == min(history.logs, key=log_end))
+            if history.logs[player - 1] and (not diverges or _can_be_overwritten(history.logs, player))
         )
-        history, self.player = next(starts)
+
+        def count_flaws(start: tuple[History, ServerId]) -> int:
+            logs, player = start[0].logs, start[1]
+            own, others = logs[player - 1], (*logs[: player - 1], *logs[player:])
+            lacks_choice = has_choice and sum(log_end(log) >= log_end(own) for log in others) < 2
+            lacks_conflict = self.wants_conflict and not any(_ends_in_conflict(log, own) for log in others)
+            unexposed = sum(not any(_misjudges(each, log, own) for log in others) for each in confusing)
+            return 3 * lacks_choice + lacks_conflict + unexposed
+
+        history, self.player = select(islice(starts, _STARTS), count_flaws)
         self.run = replay(history)
         self.run.do(f"set max_append_entries={random.pick((1, 1, 2))} max_inflight=16")
         self.name = server_name(self.player)
@@ -128,19 +143,20 @@ class _Run:
         """Give the player a past, so that late messages are in flight and the first turn has something to decide."""
         if self.level == 3:
             self._start_campaign()
-        elif self.kinds[:2] == (RequestVote, RequestVote):
+        elif self.kinds:
             self._start_rivals()
         else:
             self._elect_other()
             for leader in self._leaders():
-                if self.level == 2 and self.random.happens(75):
+                if self.random.happens(75):
+                    self.run.do(f"duplicate {server_name(leader)}>{self.name} RequestVote")
                     self.run.deliver(leader, self.player, "RequestVote")
-                for _ in range(self.random.between(2, 3) if self.level == 2 else self.random.between(0, 2)):
+                for _ in range(self.random.between(2, 3)):
                     self._write()
                     self._talk()
                     self._talk()
                     self._heartbeat()
-                    if self.level == 2 and self.random.happens(20):
+                    if self.random.happens(20):
                         self.run.do(f"deliver {server_name(leader)}>{self.name} AppendEntries newest")
 
     def _start_campaign(self) -> None:
@@ -154,14 +170,27 @@ class _Run:
         self._talk()
         if stage == "second election":
             self.run.do(f"timeout {self.name}")
+        if stage == "second timeout":
+            self._take_turn(_Offer(LocalEvent.TIMEOUT, f"timeout {self.name}"))
         if stage == "leader":
             self._deliver([(other, self.player) for other in self.others])
+            self._write()
+            self._repair()
         elif len(self.others) > 2 and stage != "outvoted" and self.random.happens(70):
             # A head start leaves turns for leading.
             self._talk()
             link = f"{server_name(self.random.pick(self.others))}>{self.name} RequestVoteReply"
             if self.run.attempt(f"duplicate {link} all"):
                 self.run.do(f"deliver {link} newest")
+
+    def _repair(self) -> None:
+        """Deliver the refusals of the player's followers, which leaves more turns for acknowledgements."""
+        for _ in range(MAX_ENTRIES):
+            self._talk()
+            for other in self.others:
+                replies = [flight.message for flight in self.run.world.flights_on(other, self.player)]
+                if replies and isinstance(replies[0], AppendEntriesReply) and not replies[0].success:
+                    self.run.deliver(other, self.player)
 
     def _find_offer(self) -> _Offer | None:
         """Run the other servers until an input is instructive enough, and return the best one."""
@@ -201,7 +230,9 @@ class _Run:
         if cause is LocalEvent.RESTART:
             return score + _WANTED if before.voted_for and not repeats else -1
         if self.level == 1 and isinstance(cause, RequestVote):
-            return score + _WANTED
+            # A vote hides the logs from later requests of its term, but lets one of them ask for a second vote.
+            is_due = self.kinds[len(self.turns) + 1 :][:2] == (RequestVote, AppendEntries)
+            return score + _WANTED + 3 * _WANTED * (is_due and right.state.voted_for is not None)
         if self.level < 3:
             return score if repeats else score + 2 * (right.state != before) + 6 * (right.state.log != before.log)
         if before.role != "follower" and right.state.role == "follower":
@@ -213,7 +244,17 @@ class _Run:
             return _WANTED if cause is LocalEvent.TIMEOUT else -1
         if cause is LocalEvent.TIMEOUT:
             return _WANTED if not (self.turns or self.must_yield or self._has_late_votes()) else 1
+        if LOWERS_MATCH_INDEX in self.wanted and right.state != before and self._overtakes(cause):
+            score += _WANTED
         return score + 5 * (right.state != before) + 2 * (right.state.commit_index > before.commit_index)
+
+    def _overtakes(self, cause: Input) -> bool:
+        """Return whether an input is an acknowledgement that leaves one of fewer entries in flight."""
+        if not isinstance(cause, AppendEntriesReply):
+            return False
+        replies = (flight.message for flight in self.run.world.flights_on(cause.source, self.player))
+        acknowledged = (each.match_index for each in replies if isinstance(each, AppendEntriesReply) and each.success)
+        return any(index < cause.match_index for index in acknowledged)
 
     def _has_late_votes(self) -> bool:
         flights = (flight for other in self.others for flight in self.run.world.flights_on(other, self.player))
@@ -223,7 +264,9 @@ class _Run:
         return [each for each in self.wanted if _differs(react_with(self.node, cause, each), right)]
 
     def _take_turn(self, offer: _Offer) -> None:
-        run, cause, node = self.run, offer.cause, self.node.copy()
+        run, cause = self.run, offer.cause
+        # The node of a fork stays as it is while the run goes on.
+        node = run.fork().node(self.player)
         right = react(node, cause)
         self.seen.append(_character(ServerState.of(node), cause, right))
         self.must_yield &= right.state.role != "follower"
@@ -291,13 +334,17 @@ class _Run:
         leaders = self._leaders()
         logs = tuple(self.run.log(server) for server in range(1, len(self.others) + 2))
         hopeful = [each for each in electable(logs) if each != self.player and each not in leaders]
-        candidate = self.random.pick(hopeful or self.others)
+        conflicting = [each for each in hopeful if _ends_in_conflict(logs[each - 1], logs[self.player - 1])]
+        candidate = self.random.pick((self.wants_conflict and conflicting) or hopeful or self.others)
         self._time_out(candidate)
         voters = [each for each in self.others if each != candidate]
         self._deliver([(candidate, voter) for voter in voters] + [(voter, candidate) for voter in voters])
 
     def _start_rivals(self) -> None:
-        for candidate in self.random.shuffled(self.others)[:2]:
+        own, confusing = self.run.log(self.player), [each for each in _COMPARISONS if each in self.wanted]
+        rivals = self.random.shuffled(self.others)
+        rivals.sort(key=lambda rival: not any(_misjudges(each, self.run.log(rival), own) for each in confusing))
+        for candidate in rivals if self.level == 1 else rivals[:2]:
             self._time_out(candidate)
 
     def _write(self) -> None:
@@ -317,6 +364,17 @@ class _Run:
 
     def _lose(self) -> None:
         self.run.attempt(f"drop {server_name(self.random.pick(self._leaders()))}>{self.name} AppendEntries")
+
+
+def _misjudges(comparison: Misconception, theirs: Terms, own: Terms) -> bool:
+    """Return whether a voter that compares only one half of a log's end decides wrongly about a candidate."""
+    half = _COMPARISONS[comparison]
+    return (log_end(theirs)[half] >= log_end(own)[half]) != (log_end(theirs) >= log_end(own))
+
+
+def _ends_in_conflict(theirs: Terms, own: Terms) -> bool:
+    """Return whether another log ends at an index where the player has an entry of an earlier term."""
+    return 0 < len(theirs) <= len(own) and theirs[-1] > own[-1]
 
 
 def _can_be_overwritten(logs: Logs, player: ServerId) -> bool:

@@ -4,6 +4,7 @@ import asyncio
 import json
 import os
 import signal
+import time
 from dataclasses import replace
 
 import pytest
@@ -17,6 +18,7 @@ from app.practice.jobs import Answer, ProblemChangedError, find_exposing, judge_
 from app.practice.mastery import mastered_levels
 from app.practice.seeds import secret_key
 from app.practice.service import Practice
+from app.practice.targeting import open_misconception
 from app.routes import practice as routes
 from app.security import Signer
 from app.settings import Settings
@@ -164,9 +166,37 @@ def test_the_queue_is_bounded_and_a_posed_problem_has_no_seed():
         practice.close()
 
 
-def test_the_search_skips_problems_that_the_misconception_gets_right(monkeypatch):
-    monkeypatch.setattr(jobs, "SEARCH_S", float("inf"))
+@pytest.mark.slow
+def test_a_job_that_never_ends_times_out_and_does_not_block_closing():
+    async def scenario(practice):
+        worker = await practice._run(os.getpid)
+        with pytest.raises(RequestError, match="busy"):
+            await practice._run(exec, "while True: pass")
+        assert await practice._run(os.getpid) == worker
+        sleeping = asyncio.create_task(practice._run(time.sleep, 3600))
+        await asyncio.sleep(0.1)
+        practice.close()
+        [aborted] = await asyncio.gather(sleeping, return_exceptions=True)
+        assert isinstance(aborted, RequestError | asyncio.CancelledError)
 
+    practice = Practice(timeout_s=0.5)
+    practice._workers.count = 1
+    asyncio.run(scenario(practice))
+
+
+def test_problems_target_a_misconception_until_the_student_answers_correctly(app):
+    def attempt(key, respond):
+        part = pose(key)
+        return Attempt.of(key, judge_answers(key, [answer_to(part, respond(part))]), 0)
+
+    key = asyncio.run(app.state.context.practice.target(KEY, COMPARES_LENGTHS.name))
+    wrong = attempt(key, lambda part: part.respond_with(COMPARES_LENGTHS))
+    right, elsewhere = (attempt(each, lambda part: part.solution) for each in (KEY, replace(KEY, level=1)))
+    assert open_misconception([right, wrong, elsewhere], KEY.type, KEY.level) == COMPARES_LENGTHS.name
+    assert open_misconception([wrong, right], KEY.type, KEY.level) is None
+
+
+def test_the_search_skips_problems_that_the_misconception_gets_right():
     def find_key(correct):
         problems = ((key, pose(key)) for key in (ProblemKey("who-can-win", 1, seed) for seed in range(100)))
         return next(key for key, each in problems if each.is_correct(each.respond_with(COMPARES_LENGTHS)) is correct)

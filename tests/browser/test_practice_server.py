@@ -19,7 +19,7 @@ def replaces_entries(part):
 
 def test_a_server_is_played_on_its_card(new_context, server):
     runs = ((seed, solve(pose(ProblemKey("be-the-server", 1, seed)))) for seed in count())
-    seed = next(seed for seed, parts in runs if replaces_entries(parts[1][0]))
+    seed = next(seed for seed, parts in runs if replaces_entries(parts[3][0]))
     page = new_context(390, 844).new_page()
     problem = ProblemPage(page, server.url, "be-the-server", level=1, seed=seed)
 
@@ -29,7 +29,7 @@ def test_a_server_is_played_on_its_card(new_context, server):
     log.locator('[data-index="1"]').press("Enter")
     expect(log.get_by_role("status")).to_have_text("Your log is now [].")
     problem.field().get_by_role("button", name="Start over").click()
-    for _ in range(2):
+    for _ in range(4):
         problem.fill(problem.part.solution)
         assert fits_the_screen(page)
         assert problem.check() == "correct"

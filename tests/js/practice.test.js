@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { askedFields } from "../../static/js/practice/form.js";
-import { chooseNext, dueReview, outcomeStanding } from "../../static/js/practice/mastery.js";
+import { chooseNext, dueReview, openMisconception, outcomeStanding } from "../../static/js/practice/mastery.js";
 import { parsePractice, withDrawn, withResult } from "../../static/js/practice/progress.js";
 
 /** @import { Attempt } from "../../static/js/practice/mastery.js" */
@@ -48,6 +48,14 @@ Deno.test("a misconception comes back after two other problems, and again if it 
   const failed = [...due, { ...shown, review: "lengths" }];
   assert.equal(dueReview(failed, syllabus), null);
   assert.deepEqual(dueReview([...failed, ...tried("b", 1, "--")], syllabus), review);
+});
+
+Deno.test("a misconception stays open in its level until a correct answer there", () => {
+  const here = { type: "a", level: 2 };
+  const shown = [{ ...here, seed: 9, correct: false, misconception: "lengths" }, ...tried("a", 2, "-"), ...tried("a", 1, "+")];
+  assert.equal(openMisconception(shown, here), "lengths");
+  assert.equal(openMisconception(shown, { type: "b", level: 2 }), undefined);
+  assert.equal(openMisconception([...shown, ...tried("a", 2, "+-")], here), undefined);
 });
 
 Deno.test("attempts of an unknown type are kept, and never suggested", () => {

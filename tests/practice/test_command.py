@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import subprocess
 import sys
 
@@ -97,3 +98,12 @@ def test_worksheet_has_neither_answers_nor_seeds(capsys, tmp_path, monkeypatch, 
     for secret in ("987654", record["explanation"][-1]):
         assert secret in answers
         assert secret not in problems
+
+
+def test_later_parts_are_on_the_worksheet_unless_they_give_away_answers(capsys, tmp_path):
+    printed(capsys, "could-this-happen", "after-the-partition", "--format", "html", "--out", str(tmp_path))
+    problems, follow_ups, answers = (
+        re.findall(r"<h2>(\w+)\.", (tmp_path / f"worksheet{suffix}.html").read_text(encoding="utf-8"))
+        for suffix in ("", "-follow-ups", "-answers")
+    )
+    assert (problems, follow_ups, answers) == (["1a", "1b", "2a"], ["2b"], ["1a", "1b", "2a", "2b"])

@@ -74,7 +74,7 @@ def test_puzzle_about_dropping_cannot_be_solved_without_a_drop():
     races = [[one, other, "settle", one] for one, other in pairs]
     said = {explanation(problem, race) for race in races}
     assert "You reached the goal, but this puzzle asks you to drop a message on the way." in said
-    assert not any("solved" in sentence for sentence in said)
+    assert not any("solves" in sentence for sentence in said)
 
 
 def test_waiting_for_ever_loses_the_stalling_puzzle():

@@ -11,12 +11,15 @@ import pickle
 from collections import Counter
 from contextlib import suppress
 from dataclasses import dataclass, field
+from functools import cached_property
 from importlib import import_module
+from itertools import accumulate
 from statistics import mean
 
 import pytest
 
 from app.data import data_folder
+from app.practice.service import SEARCHED_SEEDS
 from raft_core import parse, run
 from raft_core.explore.seeded_random import SeededRandom
 from raft_core.phrase import Phrase
@@ -35,12 +38,19 @@ from raft_core.practice import (
 from raft_core.practice.documents import to_json
 from raft_core.practice.fields import guess_response, parse_response
 from raft_core.practice.pictures import LogsPicture
+from raft_core.practice.series import Series
 from raft_core.variant import VARIANTS
+from tests.practice.replays import replay_all
 
 SEEDS = 200
 GUESSES = 6
-REPLAYED = 9
-"""The number of problems per type whose demonstrations are parsed and run again. Recording ran all the others."""
+JUDGED_WRONG = 9
+"""The number of problems per type that also get a verdict on a guess, and on the answer of each wrong rule."""
+MAX_SCORE = 0.6
+RARELY_EXPOSED = {"be-the-server": {"lowers-match-index"}}
+"""The wrong rules that score over `MAX_SCORE` on random problems. Only targeted problems keep them below it."""
+SESSION = 30
+"""The number of problems that a simulated student solves in a row."""
 
 
 @dataclass
@@ -49,17 +59,18 @@ class Case:
     parts: list[Problem]
     verdicts: list[Verdict]
     mistaken: dict = field(default_factory=dict)
+    judged: dict = field(default_factory=dict)
 
     @classmethod
     def of(cls, key):
         parts, verdicts = zip(*solve(pose(key)), strict=True)
         return cls(key, list(parts), list(verdicts))
 
-    @property
+    @cached_property
     def shown(self):
         return json.dumps([to_json((part.question, part.picture, part.fields)) for part in self.parts])
 
-    @property
+    @cached_property
     def solutions(self):
         return json.dumps([part.solution for part in self.parts])
 
@@ -85,8 +96,10 @@ class Case:
         return self.mistaken[misconception]
 
     def first_mistake(self, misconception):
-        wrong = self.wrong_response(misconception)
-        return wrong and wrong[0].judge(wrong[1])
+        if misconception not in self.judged:
+            wrong = self.wrong_response(misconception)
+            self.judged[misconception] = wrong and wrong[0].judge(wrong[1])
+        return self.judged[misconception]
 
 
 def as_sent(response):
@@ -94,12 +107,11 @@ def as_sent(response):
 
 
 def replay(demonstration):
-    assert isinstance(demonstration.title, Phrase)
-    assert isinstance(demonstration.caption, Phrase)
     outcome = run(parse(demonstration.script))
     assert outcome.passed, (outcome.failure, demonstration.script)
     assert outcome.held, f"a demonstration must expect what it claims:\n{demonstration.script}"
     assert demonstration.start <= outcome.branch.last_position
+    return outcome.branch.last_position
 
 
 def check_verdict(verdict):
@@ -131,7 +143,9 @@ def check_problems_are_small(cases):
 def check_solutions_are_right(cases):
     oracle = import_module(f"tests.practice.oracles.{cases[0].key.type.replace('-', '_')}")
     for case in cases:
-        oracle.confirm(case.parts[0])
+        first = case.parts[0]
+        for problem in first.problems if isinstance(first, Series) else [first]:
+            oracle.confirm(problem)
         assert case.accepts(lambda part, _: part.solution), case.key
         for part, verdict in zip(case.parts, case.verdicts, strict=True):
             assert verdict.correct, case.key
@@ -139,22 +153,35 @@ def check_solutions_are_right(cases):
             assert all(each.describe(part.solution[each.name]) for each in part.fields if each.name in part.solution)
 
 
-def check_demonstrations_replay(cases):
+def check_wrong_answers_are_judged(cases):
     guesser = SeededRandom(1)
-    shown = set()
-    for case in cases[:REPLAYED]:
+    for case in cases[:JUDGED_WRONG]:
         part = case.parts[-1]
         guess = guess_response(part.fields, guesser)
-        verdicts = [*case.verdicts, submit(part, as_sent(guess))]
-        assert verdicts[-1].correct == part.is_correct(guess)
+        case.judged["guess"] = submit(part, as_sent(guess))
+        assert case.judged["guess"].correct == part.is_correct(guess)
         mistakes = TYPES[case.key.type].levels[case.key.level - 1].misconceptions
-        for verdict in filter(None, [*verdicts, *map(case.first_mistake, mistakes)]):
+        for verdict in filter(None, [*case.verdicts, case.judged["guess"], *map(case.first_mistake, mistakes)]):
             check_verdict(verdict)
-            shown.update(verdict.demonstrations)
             # Verdicts are computed in worker processes.
             pickle.dumps(to_json((verdict.explanation, verdict.marks, verdict.picture, verdict.demonstrations)))
-    for demonstration in shown:
-        replay(demonstration)
+
+
+def check_demonstrations_replay(cases):
+    """Replay the demonstrations of every verdict that the other checks have produced."""
+    replayed = set()
+    for case in cases:
+        verdicts = filter(None, [*case.verdicts, *case.judged.values()])
+        shown = {each for verdict in verdicts for each in verdict.demonstrations} - replayed
+        assert all(isinstance(each.title, Phrase) and isinstance(each.caption, Phrase) for each in shown)
+        lengths = replay_all({each.script for each in shown})
+        assert all(each.start <= lengths[each.script] for each in shown)
+        replayed |= shown
+    print(f"replayed {len(replayed)} demonstrations")
+    # The lab's own runner is several times slower, so it only confirms that the two agree.
+    for case in cases[: len(LEVELS)]:
+        demonstration = case.verdicts[-1].demonstrations[0]
+        assert replay(demonstration) == replay_all([demonstration.script])[demonstration.script]
 
 
 def check_guessing_fails(cases):
@@ -173,7 +200,7 @@ def check_guessing_fails(cases):
             level.is_mastered([guesser.below(10_000) < score * 10_000 for _ in range(100)]) for _ in range(200)
         )
         print(f"level {number}: guessing {blind:.0%}, copying {educated:.0%}, masters in {mastered:.0%} of the runs")
-        assert number == 1 or mastered <= 0.1, f"guessing masters level {number}"
+        assert mastered <= 0.1, f"guessing masters level {number}"
         scores.append(blind)
     assert mean(scores) < 0.3
 
@@ -182,7 +209,44 @@ def check_fixed_answers_fail(cases):
     for number in LEVELS:
         own = [case for case in cases if case.key.level == number]
         for solutions, _ in Counter(case.solutions for case in own).most_common(2):
-            assert mean(case.accepts_copy(solutions) for case in own) <= 0.6, (number, solutions)
+            assert mean(case.accepts_copy(solutions) for case in own) <= MAX_SCORE, (number, solutions)
+
+
+def is_exposed(cases, misconception):
+    """Return whether a wrong rule scores at most `MAX_SCORE`. It stops once enough answers are wrong."""
+    wrong = accumulate(case.wrong_response(misconception) is not None for case in cases)
+    return any(len(cases) - count <= MAX_SCORE * len(cases) for count in wrong)
+
+
+def practise(cases, misconception, random):
+    """Return the results of a student with a wrong rule, whose problems target what the last verdict named."""
+    results, target = [], None
+    for _ in range(SESSION):
+        drawn = [random.pick(cases) for _ in range(SEARCHED_SEEDS if target else 1)]
+        case = next((each for each in drawn if target and each.wrong_response(target)), drawn[-1])
+        verdict = case.first_mistake(misconception)
+        results.append(verdict is None)
+        target = verdict and (verdict.misconception or target)
+    return results
+
+
+def check_every_misconception_fails(cases):
+    """Check each wrong rule on all levels that cover it."""
+    name = cases[0].key.type
+    levels = dict(enumerate(TYPES[name].levels, 1))
+    too_good = set()
+    for misconception in dict.fromkeys(each for level in levels.values() for each in level.recognised):
+        numbers = [number for number, level in levels.items() if misconception in level.recognised]
+        own = [case for case in cases if case.key.level in numbers]
+        if is_exposed(own, misconception):
+            continue
+        too_good.add(misconception.name)
+        random, pools = SeededRandom(3), [[case for case in own if case.key.level == number] for number in numbers]
+        score = mean(case.wrong_response(misconception) is None for case in own)
+        targeted = mean(mean(practise(pool, misconception, random)) for pool in pools for _ in range(50))
+        print(f"{misconception.name}: {score:.0%} on random problems, {targeted:.0%} on targeted ones")
+        assert targeted <= MAX_SCORE, misconception.name
+    assert too_good == RARELY_EXPOSED.get(name, set())
 
 
 def check_misconceptions_fail_and_are_named(cases):
@@ -190,9 +254,7 @@ def check_misconceptions_fail_and_are_named(cases):
         assert level.misconceptions
         own = [case for case in cases if case.key.level == number]
         for misconception in level.misconceptions:
-            score = mean(case.wrong_response(misconception) is None for case in own)
-            print(f"level {number}: {misconception.name} {score:.0%}")
-            assert score <= 0.6, (number, misconception.name)
+            assert is_exposed(own, misconception), (number, misconception.name)
             verdicts = filter(None, (case.first_mistake(misconception) for case in own[:12]))
             [(named, _)] = Counter(verdict.misconception for verdict in verdicts).most_common(1)
             assert named == misconception, f"{misconception.name} is not recognised at level {number}"
@@ -206,10 +268,12 @@ def test_type_meets_the_standard(name):
     check_problems_are_reproducible(cases)
     check_problems_are_small(cases)
     check_solutions_are_right(cases)
-    check_demonstrations_replay(cases)
+    check_wrong_answers_are_judged(cases)
     check_guessing_fails(cases)
     check_fixed_answers_fail(cases)
     check_misconceptions_fail_and_are_named(cases)
+    check_every_misconception_fails(cases)
+    check_demonstrations_replay(cases)
 
 
 @pytest.mark.parametrize("misconception", [each for each in MISCONCEPTIONS.values() if each.harm], ids=lambda m: m.name)

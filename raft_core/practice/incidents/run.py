@@ -26,8 +26,7 @@ class Flapping:
 class MeteredRun:
     """A cluster that is driven by lines of Raft script.
 
-    An incident takes thousands of steps. Without the history and the checkers of a `Recorder`, it takes a third of the
-    time.
+    An incident takes thousands of steps. Without the checkers of a `Recorder`, it takes about half the time.
     """
 
     def __init__(self, setup: str) -> None:

@@ -52,6 +52,11 @@ class Step:
         self.forms = forms
         self.movable = movable
 
+    @property
+    def misconceptions(self) -> list[Misconception]:
+        """The wrong rules that the faults of its forms follow."""
+        return [fault.misconception for form in self.forms for fault in form.faults]
+
 
 @dataclass(frozen=True)
 class Handler:
@@ -64,8 +69,7 @@ class Handler:
     @property
     def misconceptions(self) -> tuple[Misconception, ...]:
         """The wrong rules that the handler's faults follow."""
-        faults = (fault for step in self.steps for form in step.forms for fault in form.faults)
-        return tuple(dict.fromkeys(fault.misconception for fault in faults))
+        return tuple(dict.fromkeys(each for step in self.steps for each in step.misconceptions))
 
 
 @dataclass(frozen=True)

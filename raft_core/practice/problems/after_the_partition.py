@@ -111,17 +111,25 @@ _MARKS: Final = {SURVIVES: _TEXTS.mark_survives(), DEPENDS: _TEXTS.mark_depends(
 _ASKED: Final = 3
 _ATTEMPTS: Final = 60
 _NO_SIDE: Final = 0
-
-
-def _level(summary: str, *exposed: Misconception) -> Level:
-    others = tuple(each for each in (*_ABOUT_SIDES, *_ABOUT_FATES) if each not in exposed)
-    return Level(summary, exposed, occasional=others)
-
-
+_AFTER_LEVEL_1: Final = (COUNTS_ONLY_RUNNING, LARGEST_SIDE_COMMITS, WAITS_FOR_ALL, MERGES_LOGS, COMPARES_LENGTHS)
 _LEVELS: Final = (
-    _level(_TEXTS.level_1(), LEADERS_SIDE_COMMITS, WAITS_FOR_ALL, MERGES_LOGS),
-    _level(_TEXTS.level_2(), LEADERS_SIDE_COMMITS, HALF_IS_A_MAJORITY, UNCOMMITTED_IS_LOST, TRUSTS_THE_BEST_LOG),
-    _level(_TEXTS.level_3(), LEADERS_SIDE_COMMITS, COUNTS_LEARNERS, UNCOMMITTED_IS_LOST, TRUSTS_THE_BEST_LOG),
+    Level(
+        _TEXTS.level_1(),
+        (LEADERS_SIDE_COMMITS, WAITS_FOR_ALL, MERGES_LOGS),
+        needed=5,
+        window=5,
+        occasional=(HALF_IS_A_MAJORITY, COMPARES_LENGTHS),
+    ),
+    Level(
+        _TEXTS.level_2(),
+        (LEADERS_SIDE_COMMITS, HALF_IS_A_MAJORITY, UNCOMMITTED_IS_LOST, TRUSTS_THE_BEST_LOG),
+        occasional=_AFTER_LEVEL_1,
+    ),
+    Level(
+        _TEXTS.level_3(),
+        (LEADERS_SIDE_COMMITS, COUNTS_LEARNERS, UNCOMMITTED_IS_LOST, TRUSTS_THE_BEST_LOG),
+        occasional=(HALF_IS_A_MAJORITY, *_AFTER_LEVEL_1),
+    ),
 )
 
 
@@ -301,11 +309,12 @@ def _name(entry: Terms) -> str:
 
 def _draw_split(random: SeededRandom, number: int) -> Split | None:
     """Draw a partition in which every side has a running voter. Return None if the drawn features do not fit."""
-    size = random.pick(((3, 4, 5, 5, 5), (4, 4, 5, 6, 6), (3, 4, 5, 5, 5, 6))[number - 1])
+    size = random.pick(((3, 4, 5, 5, 5), (4, 4, 5, 6, 6), (3, 4, 4, 5, 5, 6, 6, 6))[number - 1])
     learners = random.between(1, min(2, 7 - size)) if number == 3 and random.happens(80) else 0
     count = 3 if number == 3 and size > 4 and random.happens(65) else 2
-    crashes = int(number > 1 and size > 3 and random.happens(35))
-    commits = number == 1 or random.happens(65)
+    # Only among an even number of voters does a crash change what a majority of the running ones would be.
+    crashes = int(number > 1 and size > 3 and random.happens(25 if size % 2 else 75))
+    commits = number == 1 or (size - crashes - (count - 1) >= majority(size) and random.happens(75))
     stranded = random.happens(75)
     for _ in range(_ATTEMPTS):
         servers = random.shuffled(range(1, size + learners + 1))

@@ -109,6 +109,8 @@ _LEVELS: Final = (
             durability.ACKNOWLEDGES_BEFORE_FSYNC,
             replication.SKIPS_CONSISTENCY_CHECK,
         ),
+        needed=3,
+        window=4,
         occasional=(
             elections.VOTES_TWICE,
             elections.IGNORES_LOGS,
@@ -134,7 +136,6 @@ _LEVELS: Final = (
             replication.KEEPS_CONFLICTING_ENTRIES,
             replication.LOWERS_COMMIT_INDEX,
             elections.REFUSES_REPEATED_REQUEST,
-            elections.VOTES_TWICE,
             candidates.CLEARS_VOTE_UNDER_LEADER,
             durability.KEEPS_VOLATILE_STATE,
             durability.FORGETS_TERM,
@@ -157,7 +158,7 @@ _LEVELS: Final = (
 _RECOGNISED: Final = tuple(each for level in _LEVELS for each in level.recognised)
 _COMMONPLACE: Final = (durability.VOTES_BEFORE_FSYNC, durability.ACKNOWLEDGES_BEFORE_FSYNC)
 """The misconceptions that most runs expose without a search."""
-_OCCASIONAL_PERCENT: Final = (50, 25, 75)
+_OCCASIONAL_PERCENT: Final = (90, 75, 95)
 
 _REASONS: Final = {
     "current_term": (("observed_term",), _T.term_rule()),

@@ -90,7 +90,7 @@ _TEXTS: Final = ChangeMembersTexts
 _SINGLE: Final = (ADD_LEARNER, PROMOTE, ADD_VOTER, REMOVE)
 _VERBS: Final = (_SINGLE, (*_SINGLE, TRANSFER), (*_SINGLE, TRANSFER, RECONFIGURE))
 _LEVELS: Final = (
-    Level(_TEXTS.level_1(), (RELIES_ON_EMPTY_VOTER, CHANGES_IN_ANY_ORDER), occasional=(REMOVES_THE_LEADER,)),
+    Level(_TEXTS.level_1(), (RELIES_ON_EMPTY_VOTER, CHANGES_IN_ANY_ORDER)),
     Level(_TEXTS.level_2(), (RELIES_ON_EMPTY_VOTER, CHANGES_IN_ANY_ORDER, REMOVES_THE_LEADER)),
     Level(
         _TEXTS.level_3(),
@@ -244,7 +244,7 @@ def _draw_task(random: SeededRandom, number: int) -> Task:
         leaving = random.pick([running[:1]] * 6 + [down[:1]] * 2 + [[]])
     else:
         chances = [
-            (leader, 65),
+            (leader, 65 if number == 2 else 95),
             (running[0], 60),
             *((each, 45) for each in down),
             *((each, 25) for each in running[1:]),
@@ -271,7 +271,7 @@ def _generate(random: SeededRandom, number: int) -> Problem | None:
         return None
     if number < 3 or task.leader in task.goal:
         return ChangeMembers(task, verbs, plan, limit)
-    return ChangeMembers(task, verbs, plan, limit, replace(task, down=()) if random.happens(60) else task)
+    return ChangeMembers(task, verbs, plan, limit, replace(task, down=()) if random.happens(48) else task)
 
 
 TYPE: Final = ProblemType(

@@ -35,14 +35,8 @@ class ChooseAReadTexts(Texts):
     level_3 = Text("Five servers, with pauses and new leaders.")
     question = Text("{situation} Any link may fail at any time. Syncing a disk takes {fsync} ms.\n{requirement}")
     leads = Text("S1 leads, and has committed an entry of its term.")
-    pauses = Text(
-        "S1 leads, and has committed an entry of its term. "
-        "Its process may pause for up to {seconds} s, while its clock keeps running."
-    )
-    suspends = Text(
-        "S1 leads, and has committed an entry of its term. "
-        "Its virtual machine may be suspended for {seconds} s, which also stops its clock."
-    )
+    pauses = Text("{leader} Its process may pause for up to {seconds} s, while its clock keeps running.")
+    suspends = Text("{leader} Its virtual machine may be suspended for {seconds} s, which also stops its clock.")
     is_new = Text("S1 has just been elected. It appends no no-op entry, and no client is writing.")
     fresh = Text("Reads must be linearizable.")
     fresh_at = Text("Reads must be linearizable, and {server} must answer them, to take load off S1.")
@@ -338,11 +332,11 @@ def _early_if_leader_is_correct(cluster: Cluster) -> list[ServerId]:
 
 
 def _describe_situation(cluster: Cluster) -> str:
-    if not cluster.noop:
-        return ChooseAReadTexts.is_new()
+    leader = ChooseAReadTexts.leads() if cluster.noop else ChooseAReadTexts.is_new()
     if not cluster.pause_ms:
-        return ChooseAReadTexts.leads()
-    return (ChooseAReadTexts.suspends if cluster.clock_stops else ChooseAReadTexts.pauses)(cluster.pause_ms // 1000)
+        return leader
+    text = ChooseAReadTexts.suspends if cluster.clock_stops else ChooseAReadTexts.pauses
+    return text(leader=leader, seconds=cluster.pause_ms // 1000)
 
 
 def _describe_requirement(requirement: Requirement) -> str:
@@ -352,23 +346,24 @@ def _describe_requirement(requirement: Requirement) -> str:
     return text(server_name(requirement.server))
 
 
-def _draw_cluster(random: SeededRandom, number: int, twist: str) -> Cluster:
+def _draw_cluster(random: SeededRandom, number: int, twist: str, is_new: bool) -> Cluster:
     followers = 2 if number == 1 else 4
     leader_rate = 100 if number == 1 else random.pick(_LEADER_RATES)
     rates = (leader_rate, *(random.pick(_RATES) for _ in range(followers)))
     trips = [random.pick(_ROUND_TRIPS_MS)] * 2 if number == 1 else random.shuffled(_ROUND_TRIPS_MS)[:followers]
     pause_s = {"pause": random.between(3, 8), "suspend": random.between(1, 2)}.get(twist, 0)
     timeout_ms, drift_bound = random.pick(_TIMINGS)
-    return Cluster(timeout_ms, drift_bound, rates, (0, *trips), pause_s * 1000, twist == "suspend", twist != "new")
+    return Cluster(timeout_ms, drift_bound, rates, (0, *trips), pause_s * 1000, twist == "suspend", not is_new)
 
 
 def _generate(random: SeededRandom, number: int) -> Problem:
-    twist = random.pick(("pause", "pause", "suspend", "suspend", "suspend", "new", "new")) if number == 3 else ""
+    twist = random.pick(("pause", "pause", "pause", "suspend", "suspend")) if number == 3 else ""
+    is_new = number == 3 and random.happens(48)
     at_follower, is_safe = not twist and random.happens(20), random.happens(30)
     max_early = 4 if random.happens(10) else 1 if number == 1 else 2
     leader_matters = number > 1 and not is_safe and random.happens(85)
     while True:
-        cluster = _draw_cluster(random, number, twist)
+        cluster = _draw_cluster(random, number, twist, is_new)
         early, lease_ms = _early_followers(cluster), cluster.real_ms(LEADER)
         is_clear = all(abs(cluster.real_ms(each) - lease_ms) >= _MARGIN_MS for each in cluster.followers)
         # A safe lease has a fast clock to tempt the student, and an unsafe one usually has mostly good clocks.

@@ -104,6 +104,8 @@ _LEVELS: Final = (
     Level(
         CommitIndexTexts.level_1(),
         (LEADER_DOES_NOT_COUNT, WAITS_FOR_ALL, COUNTS_UNACKNOWLEDGED),
+        needed=6,
+        window=7,
         occasional=(HALF_IS_A_MAJORITY,),
     ),
     Level(
@@ -118,7 +120,7 @@ _LEVELS: Final = (
         (COUNTS_LEARNERS, ONE_JOINT_MAJORITY, ONLY_NEW_VOTERS_COUNT),
         needed=7,
         window=8,
-        occasional=(REPLACED_LEADER_STOPS, COUNTS_OLD_TERMS, HALF_IS_A_MAJORITY, LEADER_DOES_NOT_COUNT, WAITS_FOR_ALL),
+        occasional=(REPLACED_LEADER_STOPS, HALF_IS_A_MAJORITY, LEADER_DOES_NOT_COUNT, WAITS_FOR_ALL),
     ),
 )
 _CANDIDATES: Final = 200
@@ -224,7 +226,7 @@ class CommitIndex(Problem):
     """A leader with uncommitted entries, and the replies that it receives."""
 
     def __init__(self, run: Recorder, situation: _Situation, level: Level) -> None:
-        self._misconceptions = level.recognised
+        self._misconceptions = (*level.recognised, COUNTS_OLD_TERMS)
         self._run, self._start, self._situation = run, run.position, situation
         self._answer = situation.commit_index()
         leader, configuration = situation.leader, situation.configuration
@@ -337,7 +339,7 @@ def _settled_leader(
 
 def _joint_leader(random: SeededRandom) -> tuple[Recorder, ServerId]:
     """Append a joint configuration on a leader of three voters. One learner stays a learner."""
-    staying, added = random.pick(((0, 3), (0, 3), (1, 2), (1, 2), (1, 3), (2, 3)))
+    staying, added = random.pick(((0, 3), (0, 3), (1, 2), (1, 2), (1, 3)))
     learners = list(range(4, 5 + added))
     run, leader = _settled_leader(random, 3, learners)
     # If others stayed and the leader did not, the wrong rules for joint configurations would nearly always agree.
@@ -370,24 +372,26 @@ def _generate(random: SeededRandom, number: int) -> Problem:
     level = _LEVELS[number - 1]
     # Each wrong rule is sometimes allowed to work, so that choosing the surprising answer is no strategy either.
     exposed = [each for each in level.misconceptions if random.happens(75)]
-    replaced = number == 3 and random.happens(15)
+    replaced = number == 3 and random.happens(45)
     if replaced:
-        run, leader = _settled_leader(random, 5, pipelined=True)
+        run, leader = _settled_leader(random, random.pick((5, 6, 6, 6)), pipelined=True)
         exposed = []
     elif number == 1:
-        run, leader = _settled_leader(random, random.pick((3, 5, 5, 5, 5, 5, 6, 6)))
+        run, leader = _settled_leader(random, random.pick((3, 4, 5, 5, 5, 6, 6, 6, 6, 6)))
     elif number == 2:
-        run, leader = _new_leader(random, random.pick((3, 5, 5, 6)))
+        run, leader = _new_leader(random, random.pick((3, 4, 5, 5, 6, 6, 6)))
         # Counting old terms is wrong only where commitIndex stays, and that must not be the usual answer.
         exposed = [COUNTS_OLD_TERMS] if random.happens(50) else [COUNTS_UNACKNOWLEDGED]
-    elif random.happens(88):
+    elif random.happens(95):
         run, leader = _joint_leader(random)
-        exposed = [each for each in level.misconceptions if random.happens(85)]
+        exposed = list(level.misconceptions)
     else:
         size = random.pick((3, 4, 5))
         run, leader = _new_leader(random, size, (size + 1, size + 2))
         exposed = [COUNTS_LEARNERS]
     working = [each for each in level.misconceptions if each not in exposed and number < 3]
+    if len(run.node(leader).configuration.voters) % 2 == 0 and (replaced or number < 3):
+        exposed.append(HALF_IS_A_MAJORITY)
 
     def count_flaws(situation: _Situation) -> int:
         answer = situation.commit_index()
@@ -396,12 +400,13 @@ def _generate(random: SeededRandom, number: int) -> Problem:
         failing = sum(situation.commit_index(each) != answer for each in working)
         # These two rules often agree, and then the judge cannot tell which one a student follows.
         alike = situation.commit_index(ONE_JOINT_MAJORITY) == situation.commit_index(ONLY_NEW_VOTERS_COUNT) != answer
-        return 8 * alike + 2 * idle + failing + 2 * count_ambiguities(answer, wrong)
+        return 3 * alike + 2 * idle + failing + 2 * count_ambiguities(answer, wrong)
 
     situations = _random_situations(random, run, leader, lossy=number < 3)
     situation = select(islice(situations, _CANDIDATES), count_flaws)
     if replaced:
-        situation = replace(situation, deserters=tuple(random.shuffled(situation.followers)[:3]))
+        deserters = random.shuffled(situation.followers)[: majority(len(situation.match))]
+        situation = replace(situation, deserters=tuple(deserters))
     return CommitIndex(run, situation, level)
 
 

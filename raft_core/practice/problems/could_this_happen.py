@@ -17,6 +17,7 @@ from raft_core.practice.misconceptions.logs import CHECKS_EACH_LOG_ALONE, LOGS_N
 from raft_core.practice.pictures import LogsPicture
 from raft_core.practice.problem import Demonstration, Level, Mark, Misconception, Problem, ProblemType, Verdict
 from raft_core.practice.recorder import PAUSE
+from raft_core.practice.series import Series
 from raft_core.quorum import majority
 
 
@@ -61,24 +62,26 @@ class CouldThisHappenTexts(Texts):
 
 
 _COMMON: Final = (LOGS_NEVER_CONFLICT, TERMS_ARE_CONSECUTIVE)
-# Half of the answers are "yes", so the evidence alone does not stop a student who always gives that answer.
 _LEVELS: Final = (
-    Level(CouldThisHappenTexts.level_1(), _COMMON, occasional=(CHECKS_EACH_LOG_ALONE, MAJORITY_IS_COMMITTED)),
+    Level(CouldThisHappenTexts.level_1(), _COMMON, needed=5, window=6, occasional=(CHECKS_EACH_LOG_ALONE,)),
     Level(
         CouldThisHappenTexts.level_2(),
         (*_COMMON, CHECKS_EACH_LOG_ALONE),
-        needed=7,
-        window=8,
+        needed=5,
+        window=6,
         occasional=(MAJORITY_IS_COMMITTED,),
     ),
     Level(
         CouldThisHappenTexts.level_3(),
         (*_COMMON, IGNORES_LOGS),
-        needed=7,
-        window=8,
+        needed=5,
+        window=6,
         occasional=(CHECKS_EACH_LOG_ALONE, MAJORITY_IS_COMMITTED),
     ),
 )
+_CLUSTERS: Final = 2
+"""The clusters of one problem. The evidence for "yes" is easy, so with only one, that answer would work too often."""
+_POSSIBLE_PERCENT: Final = 40
 _RULES: Final = (
     (Rule.TERMS_INCREASE, Rule.LOG_MATCHING),
     (Rule.LOG_MATCHING, Rule.ONE_LEADER),
@@ -250,15 +253,14 @@ def _find_change(random: SeededRandom, history: History, rule: Rule, number: int
     return None
 
 
-def _generate(random: SeededRandom, number: int) -> Problem | None:
+def _draw_cluster(random: SeededRandom, number: int, possible: bool) -> Problem | None:
     size, rule = random.pick(_SIZES[number - 1]), random.pick(_RULES[number - 1])
-    possible = random.happens(46)
     if number == 3 and size == 5:
         histories = contested_histories(random, size, range(4, 8), agreed=random.between(0, 3))
     else:
         histories = random_histories(random, size, range(3, 5 + number), 6)
-    # At level 3, a later leader often lacks an entry that is on a majority, as in Figure 8.
-    overwritten = possible and number == 3 and size < 5 and random.happens(60)
+    # After level 1, a later leader often lacks an entry that is on a majority, as in Figure 8.
+    overwritten = possible and number > 1 and random.happens(65)
     for history in islice(histories, _SEARCHED):
         if overwritten:
             if _suspects(history.logs, MAJORITY_IS_COMMITTED) and max(map(len, history.logs)) >= 3:
@@ -269,6 +271,17 @@ def _generate(random: SeededRandom, number: int) -> Problem | None:
         elif any(history.logs) and (change := _find_change(random, history, rule, number)) is not None:
             return CouldThisHappen(history, change)
     return None
+
+
+def _generate(random: SeededRandom, number: int) -> Problem:
+    clusters = []
+    for _ in range(_CLUSTERS):
+        # A failed search keeps its answer, so that the share of possible logs does not depend on how hard it is.
+        possible = random.happens(_POSSIBLE_PERCENT)
+        while (cluster := _draw_cluster(random, number, possible)) is None:
+            pass
+        clusters.append(cluster)
+    return Series(clusters)
 
 
 TYPE: Final = ProblemType(

@@ -16,6 +16,7 @@ from raft_core.practice.misconceptions.candidates import (
 )
 from raft_core.practice.misconceptions.elections import IGNORES_LOGS, KEEPS_OLD_VOTE
 from raft_core.practice.problem import Demonstration, Level, Misconception, Problem, ProblemType, Verdict
+from raft_core.practice.series import Series
 
 
 class FindTheBugTexts(Texts):
@@ -53,29 +54,25 @@ _T: Final = FindTheBugTexts
 _LANGUAGE_NAMES: Final = {"python": "Python", "rust": "Rust"}
 _HANDLERS: Final = (
     (elections.REQUEST_VOTE,),
-    (*(elections.REQUEST_VOTE, replication.APPEND_ENTRIES) * 3, elections.ELECTION_TIMEOUT),
-    (
-        *(elections.VOTE_REPLY, replication.APPEND_REPLY) * 4,
-        *(replication.STORE_ENTRIES, replication.ADVANCE_COMMIT_INDEX) * 2,
-    ),
+    (elections.REQUEST_VOTE, replication.APPEND_ENTRIES, elections.ELECTION_TIMEOUT),
+    (elections.VOTE_REPLY, replication.APPEND_REPLY, replication.STORE_ENTRIES, replication.ADVANCE_COMMIT_INDEX),
 )
-"""The handlers of each level. Those with more faults are listed more often."""
+"""The handlers of each level. A problem reviews all of them, so that it exercises every rule of its level."""
 _CONFUSED_STEPS: Final = {
     RESTRICTION_IS_TERM_CHECK: elections.STALE_CANDIDATE,
     RESTRICTION_IS_ONE_VOTE: elections.ONE_VOTE,
 }
 _LENGTHS: Final = range(10, 26)
-_CORRECT_PERCENT: Final = 17
+_CORRECT_PERCENT: Final = 50
 
 
 def _review_level(summary: str, handlers: tuple[Handler, ...], main: Misconception) -> Level:
     others = dict.fromkeys(each for handler in handlers for each in handler.misconceptions if each is not main)
-    # With four of five, always answering "correct" would master the level too often.
-    return Level(summary, (main,), needed=5, window=6, occasional=tuple(others))
+    return Level(summary, (main,), occasional=tuple(others))
 
 
 _LEVELS: Final = (
-    Level(_T.level_1(), tuple(_CONFUSED_STEPS)),
+    Level(_T.level_1(), tuple(_CONFUSED_STEPS), needed=7, window=7),
     _review_level(_T.level_2(), _HANDLERS[1], KEEPS_OLD_VOTE),
     _review_level(_T.level_3(), _HANDLERS[2], NEVER_STEPS_DOWN),
 )
@@ -146,8 +143,11 @@ class FindTheBug(_CodeProblem):
         """Return the first line that looks wrong to a student who follows a wrong rule."""
         if misconception is self._followed:
             return {"answer": NO_LINE}
-        suspects = (number for number, line in self._lines.items() if line.is_wrong or misconception in line.prevents)
-        return {"answer": next(suspects, NO_LINE)}
+        lines = self._lines.items()
+        suspects = [number for number, line in lines if misconception in line.prevents]
+        # If no single line of this form contradicts the rule, the step as a whole does.
+        suspects = suspects or [n for n, line in lines if line.step and misconception in line.step.misconceptions][:1]
+        return {"answer": min([*suspects, *(number for number, line in lines if line.is_wrong)], default=NO_LINE)}
 
     def judge(self, response: Response) -> Verdict:
         chosen, correct = as_number(response["answer"]), self.is_correct(response)
@@ -180,16 +180,25 @@ def _harm(misconception: Misconception, title: str) -> tuple[Demonstration, ...]
     return (replace(misconception.harm, title=title),) if misconception.harm else ()
 
 
-def _generate(random: SeededRandom, number: int) -> Problem:
-    handler = random.pick(_HANDLERS[number - 1])
-    wrong_rule = None if number == 1 or random.happens(_CORRECT_PERCENT) else random.pick(handler.misconceptions)
+def _draw_listing(random: SeededRandom, handler: Handler, wrong_rule: Misconception | None) -> Listing:
     while True:
         listing = Listing.draw(random, handler)
         faults = [fault for fault in listing.possible_faults if fault.misconception is wrong_rule]
         if faults:
             listing = replace(listing, fault=random.pick(faults))
         if (faults or wrong_rule is None) and len(listing.lines()) in _LENGTHS:
-            return FindTheRestriction(listing) if number == 1 else FindTheBug(listing)
+            return listing
+
+
+def _generate(random: SeededRandom, number: int) -> Problem | None:
+    handlers = random.shuffled(_HANDLERS[number - 1])
+    if number == 1:
+        return FindTheRestriction(_draw_listing(random, handlers[0], None))
+    wrong_rules = [None if random.happens(_CORRECT_PERCENT) else random.pick(each.misconceptions) for each in handlers]
+    # Calling every handler correct must never work.
+    if not any(wrong_rules):
+        return None
+    return Series([FindTheBug(_draw_listing(random, *pair)) for pair in zip(handlers, wrong_rules, strict=True)])
 
 
 TYPE: Final = ProblemType(

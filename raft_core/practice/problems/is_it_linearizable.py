@@ -75,9 +75,9 @@ _ORDERS: Final = (ORDERS_BY_REQUEST, ORDERS_BY_RESPONSE)
 _RARE: Final = (ALLOWS_OLD_VALUES, CHECKS_READS_ALONE)
 _TIMEOUTS: Final = (TIMEOUT_IS_FAILURE, TIMEOUT_IS_DEADLINE)
 _LEVELS: Final = (
-    Level(LinearizableTexts.level_1(), (*_ORDERS, ALLOWS_OLD_VALUES), occasional=(CHECKS_READS_ALONE,)),
-    Level(LinearizableTexts.level_2(), _ORDERS, needed=5, window=6, occasional=_RARE),
-    Level(LinearizableTexts.level_3(), _ORDERS, needed=5, window=6, occasional=(*_RARE, *_TIMEOUTS)),
+    Level(LinearizableTexts.level_1(), (*_ORDERS, ALLOWS_OLD_VALUES), needed=6, window=7),
+    Level(LinearizableTexts.level_2(), _ORDERS, needed=6, window=7, occasional=_RARE),
+    Level(LinearizableTexts.level_3(), _ORDERS, needed=6, window=7, occasional=(*_RARE, *_TIMEOUTS)),
 )
 _SIZES: Final = (((2, 3),), ((2, 4), (3, 4)), ((3, 4), (3, 5)))
 """The numbers of writes and reads at each level."""
@@ -216,25 +216,27 @@ def _tell(text: Text, precedence: Precedence) -> str:
 
 
 def _generate(random: SeededRandom, number: int) -> Problem | None:
-    level, is_valid = _LEVELS[number - 1], random.happens(45)
+    level, is_valid = _LEVELS[number - 1], random.happens(50 if number == 3 else 45)
     # Each wrong rule is sometimes allowed to work, so that choosing the surprising answer is no strategy either.
     exposed = [each for each in _ORDERS if random.happens(90 if is_valid else 55)]
-    goes_back = number > 1 and not is_valid and random.happens(65)
+    goes_back = number > 1 and not is_valid and random.happens(90)
     if number == 3 and is_valid:
-        exposed.append(random.pick(_TIMEOUTS))
+        # A write that takes effect after its timeout exposes both wrong rules about timeouts.
+        exposed.append(TIMEOUT_IS_DEADLINE)
+    is_late = TIMEOUT_IS_DEADLINE in exposed
     spares_last_read = random.happens(65)
 
     def count_flaws(problem: IsItLinearizable) -> int:
         wrong = [problem.respond_with(each) for each in exposed]
         ambiguous = len(exposed) > 1 and wrong[0] == wrong[1] and not problem.is_correct(wrong[0])
         is_easy = len(problem.culprits) > 2 or (spares_last_read and problem.reads[-1] in problem.culprits)
-        is_missed = goes_back and not problem.needs_several_reads
+        is_missed = (goes_back and not problem.needs_several_reads) or (is_late and problem.is_correct(wrong[-1]))
         return 2 * sum(map(problem.is_correct, wrong)) + 3 * (ambiguous + is_easy) + 4 * is_missed
 
     best: tuple[int, IsItLinearizable] | None = None
     for _ in range(_RUNS):
         writes, reads = random.pick(_SIZES[number - 1])
-        planned = plan_requests(random, writes, reads, with_timeout=number == 3, goes_back=goes_back)
+        planned = plan_requests(random, writes, reads, with_timeout=number == 3, goes_back=goes_back, is_late=is_late)
         run, _, requests = run_requests(planned, [f"c{at + 1}" for at in range(len(planned))])
         if (
             run.holds("linearizable = yes") != is_valid

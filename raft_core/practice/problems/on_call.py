@@ -54,7 +54,7 @@ class OnCallTexts(Texts):
     treatment_label = Text("What do you do?")
     faulty_are = Text("The cause is right, but the fault is on {servers}.")
     none_faulty = Text("The cause is right, but no particular server is at fault.")
-    cured = Text("Your treatment worked: the symptoms are gone.")
+    cured = Text("The treatment works: the symptoms are gone.")
     cured_anyway = Text("Your treatment removed the symptoms, although your diagnosis was wrong.")
     not_cured = Text("Your treatment did not cure the cluster. {symptom}")
     untreated = Text("Without a treatment, the problem remains. {symptom}")
@@ -90,8 +90,9 @@ _BASIC: Final[tuple[type[Cause], ...]] = (
     FrequentSnapshots,
     NoFault,
 )
-# The causes that disturb the leader are the hardest to tell apart, so they come more often.
-_ALL: Final[tuple[type[Cause], ...]] = (*CAUSES.values(), FlappingLink, OneWayLink, RemovedServer)
+# The causes that disturb the leader are the hardest to tell apart, and a follower's slow disk is the easiest to
+# overlook, so they come more often.
+_ALL: Final[tuple[type[Cause], ...]] = (*CAUSES.values(), FlappingLink, OneWayLink, RemovedServer, SlowDisk)
 _LOADS: Final = {"lan": (10, 13), "wan": (4, 5)}
 _HEALTHY_INTERVALS: Final = 4
 _SICK_INTERVALS: Final = 13

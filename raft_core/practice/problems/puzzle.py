@@ -12,11 +12,11 @@ from raft_core.practice.misconceptions.elections import IGNORES_LOGS
 from raft_core.practice.problem import Demonstration, Level, Misconception, Problem, ProblemType, Verdict
 from raft_core.practice.puzzles.delays import fewest_delays
 from raft_core.practice.puzzles.form import MovesField, PuzzlePicture
-from raft_core.practice.puzzles.puzzle import Play, Puzzle, referee
+from raft_core.practice.puzzles.puzzle import Play, Puzzle, referee, set_up
 from raft_core.practice.puzzles.shortest import shortest_solution
 from raft_core.practice.puzzles.situations import SITUATIONS
 from raft_core.practice.recorder import PAUSE
-from raft_core.script import parse, parse_directive, run
+from raft_core.script import parse_directive
 from raft_core.sim.intervention import Intervention
 from raft_core.sim.world import World
 
@@ -40,9 +40,9 @@ class PuzzleTexts(Texts):
     snapshot = Text("make a server take a snapshot")
     drop = Text("drop a message")
     delay = Text("delay a message")
-    above_par = Text("You solved it in {moves:move|moves}. It can be done in {par}.")
-    at_par = Text("You solved it in {moves:move|moves}, which is par.")
-    below_par = Text("You solved it in {moves:move|moves}, which beats the par of {par}.")
+    above_par = Text("This run solves it in {moves:move|moves}. It can be done in {par}.")
+    at_par = Text("This run solves it in {moves:move|moves}, which is par.")
+    below_par = Text("This run solves it in {moves:move|moves}, which beats the par of {par}.")
     not_allowed = Text("This puzzle does not allow the move “{move}”.")
     requirement = Text("{goal} You must {move} at least once.")
     not_used = Text("You reached the goal, but this puzzle asks you to {move} on the way.")
@@ -82,8 +82,7 @@ _DRAWS: Final = 100
 
 
 def _start(puzzle: Puzzle) -> World:
-    outcome = run(parse(puzzle.setup))
-    return outcome.session.world(outcome.branch)
+    return set_up(puzzle.setup)[0]
 
 
 def _search(puzzle: Puzzle, start: World) -> list[str] | None:
@@ -128,14 +127,14 @@ class PuzzleProblem(Problem):
         return "; ".join(line for line in as_names(response["answer"]) if line != PAUSE)
 
     def preview(self, response: Response) -> Json:
-        play = referee(self._puzzle, self._start.position, as_names(response["answer"]))
+        play = referee(self._puzzle, as_names(response["answer"]))
         return {"moves": len(play.moves), "solved": play.is_solved, "lost": play.is_lost}
 
     def is_correct(self, response: Response) -> bool:
-        return self._objection(self._finish(self._puzzle, self._start, response)) is None
+        return self._objection(self._finish(self._puzzle, response)) is None
 
     def judge(self, response: Response) -> Verdict:
-        play, par = self._finish(self._puzzle, self._start, response), self._field.par
+        play, par = self._finish(self._puzzle, response), self._field.par
         script = self._puzzle.setup + "".join(f"{line}\n" for line in self._solution) + f"expect {self._puzzle.claim}\n"
         shown = (Demonstration(PuzzleTexts.watch_solution(par), self._puzzle.idea, script, self._start.position),)
         if (objection := self._objection(play)) is None:
@@ -151,8 +150,7 @@ class PuzzleProblem(Problem):
     def diagnose(self, response: Response, misconceptions: Iterable[Misconception]) -> Misconception | None:
         """Return the first misconception under whose rule the student's moves would have worked."""
         for misconception in misconceptions:
-            imagined = self._imagine(misconception)
-            if self._finish(imagined, _start(imagined), response).is_solved:
+            if self._finish(self._imagine(misconception), response).is_solved:
                 return misconception
         return None
 
@@ -161,10 +159,10 @@ class PuzzleProblem(Problem):
         variants = ",".join([*self._start.settings.variant, misconception.variant])
         return replace(self._puzzle, setup=f"{self._puzzle.setup}set variant={variants}\n")
 
-    def _finish(self, puzzle: Puzzle, start: World, response: Response) -> Play:
+    def _finish(self, puzzle: Puzzle, response: Response) -> Play:
         """Replay a response. Messages that are still in flight arrive, unless delaying them is the point."""
         rest = [] if "delay" in puzzle.verbs else ["settle"]
-        return referee(puzzle, start.position, as_names(response["answer"]) + rest)
+        return referee(puzzle, as_names(response["answer"]) + rest)
 
     def _objection(self, play: Play) -> str | None:
         """Return the reason why a run is not a solution, or None if it is one."""

@@ -78,7 +78,7 @@ class SafeToApplyTexts(Texts):
 _COMMON: Final = (TRUSTS_THE_BEST_LOG, WAITS_FOR_ALL)
 # The answer is one of a few indices, so a guess is right too often for four of five.
 _LEVELS: Final = (
-    Level(SafeToApplyTexts.level_1(), _COMMON),
+    Level(SafeToApplyTexts.level_1(), _COMMON, needed=7, window=8),
     Level(SafeToApplyTexts.level_2(), (MAJORITY_IS_COMMITTED, *_COMMON), needed=6, window=7),
     Level(
         SafeToApplyTexts.level_3(),

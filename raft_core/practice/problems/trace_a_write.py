@@ -105,6 +105,8 @@ _LEVELS: Final = (
     ),
 )
 _CANDIDATES: Final = 20
+_CRASHES: Final = (*((_SAFE, False),) * 10, *((_EITHER, False),) * 14, (_SAFE, True), (_LOST, False))
+"""The fates of a write, and whether it is committed before the crash. The first two expose the wrong rules."""
 
 
 def _fate(cluster: Cluster, at_ms: int, crashed: list[str]) -> str:
@@ -304,7 +306,7 @@ def _generate(random: SeededRandom, number: int) -> Problem | None:
     # The crash never coincides with a step or with the arrival of the entry, which would leave their order open.
     times = cluster.schedule().times
     busy = {*times.values(), *(each.link_ms for each in cluster.followers)}
-    fate, is_committed = random.pick(((_SAFE, False),) * 4 + ((_EITHER, False),) * 4 + ((_SAFE, True), (_LOST, False)))
+    fate, is_committed = random.pick(_CRASHES)
     moments = [
         ms
         for ms in range(1, max(busy))

@@ -40,8 +40,8 @@ class WhoCanWinTexts(Texts):
 
     title = Text("Who can win?")
     summary = Text("Find every server that could become the next leader.")
-    level_1 = Text("Three servers: compare the last entries.")
-    level_2 = Text("Five servers: count the votes.")
+    level_1 = Text("Five servers and short logs: compare the last entries.")
+    level_2 = Text("Five servers, after several changes of leader.")
     level_3 = Text("Six or seven servers, after many changes of leader.")
     question = Text(
         "The leader has crashed and restarted, and all {count} servers are followers. "
@@ -69,9 +69,10 @@ _LEVELS: Final = (
     Level(WhoCanWinTexts.level_2(), _COMMON),
     Level(WhoCanWinTexts.level_3(), (*_COMMON, HALF_IS_A_MAJORITY)),
 )
-_SIZES: Final = ((3,), (5,), (6, 6, 6, 7))
-_TERMS: Final = (range(2, 5), range(3, 7), range(4, 9))
-_MAX_ENTRIES: Final = (5, 6, 8)
+_SIZES: Final = ((5,), (5,), (6, 6, 6, 7))
+"""Among three servers, the winners are nearly always one of three pairs, which is too easy to guess."""
+_TERMS: Final = (range(2, 4), range(4, 7), range(4, 9))
+_MAX_ENTRIES: Final = (4, 6, 8)
 _CANDIDATES: Final = 80
 _WRONG_RULES: Final = {each: rules_for((each.variant,)) for each in _LEVELS[2].misconceptions if each.variant}
 

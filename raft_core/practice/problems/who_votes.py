@@ -293,7 +293,9 @@ def _generate(random: SeededRandom, number: int) -> Problem:
     # Each wrong rule is sometimes allowed to work, so that choosing the surprising answer is no strategy either.
     exposed = [each for each in level.misconceptions if random.happens(75)]
     working = random.shuffled([each for each in level.misconceptions if each not in exposed])[:1]
-    restart = number == 3 and random.happens(35)
+    if COMPARES_LAST_TERMS in level.occasional and random.happens(65):
+        exposed.append(COMPARES_LAST_TERMS)
+    restart = number == 3 and random.happens(75)
     if restart:
         exposed.append(FORGETS_VOTE)
 

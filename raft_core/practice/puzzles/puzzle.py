@@ -1,13 +1,15 @@
 """The rules of a puzzle, and the referee that replays a student's moves."""
 
-from collections.abc import Callable, Sequence
-from contextlib import suppress
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
+from functools import lru_cache
 from typing import Final
 
-from raft_core.script import parse, run
-from raft_core.session import Session
-from raft_core.sim.intervention import Intervention
+from raft_core.role import NEVER
+from raft_core.script import RunFor, Settle, parse, parse_directive, run
+from raft_core.script.directive import StepOn
+from raft_core.sim.intervention import Intervention, carry_out
+from raft_core.sim.step import happen, settle_one
 from raft_core.sim.world import World
 
 MAX_STEPS: Final = 5_000
@@ -45,38 +47,56 @@ class Play:
     """The result of a student's run, up to the moment at which it was solved or lost, or broke the rules."""
 
     moves: list[Intervention]
-    world: World
     is_solved: bool = False
     is_lost: bool = False
 
 
-class _Finished(Exception):  # noqa: N818 - control flow, not an error
-    """The signal that ends a replay."""
+@lru_cache(maxsize=64)
+def set_up(setup: str) -> tuple[World, int]:
+    """Run the script of a situation. Return its world, which must not be changed, and the time on the lab's clock."""
+    outcome = run(parse(setup))
+    return outcome.session.world(outcome.branch), outcome.branch.now_us
 
 
-def referee(puzzle: Puzzle, start: int, lines: Sequence[str]) -> Play:
-    """Replay a run. `start` is the position after the set-up. Refused moves and moves after the goal do not count."""
-    plays: list[Play] = []
-
-    def observe(session: Session, refused_by: str) -> None:
-        branch = session.main
-        if refused_by or branch.last_position < start:
-            return
-        world = session.world(branch)
-        if not plays:
-            plays.append(Play([], world))
-            return
-        play, record = plays[0], branch.recorded.get(branch.last_position)
-        if record is not None and record.intervention is not None:
-            play.moves.append(record.intervention)
+def referee(puzzle: Puzzle, lines: Sequence[str]) -> Play:
+    """Replay a run. Refused moves and moves after the goal do not count."""
+    start, now_us = set_up(puzzle.setup)
+    world, play = start.copy(), Play([])
+    for move in _take_steps(world, now_us, lines):
+        if move is not None:
+            play.moves.append(move)
             # The run has failed, and a move such as `set heartbeat=1us` would make the rest of it expensive.
-            if not puzzle.allows(record.intervention):
-                raise _Finished
-        play.world, play.is_solved = world, puzzle.is_solved(world)
+            if not puzzle.allows(move):
+                break
+        play.is_solved = puzzle.is_solved(world)
         play.is_lost = puzzle.is_lost is not None and puzzle.is_lost(world)
-        if play.is_solved or play.is_lost or branch.last_position > start + MAX_STEPS:
-            raise _Finished
+        if play.is_solved or play.is_lost or world.position > start.position + MAX_STEPS:
+            break
+    return play
 
-    with suppress(_Finished):
-        run(parse(puzzle.setup + "\n".join(lines)), observe=observe)
-    return plays[0]
+
+def _take_steps(world: World, now_us: int, lines: Sequence[str]) -> Iterator[Intervention | None]:
+    """Run directives as the lab does, but without history or checkers. Yield after each step, with its move if any."""
+    for line in lines:
+        now_us = max(now_us, world.time_us)
+        match action := parse_directive(line):
+            case Intervention() if action.refusal(world) is None:
+                carry_out(world, action, now_us)
+                yield action
+            case RunFor(duration_us=duration_us):
+                now_us += duration_us
+                while NEVER < world.next_us() <= now_us:
+                    happen(world)
+                    yield None
+            case StepOn(count=count):
+                for _ in range(count):
+                    if world.next_us() == NEVER:
+                        break
+                    happen(world)
+                    yield None
+            case Settle(count=count):
+                for _ in range(MAX_STEPS + 1 if count is None else count):
+                    if world.is_settled():
+                        break
+                    settle_one(world, max(now_us, world.time_us))
+                    yield None

@@ -50,7 +50,7 @@ class WriteRun:
 
     def waterfall(self, run: Recorder) -> Waterfall:
         """Read the bars of the waterfall from the events of a completed write, in the problem's time."""
-        steps = [step for step in run.session.timeline.steps(run.branch) if step.position > self.start]
+        steps = run.steps[self.start :]
         leader = self._cluster.leader.server
         started: dict[str, int] = {}
         spans, commit_us = [], 0

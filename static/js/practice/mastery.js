@@ -60,6 +60,16 @@ export function dueReview(attempts, { types }) {
 }
 
 /**
+ * Return the misconception that the next problem of a level must expose: the latest one since the last correct answer there.
+ * @param {Attempt[]} attempts
+ * @param {{type: string, level: number}} choice
+ */
+export function openMisconception(attempts, { type, level }) {
+  const last = attempts.findLast((each) => each.type === type && each.level === level && (each.correct || each.misconception));
+  return last?.correct ? undefined : last?.misconception;
+}
+
+/**
  * Choose the most useful next problem: a review that is due, then the level in progress, then the easiest level that is not mastered, in
  * the order of the course. Once everything is mastered, it is the hardest level of the type that was practised longest ago.
  * @param {Attempt[]} attempts

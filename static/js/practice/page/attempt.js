@@ -3,6 +3,7 @@
 import { ApiError, ask } from "../../course/api.js";
 import { el } from "../../page/elements.js";
 import { solving as words } from "../../words/en_practice.js";
+import { openMisconception } from "../mastery.js";
 import { mountProblem } from "../problem.js";
 import { isSameProblem, readPractice, savePractice, withDrawn, withResult } from "../progress.js";
 import { showInLab } from "../show_me.js";
@@ -44,11 +45,13 @@ async function restoreResults(answers, judge) {
 async function fetchProblem({ type, level, topic }) {
   const query = new URLSearchParams(location.search);
   query.set("level", String(level));
+  const review = query.get("misconception") ?? undefined;
+  const open = openMisconception(readPractice().attempts, { type, level });
+  if (open && !query.has("seed")) query.set("misconception", open);
   /** @type {Part & {seed: number}} */
   const problem = await ask("GET", `/practice/${type}?${query}${topic ? `&topic=${topic}` : ""}`);
   const key = { type, level, seed: problem.seed };
   if (query.has("seed")) return { problem, key, isSaved: true };
-  const review = query.get("misconception") ?? undefined;
   query.delete("misconception");
   query.set("seed", String(key.seed));
   history.replaceState(null, "", `?${query}`);

@@ -1,0 +1,43 @@
+"""A problem that consists of several independent ones, all of which must be solved.
+
+One short problem exercises few rules, and may have so few answers that guessing works. A series fixes both.
+"""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from raft_core.phrase import Text, Texts
+from raft_core.practice.fields import Response
+from raft_core.practice.problem import Misconception, Problem, Verdict
+
+
+class SeriesTexts(Texts):
+    """The question of one part of a series."""
+
+    question = Text("Part {number} of {count}. {question}")
+
+
+class Series(Problem):
+    """The part at `position` in a series of problems, each of which has one part and the same kind of form."""
+
+    is_independent = True
+
+    def __init__(self, problems: Sequence[Problem], position: int = 0) -> None:
+        self.problems, self._position = problems, position
+        self._current = current = problems[position]
+        numbered = SeriesTexts.question(number=position + 1, count=len(problems), question=current.question)
+        # A lecture poses only the first part, so that one has no number.
+        self.question = numbered if position else current.question
+        self.picture, self.fields, self.solution = current.picture, current.fields, current.solution
+
+    def respond_with(self, misconception: Misconception) -> Response:
+        return self._current.respond_with(misconception)
+
+    def is_correct(self, response: Response) -> bool:
+        return self._current.is_correct(response)
+
+    def judge(self, response: Response) -> Verdict:
+        verdict = self._current.judge(response)
+        if verdict.correct and self._position + 1 < len(self.problems):
+            return replace(verdict, next_part=Series(self.problems, self._position + 1))
+        return verdict

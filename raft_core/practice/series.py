@@ -6,15 +6,8 @@ One short problem exercises few rules, and may have so few answers that guessing
 from collections.abc import Sequence
 from dataclasses import replace
 
-from raft_core.phrase import Text, Texts
 from raft_core.practice.fields import Response
 from raft_core.practice.problem import Misconception, Problem, Verdict
-
-
-class SeriesTexts(Texts):
-    """The question of one part of a series."""
-
-    question = Text("Part {number} of {count}. {question}")
 
 
 class Series(Problem):
@@ -25,10 +18,8 @@ class Series(Problem):
     def __init__(self, problems: Sequence[Problem], position: int = 0) -> None:
         self.problems, self._position = problems, position
         self._current = current = problems[position]
-        numbered = SeriesTexts.question(number=position + 1, count=len(problems), question=current.question)
-        # A lecture poses only the first part, so that one has no number.
-        self.question = numbered if position else current.question
-        self.picture, self.fields, self.solution = current.picture, current.fields, current.solution
+        self.question, self.picture = current.question, current.picture
+        self.fields, self.solution = current.fields, current.solution
 
     def respond_with(self, misconception: Misconception) -> Response:
         return self._current.respond_with(misconception)

@@ -62,7 +62,7 @@ async def archive(
     table = csv.writer(index)
     table.writerow(COLUMNS)
     with ZipFile(sink, "w", ZIP_DEFLATED) as folder:
-        for job in _jobs(session, only):
+        for job in list_jobs(session, only):
             was_awake = session.known_room(job.room) is not None
             room = await session.woken(job.room)
             participant = job.member.name if names else job.member.pseudonym
@@ -90,7 +90,18 @@ async def archive(
     yield sink.take()
 
 
-def _jobs(session: ClassSession, only: Container[str] | None) -> Iterator[Job]:
+async def trace_of(session: ClassSession, signer: Signer, job: Job) -> str | None:
+    """Return the trace of a job's best branch, or None if its room is lost."""
+    room = await session.woken(job.room)
+    entry = max(_entries(job, room), key=lambda each: each.points or 0, default=None) if room is not None else None
+    if room is None or entry is None:
+        return None
+    header = header_of(room.id, room.lesson_name, job.member.name, entry.given_until, room.revision)
+    return signed_trace(room.session, entry.branch, signer, header, entry.extras)
+
+
+def list_jobs(session: ClassSession, only: Container[str] | None) -> Iterator[Job]:
+    """Yield the presenter's runs, and those of all students or of `only` some members."""
     state, presenter = session.state, session.state.presenter
     if presenter is not None:
         yield from (Job("class", presenter, each) for each in state.rounds)

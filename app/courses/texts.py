@@ -10,6 +10,7 @@ class CourseErrors(Texts):
     no_such_staff = Text("There is no such staff member in this course.")
     no_such_assignment = Text("There is no such assignment in this course.")
     no_report = Text("There is no report for this assignment yet.")
+    no_replay = Text("There is no such run, or it is too long to replay in a page.")
     staff_only = Text("Only the staff of this course can do this. Open your personal link first.")
     owner_only = Text("Only an owner of this course can do this.")
     not_identified = Text("This browser is not signed in to the course. Say who you are, or open your personal link.")

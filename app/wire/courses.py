@@ -419,6 +419,30 @@ class GradeDetails(Grade):
     notes: list[str]
 
 
+class RunSummary(TypedDict):
+    """A student's run: their `own`, the presenter's that they `followed`, or a `file`. `at` is the hand-in time."""
+
+    title: str
+    source: Literal["own", "followed", "file"]
+    at: int | None
+
+
+class AnsweredExercise(TypedDict):
+    """An exercise, with whether each of a student's finished problems was correct."""
+
+    id: str
+    title: str
+    level: int
+    results: list[bool | None]
+
+
+class Work(TypedDict):
+    """The work behind a grade, as staff see it."""
+
+    runs: list[RunSummary]
+    exercises: list[AnsweredExercise]
+
+
 class StudentPage(TypedDict):
     """A student's grades, for the student or for staff. `may_release` is false if a platform or proxy named them.
 

@@ -2,6 +2,13 @@
 
 from typing import Final
 
-from app.routes.courses import assignments, course, problems, roster, student
+from app.routes.courses import assignments, course, problems, review, roster, student
 
-ROUTERS: Final = (*course.ROUTERS, roster.roster_router, *assignments.ROUTERS, *student.ROUTERS, *problems.ROUTERS)
+ROUTERS: Final = (
+    *course.ROUTERS,
+    roster.roster_router,
+    *assignments.ROUTERS,
+    *student.ROUTERS,
+    *problems.ROUTERS,
+    review.review_router,
+)

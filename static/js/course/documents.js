@@ -424,6 +424,30 @@
  */
 
 /**
+ * A student's run: their `own`, the presenter's that they `followed`, or a `file`. `at` is the hand-in time.
+ * @typedef {object} RunSummary
+ * @property {string} title
+ * @property {"own"|"followed"|"file"} source
+ * @property {number|null} at
+ */
+
+/**
+ * An exercise, with whether each of a student's finished problems was correct.
+ * @typedef {object} AnsweredExercise
+ * @property {string} id
+ * @property {string} title
+ * @property {number} level
+ * @property {(boolean|null)[]} results
+ */
+
+/**
+ * The work behind a grade, as staff see it.
+ * @typedef {object} Work
+ * @property {RunSummary[]} runs
+ * @property {AnsweredExercise[]} exercises
+ */
+
+/**
  * A student's grades, for the student or for staff. `may_release` is false if a platform or proxy named them.
  *
  * `total` and `possible` cover the assignments that have a score or are missing.

@@ -4,6 +4,9 @@ import { at } from "../page/base.js";
 import { el, icon } from "../page/elements.js";
 import { doors as words } from "../words/en_class.js";
 
+/** Return whether a learning platform frames this page. Its cookies are then not sent from a new tab. */
+export const isFramed = () => globalThis.top !== globalThis.self;
+
 /** Return the URL of a course's page for its staff or for a student. @param {string} id @param {boolean} forStaff */
 export const courseUrl = (id, forStaff) => at(`/courses/${encodeURIComponent(id)}${forStaff ? "" : "/me"}`);
 

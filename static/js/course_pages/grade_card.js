@@ -4,12 +4,17 @@
 /** @import { Child } from "../page/elements.js" */
 
 import { shownDate } from "../course/dates.js";
-import { at } from "../page/base.js";
 import { el } from "../page/elements.js";
 import { common, grade as words } from "../words/en_courses.js";
-import { api, coursePath, reporting } from "./page.js";
+import { api, pageLink, reporting } from "./page.js";
 
-/** The IDs of the cards whose details are open, so that they stay open when the page is redrawn. @type {Set<string>} */
+/**
+ * @typedef {object} Extras
+ * @property {boolean} [open] whether the explanation is open at first
+ * @property {(path: string) => Promise<Node[]>} [loadMore] return more content for the explanation
+ */
+
+/** The paths of the grades whose details are open, so that they stay open when the page is redrawn. @type {Set<string>} */
 const expanded = new Set();
 
 /** Return what sets a grade apart, such as being late or corrected. @param {Cell} cell */
@@ -38,16 +43,17 @@ function reasonsTable(reasons) {
   return el("table", { class: "reasons", "aria-label": words.reasons }, ...groups);
 }
 
-/** Create the explanation of a grade, which is fetched when it is opened. @param {Grade} grade @param {string} path @param {boolean} open */
-function explanation({ assignment }, path, open) {
+/** Create the explanation of a grade, which is fetched when it is opened. @param {Grade} grade @param {string} path @param {Extras} extras */
+function explanation({ assignment }, path, { open, loadMore }) {
   const content = el("div");
   const summary = el("summary", { "aria-label": `${words.details}: ${assignment.title}` }, words.details);
   const node = el("details", { open: open || expanded.has(path) }, summary, el("p", { class: "muted" }, describeWeights(assignment)), content);
   node.addEventListener("toggle", reporting(async () => {
     if (!node.open) return expanded.delete(path);
     expanded.add(path);
-    const { reasons, notes } = /** @type {GradeDetails} */ (await api("GET", path));
-    content.replaceChildren(...notes.map((note) => el("p", { class: "strip err" }, note)), ...(reasons.length > 0 ? [reasonsTable(reasons)] : []));
+    /** @type {[GradeDetails, Node[]|undefined]} */
+    const [{ reasons, notes }, more = []] = await Promise.all([api("GET", path), loadMore?.(path)]);
+    content.replaceChildren(...notes.map((note) => el("p", { class: "strip err" }, note)), ...more, reasons.length > 0 ? reasonsTable(reasons) : "");
   }));
   return node;
 }
@@ -86,18 +92,17 @@ function staffNotes({ extension, correction, computed }) {
  * @param {Grade} grade
  * @param {string} path the grade's route within the course
  * @param {Child[]} actions
- * @param {boolean} [open] whether the explanation is open at first
+ * @param {Extras} [extras]
  */
-export function gradeCard(grade, path, actions, open = false) {
-  const { id, title } = grade.assignment;
-  const report = grade.has_report && el("a", { class: "btn", href: at(`/api${coursePath}${path}/report`), target: "_blank", "aria-label": `${words.report}: ${title}` }, words.report);
+export function gradeCard(grade, path, actions, extras = {}) {
+  const { title } = grade.assignment;
   return el(
     "li",
-    { class: "grade-card", id: `grade-${id}` },
+    { class: "grade-card" },
     el("div", { class: "course-title" }, el("h3", {}, title), el("p", { class: "muted" }, facts(grade))),
+    el("div", { class: "course-actions" }, grade.has_report && pageLink(`${path}/report`, words.report, title), ...actions),
     score(grade),
-    el("div", { class: "course-actions" }, report, ...actions),
     ...staffNotes(grade),
-    explanation(grade, path, open),
+    explanation(grade, path, extras),
   );
 }

@@ -5,6 +5,7 @@
 import { ApiError, ask } from "../course/api.js";
 import { byId } from "../course/form.js";
 import { showLink } from "../course/link_dialog.js";
+import { isFramed } from "../course/way_back.js";
 import { at } from "../page/base.js";
 import { el } from "../page/elements.js";
 import { common as words } from "../words/en_courses.js";
@@ -77,6 +78,10 @@ export function showError(error) {
   if (!(error instanceof ApiError)) throw error;
   main.replaceChildren(emptyPage(error.message, error.then, el("a", { class: "btn", href: at("/courses") }, words.allCourses)));
 }
+
+/** Create a link to a route that returns a page of its own, such as a report. @param {string} path @param {string} label @param {string} subject */
+export const pageLink = (path, label, subject) =>
+  el("a", { class: "btn", href: at(`/api${coursePath}${path}`), "aria-label": `${label}: ${subject}`, ...(isFramed() ? { download: `${label}.html` } : { target: "_blank" }) }, label);
 
 /** Show a link with its QR code. @param {string} title @param {string} text @param {string} path */
 export function showPath(title, text, path) {

@@ -5,6 +5,7 @@
 import { el, icon, setAttribute, setText } from "../../page/elements.js";
 import { dash as words, grading, moving } from "../../words/en_class.js";
 import { createConfirmButton } from "../../course/confirm_button.js";
+import { isFramed } from "../../course/way_back.js";
 
 /** @param {Dash} dash */
 function describeAudience({ students, follow }) {
@@ -70,7 +71,7 @@ export function createHead(root, ask, { lab, projector: projectorUrl, traces, gr
   const lock = el("button", { class: "btn", type: "button", title: words.lockSays }, icon("lock"), words.lock);
   const end = createConfirmButton(words.end, words.endSure, () => ask({ type: "end" }));
   const erase = createConfirmButton(words.erase, words.eraseSure, () => ask({ type: "delete" }));
-  const labLink = el("a", { class: "btn primary", href: lab, target: "_blank" }, icon("play"), words.openLab);
+  const labLink = el("a", { class: "btn primary", href: lab, target: !isFramed() && "_blank" }, icon("play"), words.openLab);
   const move = el("button", { class: "btn", type: "button", title: moving.openSays, "aria-haspopup": "dialog" }, icon("nexti"), moving.open);
   const grades = el("button", { class: "btn", type: "button", title: grading.openSays, "aria-haspopup": "dialog" }, grading.open);
   const projector = el("a", { class: "btn", href: projectorUrl, target: "_blank" }, icon("cast"), words.projector);

@@ -24,13 +24,17 @@ function newDraft(kind) {
 
 /** @param {Draft} draft */
 function dateFields(draft) {
-  const names = /** @type {const} */ (["opens", "due", "closes"]);
-  const inputs = names.map((name) => textInput({ type: "datetime-local", value: typedDate(draft[name]), max: "2999-12-31T23:59" }));
+  // A quiz accepts no late work, because its feedback appears when it is due.
+  const isQuiz = draft.kind === "quiz" && (draft.closes ?? draft.due) === draft.due;
+  /** @type {("opens"|"due"|"closes")[]} */
+  const names = isQuiz ? ["opens", "due"] : ["opens", "due", "closes"];
+  const hints = { ...words.dateHints, ...(isQuiz && { due: words.quizDueHint }), ...(draft.kind === "practice" && { closes: words.practiceClosesHint }) };
+  const inputs = names.map((name) => textInput({ type: "datetime-local", value: typedDate(draft[name]), required: isQuiz && name === "due", max: "2999-12-31T23:59" }));
   const late = numberInput(draft.late_per_day, { max: 100, required: true });
   // The fields drop the seconds, which must not count as a change.
   const dates = () => names.map((name, i) => [name, inputs[i].value === typedDate(draft[name]) ? draft[name] : dateIn(inputs[i].value)]);
   return {
-    node: fieldset(words.dates, fieldRow(...names.map((name, i) => field(words.dateLabels[name], inputs[i], words.dateHints[name])), field(words.late, late))),
+    node: fieldset(words.dates, fieldRow(...names.map((name, i) => field(words.dateLabels[name], inputs[i], hints[name])), !isQuiz && field(words.late, late))),
     values: () => ({ ...Object.fromEntries(dates()), late_per_day: late.valueAsNumber }),
   };
 }

@@ -5,12 +5,14 @@
 
 import { shownDate } from "../../course/dates.js";
 import { el } from "../../page/elements.js";
-import { changes as words } from "../../words/en_courses.js";
+import { changes as words, common, settings } from "../../words/en_courses.js";
 import { button } from "../forms.js";
 import { api, reporting } from "../page.js";
 import { backLink, simpleTable, viewHead } from "./view.js";
 
 const DATES = new Set(["opens", "due", "closes", "ends"]);
+/** @type {Record<string, Record<string, string>>} */
+const NAMED_VALUES = { kind: common.kinds, role: common.roles, asks: settings.asks };
 
 /** @param {string} name @param {unknown} value @returns {string} */
 function formatValue(name, value) {
@@ -19,7 +21,7 @@ function formatValue(name, value) {
   if (typeof value === "number" && DATES.has(name)) return shownDate(value);
   if (Array.isArray(value)) return value.map((item) => formatValue(name, item)).join("; ");
   if (typeof value === "object") return Object.entries(value).map(([key, item]) => `${key} ${formatValue(key, item)}`).join(", ");
-  return String(value);
+  return String(NAMED_VALUES[name]?.[String(value)] ?? value);
 }
 
 /** @param {Change} change */

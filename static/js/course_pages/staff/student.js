@@ -11,6 +11,7 @@ import { gradeCard } from "../grade_card.js";
 import { api, reporting, say, showPath } from "../page.js";
 import { standingOf, studentFields } from "./roster.js";
 import { backLink, viewHead } from "./view.js";
+import { workOf } from "./work.js";
 
 /** @param {Grade} grade @param {string} path @param {() => void} onDone */
 function extend({ assignment, extension, due }, path, onDone) {
@@ -44,7 +45,7 @@ function card({ refresh, args }, student, grade) {
   const onDone = () => refresh().then(() => say(common.saved));
   const action = (/** @type {string} */ label, /** @type {typeof extend} */ open) => button(label, () => open(grade, path, onDone), { "aria-label": `${label}: ${title}` });
   const isCurrent = id === args[1];
-  const node = gradeCard(grade, path, [(due ?? closes) !== null && action(words.extend, extend), action(words.correct, correct)], isCurrent);
+  const node = gradeCard(grade, path, [(due ?? closes) !== null && action(words.extend, extend), action(words.correct, correct)], { open: isCurrent, loadMore: workOf });
   node.classList.toggle("current", isCurrent);
   return node;
 }

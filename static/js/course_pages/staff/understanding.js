@@ -3,10 +3,10 @@
 /** @import { MisconceptionSummary, OutcomeSummary, Understanding } from "../../course/documents.js" */
 
 import { el } from "../../page/elements.js";
-import { fetchProblemSheets } from "../../page/load_stylesheet.js";
 import { understanding as words } from "../../words/en_courses.js";
 import { button } from "../forms.js";
 import { api, follow, reporting } from "../page.js";
+import { showAnswer } from "./answer.js";
 import { meter, viewHead } from "./view.js";
 
 /** @param {OutcomeSummary} outcome */
@@ -22,14 +22,11 @@ function outcomeRow({ title, students, mastered, attempts, correct, levels }) {
   );
 }
 
-/** Create a student's wrong answer, which is drawn when it is opened. @param {{part: any, response: any, verdict: any}} example */
+/** Create an example of the wrong answer, which is drawn when it is opened. @param {NonNullable<MisconceptionSummary["example"]>} example */
 function exampleOf({ part, response, verdict }) {
   const place = el("div", { class: "course-example" });
   const node = el("details", {}, el("summary", {}, words.example), place);
-  node.addEventListener("toggle", async () => {
-    const [{ mountProblem }] = await Promise.all([import("../../practice/problem.js"), fetchProblemSheets()]);
-    mountProblem(place, part, { results: [{ response, verdict }] });
-  }, { once: true });
+  node.addEventListener("toggle", () => showAnswer(place, part, [{ response, verdict }]), { once: true });
   return node;
 }
 

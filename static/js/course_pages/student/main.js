@@ -49,27 +49,27 @@ function section(title, grades) {
 /** Order a running lecture first, and the rest by due date. @param {Grade} grade */
 const urgency = ({ assignment, due }) => (assignment.kind === "lecture" ? 0 : due ?? Number.MAX_SAFE_INTEGER);
 
+/** Return a grade's state, but treat graded work as finished after its due date, even if late work is accepted. @param {Grade} grade */
+const phaseOf = ({ state, due, points }) => (state === "open" && points !== null && due !== null && due * 1000 < Date.now() ? "closed" : state);
+
 /** Fetch, draw and return the grades. */
 async function showGrades() {
   const page = /** @type {StudentPage} */ (await api("GET", "/me"));
-  const { course, grades } = page;
-  const inState = (/** @type {Grade["state"]} */ wanted) => grades.filter(({ state }) => state === wanted);
-  // Work that is not due or not graded yet would make every student's total look poor.
-  const counted = grades.filter(({ points, status }) => points !== null || status === "missing");
-  const possible = counted.reduce((sum, grade) => sum + grade.possible, 0);
+  const { course, grades, total, possible } = page;
+  const inPhase = (/** @type {Grade["state"]} */ wanted) => grades.filter((grade) => phaseOf(grade) === wanted);
   redraw(
     main,
     el(
       "header",
       { class: "course-head" },
       el("div", {}, el("h1", { tabindex: -1 }, course.title), identityLine(page, start)),
-      possible > 0 && el("p", { class: "course-total" }, el("b", { class: "num" }, common.outOf(page.total, possible)), el("span", { class: "muted" }, words.soFar)),
+      possible > 0 && el("p", { class: "course-total" }, el("b", { class: "num" }, common.outOf(total, possible)), el("span", { class: "muted" }, words.soFar)),
     ),
     course.expires_soon && el("p", { class: "strip err" }, el("b", {}, common.deletion(shownDay(course.expires_at))), el("span", {}, words.saveReports)),
     grades.length === 0 && el("p", { class: "card course-empty" }, words.nothingYet),
-    section(words.open, inState("open").sort((a, b) => urgency(a) - urgency(b))),
-    section(words.upcoming, inState("scheduled")),
-    section(words.finished, inState("closed").reverse()),
+    section(words.open, inPhase("open").sort((a, b) => urgency(a) - urgency(b))),
+    section(words.upcoming, inPhase("scheduled")),
+    section(words.finished, inPhase("closed").reverse()),
     el("footer", { class: "course-foot" }, accountButtons(start), el("p", { class: "faint" }, common.deletion(shownDay(course.expires_at)))),
   );
   poll(grades.some(({ status }) => status === "grading") ? showGrades : null);

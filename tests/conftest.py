@@ -19,8 +19,10 @@ from app.memory import tune_garbage_collector
 from app.monitoring.logging_json import JsonFormatter
 from app.own_raft import earlier_failures
 from tests import worker_pools
+from tests.servers import Postgres, not_installed
 from tools import browser
 from tools.environment import ROOT
+from tools.packages import SERVERS
 
 NO_CHROMIUM = "no Chromium that can be driven: name one with ORBITAL_CHROMIUM, or let `make test` get one"
 MAX_WORKERS = 8
@@ -76,6 +78,7 @@ def pytest_sessionfinish() -> None:
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--quick", action="store_true", help="run the checks and the fast tests only, without a browser")
+    parser.addoption("--two-servers", action="store_true", help="let `serve` start two servers behind nginx")
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -119,9 +122,27 @@ def chromium() -> Path:
     return found
 
 
+@pytest.fixture(scope="session")
+def postgres() -> Iterator[Postgres]:
+    """Start PostgreSQL, or skip the test if it is not installed."""
+    with Postgres.running() as server:
+        yield server
+
+
+@pytest.fixture
+def database(postgres: Postgres) -> str:
+    """Return the URL of an empty database."""
+    return postgres.create_database()
+
+
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
-    """Report skipped browser tests prominently, because a skip is easy to overlook."""
+    """Report tests that lack a browser or a server prominently, because a skip is easy to overlook."""
     skipped = [report for report in terminalreporter.stats.get("skipped", []) if NO_CHROMIUM in str(report.longrepr)]
     if skipped:
         terminalreporter.section("THE BROWSER TESTS DID NOT RUN", red=True, bold=True)
         terminalreporter.line(f"{len(skipped)} tests: {NO_CHROMIUM}")
+    for program, package in SERVERS.items():
+        reason = not_installed(program)
+        if count := sum(reason in str(report.longrepr) for report in terminalreporter.stats.get("skipped", [])):
+            terminalreporter.section(f"THE TESTS WITH {package.upper()} DID NOT RUN", red=True, bold=True)
+            terminalreporter.line(f"{count} tests: {reason}")

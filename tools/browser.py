@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Final
 
 from tools.environment import Environment, succeeds, tell
+from tools.packages import attempt, install, may_install
 
 WINDOWLESS: Final = "chromium-headless-shell"
 """The headless build of Chromium, which needs about a third less processor time."""
@@ -20,7 +21,6 @@ from playwright.sync_api import sync_playwright
 with sync_playwright() as playwright:
     print(playwright.chromium.executable_path)
 """
-TIMEOUT_SECONDS: Final = 600
 
 
 def find(python: str | Path = sys.executable, *, windowless: bool = False) -> Path | None:
@@ -52,7 +52,7 @@ def need(environment: Environment, *, windowless: bool = False) -> None:
         _from_distribution(WINDOWLESS)
     if _is_ready(environment, windowless):
         return
-    if _may_install():
+    if may_install():
         _from_distribution("chromium")
     if not _is_ready(environment, windowless):
         _from_playwright(environment)
@@ -68,11 +68,7 @@ def _lacks_windowless() -> bool:
     if {"ORBITAL_CHROMIUM", "ORBITAL_OFFLINE"} & os.environ.keys() or shutil.which(WINDOWLESS) is not None:
         return False
     # Check the package lists first, or every run would attempt an install that must fail.
-    return _may_install() and succeeds(["apt-cache", "show", WINDOWLESS])
-
-
-def _may_install() -> bool:
-    return sys.platform == "linux" and os.geteuid() == 0 and shutil.which("apt-get") is not None
+    return may_install() and succeeds(["apt-cache", "show", WINDOWLESS])
 
 
 def _is_ready(environment: Environment, windowless: bool) -> bool:
@@ -81,39 +77,13 @@ def _is_ready(environment: Environment, windowless: bool) -> bool:
 
 def _from_distribution(chromium: str) -> None:
     tell(f"installing the distribution's {chromium} for the browser tests")
-    apt = ("apt-get", "-qq", "-o", "DPkg::Lock::Timeout=300")
     # Pages need a font, and Playwright's driver needs libatomic1.
-    packages = (chromium, "fonts-liberation", "libatomic1")
-    if _attempt(*apt, "update"):
-        _attempt(*apt, "install", "-y", "--no-install-recommends", *packages)
+    install(chromium, "fonts-liberation", "libatomic1")
 
 
 def _from_playwright(environment: Environment) -> None:
     tell("asking Playwright for a Chromium for the browser tests")
-    _attempt(environment.python, "-m", "playwright", "install", "chromium")
-
-
-def _attempt(*command: str | Path) -> bool:
-    """Run a command and return whether it succeeded. On failure, print the end of its output."""
-    variables = {**os.environ, "DEBIAN_FRONTEND": "noninteractive"}
-    try:
-        ended = subprocess.run(
-            command,
-            check=False,
-            stdin=subprocess.DEVNULL,
-            stdout=subprocess.PIPE,
-            stderr=subprocess.STDOUT,
-            text=True,
-            env=variables,
-            timeout=TIMEOUT_SECONDS,
-        )
-    except subprocess.TimeoutExpired:
-        tell(f"that took longer than {TIMEOUT_SECONDS} s")
-        return False
-    if ended.returncode != 0:
-        for line in ended.stdout.splitlines()[-3:]:
-            tell(f"  {line}")
-    return ended.returncode == 0
+    attempt(environment.python, "-m", "playwright", "install", "chromium")
 
 
 def _playwrights(python: str | Path) -> str | None:

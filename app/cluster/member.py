@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import logging
+import os
 from collections.abc import AsyncIterator, Callable
 from time import monotonic, time
 from typing import Final
@@ -188,6 +189,7 @@ class Member:
                 journal.close()
             raise
         self._journal, self._is_resigning = journals[0], False
+        self._log.info("joined the cluster", extra={"fence": self._journal.fence, "pid": os.getpid()})
         context = self.context
         for registry in (context.classes, context.homework):
             registry.is_code_taken = lambda kind, code: self._leases.exists(code_name(kind, code))

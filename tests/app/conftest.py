@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import threading
 from collections.abc import Callable, Iterator
+from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
 
@@ -16,6 +17,7 @@ from app.server import LabServer, configure, listen
 from app.settings import Settings
 from tests.app.browser import Browser
 from tests.app.line import Served
+from tests.cluster.servers import two_servers
 
 MakeSettings = Callable[..., Settings]
 Serve = Callable[..., Served]
@@ -47,8 +49,13 @@ def client(app: FastAPI) -> Browser:
 
 
 @pytest.fixture
-def serve(make_settings: MakeSettings) -> Iterator[Serve]:
+def serve(make_settings: MakeSettings, request: pytest.FixtureRequest) -> Iterator[Serve]:
     """Return a function that starts a server on a free loopback port. Servers stop after the test."""
+    if request.config.option.two_servers or request.node.get_closest_marker("two_servers"):
+        with ExitStack() as stack:
+            url = request.getfixturevalue("database")
+            yield lambda **values: stack.enter_context(two_servers(make_settings(database=url, **values)))
+        return
     running: list[Served] = []
 
     def start(**values: Any) -> Served:

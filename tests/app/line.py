@@ -19,6 +19,7 @@ from websockets.sync.client import ClientConnection, connect
 from websockets.typing import Origin, Subprotocol
 
 from app.context import Context
+from app.live.room import Room
 from app.wire import PROTOCOL
 
 Frame = dict[str, Any]
@@ -101,6 +102,10 @@ class Served:
     def run(self, work: Coroutine[Any, Any, T]) -> T:
         """Run a coroutine on the server's event loop and return its result."""
         return asyncio.run_coroutine_threadsafe(work, self.server.servers[0].get_loop()).result(PATIENCE_S)
+
+    def room(self, identity: str) -> Room:
+        """Return a loaded room."""
+        return self.context.rooms.find(identity)
 
     def stop(self) -> None:
         """Shut the server down gracefully and wait for it to exit."""

@@ -1,4 +1,4 @@
-"""Durability of the SQLite journal across restarts, full disks and file corruption."""
+"""Durability of the journal across restarts, full disks and file corruption."""
 
 from __future__ import annotations
 
@@ -19,19 +19,26 @@ from app.journal.lock import FolderLock, FolderTaken
 from app.journal.store import MAX_ROWS
 from tests.app.waiting import wait_until
 from tests.app.watching import timed
+from tests.cluster.servers import postgres_journal
 
 Open = Callable[[], SqliteJournal]
 
 
+on_both = pytest.mark.parametrize(
+    "open_journal", ["sqlite", pytest.param("postgres", marks=pytest.mark.slow)], indirect=True
+)
+
+
 @pytest.fixture
-def open_journal(tmp_path: Path) -> Iterator[Open]:
+def open_journal(tmp_path: Path, request: pytest.FixtureRequest) -> Iterator[Open]:
     """Return a function that closes the previous journal and reopens it in the same folder."""
     opened: list[SqliteJournal] = []
+    url = request.getfixturevalue("database") if getattr(request, "param", "") == "postgres" else ""
 
     def make() -> SqliteJournal:
         for journal in opened:
             journal.close()
-        opened[:] = [SqliteJournal(tmp_path)]
+        opened[:] = [postgres_journal(url) if url else SqliteJournal(tmp_path)]
         return opened[0]
 
     yield make
@@ -51,6 +58,7 @@ def fill(journal: SqliteJournal, stream: str, count: int, size: int = 200) -> No
     write(journal, *(record(stream, number, text="x" * size) for number in range(count)))
 
 
+@on_both
 def test_records_are_read_in_write_order(open_journal: Open) -> None:
     journal = open_journal()
     write(journal, record("room:a", 0), record("room:b", 0))
@@ -59,12 +67,14 @@ def test_records_are_read_in_write_order(open_journal: Open) -> None:
     assert journal.read("room:c") == []
 
 
+@on_both
 def test_records_survive_reopening(open_journal: Open) -> None:
     write(open_journal(), record("room:a", 0))
     write(open_journal(), record("room:a", 1))
     assert open_journal().read("room:a") == [record("room:a", 0), record("room:a", 1)]
 
 
+@on_both
 def test_streams_are_listed_in_creation_order(open_journal: Open) -> None:
     journal = open_journal()
     write(journal, *(record(stream, 0) for stream in ("room:z", "class:k", "room:a", "roomy:x")), record("room:z", 1))
@@ -73,6 +83,7 @@ def test_streams_are_listed_in_creation_order(open_journal: Open) -> None:
     assert all(written > 1_600_000_000 for written in journal.last_written("room:").values())
 
 
+@on_both
 def test_replaced_stream_accepts_further_records(open_journal: Open) -> None:
     journal = open_journal()
     fill(journal, "room:a", 100)
@@ -96,17 +107,18 @@ def test_forgotten_stream_is_erased_from_disk(open_journal: Open, tmp_path: Path
     assert journal.read("room:a") == [record("room:a", 7)]
 
 
+@on_both
 def test_concurrent_writes_share_commits(open_journal: Open) -> None:
     journal = open_journal()
     commits = 0
-    store = journal._store.write
+    store = journal._apply
 
     def counted(doings: Any) -> None:
         nonlocal commits
         commits += 1
         store(doings)
 
-    journal._store.write = counted  # type: ignore[method-assign]
+    journal._apply = counted  # type: ignore[method-assign]
 
     async def everybody() -> None:
         await asyncio.gather(*(journal.write(record(f"room:{number}", 0)) for number in range(500)))
@@ -116,20 +128,22 @@ def test_concurrent_writes_share_commits(open_journal: Open) -> None:
     assert commits < 50
 
 
+@on_both
 def test_deferred_writes_are_flushed_on_close(open_journal: Open) -> None:
     open_journal().write_soon(record("room:a", 0))
     assert open_journal().read("room:a") == [record("room:a", 0)]
 
 
+@on_both
 def test_deferred_writes_are_batched(open_journal: Open, monkeypatch: pytest.MonkeyPatch) -> None:
     journal, commits = open_journal(), []
-    wrote = journal._store.write
+    wrote = journal._apply
 
     def count(doings: Any) -> None:
         commits.append(1)
         wrote(doings)
 
-    monkeypatch.setattr(journal._store, "write", count)
+    monkeypatch.setattr(journal, "_apply", count)
     for number in range(200):
         journal.write_soon(record("room:a", number))
     write(journal, record("room:a", 200))
@@ -137,8 +151,9 @@ def test_deferred_writes_are_batched(open_journal: Open, monkeypatch: pytest.Mon
     assert len(commits) < 100
 
 
-def test_closed_journal_rejects_writes(open_journal: Open, tmp_path: Path) -> None:
-    journal = SqliteJournal(tmp_path)
+@on_both
+def test_closed_journal_rejects_writes(open_journal: Open) -> None:
+    journal = open_journal()
     journal.close()
     with pytest.raises(JournalError, match="the server is stopping"):
         write(journal, record("room:a", 0))
@@ -328,6 +343,7 @@ def test_data_folder_lock_is_released_when_its_process_is_killed(tmp_path: Path)
     FolderLock(tmp_path).release()
 
 
+@on_both
 def test_unserializable_record_does_not_affect_other_writes(open_journal: Open) -> None:
     journal = open_journal()
     for beyond in (2**64, "\ud800"):
@@ -378,6 +394,7 @@ def test_journal_files_are_readable_only_by_their_owner(tmp_path: Path) -> None:
         os.umask(before)
 
 
+@on_both
 def test_large_commit_preserves_order_around_a_replaced_stream(open_journal: Open) -> None:
     journal = open_journal()
     many = [record("room:b", number) for number in range(2 * MAX_ROWS + 1)]

@@ -3,17 +3,13 @@
 `tools/golden_data.py` recorded the archives, each with its release.
 """
 
-import csv
-import io
 import json
-from pathlib import Path
-from zipfile import ZipFile
 
 import pytest
 
 from app.cli import main
 from app.lessons import load
-from tests.app.classmates import person
+from tests.app.released_data import FOREVER, check_unchanged, unpack
 from tests.course import course
 from tests.lessons.edits import edited_course
 
@@ -22,14 +18,11 @@ pytestmark = [
     pytest.mark.parametrize("release", ["695e81e", "736d5e8"]),
     pytest.mark.parametrize("lessons", ["as shipped", "edited"], indirect=True),
 ]
-FOREVER = {"keep_days": 36_500, "grade_days": 36_500}
 
 
 @pytest.fixture
 def expected(release, tmp_path):
-    with ZipFile(Path("tests/golden") / f"data-{release}.zip") as archive:
-        archive.extractall(tmp_path)
-    return json.loads((tmp_path / "expected.json").read_text(encoding="utf-8"))
+    return unpack(release, tmp_path)
 
 
 @pytest.fixture(scope="module")
@@ -45,30 +38,7 @@ def lessons(request, tmp_path_factory):
 
 def test_rooms_class_and_homework_are_unchanged(expected, lessons, serve) -> None:
     served = serve(**FOREVER, **({"lessons_dir": lessons} if lessons else {}))
-    teacher = person(served)
-    for name, then in expected["rooms"].items():
-        teacher.ask("GET", f"/api/rooms/{then['room']}?key={then['key']}")
-        room = served.context.rooms.find(then["room"])
-        goals = room.guide.goals(room.branch)
-        assert room.standing is None, name
-        assert [goals.points, goals.possible_points] == then["points"], name
-        assert {goal.id: goal.met_at_position for goal in goals.goals} == then["goals"], name
-        assert {key: list(answer) for key, answer in room.guide.answers(room.branch).items()} == then["answers"], name
-
-    teacher.ask("POST", "/api/instructor", {"key": expected["instructor_key"]})
-    path = f"/api/classes/{expected['class']['id']}"
-    teacher.ask("POST", f"{path}/owner", {})
-    table = teacher.client.get(f"{path}/gradebook?names=true").raise_for_status().content.decode("utf-8-sig")
-    rows = csv.DictReader(io.StringIO(table))
-    points = [[row[column] for column in ("student", "scenario", "item", "points", "worth")] for row in rows]
-    # The first release also graded the presenter.
-    assert sorted(points) == sorted(row[:5] for row in expected["class"]["gradebook"] if row[0] != "instructor")
-
-    if expected["homework"] is not None:
-        totals = teacher.ask("POST", f"/api/homework/{expected['homework']['id']}/grades", {"form": "totals"})
-        scores = {each["student"]: [each["score"], each["possible"]] for each in totals["students"]}
-        assert scores == expected["homework"]["scores"]
-        assert not any(each["problems"] for each in totals["students"])
+    check_unchanged(expected, served)
 
 
 def test_traces_get_the_same_grades(expected, lessons, tmp_path, capsys) -> None:

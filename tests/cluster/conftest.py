@@ -1,0 +1,3 @@
+"""Fixtures for tests of several servers."""
+
+from tests.app.conftest import make_settings, serve  # noqa: F401 - fixtures

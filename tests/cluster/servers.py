@@ -1,0 +1,125 @@
+"""Servers that share a database: in threads of the test, or as processes that a test can kill."""
+
+import json
+import secrets
+import signal
+import subprocess
+import sys
+import threading
+from contextlib import ExitStack, closing, contextmanager
+from pathlib import Path
+
+import httpx
+
+from app.cluster.database import Database
+from app.cluster.journal import PostgresJournal
+from app.cluster.shared_files import SharedFiles
+from app.cluster_server import ClusterServer
+from app.server import listen
+from tests.app.line import PATIENCE_S, Served
+from tests.app.waiting import wait_until
+from tests.servers import free_port, nginx
+
+
+def postgres_journal(url, lease_s=PATIENCE_S):
+    with closing(Database(url)) as database:
+        database.prepare()
+    return PostgresJournal(url, "127.0.0.1:0", lease_s)
+
+
+def create_keys(url, folder):
+    """Prepare a database as `serve` does, and return the instructor key if it is new."""
+    with closing(Database(url)) as database:
+        database.prepare()
+        return SharedFiles(database, folder).open()
+
+
+class Balanced(Served):
+    """Two servers behind nginx. A test that looks inside gets the server that holds the most."""
+
+    def __init__(self, port, servers):
+        self.port, self.servers, self.lines = port, servers, ExitStack()
+
+    @property
+    def holder(self):
+        return max(self.servers, key=lambda each: len(each.server.context.journal.held))
+
+    context = property(lambda self: self.holder.server.context)
+    server = property(lambda self: self.holder.server)
+
+    def room(self, identity):
+        (rooms,) = [each.server.context.rooms for each in self.servers if each.server.context.rooms.is_awake(identity)]
+        return rooms.find(identity)
+
+    def stop(self):
+        self.lines.close()
+        for each in self.servers:
+            each.server.should_exit = True
+        for each in self.servers:
+            each.stop()
+            assert not each.thread.is_alive(), "the server did not stop"
+
+
+@contextmanager
+def two_servers(settings):
+    """Run two servers, each with a data folder of its own, behind nginx."""
+    folder = settings.data_dir.with_name(f"cluster-{secrets.token_hex(4)}")
+    instructor_key = create_keys(settings.database, folder / "0")
+    servers = []
+    for number in range(2):
+        # A lease must not expire because the machine is busy.
+        own = settings.model_copy(update={"data_dir": folder / str(number), "lease_seconds": PATIENCE_S})
+        server, listener = ClusterServer(own), listen(own)
+        server.context.classes.instructor.fresh = instructor_key
+        thread = threading.Thread(target=server.run, args=([listener, server.peer_listener],), daemon=True)
+        thread.start()
+        servers.append(Served(listener.getsockname()[1], server.context, server, thread))
+    balanced = Balanced(0, servers)
+    with ExitStack() as stack:
+        stack.callback(balanced.stop)
+        balanced.port = stack.enter_context(nginx(folder / "nginx", [each.port for each in servers]))
+        yield balanced
+
+
+class ServerProcess:
+    """An `orbital-raft serve --database` process that keeps its port across restarts."""
+
+    def __init__(self, folder, url, *options):
+        self.folder, self.port, self._process = folder, free_port(), None
+        self._options = ["--database", url, "--port", str(self.port), "--data-dir", folder / "data", *options]
+        folder.mkdir(parents=True)
+
+    def start(self):
+        with (self.folder / "log").open("ab") as log:
+            command = [Path(sys.executable).with_name("orbital-raft"), "serve", *self._options]
+            self._process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+
+    @property
+    def log(self):
+        return (self.folder / "log").read_text()
+
+    def last_logged(self, text):
+        """Return the time of the last log line that contains a text, or ""."""
+        return max((json.loads(line)["time"] for line in self.log.splitlines() if text in line), default="")
+
+    def started_processes(self):
+        """Return the IDs of the processes that have started to serve."""
+        return list({json.loads(line)["pid"] for line in self.log.splitlines() if "joined the cluster" in line})
+
+    def wait_until_ready(self, client):
+        def is_ready():
+            assert self._process.poll() is None, self.log
+            try:
+                return client.get(f"http://127.0.0.1:{self.port}/readyz").status_code == 200
+            except httpx.TransportError:
+                return False
+
+        wait_until(is_ready)
+
+    def send_signal(self, number):
+        self._process.send_signal(number)
+
+    def stop(self, number=signal.SIGKILL):
+        """Send a signal, and return the exit code."""
+        self.send_signal(number)
+        return self._process.wait(PATIENCE_S)

@@ -172,7 +172,7 @@ class _Run:
             self.run.do(f"timeout {self.name}")
         if stage == "second timeout":
             self._take_turn(_Offer(LocalEvent.TIMEOUT, f"timeout {self.name}"))
-        if stage == "leader":
+        elif stage == "leader":
             self._deliver([(other, self.player) for other in self.others])
             self._write()
             self._repair()

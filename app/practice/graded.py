@@ -13,6 +13,7 @@ from app.practice.exercises import Exercise, Outcome
 from app.practice.jobs import Answer, JudgedPart
 from app.practice.seeds import secret_key
 from app.practice.service import Practice, check_type_name
+from app.practice.targeting import open_misconception
 from app.practice.texts import GradedErrors
 from app.security import Signer
 from app.wire.problems import ExerciseProgress
@@ -94,7 +95,8 @@ class GradedProblems:
         elif judged := await self._restore(attempt):
             results = [{"response": each.response, "verdict": _verdict(problems, each)} for each in judged]
             return {"part": judged[0].part, "results": results, "sent": None}
-        return {"part": await self._practice.pose(self._key(problems, exercise, number)), "results": [], "sent": None}
+        key = await self._key(problems, exercise, number)
+        return {"part": await self._practice.pose(key), "results": [], "sent": None}
 
     async def answer(
         self, problems: ProblemSet, exercise: Exercise, number: int, answers: Sequence[Answer], now_s: int
@@ -106,10 +108,11 @@ class GradedProblems:
         store, student = problems.store, problems.student
         async with store.lock(student):
             _check_current(problems, exercise, number)
-            key, attempt = self._key(problems, exercise, number), store.read(student, exercise.id, number)
+            attempt = store.read(student, exercise.id, number)
             earlier = _answers(await self._restore(attempt)) if attempt is not None else []
             if len(answers) != len(earlier) + 1:
                 raise _already_answered()
+            key = attempt.key if attempt is not None and earlier else await self._key(problems, exercise, number)
             judged = await self._practice.judge(key, [*earlier, answers[-1]])
             attempt = Attempt.of(key, judged, now_s)
             await store.add(
@@ -120,16 +123,20 @@ class GradedProblems:
     async def preview(self, problems: ProblemSet, exercise: Exercise, number: int, answer: Answer) -> Document:
         """Describe an unfinished answer, such as a puzzle's run so far. This is not an attempt."""
         _check_current(problems, exercise, number)
-        return await self._practice.preview(self._key(problems, exercise, number), answer)
+        return await self._practice.preview(await self._key(problems, exercise, number), answer)
 
-    def _key(self, problems: ProblemSet, exercise: Exercise, number: int) -> ProblemKey:
+    async def _key(self, problems: ProblemSet, exercise: Exercise, number: int) -> ProblemKey:
+        """Derive a problem's key. After a recognised mistake, choose a problem that the same mistake gets wrong."""
         salt = problems.store.salt(problems.student)
         if not salt:
             raise RequestError("not_posed", GradedErrors.not_posed(), where="number", status=409)
         levels = check_type_name(exercise.type).levels
         scope = f"{problems.store.scope} {exercise.id} {salt}"
         key = secret_key(self._signer, scope, problems.student, exercise.type, exercise.level, number)
-        return with_topic(key, exercise.topic) if exercise.topic in levels[exercise.level - 1].topics else key
+        if exercise.topic in levels[exercise.level - 1].topics:
+            return with_topic(key, exercise.topic)
+        mistake = open_misconception(problems.outcomes(exercise)[: number - 1], exercise.type, exercise.level)
+        return await self._practice.target(key, mistake)
 
     async def _restore(self, attempt: Attempt) -> Sequence[JudgedPart]:
         """Judge a stored attempt again, which adds translations and demonstrations.

@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from app.practice.attempts import Attempt
+from app.practice.exercises import Outcome
 
 
-def open_misconception(attempts: Sequence[Attempt], type_name: str, level: int) -> str | None:
+def open_misconception(attempts: Sequence[Attempt | Outcome], type_name: str, level: int) -> str | None:
     """Return the misconception that the next problem of a level must expose, given attempts from oldest to newest.
 
     It is the latest one since the last correct answer in that level. Otherwise a student could keep a wrong rule, and

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import csv
+import re
 from pathlib import Path
 from zipfile import ZipFile
 
@@ -31,7 +32,7 @@ def test_the_dashboard_shows_and_exports_grades(
 
     page.get_by_role("button", name="Grades", exact=True).click()
     dialog = page.get_by_role("dialog", name="Grades")
-    expect(dialog.get_by_role("row", name="Amara")).to_contain_text("1 of 15", timeout=GRADING_MS)
+    expect(dialog.get_by_role("row", name="Amara")).to_contain_text(re.compile("1 of 1$"), timeout=GRADING_MS)
     dialog.get_by_text("Class list").click()
     dialog.get_by_role("textbox", name="Paste the list").fill("Name\tID\nAmara\tS7\nGrace Hopper\tS8\n")
     dialog.get_by_role("button", name="Save the list").click()
@@ -42,7 +43,7 @@ def test_the_dashboard_shows_and_exports_grades(
     assert started.value.suggested_filename.endswith("-with-names-moodle.csv")
     started.value.save_as(tmp_path / "moodle.csv")
     (row,) = csv.DictReader((tmp_path / "moodle.csv").read_text(encoding="utf-8-sig").splitlines())
-    assert (row["ID number"], row["The Raft algorithm"], row["Maximum grade"]) == ("S7", "1", "15")
+    assert (row["ID number"], row["The Raft algorithm"], row["Maximum grade"]) == ("S7", "1", "1")
 
 
 def test_a_long_name_leaves_the_points_visible(page: Page, new_context: NewContext, server: Server) -> None:

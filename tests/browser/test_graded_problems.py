@@ -64,6 +64,7 @@ def test_student_solves_problems_on_a_phone_and_sees_the_score(page, new_context
     phone = new_context(390, 844, has_touch=True).new_page()
     begin(phone, served, code)
     expect(phone.locator(".hw-w")).to_contain_text("80 (80%)")
+    expect(phone.locator(".topbar a")).to_have_count(0)
     phone.get_by_role("link", name="Start: Who can win").tap()
 
     problem = GradedPage(phone, keys)

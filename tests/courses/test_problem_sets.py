@@ -134,6 +134,9 @@ def test_summary_finds_the_common_misconception_and_projects_an_example(term, ke
         number += 1
         reply = mistaken.solve("who-can-win-2", number, lambda part, _: mistake(part, misconception))
         found = reply["verdict"]["misconception"]
+    mistaken.show("who-can-win-2", number + 1)
+    following = parts_of(keys[-1])[0]
+    assert not following.is_correct(following.respond_with(misconception)), "the next problem exposes the mistake again"
     assert term.column(1)["Ben Stone"] == 80
 
     summary = term.invite().ask("GET", f"{term.path}/understanding")

@@ -17,7 +17,9 @@ def homework_pages_router(context: Context) -> APIRouter:
     @router.get("")
     async def student(request: Request) -> HTMLResponse:
         """Render the student page. The homework code is in the URL fragment, which servers do not log."""
-        return context.templates.page("homework.html", context.words(request), script="student", width="door")
+        return context.templates.page(
+            "homework.html", context.words(request), script="student", width="door", in_assignment=True
+        )
 
     @router.get("/new")
     async def new(request: Request, lesson: str = "", scenario: str = "") -> HTMLResponse:

@@ -97,3 +97,18 @@ def test_the_predicted_consistency_check_is_what_happens_on_delivery():
                 assert predicted.holds != any(isinstance(event, EntriesRejected) for event in step.events)
                 outcomes.add(predicted.holds)
     assert outcomes == {True, False}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("scenario", "question", "says"),
+    [
+        ("both-sides-of-a-cut", "what-becomes", "removed ind"),
+        ("one-server-at-a-time", "removed", "stepped down"),
+        ("handing-over", "what-first", "S3 added ind"),
+    ],
+)
+def test_evidence_shows_the_event_that_the_right_option_names(scenario, question, says):
+    trial = solve(next(each for each in SCENARIOS if each.id == scenario))
+    answer = next(each for each in trial.progress.given if each.question.id == question)
+    assert says in evidence(trial.session, trial.branch, answer.decided_at, deciding_condition(answer)).headline

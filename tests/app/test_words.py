@@ -47,3 +47,9 @@ def test_glossary_page_lists_all_terms_and_cited_works(client: Browser) -> None:
     for word in words():
         assert f"<dt>{word.name}</dt>" in page
     assert '<div id="FLP">' in page
+
+
+def test_a_quoted_value_is_not_a_term() -> None:
+    (text,) = explained([html_of('One says "commit", and the entry is committed.')])
+    assert ">commit</span>" not in text
+    assert ">committed</span>" in text

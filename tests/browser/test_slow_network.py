@@ -115,3 +115,19 @@ def test_a_press_lost_with_the_connection_can_be_repeated(page: Page, server: Se
     expect(page.locator(".session")).not_to_have_attribute("data-state", "lost")
     lab.next_action.click()
     expect(lab.lesson.locator(".act.done")).to_have_text(["Split the network"])
+
+
+def test_a_change_of_speed_does_not_restart_an_action_that_has_ended(
+    page: Page, server: Server, network: Network
+) -> None:
+    lab = Lab(page).open(server.url + "/lab?lesson=raft-in-practice&scenario=both-sides-of-a-cut")
+    lab.next_action.click()
+    expect(lab.pause).to_be_visible()
+    network.hold()
+    while not any('"playing":false' in str(frame) for frame in network.held):
+        lab.next_frame()
+    count = len(network.held)
+    page.keyboard.press("+")
+    while not any('"type":"pace"' in str(frame) for frame in network.held[count:]):
+        lab.next_frame()
+    assert not any('"playing":true' in str(frame) for frame in network.held[count:])

@@ -34,3 +34,12 @@ Deno.test("a voter with an older configuration competes with the leader", () => 
   Object.assign(state.servers.S1, { role: "leader", quorums: joint });
   assert.deepEqual(competingQuorums(state), [old, joint]);
 });
+
+Deno.test("a removed server that has not learned of its removal does not compete", () => {
+  const state = initialState();
+  const [old, now] = [["S1", "S2", "S3"], ["S1", "S2"]].map((voters) => [{ voters, needed: 2 }]);
+  for (const server of Object.values(state.servers)) server.quorums = now;
+  state.servers.S1.role = "leader";
+  state.servers.S3.quorums = old;
+  assert.deepEqual(competingQuorums(state), [now, now]);
+});

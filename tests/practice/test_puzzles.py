@@ -4,6 +4,7 @@ from itertools import combinations, permutations, product
 
 import pytest
 
+from raft_core import parse, run
 from raft_core.practice import TYPES, MalformedResponseError, ProblemKey, pose, submit, with_topic
 
 TOPICS = {topic: number for number, level in enumerate(TYPES["puzzle"].levels, 1) for topic in level.topics}
@@ -97,3 +98,24 @@ def test_no_sequence_of_moves_is_shorter_than_par():
     moves = [f"{verb} {server}" for verb in ("restart", "timeout", "heartbeat") for server in servers]
     moves += [f"heal {one}-{other}" for one, other in combinations(servers, 2)]
     assert not any(problem.is_correct({"answer": [one, "settle", other]}) for one, other in product(moves, moves[5:15]))
+
+
+@pytest.mark.parametrize("topic", ["late-vote", "slow-network", "split-vote"])
+def test_puzzles_before_the_election_restriction_have_equal_logs(topic):
+    outcome = run(parse(puzzle(topic).picture.script + "expect S1.log = S2.log and S2.log = S3.log"))
+    assert outcome.passed, outcome.failure
+
+
+def test_a_leader_that_is_replaced_is_not_deposed():
+    problem = puzzle("depose")
+    for server in ("S1", "S2", "S3", "S4", "S5"):
+        assert not submit(problem, {"answer": [f"timeout {server}"]}).correct
+
+
+def test_a_snapshot_that_comes_after_the_repair_is_not_sent():
+    problem = puzzle("install-a-snapshot")
+    leader, server = (problem.question.values[name] for name in ("leader", "server"))
+    back = [f"restart {server}", f"heal {leader}-{server}"]
+    beat = [f"heartbeat {leader}", "settle"]
+    answer = [*back, *beat, f"snapshot {leader}", *beat]
+    assert explanation(problem, answer) == "Your run ends before the goal is reached."

@@ -119,3 +119,10 @@ def test_a_snapshot_that_comes_after_the_repair_is_not_sent():
     beat = [f"heartbeat {leader}", "settle"]
     answer = [*back, *beat, f"snapshot {leader}", *beat]
     assert explanation(problem, answer) == "Your run ends before the goal is reached."
+
+
+@pytest.mark.parametrize("topic", ["late-vote", "slow-network"])
+def test_delaying_votes_is_enough_where_the_goal_says_so(topic):
+    for seed in range(0, 100, 20):
+        delays = [line for line in puzzle(topic, seed).solution["answer"] if line.startswith("delay")]
+        assert {line.split()[2] for line in delays} == {"RequestVoteReply"}

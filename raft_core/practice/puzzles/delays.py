@@ -36,13 +36,15 @@ def fewest_delays(puzzle: Puzzle, start: World) -> list[str] | None:
             elif lines:
                 return lines
         failures.sort(key=lambda failure: -failure[1].term)
-        plans = list(dict.fromkeys(plan | {key} for plan, vote in failures for key in _causes(vote)))[:BREADTH]
+        extended = (plan | {key} for plan, vote in failures for key in _causes(puzzle, vote))
+        plans = list(dict.fromkeys(extended))[:BREADTH]
     return None
 
 
-def _causes(vote: RequestVoteReply) -> tuple[MessageKey, MessageKey]:
+def _causes(puzzle: Puzzle, vote: RequestVoteReply) -> tuple[MessageKey, ...]:
     request = vote.target, vote.source, RequestVote.type_name, vote.term
-    return request, (vote.source, vote.target, vote.type_name, vote.term)
+    reply = vote.source, vote.target, vote.type_name, vote.term
+    return (reply,) if puzzle.delays_only_votes else (request, reply)
 
 
 def _try(puzzle: Puzzle, world: World, plan: AbstractSet[MessageKey]) -> tuple[list[str], RequestVoteReply | None]:

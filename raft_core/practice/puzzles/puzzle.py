@@ -23,7 +23,8 @@ class Puzzle:
     `setup` is the script that leads to the situation. `verbs` are the first words of the allowed directives. `claim` is
     a predicate that holds after a solution, and `idea` explains why a solution works. A run for which `is_lost` becomes
     true cannot reach the goal any more. `required` is a verb that a solution must use, because the puzzle practises it.
-    `has_race` says that a solution needs two servers to time out before any message arrives.
+    `has_race` says that a solution needs two servers to time out before any message arrives. With
+    `delays_only_votes`, the solution delays no requests, so that the simplest strategy fits within the limit.
     """
 
     setup: str
@@ -35,6 +36,7 @@ class Puzzle:
     is_lost: Callable[[World], bool] | None = None
     required: str = ""
     has_race: bool = False
+    delays_only_votes: bool = False
 
     def allows(self, move: Intervention) -> bool:
         """Return whether a move is allowed. Directives for all links or all messages would be several moves in one."""

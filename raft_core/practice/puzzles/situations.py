@@ -74,11 +74,11 @@ class Goals(Texts):
     )
     late_vote = Text(
         "{down} is down, so {servers} need each other's votes. Keep them from electing a leader until term {term} "
-        "begins, by delaying messages only."
+        "begins, by delaying their votes (RequestVoteReply)."
     )
     slow_network = Text(
         "Any two of these servers can elect a leader, and their timeouts are random. Keep them from doing so until "
-        "term {term} begins, by delaying messages only."
+        "term {term} begins, by delaying their votes (RequestVoteReply)."
     )
     late_idea = Text(
         "A vote that arrives after the next timeout is useless. But you have to interfere in every term: "
@@ -318,13 +318,14 @@ def _late_vote(random: SeededRandom) -> Puzzle:
     down, *others = random.shuffled([1, 2, 3])
     run.do(f"crash {server_name(down)}")
     goal = Goals.late_vote(down=server_name(down), servers=server_names(sorted(others)), term=term)
-    return _prevent_elections(run, term, goal, Goals.late_idea())
+    return replace(_prevent_elections(run, term, goal, Goals.late_idea()), delays_only_votes=True)
 
 
 def _slow_network(random: SeededRandom) -> Puzzle:
     history = _equal_logs(random, 3)
     term = len(history.terms) + 3
-    return _prevent_elections(_timed_cluster(random, history), term, Goals.slow_network(term), Goals.late_idea())
+    puzzle = _prevent_elections(_timed_cluster(random, history), term, Goals.slow_network(term), Goals.late_idea())
+    return replace(puzzle, delays_only_votes=True)
 
 
 def _split_vote(random: SeededRandom) -> Puzzle:

@@ -88,6 +88,13 @@ def pytest_configure(config: pytest.Config) -> None:
         config.option.markexpr = f"not slow and not browser{also}"
 
 
+def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
+    """Run the tests that are marked `on_two_servers` on one server, and again on two."""
+    if metafunc.definition.get_closest_marker("on_two_servers") is not None:
+        metafunc.fixturenames.append("servers")
+        metafunc.parametrize("servers", [1, pytest.param(2, marks=[pytest.mark.two_servers, pytest.mark.slow])])
+
+
 def pytest_collection_finish() -> None:
     """Tune the garbage collector as the server does. By default it takes a tenth of a simulation's time."""
     tune_garbage_collector()

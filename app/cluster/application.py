@@ -125,6 +125,8 @@ class ClusterApplication:
 
     async def _find_holder(self, exchange: _Exchange) -> Server | None:
         """Return the server that must handle a request, or None for this one."""
+        if routing.is_listing(exchange.scope, self.member.settings.root_path):
+            return None
         path = routing.path_of(exchange.scope, self.member.settings.root_path)
         body = await exchange.body() if routing.needs_body(exchange.scope, path) else b""
         if path.startswith("/lti"):

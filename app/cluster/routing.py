@@ -22,9 +22,9 @@ BY_CODE: Final = {
     "/api/homework/begin": "homework",
 }
 MOVE: Final = re.compile(r"/api/courses/[\w-]+/moves")
-LISTINGS: Final = ("/api/classes", "/api/homework", "/api/lists", "/api/courses")
+LISTING: Final = re.compile(r"/api/(?:classes|homework|lists|courses|courses/[\w-]+/movable)")
 """The routes that list resources of all servers."""
-TIMES: Final = ("opened", "set", "created")
+TIMES: Final = ("opened", "set", "created", "ends")
 """The fields by which the listings are sorted, the newest first."""
 
 
@@ -36,7 +36,7 @@ def path_of(scope: Scope, root_path: str) -> str:
 
 def is_listing(scope: Scope, root_path: str) -> bool:
     """Return whether every server has a part of the response."""
-    return scope.get("method") in ("GET", "HEAD") and path_of(scope, root_path) in LISTINGS
+    return scope.get("method") in ("GET", "HEAD") and bool(LISTING.fullmatch(path_of(scope, root_path)))
 
 
 def needs_body(scope: Scope, path: str) -> bool:

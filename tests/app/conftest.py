@@ -51,7 +51,8 @@ def client(app: FastAPI) -> Browser:
 @pytest.fixture
 def serve(make_settings: MakeSettings, request: pytest.FixtureRequest) -> Iterator[Serve]:
     """Return a function that starts a server on a free loopback port. Servers stop after the test."""
-    if request.config.option.two_servers or request.node.get_closest_marker("two_servers"):
+    is_marked = request.node.get_closest_marker("two_servers") is not None
+    if request.config.option.two_servers or is_marked:
         with ExitStack() as stack:
             url = request.getfixturevalue("database")
             yield lambda **values: stack.enter_context(two_servers(make_settings(database=url, **values)))

@@ -46,6 +46,7 @@ def table(file: dict[str, Any]) -> list[dict[str, str]]:
 
 
 @pytest.mark.slow
+@pytest.mark.on_two_servers
 def test_totals_include_every_student(serve: Serve) -> None:
     owner, _, _ = a_class(serve)
     told = grades(owner, "totals")

@@ -180,6 +180,7 @@ def test_duplicate_name_gets_a_numeric_suffix(serve: Serve) -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.on_two_servers
 def test_concurrent_joins_get_distinct_names(serve: Serve) -> None:
     owner = presenter(serve())
     people = [person(owner.served) for _ in range(50)]
@@ -313,6 +314,7 @@ def test_removed_student_loses_access_and_rejoins_as_a_new_member(serve: Serve) 
     assert owner.refused("POST", f"{owner.path}/members/nobody/remove", {}) == (404, "unknown_member")
 
 
+@pytest.mark.on_two_servers
 def test_ticket_restores_membership_on_another_device_once(serve: Serve) -> None:
     owner = presenter(serve())
     ben = student(owner, "Ben")

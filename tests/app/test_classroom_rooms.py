@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+import pytest
+
 from tests.app.classmates import Person, act, end_of, forget_room, of, person, presenter, row_of, student
 
 if TYPE_CHECKING:
@@ -92,6 +94,7 @@ def test_rapid_view_changes_are_coalesced(serve: Serve) -> None:
 # Handing over control.
 
 
+@pytest.mark.on_two_servers
 def test_control_is_granted_and_revoked_without_reconnecting(serve: Serve) -> None:
     owner, ben = sandbox(serve)
     lead, follow, told = owner.enter(), ben.enter(), ben.watch()
@@ -172,6 +175,7 @@ def test_exploring_on_a_full_server_returns_503(serve: Serve) -> None:
     assert ben.whole()["me"]["own"] is None
 
 
+@pytest.mark.on_two_servers
 def test_presenter_has_read_only_access_to_private_rooms(serve: Serve) -> None:
     owner, ben = sandbox(serve)
     ben.explore()
@@ -281,6 +285,7 @@ def test_class_rooms_are_not_swept_until_the_class_ends(serve: Serve) -> None:
     assert len(rooms) == 0
 
 
+@pytest.mark.on_two_servers
 def test_ended_class_notifies_members_and_rejects_actions(serve: Serve) -> None:
     owner, ben = sandbox(serve)
     seat, told = ben.explore(), ben.watch()

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+import pytest
+
 from tests.app.classmates import QUESTION, act, ask_class, of, presenter, row_of, student, vote
 
 if TYPE_CHECKING:
@@ -44,6 +46,7 @@ def test_closed_vote_distinguishes_silent_absent_and_late_students(serve: Serve)
     assert ben.refused("POST", f"{ben.path}/vote", {"question": QUESTION, "seconds": 0}) == (403, "not_allowed")
 
 
+@pytest.mark.on_two_servers
 def test_countdown_closes_the_vote(serve: Serve) -> None:
     owner = presenter(serve())
     ben = student(owner, "Ben")

@@ -30,6 +30,7 @@ LIST = "Name,ID,Email\nAda Lovelace,S1,ada@example.edu\nBen Stone,S2,ben@example
 
 
 @pytest.mark.slow
+@pytest.mark.on_two_servers
 def test_homework_is_started_submitted_and_graded(serve: Serve) -> None:
     served = serve()
     teacher = instructor(served)
@@ -61,6 +62,7 @@ def test_traces_include_the_student_identity(serve: Serve, tmp_path: Path) -> No
 
 
 @pytest.mark.slow
+@pytest.mark.on_two_servers
 def test_submission_survives_a_restart(serve: Serve) -> None:
     served = serve()
     teacher = instructor(served)

@@ -1,0 +1,69 @@
+"""Two servers behind nginx, without sticky sessions, behave like one.
+
+`pytest --two-servers` runs any other test that uses the `serve` fixture in this way. Those that are marked
+`on_two_servers` run in both ways by default.
+"""
+
+import httpx
+import pytest
+
+from app.cluster.forwarding import HEADER
+from tests.app.classmates import instructor, presenter
+from tests.app.homework import begin, enter, hand_in, set_homework, work
+from tests.app.line import NO_CERTIFICATES
+from tests.courses.term import Term
+
+pytestmark = [pytest.mark.slow, pytest.mark.two_servers]
+
+
+def through(who, server):
+    """Make a client use one server directly, with the same cookies."""
+    who.client.base_url = server.http
+    return who
+
+
+def test_lists_and_moves_span_both_servers(serve):
+    served = serve()
+    first, second = served.servers
+    admin = through(instructor(served), first)
+    term = Term.create(served, admin)
+    near = set_homework(admin, title="Near")
+    far = set_homework(through(admin, second), title="Far")
+    assert [len(each.server.context.homework.sessions) for each in served.servers] == [1, 1]
+    student = begin(served, far, "Ada Lovelace")
+    work(enter(student, far))
+    hand_in(student, far)
+
+    for server in served.servers:
+        through(admin, server)
+        assert {each["title"] for each in admin.ask("GET", "/api/homework")} == {"Near", "Far"}
+        assert [each["id"] for each in admin.ask("GET", "/api/courses")["courses"]] == [term.id]
+        assert {each["target"] for each in admin.ask("GET", f"{term.path}/movable")} == {
+            near["homework"],
+            far["homework"],
+        }
+    assert student.refused("GET", "/api/homework") == (403, "instructor_only")
+
+    admin.ask("POST", f"{term.path}/moves", {"kind": "homework", "target": far["homework"]}, 201)
+    assert [len(each.server.context.homework.sessions) for each in served.servers] == [2, 0]
+    assert term.column()["Ada Lovelace"] > 0
+
+
+def test_holder_sees_the_clients_address_scheme_and_host(serve):
+    served = serve(trusted_proxies=("127.0.0.1",))
+    owner = presenter(served)
+    headers = {"X-Forwarded-Proto": "https", "Host": "lab.example", "Origin": "https://lab.example"}
+    for server in served.servers:
+        body = {"code": owner.course["code"], "name": "Ada"}
+        response = httpx.post(f"{server.http}/api/classes/join", json=body, headers=headers, verify=NO_CERTIFICATES)
+        assert response.status_code == 201
+        assert "Secure" in response.headers["set-cookie"]
+        foreign = headers | {"Origin": "https://other.example"}
+        response = httpx.post(f"{server.http}/api/classes/join", json=body, headers=foreign, verify=NO_CERTIFICATES)
+        assert response.status_code == 403
+
+
+def test_port_for_other_servers_needs_a_signature(serve):
+    url = f"http://{serve().servers[0].server.member.me.address}/healthz"
+    for headers in ({}, {HEADER: b"W10=.0000"}):
+        assert httpx.get(url, headers=headers, verify=NO_CERTIFICATES).status_code == 403

@@ -186,6 +186,7 @@ def test_a_small_course(page: Page, new_context: NewContext, server: Server, tmp
     download.value.save_as(tmp_path / "grades.csv")
     rows = list(csv.DictReader((tmp_path / "grades.csv").read_text(encoding="utf-8-sig").splitlines()))
     assert {row["ID"]: [row[title] for title in ("Lecture 1", "Lecture 2", "Week 1", "Quiz 1")] for row in rows} == {
+        "": ["10", "10", "100", "20"],
         "1001": ["10", "10", homework, quiz],
         "1002": ["7.5", "0", "", "0"],
         "1003": ["0", "0", "0", "0"],

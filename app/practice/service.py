@@ -88,7 +88,7 @@ class Practice:
         keys = [ProblemKey(type_name, level, secrets.randbelow(RANDOM_SEEDS)) for _ in range(SEARCHED_SEEDS)]
         check_key(keys[0])
         if topic is not None:
-            topics = TYPES[type_name].levels[level - 1].topics
+            topics = dict.fromkeys(TYPES[type_name].levels[level - 1].topics)
             if topic not in topics:
                 raise RequestError("bad_topic", PracticeErrors.bad_topic(), where="topic", legal=list(topics))
             keys = [with_topic(key, topic) for key in keys]

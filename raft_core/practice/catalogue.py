@@ -85,9 +85,8 @@ def with_topic(key: ProblemKey, topic: str) -> ProblemKey:
     """Return the first key from this one on whose problem is about `topic`. Raises ValueError for an unknown topic."""
     topics = find_type(key.type).levels[key.level - 1].topics
     if topic not in topics:
-        raise ValueError(
-            f"level {key.level} of {key.type} has no topic {topic!r}; it has {', '.join(topics) or 'none'}"
-        )
+        known = ", ".join(dict.fromkeys(topics)) or "none"
+        raise ValueError(f"level {key.level} of {key.type} has no topic {topic!r}; it has {known}")
     while _random(key).pick(topics) != topic:
         key = replace(key, seed=(key.seed + 1) % (MAX_SEED + 1))
     return key

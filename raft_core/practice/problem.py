@@ -115,7 +115,8 @@ class Level:
     """One level of a type, and the misconceptions that its problems are chosen to expose.
 
     It is mastered with `needed` correct answers among the last `window`. Raise both where guessing would get there.
-    `topics` names the kinds of problem that the level mixes. The generator's first draw must pick one of them.
+    `topics` names the kinds of problem that the level mixes. The generator's first draw must pick one of them, so one
+    that is listed twice is twice as likely.
     `occasional` lists further misconceptions that the level covers, but that fewer of its problems expose.
     """
 

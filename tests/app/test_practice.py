@@ -260,7 +260,7 @@ def test_a_problem_can_be_drawn_on_a_topic(shared):
     drawn = shared.get("/api/practice/puzzle?level=1&topic=two-leaders").json()
     assert "two servers to believe that they lead" in drawn["question"]
     refused = shared.get("/api/practice/puzzle?level=1&topic=stall").json()
-    assert (refused["code"], refused["legal"]) == ("bad_topic", list(TYPES["puzzle"].levels[0].topics))
+    assert (refused["code"], refused["legal"]) == ("bad_topic", [*dict.fromkeys(TYPES["puzzle"].levels[0].topics)])
 
 
 @pytest.mark.slow

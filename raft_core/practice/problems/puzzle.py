@@ -69,7 +69,8 @@ _LEVELS: Final = (
     Level(
         PuzzleTexts.level_1(),
         (IGNORES_LOGS,),
-        topics=("two-leaders", "elect-the-straggler", "late-vote", "slow-network", "split-vote", "depose"),
+        # Only the first two topics depend on the logs, so they come more often.
+        topics=(*("two-leaders", "elect-the-straggler") * 3, "late-vote", "slow-network", "split-vote", "depose"),
     ),
     Level(
         PuzzleTexts.level_2(), (IGNORES_LOGS,), topics=("lose-a-write", "drop-a-write", "shrink", "install-a-snapshot")

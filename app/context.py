@@ -14,6 +14,7 @@ from app.journal import Journal
 from app.languages import COOKIE, Languages, Words
 from app.lessons import Catalogue, Library
 from app.live.rooms import Rooms
+from app.lti.connections import Connections
 from app.lti.grade_sync import GradeSync
 from app.lti.tool import Tool
 from app.monitoring.metrics import Metrics
@@ -47,6 +48,7 @@ class Context:
     lti: Tool
     grade_sync: GradeSync
     courses: Courses
+    connections: Connections
     guest: GuestProgram | None = None
     practice: Practice = field(default_factory=Practice)
 

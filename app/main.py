@@ -29,8 +29,11 @@ from app.lessons import Library
 from app.lessons.history import packaged_files
 from app.live.rooms import Rooms
 from app.live.saving.room_store import RoomStore
+from app.lti.auto_submit import AutoSubmitter
+from app.lti.connections import Connections
 from app.lti.grade_sync import GradeSync
 from app.lti.tool import Tool
+from app.lti.upgrade import Upgrade
 from app.monitoring.logging_json import RequestLog
 from app.monitoring.loop_lag import measure_loop_lag
 from app.monitoring.metrics import Metrics
@@ -48,7 +51,7 @@ from app.routes.homework.pages import homework_pages_router
 from app.routes.homework.problems import homework_problems_router
 from app.routes.lesson_endings import lesson_endings_router
 from app.routes.log_imports import imports_router
-from app.routes.lti import choosing, launching, registering
+from app.routes.lti import ROUTERS as LTI_ROUTERS
 from app.routes.pages import add_error_handlers, pages_router
 from app.routes.practice import practice_pages_router, practice_router
 from app.routes.recordings import recordings_router
@@ -144,7 +147,8 @@ def build_context(settings: Settings, open_journal: OpenJournal | None = None) -
     homework = HomeworkRegistry(settings, rooms, signer, journal, library.history)
     practice = Practice()
     courses = Courses(settings, classes, homework, practice, library, journal, signer, workers)
-    tool = Tool(settings, signer)
+    tool, connections = Tool(settings, signer), Connections(courses, journal)
+    homework.listeners.append(AutoSubmitter(homework, connections).on_progress)
     pages = Templates(templates, languages, settings.root_path, lambda: files.address)
     context = Context(
         settings,
@@ -160,8 +164,9 @@ def build_context(settings: Settings, open_journal: OpenJournal | None = None) -
         classes,
         homework,
         tool,
-        GradeSync(tool, homework, signer, workers),
+        GradeSync(tool, courses, connections, homework.retention.restored_at),
         courses,
+        connections,
         practice=practice,
     )
     restore(context)
@@ -194,6 +199,7 @@ async def housekeeping(context: Context) -> AsyncIterator[None]:
         context.classes.tidy_forever,
         context.homework.tidy_forever,
         context.courses.tick_forever,
+        Upgrade(context.courses, context.connections, context.lti.platforms).run_forever,
         context.grade_sync.run_forever,
         partial(measure_loop_lag, context.metrics),
     ]
@@ -222,11 +228,8 @@ def routers(context: Context) -> Iterator[APIRouter]:
         yield authoring_router(context)
     for router in (*join.ROUTERS, *control.ROUTERS, *exports.ROUTERS, class_socket_router):
         yield router(context, context.classes)
-    for each in (*student.ROUTERS, *instructor.ROUTERS, *COURSE_ROUTERS):
+    for each in (*student.ROUTERS, *instructor.ROUTERS, *COURSE_ROUTERS, *LTI_ROUTERS):
         yield each(context)
-    yield launching.launching_router(context)
-    yield choosing.choosing_router(context)
-    yield registering.registering_router(context)
     yield socket_router(context)
     yield pages_router(context)
     yield practice_pages_router(context)

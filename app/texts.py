@@ -182,9 +182,17 @@ class Pages(Texts):
     choose_title = Text("Add the lab to your course")
     project = Text("Project")
     own_raft = Text("A Raft of their own")
-    taken = Text("Students take it")
-    taken_alone = Text("alone, in their own time")
-    taken_together = Text("together, in a class that you lead")
+    link_kind = Text("Type of assignment")
+    link_homework = Text("Homework: a lesson, in their own time")
+    link_lecture = Text("Lecture: a class that you lead")
+    link_practice = Text("Practice set: problems until they are mastered")
+    link_quiz = Text("Quiz: one attempt at each problem")
+    link_problems = Text("Types of problem")
+    link_no_problems = Text("Select at least one type of problem.")
+    link_level = Text("Level, from 1 to 3")
+    link_count = Text("Problems of each type")
+    link_late = Text("Late penalty, % per day")
+    link_due_in_short = Text("In your time zone. A due date in Canvas replaces it.")
     link_name = Text("Name of the link")
     link_name_in_short = Text("If you leave it empty, the link has the name of the lesson or scenario.")
     add_to_course = Text("Add to the course")
@@ -506,13 +514,19 @@ class Launches(Texts):
         "If you copied this course, select the link's content again with a new due date, or add a new link. To see"
         " old work, ask the server's operator to restore a backup."
     )
+    use_new_window = Text(
+        "Go back to your course and click the link again. If it still fails, ask your instructor to let the link open "
+        "in a new window."
+    )
+    not_linked = Text("No link in the learning platform opens this assignment.")
+    no_column_added = Text("The platform added no column to its gradebook: {reason}.")
     nothing_chosen = Text("Your instructor has not chosen yet what this link opens.")
 
 
 class PlatformProblems(Texts):
     """Reasons why a request to a learning platform failed."""
 
-    unknown_site = Text("{origin} is no address of {name}; `sites` in its registration may name more")
+    unknown_site = Text("{origin} is no address of {name}; add it to the registration with --site")
     bad_url = Text("an invalid or insecure URL")
     no_response = Text("{host} did not answer: {reason}")
     bad_status = Text("{host} answered {status}")
@@ -522,6 +536,7 @@ class PlatformProblems(Texts):
     no_description = Text("it did not describe itself")
     no_client = Text("it did not say how it calls the lab")
     incomplete = Text("its description is not complete")
+    incomplete_response = Text("its response is not complete")
 
 
 class Locations(Texts):

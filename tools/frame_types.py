@@ -17,7 +17,7 @@ from typing import Annotated, Any, Final, Literal, Union, get_args, get_origin, 
 
 from pydantic import BaseModel
 
-from app.wire import browser, classroom, courses, homework, metrics, problems, server, state, step, understanding
+from app.wire import browser, classroom, courses, homework, lti, metrics, problems, server, state, step, understanding
 from app.wire.events import EVENT_MODELS
 from app.wire.fields import Shape
 from app.wire.schema import frame_type
@@ -30,6 +30,7 @@ SOURCES: Final[Mapping[str, Sequence[ModuleType]]] = {
     "class/frames.js": (classroom,),
     "homework/documents.js": (homework,),
     "course/documents.js": (courses, understanding),
+    "lti/documents.js": (lti,),
     "practice/graded_types.js": (problems,),
 }
 """The modules whose models each generated file contains."""

@@ -27,7 +27,6 @@ from app.roster.names import (
     read_title,
 )
 from app.roster.registry import Registry
-from app.roster.resource_link import ResourceLink
 from app.roster.roster import key_of
 from app.roster.tokens import Capability, seal, unseal
 from app.security import Signer
@@ -88,34 +87,15 @@ class Classes(Registry[ClassSession]):
             says = Errors.classes_limit()
             raise RequestError("classes_limit", says, legal=Legal.most_classes(limit), status=503)
 
-    async def open(
-        self,
-        title: str,
-        name: str,
-        room: Room,
-        lesson: str | None,
-        scenario: str | None,
-        resource_link: ResourceLink | None = None,
-        account: Account | None = None,
-    ) -> Joined:
+    async def open(self, title: str, name: str, room: Room, lesson: str | None, scenario: str | None) -> Joined:
         """Create a class in a new room, and return its owner."""
         title, name = read_title(title), read_name(name)
         session = self._new_session(secrets.token_hex(8))
-        more = {"place": asdict(resource_link)} if resource_link is not None else {}
-        await session.log.write("opened", code=self._free_code(), title=title, weights=dict(LECTURE_WEIGHTS), **more)
-        joined = await self._add(session, name, "owner", account=account)
+        await session.log.write("opened", code=self._free_code(), title=title, weights=dict(LECTURE_WEIGHTS))
+        joined = await self._add(session, name, "owner")
         await actions.move(session, room, lesson, scenario)
         self._sessions[session.state.id] = session
         return joined
-
-    def at(self, resource_link: ResourceLink) -> ClassSession | None:
-        """Return the latest running class of a resource link, or None."""
-        running = [
-            session
-            for session in self.sessions
-            if session.state.resource_link == resource_link and self._is_running(session)
-        ]
-        return max(running, key=lambda session: session.state.opened, default=None)
 
     async def forget(self, session: ClassSession) -> None:
         """Delete a class. Raises RequestError if the journal cannot be written."""

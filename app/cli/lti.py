@@ -26,7 +26,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     add = tasks.add_parser("add", help="register a platform, or change its registration")
     add.add_argument("kind", choices=KINDS, help="with `other`, the three addresses are needed too")
     add.add_argument("site", metavar="URL", help="where people open the platform: https://moodle.school.example")
-    add.add_argument("--client-id", metavar="ID", required=True, help="what the platform calls the lab")
+    add.add_argument("--client-id", metavar="ID", required=True, help="the client ID that the platform gave the lab")
     add.add_argument(
         "--deployment",
         metavar="ID",
@@ -34,7 +34,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         required=True,
         help="the deployment ID; may be given several times; '*' is all",
     )
-    add.add_argument("--name", metavar="TEXT", help="what the lab calls the platform (its host)")
+    add.add_argument("--name", metavar="TEXT", help="a name for the platform (default: its host)")
     add.add_argument("--issuer", metavar="URL", help="the issuer, where it is not the usual one")
     add.add_argument("--login-url", metavar="URL", help="the authentication request URL")
     add.add_argument("--token-url", metavar="URL", help="the access token URL")
@@ -46,9 +46,18 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     invite.add_argument("site", metavar="URL", help="where people open the platform")
     invite.add_argument("lab", metavar="LAB", help="where people open the lab: https://lab.school.example")
     invite.set_defaults(execute=invite_platform)
-    listed = tasks.add_parser("list", help="show what is registered")
+    for task in (add, invite):
+        task.add_argument(
+            "--site",
+            metavar="URL",
+            dest="more_sites",
+            action="append",
+            default=[],
+            help="another address of the platform, such as a second domain; may be given several times",
+        )
+    listed = tasks.add_parser("list", help="list the registered platforms")
     listed.set_defaults(execute=list_platforms)
-    remove = tasks.add_parser("remove", help="let a platform launch the lab no longer")
+    remove = tasks.add_parser("remove", help="remove a platform's registration")
     remove.add_argument("name", metavar="NAME")
     remove.set_defaults(execute=remove_platform)
     key = tasks.add_parser("new-key", help="publish another key, which signs from tomorrow on")
@@ -61,11 +70,11 @@ def add_platform(args: argparse.Namespace) -> int:
     """Register a platform and return the exit code."""
     from pydantic import ValidationError
 
-    from app.lti.known_platforms import platform_of
+    from app.lti.presets import build_platform
 
     try:
         platforms = _platforms(args)
-        given = {
+        overrides = {
             "name": args.name,
             "issuer": args.issuer,
             "login_url": args.login_url,
@@ -73,13 +82,13 @@ def add_platform(args: argparse.Namespace) -> int:
             "keys_url": args.keys_url,
             "audience": args.audience,
         }
-        platform = platform_of(args.kind, args.site, args.client_id, args.deployment, given)
-        platforms.add(platform)
+        platform = build_platform(args.kind, args.site, args.client_id, args.deployment, overrides, args.more_sites)
+        platform = platforms.add(platform)
     except ValidationError as error:
         found = error.errors(include_url=False)[0]
-        return _complain(f"{'.'.join(map(str, found['loc']))}: {found['msg'].removeprefix('Value error, ')}")
+        return _fail(f"{'.'.join(map(str, found['loc']))}: {found['msg'].removeprefix('Value error, ')}")
     except (OSError, ValueError) as error:
-        return _complain(str(error))
+        return _fail(str(error))
     tell(f"{platform.name} may launch the lab. The page /lti of your server lists what to enter there.")
     return 0
 
@@ -88,15 +97,15 @@ def invite_platform(args: argparse.Namespace) -> int:
     """Print a URL for dynamic registration and return the exit code."""
     from time import time
 
-    from app.lti.registration import invitation
+    from app.lti.registration import create_invitation
     from app.security import Signer
 
     try:
         signer = Signer(_data_dir(args))
-        note = invitation(args.kind, args.site, signer, time())
+        token = create_invitation(args.kind, args.site, signer, time(), args.more_sites)
     except (OSError, ValueError) as error:
-        return _complain(str(error))
-    print(f"{args.lab.rstrip('/')}/lti/register/{note}")
+        return _fail(str(error))
+    print(f"{args.lab.rstrip('/')}/lti/register/{token}")
     return 0
 
 
@@ -105,7 +114,7 @@ def list_platforms(args: argparse.Namespace) -> int:
     try:
         platforms = _platforms(args).all
     except (OSError, ValueError) as error:
-        return _complain(str(error))
+        return _fail(str(error))
     for platform in platforms:
         tell(f"{platform.name}: {platform.issuer}, client {platform.client_id}, {', '.join(platform.deployments)}")
     if not platforms:
@@ -120,22 +129,22 @@ def remove_platform(args: argparse.Namespace) -> int:
         left = [platform for platform in platforms.all if platform.name != args.name]
         if len(left) == len(platforms.all):
             known = ", ".join(platform.name for platform in platforms.all) or "none"
-            return _complain(f"there is no platform {args.name}; registered are {known}")
+            return _fail(f"there is no platform {args.name}; registered are {known}")
         platforms.write(left)
     except (OSError, ValueError) as error:
-        return _complain(str(error))
-    tell(f"{args.name} may launch the lab no longer.")
+        return _fail(str(error))
+    tell(f"{args.name} can no longer launch the lab.")
     return 0
 
 
 def new_key(args: argparse.Namespace) -> int:
     """Publish a new signing key and return the exit code."""
-    from app.lti.own_keys import OwnKeys
+    from app.lti.signing_keys import SigningKeys
 
     try:
-        OwnKeys(_data_dir(args)).replace()
+        SigningKeys(_data_dir(args)).rotate()
     except (OSError, ValueError) as error:
-        return _complain(str(error))
+        return _fail(str(error))
     tell("The new key is published now, and signs from tomorrow on.")
     return 0
 
@@ -146,8 +155,8 @@ def _platforms(args: argparse.Namespace) -> Platforms:
     return Platforms(_data_dir(args))
 
 
-def _complain(says: str) -> int:
-    print_error(f"orbital-raft: {says}")
+def _fail(message: str) -> int:
+    print_error(f"orbital-raft: {message}")
     return 2
 
 

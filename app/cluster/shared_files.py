@@ -17,8 +17,8 @@ from app.classroom.instructor import Instructor
 from app.cluster.database import SCHEMA_LOCK, Database
 from app.journal.copy import RESTORED_AT
 from app.journal.journal import FILE as JOURNAL
-from app.lti.own_keys import FILE as LTI_KEYS
 from app.lti.platforms import FILE as PLATFORMS
+from app.lti.signing_keys import FILE as LTI_KEYS
 from app.security import KEY_FILE as SIGNING_KEY
 from app.security import Signer
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 import secrets
 from collections.abc import Callable, Sequence
 from dataclasses import asdict
@@ -23,15 +22,12 @@ from app.live.rooms import Rooms
 from app.persistence.room_log import read_only
 from app.roster.names import MAX_IDENTITY_LENGTH, printable, read_identity, read_title
 from app.roster.registry import Registry
-from app.roster.resource_link import ResourceLink, is_teacher, teacher_token
 from app.security import Signer
 from app.settings import Settings
 from app.texts import Errors, Legal
 
 MAX_HOMEWORK: Final = 2_000
 """The maximum number of assignments on one server."""
-TEACHER_S: Final = DAY_S // 2
-"""The lifetime of the token of a teacher from a learning platform."""
 
 
 class HomeworkRegistry(Registry[HomeworkSession]):
@@ -52,7 +48,6 @@ class HomeworkRegistry(Registry[HomeworkSession]):
         super().__init__(settings, rooms, signer, journal, clock)
         self._history = history
         self.deleted_links = DeletedLinks(journal)
-        self._linking = asyncio.Lock()
         self.listeners: list[Listener] = []
         """Callbacks for when a student's score may have changed."""
 
@@ -86,18 +81,6 @@ class HomeworkRegistry(Registry[HomeworkSession]):
         except JournalError as error:
             raise read_only(error) from None
         return lesson.revision.id
-
-    async def at(self, resource_link: ResourceLink, settings: dict[str, Any]) -> HomeworkSession:
-        """Return a resource link's assignment, creating it on the first launch."""
-        async with self._linking:
-            known = self.known(resource_link)
-            return known if known is not None else await self.set({**settings, "place": asdict(resource_link)}, [])
-
-    def known(self, resource_link: ResourceLink) -> HomeworkSession | None:
-        """Return a resource link's assignment, or None if it has none yet."""
-        return next(
-            (homework for homework in self._sessions.values() if homework.state.resource_link == resource_link), None
-        )
 
     def expires_at(self, homework: HomeworkSession) -> int:
         """Return when the homework will be deleted, unless students work on it again."""
@@ -158,14 +141,6 @@ class HomeworkRegistry(Registry[HomeworkSession]):
                 self._check_space(state)
             identity = read_identity(state.roster.unique_identity(person.name, MAX_IDENTITY_LENGTH))
             return await homework.enrol(identity, account=account, person=asdict(person))
-
-    def teacher_token(self, resource_link: ResourceLink) -> tuple[str, int]:
-        """Return a token for a teacher of the link's course, and its lifetime in seconds."""
-        return teacher_token(resource_link, self._signer, int(self._clock()) + TEACHER_S), TEACHER_S
-
-    def is_teacher(self, homework: HomeworkSession, token: str) -> bool:
-        """Return whether a token belongs to a teacher of the assignment's course on a learning platform."""
-        return is_teacher(homework.state.resource_link, token, self._signer, self._clock())
 
     def token(self, homework: HomeworkSession, student: Student) -> tuple[str, int]:
         """Return a student's token, for a cookie or a personal link, and the cookie's lifetime in seconds."""

@@ -1,4 +1,6 @@
-"""Learning platforms such as Canvas and Moodle, which launch the lab from their courses (LTI 1.3).
+"""The lab as an LTI 1.3 tool for learning platforms such as Canvas and Moodle.
 
-`platforms` is who may, `login` and `launch` check a launch as the specification demands, `keys` are ours.
+The protocol: `platforms` are the registrations, `login` and `launch` verify a user, and `services` calls a platform.
+The courses: `connections` ties a platform's context to a course, `links` turns each resource link into an assignment,
+`roster_sync` imports the class list, and `grade_sync` sends the final grades back.
 """

@@ -1,85 +1,130 @@
-"""What a link in a course opens. The platform keeps it with the link, and sends it with every launch."""
+"""The content of a link. The platform stores it as custom parameters and sends them with every launch."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass
+from datetime import UTC, date, datetime, time
 from typing import Any, Final
 from urllib.parse import parse_qsl, urlsplit
 
-from app.homework.state import MAX_DUE
 from app.lessons import Catalogue
 from app.lti.launch import Launch
+from app.wire.courses import LATEST, KindName
+from raft_core.practice import TYPES
 
-OPEN: Final = "class"
-"""What the parameter `opens` says of a link to the class that is going on."""
+KINDS: Final[Mapping[str, KindName]] = {"": "homework", "class": "lecture", "practice": "practice", "quiz": "quiz"}
+"""The kinds of assignment, by the value of the parameter `opens`."""
+EXERCISE: Final = re.compile(r"([a-z0-9_-]+):([1-9])(?::([1-9][0-9]?))?")
+"""A problem type, its level, and for a quiz the number of problems."""
+EARLIEST: Final = 1_000_000_000
+"""The year 2001. A smaller number, such as 20270115, is not meant as a timestamp."""
 
 
 @dataclass(slots=True, frozen=True)
 class Content:
-    """Scenarios of a lesson, or the whole lesson where none is named.
+    """An assignment as a link describes it. `options` are those of its kind; homework without `scenarios` has all.
 
-    `due` is in seconds since 1970. `is_class`: a class takes it together.
+    `course_key` identifies the course in which the content was selected, so that a copy of the link can be recognized.
     """
 
-    lesson: str
-    scenarios: tuple[str, ...] = ()
+    kind: KindName
+    options: dict[str, Any]
     due: int | None = None
     late_per_day: float = 0
-    is_class: bool = False
+    course_key: str = ""
+    has_invalid_due: bool = False
+
+    @property
+    def selection(self) -> dict[str, Any]:
+        """The part that cannot change once students have started."""
+        return {"kind": self.kind, "options": self.options}
 
     @property
     def parameters(self) -> dict[str, str]:
-        """The content as a platform keeps it: short texts by names in small letters."""
-        told = {
-            "lesson": self.lesson,
-            "scenario": " ".join(self.scenarios),
+        """The custom parameters from which `parse_content` reads the same content."""
+        options = self.options
+        values = {
+            "lesson": options.get("lesson", ""),
+            "scenario": options.get("scenario") or " ".join(options.get("scenarios", ())),
+            "exercises": " ".join(":".join(map(str, each.values())) for each in options.get("exercises", ())),
             "due": str(self.due or ""),
             "late_per_day": f"{self.late_per_day:g}" if self.late_per_day else "",
-            "opens": OPEN if self.is_class else "",
+            "opens": next(name for name, kind in KINDS.items() if kind == self.kind),
+            "course_key": self.course_key,
         }
-        return {name: value for name, value in told.items() if value}
+        return {name: value for name, value in values.items() if value}
 
-    def title(self, catalogue: Catalogue) -> str:
-        """What it is called in the catalogue."""
-        lesson = catalogue.lesson(self.lesson)
-        return lesson.scenario(self.scenarios[0]).title if len(self.scenarios) == 1 else lesson.title
-
-    def homework(self, title: str, catalogue: Catalogue) -> dict[str, Any]:
-        """The settings of such homework."""
-        everything = [scenario.id for scenario in catalogue.lesson(self.lesson).scenarios]
-        return {
-            "title": title,
-            "lesson": self.lesson,
-            "scenarios": list(self.scenarios) or everything,
-            "due": self.due,
-            "asks": "name",
-            "late_per_day": self.late_per_day,
-            "unsigned": 0.0,
-        }
+    def default_title(self, catalogue: Catalogue) -> str:
+        """Return the title of the lesson, of its only selected scenario, or of the first problem type."""
+        if "exercises" in self.options:
+            return str(TYPES[self.options["exercises"][0]["type"]].title)
+        lesson = catalogue.lesson(self.options["lesson"])
+        scenarios = self.parameters.get("scenario", "").split()
+        return lesson.scenario(scenarios[0]).title if len(scenarios) == 1 else lesson.title
 
 
 def content_of(launch: Launch, catalogue: Catalogue) -> Content | None:
-    """What a link opens; None when nobody has chosen it, or when the lesson is gone."""
+    """Return the content of a launched link, from its custom parameters and the query of its URL."""
     query = dict(parse_qsl(urlsplit(launch.target).query))
-    return read_content({**query, **launch.custom}, catalogue)
+    return parse_content({**query, **launch.custom}, catalogue)
 
 
-def read_content(parameters: Mapping[str, str], catalogue: Catalogue) -> Content | None:
-    """The content that parameters name. What is wrong in them was typed by hand, and counts as not there."""
+def parse_content(parameters: Mapping[str, str], catalogue: Catalogue) -> Content | None:
+    """Parse a link's parameters. Return None if they name no lesson, scenario or problem type that exists."""
+    kind = KINDS.get(parameters.get("opens", ""), "homework")
+    if kind in ("practice", "quiz"):
+        options = _parse_exercises(kind, parameters.get("exercises", ""))
+    else:
+        options = _parse_lesson(kind, parameters, catalogue)
+    if options is None:
+        return None
+    typed_due, late = parameters.get("due", "").strip(), parameters.get("late_per_day", "")
+    due = parse_time(typed_due)
+    late_per_day = min(float(late), 100.0) if late.isascii() and late.replace(".", "", 1).isdigit() else 0.0
+    # A platform sends the name of a variable for which it has no value.
+    is_invalid = due is None and typed_due[:1] not in ("", "$")
+    return Content(kind, options, due, late_per_day, parameters.get("course_key", ""), is_invalid)
+
+
+def parse_time(value: str) -> int | None:
+    """Parse a Unix timestamp or an ISO 8601 time, or return None.
+
+    A time without an offset is in UTC, and a date means the end of that day.
+    """
+    try:
+        if value.isascii() and value.isdigit():
+            seconds = int(value[:20])
+        else:
+            is_date = len(value) == len("2027-01-15")
+            at = datetime.combine(date.fromisoformat(value), time.max) if is_date else datetime.fromisoformat(value)
+            seconds = int(at.replace(tzinfo=at.tzinfo or UTC).timestamp())
+    except ValueError:
+        return None
+    return seconds if EARLIEST <= seconds <= LATEST else None
+
+
+def _parse_lesson(kind: KindName, parameters: Mapping[str, str], catalogue: Catalogue) -> dict[str, Any] | None:
     try:
         lesson = catalogue.lesson(parameters.get("lesson", ""))
     except KeyError:
         return None
-    wanted = parameters.get("scenario", "").replace(",", " ").split()
-    scenarios = tuple(scenario.id for scenario in lesson.scenarios if scenario.id in wanted)
-    if wanted and not scenarios:
-        return None
-    due, late = parameters.get("due", ""), parameters.get("late_per_day", "")
-    return Content(
-        lesson.id,
-        scenarios,
-        int(due) if due.isascii() and due.isdigit() and 0 < int(due[:20]) <= MAX_DUE else None,
-        min(float(late), 100.0) if late.isascii() and late.replace(".", "", 1).isdigit() else 0.0,
-        parameters.get("opens") == OPEN,
-    )
+    named = parameters.get("scenario", "").replace(",", " ").split()
+    scenarios = [scenario.id for scenario in lesson.scenarios if scenario.id in named]
+    if not scenarios:
+        return None if named else {"lesson": lesson.id}
+    if kind == "lecture":
+        return {"lesson": lesson.id, "scenario": scenarios[0]}
+    return {"lesson": lesson.id, "scenarios": scenarios}
+
+
+def _parse_exercises(kind: KindName, value: str) -> dict[str, Any] | None:
+    exercises = []
+    for item in value.replace(",", " ").split():
+        found = EXERCISE.fullmatch(item)
+        if found is None or found[1] not in TYPES or int(found[2]) > len(TYPES[found[1]].levels):
+            return None
+        count = {"count": int(found[3] or 1)} if kind == "quiz" else {}
+        exercises.append({"type": found[1], "level": int(found[2]), **count})
+    return {"exercises": exercises} if exercises else None

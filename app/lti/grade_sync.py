@@ -1,313 +1,228 @@
-"""What homework and the gradebook of its course know of each other: the class list, and the scores.
+"""Sending the final grades of linked assignments to the platform's gradebook.
 
-A score is computed as any other, by running again what the student has done. It goes to the platform when it has
-changed. What the platform does not take is sent again, later and later, and after a restart too, unless the refusal is
-permanent. A platform keeps only the latest score, so none is sent that could replace a real grade with a worse one.
+A grade is sent whenever it differs from the last one that the platform accepted, so no queue has to survive a restart.
+Failed requests are repeated at growing intervals, unless the refusal is permanent. A platform keeps only the latest
+score, so none is sent that could replace a real grade with a worse one.
 """
 
 from __future__ import annotations
 
 import asyncio
-import json
 import logging
-from collections.abc import Mapping
-from concurrent.futures import BrokenExecutor
-from dataclasses import asdict
-from io import BytesIO
-from time import monotonic, time
-from typing import Any, Final
-from zipfile import ZipFile
+from collections.abc import Container
+from dataclasses import dataclass, replace
+from time import monotonic
+from typing import Final, NamedTuple
+from weakref import WeakSet
 
-from app.classroom.session import ClassSession
+from app.courses.assignment import Assignment
+from app.courses.course import Course
+from app.courses.registry import Courses
 from app.errors import RequestError
-from app.grading.formats.dashboard import REPORTS, TOTALS, GradeRequest
-from app.homework.gradebook import grades
-from app.homework.registry import HomeworkRegistry
-from app.homework.session import HomeworkSession
-from app.homework.state import Score, Student
-from app.lti.calls import TEMPORARY, PlatformError
-from app.lti.launch import GRADES, NAMES, Launch, teaches
-from app.lti.people import person, text
-from app.lti.platforms import Platform
-from app.lti.scopes import RESULTS
+from app.lti.client import PlatformError
+from app.lti.connection import Connection, Delivery, Link
+from app.lti.connections import Connections
+from app.lti.reports import report_path
+from app.lti.scores import Score, ScoreSender
 from app.lti.tool import Tool
 from app.monitoring.logging_json import LOGGER
-from app.roster.event_log import EventLog
-from app.security import Signer, same_token
-from app.texts import Errors
-from app.workers import Workers
 
-SETTLE_S: Final = 2.0
-"""A goal is often followed by another one."""
-LOOK_S: Final = 0.5
-AT_ONCE: Final = 4
-"""Scores that are computed and sent at the same time."""
-AGAIN_S: Final = (10.0, 30.0, 60.0, 300.0, 900.0, 3_600.0)
-LIST_S: Final = 600
-"""How old a class list may be when somebody who teaches follows the link."""
-MAX_LIST_AGE_S: Final = 86_400
-LIST_AGAIN_S: Final = 60.0
-REPORT: Final = b"orbital lti report\n"
-SIGNATURE: Final = 32
-ROUNDING: Final = 0.001
-"""The fraction of the maximum by which a platform's grade may differ from the score that it was made from."""
+POLL_S: Final = 0.25
+MAX_CONCURRENT: Final = 4
+RETRY_DELAYS_S: Final = (10.0, 30.0, 60.0, 300.0, 900.0, 3_600.0)
+PENDING_S: Final = 30.0
+"""The interval at which withheld or unfinished grades, and newly loaded courses, are checked."""
 
-Key = tuple[str, str]
+
+class GradeKey(NamedTuple):
+    """The IDs that identify a grade."""
+
+    course: str
+    assignment: str
+    student: str
+
+
+@dataclass(slots=True)
+class _Job:
+    """A grade to check at `run_at`. It `is_forced` if staff asked to send it again."""
+
+    run_at: float
+    failures: int = 0
+    is_forced: bool = False
 
 
 class GradeSync:
-    """Keeps the homework of courses and their platforms up to date with each other."""
+    """The background sender of final grades."""
 
-    def __init__(self, tool: Tool, registry: HomeworkRegistry, signer: Signer, workers: Workers) -> None:
+    def __init__(self, tool: Tool, courses: Courses, connections: Connections, restored_at: int) -> None:
+        """Listen for changed grades. `restored_at` is when the data was restored from a backup, or 0."""
         self._tool = tool
-        self._registry = registry
-        self._signer = signer
-        self._workers = workers
-        self._due: dict[Key, float] = {}
-        self._tries: dict[Key, int] = {}
-        self._requested: set[Key] = set()
-        """The scores that an instructor asked to send again."""
-        self._busy: dict[Key, asyncio.Task[None]] = {}
-        self._listing: dict[str, asyncio.Task[None]] = {}
-        self._list_again: dict[str, float] = {}
+        self._courses = courses
+        self._connections = connections
+        self._restored_at = restored_at
+        self._jobs: dict[GradeKey, _Job] = {}
+        self._running: dict[GradeKey, asyncio.Task[None]] = {}
+        self._checked: WeakSet[Connection] = WeakSet()
         self._log = logging.getLogger(f"{LOGGER}.lti")
-        registry.listeners.append(
-            lambda homework, student: self._note(homework, student) if homework.state.resource_link else None
-        )
-
-    # Launches.
-
-    async def greet(self, homework: HomeworkSession, launch: Launch, student: Student | None) -> None:
-        """Remember what a launch says of the course, and bring the class list up to date."""
-        # A column that we added to the gradebook may not be in a launch.
-        services = {**homework.state.services, **_services_in(launch.claims), "home": launch.home}
-        if services != homework.state.services:
-            await homework.log.write("serviced", services=services)
-        section = _section(launch.custom)
-        if student is not None and section != student.section:
-            await homework.log.write("placed", member=student.id, section=section)
-        age = time() - homework.state.listed_at
-        if "names" in services and age >= (LIST_S if launch.teaches else MAX_LIST_AGE_S):
-            self._begin_list(homework.state.id, homework.log, launch.platform, services["names"])
-
-    def greet_class(self, session: ClassSession, launch: Launch) -> None:
-        """Bring the class list of a class up to date, when somebody who teaches it comes in."""
-        names = _services_in(launch.claims).get("names")
-        if launch.teaches and names is not None:
-            self._begin_list(session.state.id, session.log, launch.platform, names)
-
-    def _begin_list(self, identity: str, log: EventLog, platform: Platform, url: str) -> None:
-        """Ask for a class list, but not at once again where a platform gave none."""
-        now = monotonic()
-        if identity not in self._listing and now >= self._list_again.get(identity, now):
-            self._list_again[identity] = now + LIST_AGAIN_S
-            task = self._listing[identity] = asyncio.create_task(self._list(log, platform, url))
-            task.add_done_callback(lambda _: self._listing.pop(identity, None))
-
-    async def _list(self, log: EventLog, platform: Platform, url: str) -> None:
-        try:
-            members = await self._tool.services.members(platform, url)
-            people = [
-                person(text(member, "user_id"), member, text(member, "lis_person_sourcedid"))
-                for member in members
-                if member.get("status", "Active") == "Active" and not teaches(member.get("roles") or [])
-            ]
-            await log.write("listed", people=[asdict(each) for each in people])
-        except (PlatformError, RequestError) as error:
-            self._log.warning("no class list: %s", error)
-
-    # Scores.
-
-    def report_of(self, homework: HomeworkSession, student: Student) -> str:
-        """What the address of a student's report ends with; nobody can guess it."""
-        signature = self._signer.sign(REPORT + f"{homework.state.id} {student.id}".encode())[:SIGNATURE]
-        return f"{homework.state.id}/{student.id}/{signature}"
-
-    async def report(self, identity: str, member: str, signature: str) -> str:
-        """The report behind such an address, as a page. Raises RequestError for another one."""
-        homework = self._registry.find(identity)
-        student = homework.find(member)
-        if not same_token(self.report_of(homework, student), f"{identity}/{member}/{signature}"):
-            raise RequestError("bad_ticket", Errors.link_not_valid(), where="path", status=403)
-        wanted = GradeRequest(form=REPORTS, names=True)
-        made = await grades(homework, self._signer, self._workers, wanted, student)
-        with ZipFile(BytesIO(made.content)) as archive:
-            return archive.read(archive.namelist()[0]).decode()
+        courses.listeners.append(self._on_grade)
 
     async def run_forever(self) -> None:
-        """Send scores as they come, first those that an earlier process did not get rid of."""
-        for homework in self._registry.all:
-            for student in homework.state.students.values():
-                score = student.score
-                if (
-                    homework.state.resource_link is not None
-                    and score is not None
-                    and score.told_at is None
-                    and not score.refusal
-                ):
-                    self._note(homework, student)
+        """Send grades as they change, starting with those that an earlier process left unsent."""
+        check_at = 0.0
         while True:
-            self.send_due()
-            await asyncio.sleep(LOOK_S)
+            if monotonic() >= check_at:
+                check_at = monotonic() + PENDING_S
+                self._check_new_connections()
+            self._start_jobs()
+            await asyncio.sleep(POLL_S)
 
-    async def resend(self, homework: HomeworkSession) -> None:
-        """Send every score again that has not arrived, including those that were refused for good."""
-        for student in list(homework.state.students.values()):
-            score = student.score
-            if score is not None and score.told_at is None:
-                await homework.log.write("scored", member=student.id, given=score.given, possible=score.possible)
-                self._requested.add((homework.state.id, student.id))
-                self._note(homework, student)
+    def check(self, connection: Connection, link: Link, refusals: Container[str] = ()) -> None:
+        """Send a link's unsent grades, including those that were refused with one of these codes."""
+        for student in self._courses.find(connection.id).students:
+            refusal = link.deliveries[student].refusal if student in link.deliveries else ""
+            self._schedule(
+                GradeKey(connection.id, link.assignment, student), force=bool(refusal) and refusal in refusals
+            )
 
-    def send_due(self) -> None:
-        """Begin with the scores whose time has come, as many as are done at once."""
-        now = monotonic()
-        for key in [key for key, due in self._due.items() if due <= now and key not in self._busy]:
-            if len(self._busy) >= AT_ONCE:
-                return
-            del self._due[key]
-            self._busy[key] = asyncio.create_task(self._report(key))
+    async def add_column(self, connection: Connection, link: Link) -> None:
+        """Create a gradebook column for a link, and send its grades there. Raises PlatformError and RequestError."""
+        platform = self._tool.platforms.find(connection.platform)
+        title = self._courses.find(connection.id).find_assignment(link.assignment).title
+        if platform is not None:
+            url = await self._tool.services.add_column(platform, link.columns_url, link.id, title)
+            await connection.update_link(link.id, column_url=url)
+            self.check(connection, link)
 
-    def _note(self, homework: HomeworkSession, student: Student) -> None:
-        """A student may have a better score."""
-        key, soon = (homework.state.id, student.id), monotonic() + SETTLE_S
-        self._tries.pop(key, None)
-        self._due[key] = min(soon, self._due.get(key, soon))
-
-    async def _report(self, key: Key) -> None:
-        try:
-            await self._bring(key)
-        except Exception:  # noqa: BLE001 - one student's trouble must not end the others' scores
-            self._log.exception("a score cannot be computed")
-        finally:
-            del self._busy[key]
-
-    async def _bring(self, key: Key) -> None:
-        """Compute a score, and send it if it has changed or was not taken."""
-        homework = next((homework for homework in self._registry.all if homework.state.id == key[0]), None)
-        student = homework.state.students.get(key[1]) if homework is not None else None
-        resource_link = homework.state.resource_link if homework is not None else None
-        platform = self._tool.platforms.find(resource_link.platform) if resource_link is not None else None
-        if homework is None or student is None or platform is None:
-            return
-        try:
-            if student.has_unsubmitted_work and homework.state.closed_at is None:
-                await homework.submit_silently(student)
-            given, possible = await self._score(homework, student)
-            known = student.score
-            if known is None and not given:
-                return
-            if known is None or (known.given, known.possible) != (given, possible):
-                await homework.log.write("scored", member=student.id, given=given, possible=possible)
-            elif known.told_at is not None or known.refusal:
-                return
-            await self._send(homework, student, platform)
-            await homework.log.write("told", member=student.id, trouble="")
-            self._tries.pop(key, None)
-            self._requested.discard(key)
-        except (PlatformError, RequestError, BrokenExecutor) as error:
-            self._log.warning("score not sent: %s", error)
-            refusal = error.refusal if isinstance(error, PlatformError) else ""
-            await self._record_failure(homework, student, str(error), refusal)
-
-    async def _score(self, homework: HomeworkSession, student: Student) -> tuple[float, float]:
-        wanted = GradeRequest(form=TOTALS, names=True)
-        made = await grades(homework, self._signer, self._workers, wanted, student)
-        (row,) = json.loads(made.content)["students"]
-        return row["score"], row["possible"]
-
-    async def _send(self, homework: HomeworkSession, student: Student, platform: Platform) -> None:
-        """Raises PlatformError when the platform does not take it."""
-        score, state = student.score, homework.state
-        if score is None or state.resource_link is None:
-            return
-        await self._check_safe_to_send(homework, student, score, platform)
-        column = state.services.get("column")
-        if column is None:
-            if "columns" not in state.services:
-                raise PlatformError(f"{platform.name} has no gradebook for this link", refusal="no_column")
-            async with homework.lock:
-                column = state.services.get("column") or await self._tool.services.add_column(
-                    platform, state.services["columns"], state.resource_link.link, state.title, score.possible
-                )
-                await homework.log.write("serviced", services={**state.services, "column": column})
-        await self._tool.services.send_score(
-            platform,
-            column,
-            {
-                "userId": student.account,
-                "scoreGiven": score.given,
-                "scoreMaximum": score.possible,
-                "comment": f"{state.services['home']}/lti/report/{self.report_of(homework, student)}",
-                "activityProgress": "Completed" if score.given >= score.possible else "Submitted",
-                "gradingProgress": "FullyGraded",
-            },
+    def score(self, course: Course, assignment: Assignment, student: str) -> Score | None:
+        """Return a student's final grade as the platform should have it, or None if there is nothing to send."""
+        connection, entry = self._connections.get(course.id), course.students.get(student)
+        if connection is None or entry is None or not entry.account:
+            return None
+        gradebook = self._courses.gradebook(course)
+        grade, correction = gradebook.final(assignment, student), assignment.corrections.get(student)
+        possible = grade.marks.possible if grade.marks is not None else gradebook.possible(assignment)
+        if grade.points is None or not possible:
+            return None
+        lines = [correction.comment] if correction is not None and correction.comment else []
+        if grade.marks is not None and self._courses.kinds[assignment.kind].has_reports:
+            lines.append(connection.base_url + report_path(course, assignment, student, self._courses.services.signer))
+        return Score(
+            subject=entry.account,
+            given=round(grade.points, 4),
+            possible=round(possible, 4),
+            submitted_at=grade.marks.submitted_at if grade.marks is not None else None,
+            is_corrected=correction is not None and correction.points is not None,
+            comment="\n".join(lines),
         )
 
-    async def _check_safe_to_send(
-        self, homework: HomeworkSession, student: Student, score: Score, platform: Platform
-    ) -> None:
-        """Raise PlatformError if the score could replace a grade for work that this server does not have."""
-        restored_at = self._registry.retention.restored_at
-        is_requested = (homework.state.id, student.id) in self._requested
-        if restored_at and student.acted_at < restored_at and not is_requested:
-            raise PlatformError("the work was restored from a backup", refusal="restored")
-        if student.has_sent_score and not restored_at:
-            return
-        if not score.given:
-            raise PlatformError("the work has no points", refusal="no_points")
-        services = homework.state.services
-        if "results" not in services:
-            return
+    def _on_grade(self, course: Course, assignment: Assignment, student: str) -> None:
+        if course.platform:
+            self._schedule(GradeKey(course.id, assignment.id, student))
+
+    def _schedule(self, key: GradeKey, *, force: bool = False) -> None:
+        waiting = self._jobs.get(key)
+        self._jobs[key] = _Job(monotonic(), is_forced=force or (waiting is not None and waiting.is_forced))
+
+    def _check_new_connections(self) -> None:
+        for connection in self._connections.all:
+            if connection not in self._checked:
+                self._checked.add(connection)
+                for link in connection.links.values():
+                    self.check(connection, link)
+
+    def _start_jobs(self) -> None:
+        now = monotonic()
+        for key in [key for key, job in self._jobs.items() if job.run_at <= now and key not in self._running]:
+            if len(self._running) >= MAX_CONCURRENT:
+                return
+            job = self._jobs.pop(key)
+            if (unsent := self._find_unsent(key, job)) is not None:
+                self._running[key] = asyncio.create_task(self._run(key, job, *unsent))
+
+    def _find_unsent(self, key: GradeKey, job: _Job) -> tuple[Connection, Link, Score] | None:
+        """Return the score if it has to be sent now. If it is not final yet, schedule the job again."""
+        course, connection = self._courses.get(key.course), self._connections.get(key.course)
+        link = connection.link_of(key.assignment) if connection is not None else None
+        assignment = course.assignments.get(key.assignment) if course is not None else None
+        if course is None or connection is None or assignment is None or link is None or not link.column_url:
+            return None
+        score, previous = self.score(course, assignment, key.student), link.deliveries.get(key.student)
+        if score is None or (previous is None and not score.given and not score.is_corrected):
+            return None
+        is_withheld = self._courses.kinds[assignment.kind].withholds(
+            course, assignment, key.student, self._courses.now()
+        )
+        if is_withheld or self._courses.final(course, assignment, key.student).status == "grading":
+            self._jobs[key] = replace(job, run_at=monotonic() + PENDING_S)
+            return None
+        if previous is not None and score.is_same(previous):
+            is_refused = bool(previous.refusal) and not job.is_forced
+            if is_refused or (previous.is_sent and previous.comment in ("", score.comment_digest)):
+                return None
+        return connection, link, score
+
+    async def _run(self, key: GradeKey, job: _Job, connection: Connection, link: Link, score: Score) -> None:
         try:
-            grade = await self._tool.services.grade(platform, services["results"], student.account)
+            delivery = await self._deliver(key, job, connection, link, score)
+            course = self._courses.get(key.course)
+            # The student or the assignment may have been deleted during the request.
+            if course is not None and key.student in course.students and link.assignment == key.assignment:
+                await connection.record_delivery(link, key.student, delivery)
+            if delivery.error and not delivery.refusal:
+                self._retry(key, job)
+        except RequestError as error:
+            self._log.warning("score not recorded: %s", error)
+            self._retry(key, job)
+        except Exception:  # noqa: BLE001 - one failure must not stop the other scores
+            self._log.exception("a score cannot be sent")
+        finally:
+            del self._running[key]
+        self._start_jobs()
+
+    def _retry(self, key: GradeKey, job: _Job) -> None:
+        delay_s = RETRY_DELAYS_S[min(job.failures, len(RETRY_DELAYS_S) - 1)]
+        # If the grade has changed meanwhile, that job runs sooner.
+        self._jobs.setdefault(key, replace(job, run_at=monotonic() + delay_s, failures=job.failures + 1))
+
+    async def _deliver(self, key: GradeKey, job: _Job, connection: Connection, link: Link, score: Score) -> Delivery:
+        """Send a score, unless that is unsafe, and return the outcome."""
+        previous = link.deliveries.get(key.student)
+        attempt = replace(previous or Delivery(0, 0), given=score.given, possible=score.possible)
+        try:
+            platform = self._tool.platforms.find(connection.platform)
+            if platform is None:
+                raise PlatformError("the platform is not registered")
+            sender = ScoreSender(self._tool.services, platform, link, is_canvas=connection.is_canvas)
+            if self._restored_at and not job.is_forced and self._changed_at(key) < self._restored_at:
+                raise PlatformError("the work was restored from a backup", refusal="restored")
+            if previous is None or previous.accepted is None or previous.accepted_at < self._restored_at:
+                if not score.is_corrected:
+                    await sender.check_not_higher(score)
+            elif not job.is_forced:
+                await sender.check_not_edited(score, previous)
+            await sender.send(score, previous)
         except PlatformError as error:
-            # A platform may offer the service and still deny it. That must not hold back every score.
-            if error.status == 0 or error.status >= 500 or error.status in TEMPORARY:
-                raise
-            return
-        if grade > score.given / score.possible + ROUNDING:
-            raise PlatformError(f"{platform.name} has a higher grade", refusal="higher_grade")
+            self._log.warning("score not sent: %s", error)
+            return replace(attempt, error=str(error), refusal=error.refusal, is_sent=False)
+        return Delivery(
+            score.given,
+            score.possible,
+            is_sent=True,
+            accepted=score.fraction,
+            accepted_at=int(self._courses.now()),
+            has_submission=attempt.has_submission or score.submitted_at is not None,
+            comment=score.comment_digest,
+        )
 
-    async def _record_failure(self, homework: HomeworkSession, student: Student, trouble: str, refusal: str) -> None:
-        """Record why a score did not arrive, and schedule another attempt unless the refusal is permanent."""
-        key = homework.state.id, student.id
-        if refusal:
-            self._requested.discard(key)
-        else:
-            tries = self._tries[key] = self._tries.get(key, 0) + 1
-            # News of the student may have come meanwhile, which is sent sooner.
-            self._due.setdefault(key, monotonic() + AGAIN_S[min(tries, len(AGAIN_S)) - 1])
-        if student.score is not None and (student.score.trouble, student.score.refusal) != (trouble, refusal):
-            try:
-                await homework.log.write("told", member=student.id, trouble=trouble, refusal=refusal)
-            except RequestError:
-                self._log.warning("the journal cannot be written")
-
-
-def _services_in(claims: Mapping[str, Any]) -> dict[str, str]:
-    """Where the platform takes scores and tells names."""
-    grades, names = claims.get(GRADES), claims.get(NAMES)
-    found = {
-        "column": text(grades, "lineitem") if isinstance(grades, dict) else "",
-        "columns": text(grades, "lineitems") if isinstance(grades, dict) else "",
-        "names": text(names, "context_memberships_url") if isinstance(names, dict) else "",
-    }
-    if isinstance(grades, dict) and isinstance(scopes := grades.get("scope"), list) and RESULTS in scopes:
-        found["results"] = found["column"]
-    return {name: url for name, url in found.items() if url}
-
-
-def _section(custom: Mapping[str, str]) -> str:
-    """The sections of a course that somebody is in. A platform that does not know the variable sends its name."""
-    told = custom.get("section", "")
-    if told.startswith("$"):
-        return ""
-    return ", ".join(str(each) for each in json.loads(told)) if _is_list(told) else told[:200]
-
-
-def _is_list(told: str) -> bool:
-    try:
-        return isinstance(json.loads(told), list)
-    except ValueError:
-        return False
+    def _changed_at(self, key: GradeKey) -> int:
+        """Return when a student last worked on an assignment, or staff last changed their grade."""
+        course = self._courses.find(key.course)
+        assignment = course.find_assignment(key.assignment)
+        marks = self._courses.final(course, assignment, key.student).marks
+        worked_at = (marks.submitted_at or 0) if marks is not None else 0
+        if assignment.kind == "homework":
+            # A hand-in does not show new work, because the server collects homework by itself on the due date.
+            member = self._courses.homework.member(assignment, key.student)
+            worked_at = member.acted_at if member is not None else 0
+        by_staff = (assignment.corrections.get(key.student), assignment.extensions.get(key.student))
+        return max([worked_at, *(each.at for each in by_staff if each is not None)])

@@ -1,4 +1,4 @@
-"""The public keys of platforms: asked for once, and again when a token names one that is not known yet."""
+"""A cache of the platforms' public keys. A token with an unknown key ID refreshes it."""
 
 from __future__ import annotations
 
@@ -8,65 +8,64 @@ from dataclasses import dataclass, field
 from time import monotonic
 from typing import TYPE_CHECKING, Final
 
-from app.lti.calls import PlatformError, ask
+from app.lti.client import PlatformError, send_request
 from app.lti.platforms import Platform
 from app.texts import PlatformProblems
 
 if TYPE_CHECKING:
     import jwt
 
-AGAIN_S: Final = 10.0
-"""How long a platform is not asked again: a forged token may name any key."""
-KEEP_S: Final = 6 * 3_600.0
-"""How long a key is believed that the platform may have withdrawn."""
-SIGNS: Final = ("RSA",)
+MIN_REFRESH_S: Final = 10.0
+"""The minimum time between two requests for a key set. A forged token may name any key."""
+MAX_AGE_S: Final = 6 * 3_600.0
+"""The time after which a key set is fetched again, because the platform may have withdrawn a key."""
 
 
 @dataclass(slots=True)
-class _Known:
+class _CachedKeys:
     keys: Mapping[str, jwt.PyJWK] = field(default_factory=dict)
-    asked_at: float = float("-inf")
-    trouble: PlatformError | None = None
+    fetched_at: float = float("-inf")
+    error: PlatformError | None = None
     lock: asyncio.Lock = field(default_factory=asyncio.Lock)
 
 
 class KeySets:
-    """The keys of every platform by their ids."""
+    """The public keys of all platforms."""
 
     def __init__(self, clock: Callable[[], float] = monotonic) -> None:
         self._clock = clock
-        self._known: dict[str, _Known] = {}
+        self._cache: dict[str, _CachedKeys] = {}
 
-    async def key(self, platform: Platform, identity: str) -> jwt.PyJWK | None:
-        """The key of an id; None when the platform has no such key. Raises PlatformError when it cannot be asked."""
-        known = self._known.setdefault(f"{platform.id} {platform.keys_url}", _Known())
-        async with known.lock:
-            age = self._clock() - known.asked_at
-            if age >= KEEP_S or (identity not in known.keys and age >= AGAIN_S):
-                known.trouble = None
+    async def key(self, platform: Platform, key_id: str) -> jwt.PyJWK | None:
+        """Return a platform's key, or None if it has none with that ID. Raises PlatformError."""
+        cached = self._cache.setdefault(f"{platform.id} {platform.keys_url}", _CachedKeys())
+        async with cached.lock:
+            age = self._clock() - cached.fetched_at
+            if age >= MAX_AGE_S or (key_id not in cached.keys and age >= MIN_REFRESH_S):
+                cached.error = None
                 try:
-                    known.keys = keys_in((await ask(platform, "GET", platform.keys_url)).document)
+                    cached.keys = parse_key_set((await send_request(platform, "GET", platform.keys_url)).document)
                 except PlatformError as error:
-                    known.trouble = error
-                known.asked_at = self._clock()
-        if identity not in known.keys and known.trouble is not None:
-            raise known.trouble
-        return known.keys.get(identity)
+                    cached.error = error
+                cached.fetched_at = self._clock()
+        if key_id not in cached.keys and cached.error is not None:
+            raise cached.error
+        return cached.keys.get(key_id)
 
 
-def keys_in(document: object) -> dict[str, jwt.PyJWK]:
-    """The keys of a key set with which a token may be signed."""
-    # This takes long to load, and a server without a platform never needs it.
+def parse_key_set(document: object) -> dict[str, jwt.PyJWK]:
+    """Return the RSA signing keys of a JSON Web Key Set by their IDs. Raises PlatformError."""
+    # PyJWT is slow to import, and a server without a platform never needs it.
     import jwt
 
-    listed = document.get("keys") if isinstance(document, dict) else None
-    if not isinstance(listed, list):
+    entries = document.get("keys") if isinstance(document, dict) else None
+    if not isinstance(entries, list):
         raise PlatformError(PlatformProblems.no_key_set())
     keys = {}
-    for each in listed:
-        if isinstance(each, dict) and each.get("kty") in SIGNS and each.get("use", "sig") == "sig":
+    for entry in entries:
+        if isinstance(entry, dict) and entry.get("kty") == "RSA" and entry.get("use", "sig") == "sig":
             try:
-                keys[str(each.get("kid", ""))] = jwt.PyJWK(each, "RS256")
+                keys[str(entry.get("kid", ""))] = jwt.PyJWK(entry, "RS256")
             except jwt.PyJWTError:
                 continue
     return keys

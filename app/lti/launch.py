@@ -1,146 +1,147 @@
-"""What a platform says of a launch, checked point by point as the specification lists them (LTI Core 1.3, 5.1.3)."""
+"""Validation of a launch message, in the order of the specification (LTI Core 1.3, 5.1.3)."""
 
 from __future__ import annotations
 
+import json
 from collections.abc import Mapping
-from dataclasses import dataclass, field
-from typing import Any, Final, Literal
+from dataclasses import dataclass
+from typing import Any, Final
 
 from app.grading.people import Person
+from app.lti.claims import CORE, GRADE_SERVICE, ROSTER_SERVICE, VERSION, read_object, read_person, read_text
+from app.lti.errors import LaunchError
 from app.lti.key_sets import KeySets
-from app.lti.login import Begun, refused
-from app.lti.people import person, text
+from app.lti.login import PendingLogin
 from app.lti.platforms import Platform
+from app.lti.roles import staff_role
+from app.lti.scopes import RESULTS
 from app.roster.resource_link import ResourceLink
 from app.texts import Launches
+from app.wire.courses import StaffRole
 
-CLAIM: Final = "https://purl.imsglobal.org/spec/lti/claim/"
-DEEP_LINKING: Final = "https://purl.imsglobal.org/spec/lti-dl/claim/"
-GRADES: Final = "https://purl.imsglobal.org/spec/lti-ags/claim/endpoint"
-NAMES: Final = "https://purl.imsglobal.org/spec/lti-nrps/claim/namesroleservice"
-MEMBERSHIP: Final = "http://purl.imsglobal.org/vocab/lis/v2/membership"
-TEACHES: Final = ("Instructor", "Administrator", "ContentDeveloper", "Manager")
-ADMINISTRATORS: Final = tuple(
-    f"http://purl.imsglobal.org/vocab/lis/v2/{kind}/person#Administrator" for kind in ("institution", "system")
-)
-VERSION: Final = "1.3.0"
+LINK_REQUEST: Final = "LtiResourceLinkRequest"
+DEEP_LINKING_REQUEST: Final = "LtiDeepLinkingRequest"
 MAX_ID_LENGTH: Final = 255
-
-Message = Literal["LtiResourceLinkRequest", "LtiDeepLinkingRequest"]
-MESSAGES: Final = ("LtiResourceLinkRequest", "LtiDeepLinkingRequest")
+MAX_SECTION_LENGTH: Final = 200
 
 
 @dataclass(slots=True, frozen=True)
 class Launch:
-    """A launch that counts: who comes, as what, from which course, to what."""
+    """A verified launch. `subject` is the platform's ID of the user, and `role` is None for a student."""
 
     platform: Platform
-    home: str
-    message: str
-    deployment: str
+    base_url: str
+    message_type: str
     target: str
-    user: str
+    subject: str
     person: Person
-    teaches: bool
-    course: str
+    role: StaffRole | None
+    resource_link: ResourceLink
     course_title: str
-    link: str = ""
-    link_title: str = ""
-    custom: Mapping[str, str] = field(default_factory=dict)
-    claims: Mapping[str, Any] = field(default_factory=dict)
+    link_title: str
+    custom: Mapping[str, str]
+    claims: Mapping[str, Any]
 
     @property
-    def resource_link(self) -> ResourceLink:
-        """Where the link is."""
-        return ResourceLink(self.platform.id, self.deployment, self.course, self.link)
+    def is_staff(self) -> bool:
+        """Whether the user teaches the course."""
+        return self.role is not None
+
+    @property
+    def is_canvas(self) -> bool:
+        """Whether the platform is Canvas."""
+        return read_text(read_object(self.claims, f"{CORE}tool_platform"), "product_family_code").lower() == "canvas"
+
+    @property
+    def roster_url(self) -> str:
+        """The URL of the course's class list, or "" if the platform offers none."""
+        return read_text(read_object(self.claims, ROSTER_SERVICE), "context_memberships_url")
+
+    @property
+    def column_url(self) -> str:
+        """The URL of the link's gradebook column, or "" if the link is not graded."""
+        return read_text(read_object(self.claims, GRADE_SERVICE), "lineitem")
+
+    @property
+    def columns_url(self) -> str:
+        """The URL at which a column can be created, or ""."""
+        return read_text(read_object(self.claims, GRADE_SERVICE), "lineitems")
+
+    @property
+    def may_read_results(self) -> bool:
+        """Whether the platform lets the lab read the grades in its columns."""
+        scopes = read_object(self.claims, GRADE_SERVICE).get("scope")
+        return isinstance(scopes, list) and RESULTS in scopes
+
+    @property
+    def section(self) -> str:
+        """The user's sections. Canvas sends a JSON list, and other platforms may leave the variable unexpanded."""
+        value = self.custom.get("section", "")
+        try:
+            sections = json.loads(value)
+        except ValueError:
+            sections = None
+        if isinstance(sections, list):
+            value = ", ".join(map(str, sections))
+        return "" if value.startswith("$") else value[:MAX_SECTION_LENGTH]
 
 
-async def read_launch(token: str, begun: Begun, platform: Platform, keys: KeySets) -> Launch:
-    """Check a token, and what it says. Raises RequestError for whatever is not as it must be."""
-    # This takes long to load, and a server without a platform never needs it.
-    from app.lti.tokens import signed_claims
+async def verify_launch(token: str, login: PendingLogin, platform: Platform, keys: KeySets) -> Launch:
+    """Verify an ID token and return its launch. Raises LaunchError."""
+    # PyJWT is slow to import, and a server without a platform never needs it.
+    from app.lti.id_token import verify_id_token
 
-    claims = await signed_claims(token, platform, keys)
-    if claims.get("nonce") != begun.nonce:
-        raise refused("bad_nonce", Launches.bad_nonce())
+    claims = await verify_id_token(token, platform, keys)
+    if claims.get("nonce") != login.nonce:
+        raise LaunchError("bad_nonce", Launches.bad_nonce())
     if claims["aud"] not in (platform.client_id, [platform.client_id]):
-        # Another tool could launch us with what it was sent.
-        raise refused("bad_audience", Launches.bad_audience())
+        # Another tool in the audience could replay the token here.
+        raise LaunchError("bad_audience", Launches.bad_audience())
     if claims.get("azp", platform.client_id) != platform.client_id:
-        raise refused("bad_azp", Launches.bad_azp())
-    return launch_of(claims, begun, platform)
+        raise LaunchError("bad_azp", Launches.bad_azp())
+    return _parse_launch(claims, login, platform)
 
 
-def launch_of(claims: Mapping[str, Any], begun: Begun, platform: Platform) -> Launch:
-    """What claims say that are the platform's. Raises RequestError for a message that is not one for us."""
-    message, version = claims.get(f"{CLAIM}message_type"), claims.get(f"{CLAIM}version")
+def _parse_launch(claims: Mapping[str, Any], login: PendingLogin, platform: Platform) -> Launch:
+    message_type, version = claims.get(f"{CORE}message_type"), claims.get(f"{CORE}version")
     if version != VERSION:
-        raise refused("bad_version", Launches.bad_version(str(version)[:40]))
-    if message not in MESSAGES:
-        raise refused("bad_message", Launches.bad_message(str(message)[:80]))
-    deployment = _needed(claims, "deployment_id")
-    if not platform.deploys(deployment):
-        raise refused("unknown_deployment", Launches.unknown_deployment(name=platform.name, deployment=deployment))
-    if _needed(claims, "target_link_uri") != begun.target:
-        raise refused("bad_target", Launches.bad_target())
-    roles = claims.get(f"{CLAIM}roles")
+        raise LaunchError("bad_version", Launches.bad_version(str(version)[:40]))
+    if message_type not in (LINK_REQUEST, DEEP_LINKING_REQUEST):
+        raise LaunchError("bad_message", Launches.bad_message(str(message_type)[:80]))
+    deployment = _require(claims, "deployment_id")
+    if not platform.has_deployment(deployment):
+        raise LaunchError("unknown_deployment", Launches.unknown_deployment(name=platform.name, deployment=deployment))
+    if _require(claims, "target_link_uri") != login.target:
+        raise LaunchError("bad_target", Launches.bad_target())
+    roles = claims.get(f"{CORE}roles")
     if not isinstance(roles, list):
-        raise refused("claim_missing", Launches.claim_missing("roles"))
-    user = claims.get("sub")
-    if not isinstance(user, str) or not 0 < len(user) <= MAX_ID_LENGTH:
-        raise refused("claim_missing", Launches.nobody())
-    link, course = _part(claims, "resource_link"), _part(claims, "context")
-    if message == "LtiResourceLinkRequest" and not text(link, "id"):
-        raise refused("claim_missing", Launches.claim_missing("resource_link.id"))
-    custom = _part(claims, "custom")
+        raise LaunchError("claim_missing", Launches.claim_missing("roles"))
+    subject = claims.get("sub")
+    if not isinstance(subject, str) or not 0 < len(subject) <= MAX_ID_LENGTH:
+        raise LaunchError("claim_missing", Launches.claim_missing(Launches.nobody()))
+    link, course, lis, custom = (
+        read_object(claims, f"{CORE}{name}") for name in ("resource_link", "context", "lis", "custom")
+    )
+    if message_type == LINK_REQUEST and not read_text(link, "id"):
+        raise LaunchError("claim_missing", Launches.claim_missing("resource_link.id"))
     return Launch(
-        platform,
-        begun.home,
-        str(message),
-        deployment,
-        begun.target,
-        user,
-        person(user, claims, text(_part(claims, "lis"), "person_sourcedid")),
-        teaches(roles),
-        text(course, "id"),
-        text(course, "title") or text(course, "label"),
-        text(link, "id"),
-        text(link, "title"),
-        {str(name).lower(): str(value) for name, value in custom.items() if isinstance(value, str | int)},
-        claims,
+        platform=platform,
+        base_url=login.base_url,
+        message_type=str(message_type),
+        target=login.target,
+        subject=subject,
+        person=read_person(subject, claims, read_text(lis, "person_sourcedid")),
+        role=staff_role(roles),
+        resource_link=ResourceLink(platform.id, deployment, read_text(course, "id"), read_text(link, "id")),
+        course_title=read_text(course, "title") or read_text(course, "label"),
+        link_title=read_text(link, "title"),
+        custom={str(name).lower(): str(value) for name, value in custom.items() if isinstance(value, str | int)},
+        claims=claims,
     )
 
 
-def teaches(roles: list[Any]) -> bool:
-    """Return whether a user with these roles teaches the course.
-
-    Course roles decide, because Canvas sends a user's institution roles in every course. A learner who also has a
-    helper's role, such as a forum moderator in Open edX, is a student. Administrators of the platform teach only
-    where they have no course role.
-    """
-    principal: set[str] = set()
-    # A sub-role such as membership/Instructor#TeachingAssistant names its principal role before the #.
-    implied: set[str] = set()
-    for role in roles:
-        kind, _, name = str(role).rpartition("#")
-        if kind in ("", MEMBERSHIP):
-            principal.add(name)
-        elif kind.startswith(f"{MEMBERSHIP}/"):
-            implied.add(kind.removeprefix(f"{MEMBERSHIP}/"))
-    if not principal and not implied:
-        return any(role in ADMINISTRATORS for role in roles)
-    if "Learner" in principal | implied:
-        return "Instructor" in principal
-    return "Instructor" in implied or not principal.isdisjoint(TEACHES)
-
-
-def _needed(claims: Mapping[str, Any], name: str) -> str:
-    value = claims.get(f"{CLAIM}{name}")
+def _require(claims: Mapping[str, Any], name: str) -> str:
+    value = claims.get(f"{CORE}{name}")
     if not isinstance(value, str) or not value:
-        raise refused("claim_missing", Launches.claim_missing(name))
+        raise LaunchError("claim_missing", Launches.claim_missing(name))
     return value
-
-
-def _part(claims: Mapping[str, Any], name: str) -> Mapping[str, Any]:
-    found = claims.get(f"{CLAIM}{name}")
-    return found if isinstance(found, dict) else {}

@@ -1,156 +1,131 @@
-"""Logins: a platform begins one, we send the browser back to it, and it returns with a token (OpenID Connect).
+"""OpenID Connect logins that a platform initiates.
 
-Nobody can begin a login for somebody else: what the browser was given at the beginning is asked for at the end, and
-every token counts once.
+The browser gets a secret when the login starts and must present it with the ID token, so a login cannot be completed in
+another browser. Each token is accepted once.
 """
 
 from __future__ import annotations
 
 import hashlib
 import secrets
-from collections import OrderedDict
 from collections.abc import Callable, Mapping
 from dataclasses import asdict, dataclass
 from time import time
-from typing import Any, Final
+from typing import Final
 from urllib.parse import urlencode
 
-from app.errors import RequestError
+from app.lti.errors import LaunchError
 from app.lti.platforms import Platform, Platforms
-from app.lti.sealed import seal, unseal
+from app.lti.signed_state import sign_state, verify_state
 from app.security import Signer, new_token, same_token
 from app.texts import Launches
 
-LOGIN_S: Final = 600
-"""How long a login may take: the platform may ask for a password."""
-MAX_LENGTH: Final = 4_000
-"""Of a state, which platforms carry in an address, and of what they want back unchanged."""
-LAUNCH: Final = "/lti/launch"
-"""Where every launch ends."""
-MAX_PENDING_LOGINS: Final = 2_000
-COOKIE: Final = "orbital-lti-"
+LOGIN_TIMEOUT_S: Final = 600
+"""The maximum duration of a login, during which the platform may ask for a password."""
+MAX_PARAMETER_LENGTH: Final = 4_000
+LAUNCH_PATH: Final = "/lti/launch"
+COOKIE_PREFIX: Final = "orbital-lti-"
 
 
 @dataclass(slots=True, frozen=True)
-class Begun:
-    """A login that is under way. `proof` is the hash of what the browser was given."""
+class PendingLogin:
+    """The state of a login. `storage_frame` names the platform's frame for storage without cookies, if it has one."""
 
     platform: str
-    home: str
-    """Where the lab is for the platform: what it launches lies below."""
+    base_url: str
     target: str
     nonce: str
-    proof: str
-    storage: str = ""
-    """The frame of the platform that keeps things for us, where it has one."""
+    secret_hash: str
+    storage_frame: str = ""
 
     @property
     def cookie(self) -> str:
-        """Each login has its own: a page of a course may open several at once."""
-        return COOKIE + self.nonce[:8]
+        """The name of the secret's cookie. Each login has its own, because a course page may start several."""
+        return COOKIE_PREFIX + self.nonce[:8]
+
+    def has_secret(self, secret: str) -> bool:
+        """Return whether this is the secret that the browser got when the login started."""
+        return same_token(_hash(secret), self.secret_hash)
 
 
 @dataclass(slots=True, frozen=True)
-class Leaving:
-    """Where to send the browser, and what it has to bring back."""
+class AuthRequest:
+    """The URL of the platform's authentication endpoint, and the secret that the browser must keep meanwhile."""
 
     platform: Platform
-    begun: Begun
-    state: str
+    login: PendingLogin
     secret: str
     url: str
 
 
 class Logins:
-    """Begins logins, and knows those that it began. They do not outlive the process, and so no token counts twice."""
+    """The logins of this process. A restart invalidates them, so used nonces need not be stored."""
 
     def __init__(self, platforms: Platforms, signer: Signer, clock: Callable[[], float] = time) -> None:
         self._platforms = platforms
         self._signer = signer
         self._clock = clock
         self._purpose = f"login {secrets.token_hex(8)}"
-        self._used: dict[str, int] = {}
-        self._asked: OrderedDict[str, Mapping[str, str]] = OrderedDict()
+        self._used_nonces: dict[str, int] = {}
+        self._use_once: Callable[[str, int], bool] = self._use_locally
 
-    def begin(self, asked: Mapping[str, str], home: str) -> Leaving:
-        """Begin a login that a platform asks for. `home` is where the lab is.
+    def share(self, use_once: Callable[[str, int], bool]) -> None:
+        """Accept the logins of other servers. `use_once` keeps a nonce for some seconds, and returns if it was new."""
+        self._purpose, self._use_once = "login", use_once
 
-        Raises RequestError for a platform that is not registered, and for an address that is not ours.
-        """
-        issuer, target, hint = (asked.get(name, "") for name in ("iss", "target_link_uri", "login_hint"))
-        if not issuer or not target or not hint or max(map(len, asked.values())) > MAX_LENGTH:
-            raise refused("not_a_login", Launches.not_a_login())
-        platform = self._platforms.of(issuer, asked.get("client_id", ""), asked.get("lti_deployment_id", ""))
+    def start(self, parameters: Mapping[str, str], base_url: str) -> AuthRequest:
+        """Start a login. Raises LaunchError if the platform is not registered or the target is not the lab."""
+        issuer, target, hint = (parameters.get(name, "") for name in ("iss", "target_link_uri", "login_hint"))
+        if not issuer or not target or not hint or max(map(len, parameters.values())) > MAX_PARAMETER_LENGTH:
+            raise LaunchError("not_a_login", Launches.not_a_login())
+        client_id, deployment = parameters.get("client_id", ""), parameters.get("lti_deployment_id", "")
+        platform = self._platforms.match(issuer, client_id, deployment)
         if platform is None:
-            raise refused("unknown_platform", Launches.unknown_platform(issuer[:200]))
-        if not (target == home or target.startswith((f"{home}/", f"{home}?"))):
-            raise refused("bad_target", Launches.not_our_address(home))
+            raise LaunchError("unknown_platform", Launches.unknown_platform(issuer[:200]))
+        if not (target == base_url or target.startswith((f"{base_url}/", f"{base_url}?"))):
+            raise LaunchError("bad_target", Launches.not_our_address(base_url))
         secret, nonce = new_token(), new_token()
-        storage = asked.get("lti_storage_target", "")[:100]
-        begun = Begun(platform.id, home, target, nonce, _hash(secret), storage)
-        state = seal(self._purpose, asdict(begun), self._signer, self._clock() + LOGIN_S)
-        if len(state) > MAX_LENGTH:
-            raise refused("not_a_login", Launches.not_a_login())
-        self._asked[nonce] = dict(asked)
-        if len(self._asked) > MAX_PENDING_LOGINS:
-            self._asked.popitem(last=False)
-        selection = {
+        storage_frame = parameters.get("lti_storage_target", "")[:100]
+        login = PendingLogin(platform.id, base_url, target, nonce, _hash(secret), storage_frame)
+        state = sign_state(self._purpose, asdict(login), self._signer, self._clock() + LOGIN_TIMEOUT_S)
+        if len(state) > MAX_PARAMETER_LENGTH:
+            raise LaunchError("not_a_login", Launches.not_a_login())
+        query = {
             "scope": "openid",
             "response_type": "id_token",
             "response_mode": "form_post",
             "prompt": "none",
             "client_id": platform.client_id,
-            "redirect_uri": f"{home}{LAUNCH}",
+            "redirect_uri": f"{base_url}{LAUNCH_PATH}",
             "login_hint": hint,
             "state": state,
             "nonce": nonce,
         }
-        if "lti_message_hint" in asked:
-            selection["lti_message_hint"] = asked["lti_message_hint"]
-        joint = "&" if "?" in platform.login_url else "?"
-        return Leaving(platform, begun, state, secret, f"{platform.login_url}{joint}{urlencode(selection)}")
+        if "lti_message_hint" in parameters:
+            query["lti_message_hint"] = parameters["lti_message_hint"]
+        separator = "&" if "?" in platform.login_url else "?"
+        return AuthRequest(platform, login, secret, f"{platform.login_url}{separator}{urlencode(query)}")
 
-    def find(self, state: str) -> tuple[Begun, Platform]:
-        """The login of a state. Raises RequestError for one that is forged, too old or not of this process."""
-        begun = Begun(**read_note(self._purpose, state, self._signer, self._clock()))
-        platform = self._platforms.find(begun.platform)
+    def find(self, state: str) -> tuple[PendingLogin, Platform]:
+        """Return the login of a state. Raises LaunchError if it is forged, expired or from another process."""
+        login = PendingLogin(**verify_state(self._purpose, state, self._signer, self._clock()))
+        platform = self._platforms.find(login.platform)
         if platform is None:
-            raise refused("login_expired", Launches.login_expired())
-        return begun, platform
+            raise LaunchError("login_expired", Launches.login_expired())
+        return login, platform
 
-    def proves(self, begun: Begun, secret: str) -> bool:
-        """Whether this is the browser in which the login began."""
-        return same_token(_hash(secret), begun.proof)
+    def consume(self, login: PendingLogin) -> None:
+        """Mark a login as used. Raises LaunchError if it was used before."""
+        if not self._use_once(login.nonce, LOGIN_TIMEOUT_S):
+            raise LaunchError("launched_before", Launches.launched_before())
 
-    def use(self, begun: Begun) -> None:
-        """Let this login count. Raises RequestError when it has counted before."""
+    def _use_locally(self, nonce: str, seconds: int) -> bool:
         now = int(self._clock())
-        self._used = {nonce: until for nonce, until in self._used.items() if until > now} if self._used else {}
-        if begun.nonce in self._used:
-            raise refused("launched_before", Launches.launched_before())
-        # A state that is older is refused before its nonce is looked at.
-        self._used[begun.nonce] = now + LOGIN_S
-        self._asked.pop(begun.nonce, None)
-
-    def again(self, begun: Begun) -> Mapping[str, str] | None:
-        """What the platform asked for, to begin the same login in a window of its own."""
-        return self._asked.get(begun.nonce)
-
-
-def read_note(purpose: str, note: str, signer: Signer, now: float) -> dict[str, Any]:
-    """What a browser brings back of ours. Raises RequestError when it is forged or too old."""
-    try:
-        found = unseal(purpose, note, signer, now)
-    except TimeoutError:
-        raise refused("login_expired", Launches.login_expired()) from None
-    if found is None:
-        raise refused("bad_state", Launches.bad_state())
-    return found
-
-
-def refused(code: str, says: str, status: int = 403) -> RequestError:
-    """Why a launch does not count."""
-    return RequestError(code, says, where="launch", status=status)
+        # `find` rejects an expired state, so its nonce can be dropped.
+        self._used_nonces = {used: expires for used, expires in self._used_nonces.items() if expires > now}
+        is_new = nonce not in self._used_nonces
+        self._used_nonces[nonce] = now + seconds
+        return is_new
 
 
 def _hash(secret: str) -> str:

@@ -1,124 +1,145 @@
-"""Dynamic registration (LTI 1.0 of it): a platform and the lab tell each other what they have to know.
-
-The operator makes an invitation for one platform. It registers that platform and no other.
-"""
+"""LTI Dynamic Registration 1.0. The operator creates an invitation, which only the invited platform can use."""
 
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
 from pydantic import ValidationError
 
 from app.errors import message_of
-from app.lti.calls import PlatformError, ask
-from app.lti.known_platforms import platform_of
-from app.lti.login import read_note, refused
-from app.lti.platforms import ANY, Platform, origin_of
+from app.lti.claims import read_object, read_text
+from app.lti.client import PlatformError, send_request
+from app.lti.errors import LaunchError
+from app.lti.launch import DEEP_LINKING_REQUEST
+from app.lti.login import LAUNCH_PATH
+from app.lti.platforms import ANY_DEPLOYMENT, Platform, origin_of
+from app.lti.presets import REQUIRED_FLAGS, build_platform, canvas_origins
 from app.lti.scopes import SCOPES
-from app.lti.sealed import seal
+from app.lti.signed_state import sign_state, verify_state
 from app.security import Signer
 from app.texts import Launches, PlatformProblems
 
 PURPOSE: Final = "registration"
-INVITED_S: Final = 7 * 86_400
-CONFIGURATION: Final = "https://purl.imsglobal.org/spec/lti-tool-configuration"
-PLATFORM: Final = "https://purl.imsglobal.org/spec/lti-platform-configuration"
-CANVAS: Final = "https://canvas.instructure.com/lti"
-CANVAS_SERVICES: Final = ("https://canvas.instructure.com", "https://sso.canvaslms.com")
+INVITATION_LIFETIME_S: Final = 7 * 86_400
+TOOL_CONFIGURATION: Final = "https://purl.imsglobal.org/spec/lti-tool-configuration"
+PLATFORM_CONFIGURATION: Final = "https://purl.imsglobal.org/spec/lti-platform-configuration"
 TITLE: Final = "Orbital Raft"
-SAYS: Final = "A Raft cluster to watch, break and check."
-SECTION: Final = {"section": "$com.instructure.User.sectionNames"}
-"""Canvas replaces this variable with the sections of the person who opens the link."""
+DESCRIPTION: Final = "A Raft cluster to watch, break and check."
+CANVAS_PLACEMENTS: Final = ("assignment_selection", "link_selection")
+CANVAS_VARIABLES: Final = {
+    "section": "$com.instructure.User.sectionNames",
+    "platform_due": "$Canvas.assignment.earliestEnrollmentDueAt.iso8601",
+}
+"""Custom parameters that Canvas fills in at each launch. A student gets their own due date, and staff the earliest."""
 
 
-def invitation(kind: str, site: str, signer: Signer, now: float) -> str:
-    """What lets a platform register itself. Raises ValueError for a wrong address."""
-    more = CANVAS_SERVICES if kind == "canvas" else ()
-    return seal(PURPOSE, {"kind": kind, "sites": [origin_of(site), *more]}, signer, now + INVITED_S)
+def create_invitation(kind: str, site: str, signer: Signer, now: float, more_sites: Sequence[str] = ()) -> str:
+    """Return a token with which a platform can register itself. Raises ValueError for an invalid URL."""
+    sites = [origin_of(url) for url in (site, *more_sites, *(canvas_origins(site) if kind == "canvas" else ()))]
+    return sign_state(PURPOSE, {"kind": kind, "sites": sites}, signer, now + INVITATION_LIFETIME_S)
 
 
-def invited(note: str, signer: Signer, now: float) -> Platform:
-    """The platform of an invitation, of which only the sites are known. Raises RequestError."""
-    found = read_note(PURPOSE, note, signer, now)
-    site = found["sites"][0]
-    addresses = dict.fromkeys(("login_url", "token_url", "keys_url"), site)
-    known = platform_of("other", site, "unknown", [ANY], addresses)
-    return known.model_copy(update={"sites": tuple(found["sites"])})
+def read_invitation(token: str, signer: Signer, now: float) -> Platform:
+    """Return the invited platform, of which only the sites are known. Raises LaunchError."""
+    site, *more_sites = verify_state(PURPOSE, token, signer, now)["sites"]
+    return build_platform("other", site, "unknown", [ANY_DEPLOYMENT], dict.fromkeys(REQUIRED_FLAGS, site), more_sites)
 
 
-async def register(guest: Platform, address: str, token: str, home: str) -> Platform:
-    """Tell a platform of the lab; the platform as it is from now on. Raises RequestError."""
+async def register(invited: Platform, configuration_url: str, token: str, base_url: str) -> Platform:
+    """Register the lab with a platform, and return the platform's own registration. Raises LaunchError."""
     headers = {"Authorization": f"Bearer {token}"} if token.isascii() and token.isprintable() and token else {}
     try:
-        told = (await ask(guest, "GET", address, None, headers)).document
-        if not isinstance(told, dict):
+        configuration = (await send_request(invited, "GET", configuration_url, None, headers)).document
+        if not isinstance(configuration, dict):
             raise PlatformError(PlatformProblems.no_description())
-        body = json.dumps(tool_document(home, _family(told))).encode()
-        kind = {**headers, "Content-Type": "application/json"}
-        made = (await ask(guest, "POST", str(told.get("registration_endpoint")), body, kind)).document
-        if not isinstance(made, dict):
+        family = read_text(read_object(configuration, PLATFORM_CONFIGURATION), "product_family_code").lower()
+        body = json.dumps(_tool_configuration(base_url, family)).encode()
+        endpoint = str(configuration.get("registration_endpoint"))
+        headers["Content-Type"] = "application/json"
+        client = (await send_request(invited, "POST", endpoint, body, headers)).document
+        if not isinstance(client, dict):
             raise PlatformError(PlatformProblems.no_client())
-        found = Platform(
-            name=guest.name,
-            issuer=str(told.get("issuer", "")),
-            client_id=str(made.get("client_id", "")),
-            deployments=(_deployment(made),),
-            login_url=str(told.get("authorization_endpoint", "")),
-            token_url=str(told.get("token_endpoint", "")),
-            keys_url=str(told.get("jwks_uri", "")),
-            sites=guest.sites,
-            audience=_audience(told),
-        )
+        platform = _read_platform(invited, configuration, client)
     except (PlatformError, ValidationError) as error:
         reason = message_of(error) if isinstance(error, PlatformError) else PlatformProblems.incomplete()
-        raise refused("not_registered", Launches.not_registered(name=guest.name, reason=reason), 502) from None
-    if not all(guest.has(url) for url in (found.issuer, found.login_url, found.token_url, found.keys_url)):
-        raise refused("not_registered", Launches.registers_another(guest.name))
-    return found
+        raise LaunchError("not_registered", Launches.not_registered(name=invited.name, reason=reason), 502) from None
+    if not all(map(invited.owns, (platform.issuer, platform.login_url, platform.token_url, platform.keys_url))):
+        raise LaunchError("not_registered", Launches.registers_another(invited.name))
+    return platform
 
 
-def tool_document(home: str, family: str) -> dict[str, Any]:
-    """The lab as a platform wants to have it described."""
-    launch = f"{home}/lti/launch"
-    message: dict[str, Any] = {"type": "LtiDeepLinkingRequest", "target_link_uri": launch, "label": TITLE}
+def canvas_configuration(base_url: str) -> dict[str, Any]:
+    """Return the configuration for a Canvas developer key."""
+    launch_url = base_url + LAUNCH_PATH
+    placements = [
+        {"placement": placement, "message_type": DEEP_LINKING_REQUEST, "target_link_uri": launch_url, "text": TITLE}
+        for placement in CANVAS_PLACEMENTS
+    ]
+    extension = {
+        "domain": _domain(base_url),
+        "tool_id": "orbital-raft",
+        "platform": "canvas.instructure.com",
+        "privacy_level": "public",
+        "settings": {"text": TITLE, "selection_height": 800, "selection_width": 900, "placements": placements},
+    }
+    return {
+        "title": TITLE,
+        "description": DESCRIPTION,
+        "oidc_initiation_url": f"{base_url}/lti/login",
+        "target_link_uri": launch_url,
+        "redirect_uris": [launch_url],
+        "scopes": list(SCOPES),
+        "public_jwk_url": f"{base_url}/lti/keys",
+        "extensions": [extension],
+        "custom_fields": CANVAS_VARIABLES,
+    }
+
+
+def _tool_configuration(base_url: str, family: str) -> dict[str, Any]:
+    launch_url = base_url + LAUNCH_PATH
+    message: dict[str, Any] = {"type": DEEP_LINKING_REQUEST, "target_link_uri": launch_url, "label": TITLE}
     tool: dict[str, Any] = {
-        "domain": home.partition("://")[2].partition("/")[0],
-        "description": SAYS,
-        "target_link_uri": launch,
+        "domain": _domain(base_url),
+        "description": DESCRIPTION,
+        "target_link_uri": launch_url,
         "claims": ["iss", "sub", "name", "given_name", "family_name", "email"],
         "messages": [message],
     }
     if family == "canvas":
-        message["placements"] = ["assignment_selection", "link_selection"]
-        tool |= {"custom_parameters": SECTION, f"{CANVAS}/privacy_level": "public"}
+        message["placements"] = list(CANVAS_PLACEMENTS)
+        tool |= {"custom_parameters": CANVAS_VARIABLES, "https://canvas.instructure.com/lti/privacy_level": "public"}
     return {
         "application_type": "web",
         "response_types": ["id_token"],
         "grant_types": ["implicit", "client_credentials"],
-        "initiate_login_uri": f"{home}/lti/login",
-        "redirect_uris": [launch],
+        "initiate_login_uri": f"{base_url}/lti/login",
+        "redirect_uris": [launch_url],
         "client_name": TITLE,
-        "jwks_uri": f"{home}/lti/keys",
+        "jwks_uri": f"{base_url}/lti/keys",
         "token_endpoint_auth_method": "private_key_jwt",
         "scope": " ".join(SCOPES),
-        CONFIGURATION: tool,
+        TOOL_CONFIGURATION: tool,
     }
 
 
-def _family(told: Mapping[str, Any]) -> str:
-    platform = told.get(PLATFORM)
-    return str(platform.get("product_family_code", "")).lower() if isinstance(platform, dict) else ""
+def _read_platform(invited: Platform, configuration: Mapping[str, Any], client: Mapping[str, Any]) -> Platform:
+    # A platform that names no deployment creates them later, all for this client.
+    deployment = str(read_object(client, TOOL_CONFIGURATION).get("deployment_id") or ANY_DEPLOYMENT)
+    audience = read_text(configuration, "authorization_server")
+    return Platform(
+        name=invited.name,
+        issuer=str(configuration.get("issuer", "")),
+        client_id=str(client.get("client_id", "")),
+        deployments=(deployment,),
+        login_url=str(configuration.get("authorization_endpoint", "")),
+        token_url=str(configuration.get("token_endpoint", "")),
+        keys_url=str(configuration.get("jwks_uri", "")),
+        sites=invited.sites,
+        audience=audience if audience.startswith("https://") else "",
+    )
 
 
-def _audience(told: Mapping[str, Any]) -> str:
-    """What token requests are addressed to, where that is an address other than that of the requests."""
-    server = told.get("authorization_server")
-    return server if isinstance(server, str) and server.startswith("https://") else ""
-
-
-def _deployment(made: Mapping[str, Any]) -> str:
-    """The deployment, where the platform has made one already. Else it makes them later, all for this client."""
-    tool = made.get(CONFIGURATION)
-    return str(tool.get("deployment_id") or ANY) if isinstance(tool, dict) else ANY
+def _domain(base_url: str) -> str:
+    return base_url.partition("://")[2].partition("/")[0]

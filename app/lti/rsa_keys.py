@@ -1,4 +1,4 @@
-"""Makes RSA keys and signs with them. Its library loads slowly, so import this module only where you need it."""
+"""RSA key generation and signing. The library is slow to import, so import this module only where you need it."""
 
 from __future__ import annotations
 
@@ -14,8 +14,8 @@ ALGORITHM: Final = "RS256"
 BITS: Final = 2_048
 
 
-def private_key() -> str:
-    """Another private key, as PEM has it."""
+def generate_key() -> str:
+    """Generate a private key in PEM format."""
     private = rsa.generate_private_key(65_537, BITS)
     pem = private.private_bytes(
         serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
@@ -23,21 +23,21 @@ def private_key() -> str:
     return pem.decode()
 
 
-def public_key(pem: str) -> dict[str, Any]:
-    """What a platform needs to check what a private key signed."""
-    numbers = RSAAlgorithm.to_jwk(_read(pem).public_key(), as_dict=True)
+def public_jwk(pem: str) -> dict[str, Any]:
+    """Return the public half of a private key as a JSON Web Key."""
+    numbers = RSAAlgorithm.to_jwk(_load(pem).public_key(), as_dict=True)
     return {"kty": "RSA", "n": numbers["n"], "e": numbers["e"], "alg": ALGORITHM, "use": "sig"}
 
 
-def signed(claims: dict[str, Any], pem: str, identity: str) -> str:
-    """Claims as a token, signed with a private key that has a name."""
-    return jwt.encode(claims, _read(pem), ALGORITHM, {"kid": identity})
+def sign_jwt(claims: dict[str, Any], pem: str, key_id: str) -> str:
+    """Return the claims as a signed JWT."""
+    return jwt.encode(claims, _load(pem), ALGORITHM, {"kid": key_id})
 
 
 @lru_cache(maxsize=4)
-def _read(pem: str) -> rsa.RSAPrivateKey:
-    """The key itself. To read one takes longer than to sign with it, because it is checked."""
-    found = serialization.load_pem_private_key(pem.encode(), None)
-    if not isinstance(found, rsa.RSAPrivateKey):
-        raise TypeError("this is no key of RSA")
-    return found
+def _load(pem: str) -> rsa.RSAPrivateKey:
+    """Load a private key. The result is cached, because validating a key takes longer than signing with it."""
+    key = serialization.load_pem_private_key(pem.encode(), None)
+    if not isinstance(key, rsa.RSAPrivateKey):
+        raise TypeError("expected an RSA key")
+    return key

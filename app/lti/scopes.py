@@ -1,4 +1,4 @@
-"""What the lab may be allowed to ask of a platform."""
+"""The OAuth scopes that the lab requests from a platform."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
-"""What the lab asks of a platform on its own behalf: scores for the gradebook, and the names of a course.
+"""The client for a platform's gradebook (Assignment and Grade Services) and class list (Names and Roles).
 
-Each request carries an access token, which the platform gives in return for one that we sign (RFC 7523).
+Each request carries an access token, which the platform issues in return for a signed assertion (RFC 7523).
 """
 
 from __future__ import annotations
@@ -8,148 +8,157 @@ from __future__ import annotations
 import json
 import re
 from asyncio import to_thread
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Mapping
 from datetime import UTC, datetime
 from time import time
 from typing import Any, Final
 from urllib.parse import urlencode, urlsplit, urlunsplit
 
-from app.lti.calls import Answer, PlatformError, ask
-from app.lti.own_keys import OwnKeys
+from app.lti.client import PlatformError, PlatformResponse, send_request
 from app.lti.platforms import Platform
 from app.lti.scopes import LINE_ITEMS, NAMES, RESULTS, SCORES
+from app.lti.signing_keys import SigningKeys
 from app.security import new_token
+from app.texts import PlatformProblems
 
-ASSERTION: Final = "urn:ietf:params:oauth:client-assertion-type:jwt-bearer"
-ASSERTION_S: Final = 300
-EARLY_S: Final = 60
+ASSERTION_TYPE: Final = "urn:ietf:params:oauth:client-assertion-type:jwt-bearer"
+ASSERTION_LIFETIME_S: Final = 300
+TOKEN_MARGIN_S: Final = 60
 """An access token is not used in its last minute."""
 MAX_PAGES: Final = 200
-LINE_ITEM: Final = "application/vnd.ims.lis.v2.lineitem+json"
-SCORE: Final = "application/vnd.ims.lis.v1.score+json"
-RESULT_LIST: Final = "application/vnd.ims.lis.v2.resultcontainer+json"
-MEMBERS: Final = "application/vnd.ims.lti-nrps.v2.membershipcontainer+json"
-NEXT: Final = re.compile(r'<([^<>]+)>\s*;[^,]*\brel="?next"?')
+COLUMN_POINTS: Final = 100
+"""Moodle's default limit for an activity. Platforms scale each score to the column's maximum."""
+LINE_ITEM_TYPE: Final = "application/vnd.ims.lis.v2.lineitem+json"
+SCORE_TYPE: Final = "application/vnd.ims.lis.v1.score+json"
+RESULTS_TYPE: Final = "application/vnd.ims.lis.v2.resultcontainer+json"
+MEMBERS_TYPE: Final = "application/vnd.ims.lti-nrps.v2.membershipcontainer+json"
+NEXT_LINK: Final = re.compile(r'<([^<>]+)>\s*;[^,]*\brel="?next"?')
+
+
+def describe_column(title: str) -> dict[str, Any]:
+    """Return the line item for an assignment."""
+    return {"label": title, "scoreMaximum": COLUMN_POINTS}
+
+
+def format_time(seconds: float) -> str:
+    """Format a Unix timestamp as the services require: ISO 8601 with fractions of a second."""
+    return datetime.fromtimestamp(seconds, UTC).isoformat(timespec="milliseconds")
 
 
 class Services:
-    """The services of all platforms."""
+    """The services of all platforms, with a cache of access tokens. Every method raises PlatformError."""
 
-    def __init__(self, own_keys: OwnKeys, clock: Callable[[], float] = time) -> None:
-        self._own_keys = own_keys
+    def __init__(self, keys: SigningKeys, clock: Callable[[], float] = time) -> None:
+        self._keys = keys
         self._clock = clock
         self._tokens: dict[tuple[str, str], tuple[str, float]] = {}
 
-    async def add_column(self, platform: Platform, url: str, link: str, title: str, possible: float) -> str:
-        """Add a column for a link to the gradebook; its address. Raises PlatformError."""
-        column = {"scoreMaximum": possible, "label": title, "resourceLinkId": link}
-        answer = await self._ask(platform, LINE_ITEMS, "POST", url, json.dumps(column).encode(), LINE_ITEM)
-        found = answer.document.get("id") if isinstance(answer.document, dict) else None
-        if not isinstance(found, str):
-            raise PlatformError(f"{platform.name} added no column to its gradebook")
-        return found
+    async def add_column(self, platform: Platform, url: str, link: str, title: str) -> str:
+        """Create a gradebook column for a link and return its URL."""
+        column = {**describe_column(title), "resourceLinkId": link}
+        # Open edX responds with 406 unless the line item's media type is accepted.
+        headers = {"Content-Type": LINE_ITEM_TYPE, "Accept": LINE_ITEM_TYPE}
+        document = (await self._request(platform, LINE_ITEMS, url, headers, column)).document
+        created = document.get("id") if isinstance(document, dict) else None
+        if not isinstance(created, str):
+            raise PlatformError(PlatformProblems.incomplete_response())
+        return created
 
     async def send_score(self, platform: Platform, column: str, score: Mapping[str, Any]) -> None:
-        """Put a score into a column. Raises PlatformError."""
-        parts = urlsplit(column)
-        url = urlunsplit(parts._replace(path=f"{parts.path.rstrip('/')}/scores"))
-        sent = {**score, "timestamp": datetime.fromtimestamp(self._clock(), UTC).isoformat(timespec="milliseconds")}
-        await self._ask(platform, SCORES, "POST", url, json.dumps(sent).encode(), SCORE)
+        """Post a score to a column."""
+        stamped = {**score, "timestamp": format_time(self._clock())}
+        await self._request(platform, SCORES, _subresource(column, "scores"), {"Content-Type": SCORE_TYPE}, stamped)
 
-    async def grade(self, platform: Platform, column: str, user: str) -> float:
-        """Return a user's grade in a column as a fraction of its maximum, or 0. Raises PlatformError."""
-        parts = urlsplit(column)
-        query = "&".join(filter(None, (parts.query, urlencode({"user_id": user}))))
-        url = urlunsplit(parts._replace(path=f"{parts.path.rstrip('/')}/results", query=query))
-        results = (await self._ask(platform, RESULTS, "GET", url, accepted=RESULT_LIST)).document
+    async def fetch_grade(self, platform: Platform, column: str, subject: str) -> float | None:
+        """Return a user's grade in a column as a fraction of its maximum, or None if they have none."""
+        url = _subresource(column, "results", user_id=subject)
+        results = (await self._request(platform, RESULTS, url, {"Accept": RESULTS_TYPE})).document
         for result in results if isinstance(results, list) else ():
-            if isinstance(result, dict) and str(result.get("userId")) == user:
+            if isinstance(result, dict) and str(result.get("userId")) == subject:
                 given, possible = result.get("resultScore"), result.get("resultMaximum") or 1
                 if isinstance(given, int | float) and isinstance(possible, int | float):
                     return given / possible
-        return 0
+        return None
 
-    async def members(self, platform: Platform, url: str) -> list[dict[str, Any]]:
-        """Everybody in a course. Raises PlatformError."""
-        found: list[dict[str, Any]] = []
+    async def fetch_members(self, platform: Platform, url: str) -> list[dict[str, Any]]:
+        """Return all members of a course."""
+        members: list[dict[str, Any]] = []
         for _ in range(MAX_PAGES):
-            answer = await self._ask(platform, NAMES, "GET", url, accepted=MEMBERS)
-            found += _members_in(answer.document)
-            following = _next(answer)
-            if following is None:
+            response = await self._request(platform, NAMES, url, {"Accept": MEMBERS_TYPE})
+            page = response.document.get("members") if isinstance(response.document, dict) else None
+            if not isinstance(page, list):
                 break
-            url = following
-        return found
+            members += [member for member in page if isinstance(member, dict)]
+            next_url = _next_page(response)
+            if next_url is None:
+                return members
+            url = next_url
+        # A partial list would drop the other students from the roster.
+        raise PlatformError(PlatformProblems.incomplete_response())
 
-    async def _ask(
-        self,
-        platform: Platform,
-        scope: str,
-        method: str,
-        url: str,
-        body: bytes | None = None,
-        kind: str = "",
-        accepted: str = "application/json",
-    ) -> Answer:
+    async def _request(
+        self, platform: Platform, scope: str, url: str, headers: Mapping[str, str], document: object = None
+    ) -> PlatformResponse:
+        """Send an authorized request: a POST if there is a document, and otherwise a GET."""
         cached, _ = self._tokens.get((platform.id, scope), ("", 0.0))
         try:
-            token = await self._token(platform, scope)
+            token = await self._access_token(platform, scope)
         except PlatformError as error:
             if error.status:
                 # A platform also denies a token when it cannot fetch our keys for a moment.
                 error.refusal = ""
             raise
-        headers = {"Authorization": f"Bearer {token}", "Accept": accepted}
-        if kind:
-            headers["Content-Type"] = kind
+        method, body = ("GET", None) if document is None else ("POST", json.dumps(document).encode())
         try:
-            return await ask(platform, method, url, body, headers)
+            return await send_request(platform, method, url, body, {**headers, "Authorization": f"Bearer {token}"})
         except PlatformError as error:
             if error.status == 401:
-                # It may have forgotten the token: the next request gets another one.
+                # The platform may have revoked the token, so the next request gets a new one.
                 self._tokens.pop((platform.id, scope), None)
                 if token == cached:
                     error.refusal = ""
             raise
 
-    async def _token(self, platform: Platform, scope: str) -> str:
-        known, until = self._tokens.get((platform.id, scope), ("", 0.0))
+    async def _access_token(self, platform: Platform, scope: str) -> str:
+        cached, expires = self._tokens.get((platform.id, scope), ("", 0.0))
         now = self._clock()
-        if now < until:
-            return known
+        if now < expires:
+            return cached
         claims = {
             "iss": platform.client_id,
             "sub": platform.client_id,
             "aud": platform.audience or platform.token_url,
             "iat": int(now),
-            "exp": int(now) + ASSERTION_S,
+            "exp": int(now) + ASSERTION_LIFETIME_S,
             "jti": new_token(),
         }
-        selection = {
+        form = {
             "grant_type": "client_credentials",
-            "client_assertion_type": ASSERTION,
-            "client_assertion": await to_thread(self._own_keys.sign, claims),
+            "client_assertion_type": ASSERTION_TYPE,
+            "client_assertion": await to_thread(self._keys.sign, claims),
             "scope": scope,
         }
-        kind = {"Content-Type": "application/x-www-form-urlencoded"}
-        document = (await ask(platform, "POST", platform.token_url, urlencode(selection).encode(), kind)).document
-        token = document.get("access_token") if isinstance(document, dict) else None
+        headers = {"Content-Type": "application/x-www-form-urlencoded"}
+        response = await send_request(platform, "POST", platform.token_url, urlencode(form).encode(), headers)
+        token = response.document.get("access_token") if isinstance(response.document, dict) else None
         if not isinstance(token, str) or not token.isprintable():
             raise PlatformError(f"{platform.name} gave no access token")
-        lasts = document.get("expires_in")
-        self._tokens[platform.id, scope] = token, now + (lasts if isinstance(lasts, int) else 0) - EARLY_S
+        lifetime = response.document.get("expires_in")
+        self._tokens[platform.id, scope] = token, now + (lifetime if isinstance(lifetime, int) else 0) - TOKEN_MARGIN_S
         return token
 
 
-def _members_in(document: object) -> Iterator[dict[str, Any]]:
-    members = document.get("members") if isinstance(document, dict) else None
-    return (member for member in members if isinstance(member, dict)) if isinstance(members, list) else iter(())
+def _subresource(column: str, name: str, **parameters: str) -> str:
+    """Return a URL below a column's. Moodle's column URLs have a query string, which must be kept."""
+    parts = urlsplit(column)
+    query = "&".join(filter(None, (parts.query, urlencode(parameters))))
+    return urlunsplit(parts._replace(path=f"{parts.path.rstrip('/')}/{name}", query=query))
 
 
-def _next(answer: Answer) -> str | None:
-    """The next page: in a header as the specification says, or in the document."""
-    found = NEXT.search(answer.headers.get("link", ""))
+def _next_page(response: PlatformResponse) -> str | None:
+    """Return the URL of the next page, from the Link header or from the document."""
+    found = NEXT_LINK.search(response.headers.get("link", ""))
     if found is not None:
         return found[1]
-    following = answer.document.get("next") if isinstance(answer.document, dict) else None
-    return following if isinstance(following, str) else None
+    url = response.document.get("next")
+    return url if isinstance(url, str) else None

@@ -89,7 +89,8 @@ def test_a_course_links_a_scenario_and_receives_scores(course: Open, school: Sch
     catalogue.get_by_role("button", name="Add to the course").click()
     catalogue.get_by_role("link", name="Back to the course").click()
     teacher.get_by_role("link", name="Who refuses?").click()
-    expect(teacher.frame_locator("iframe").get_by_text("Nobody has started yet")).to_be_visible()
+    page = teacher.frame_locator("iframe")
+    expect(page.get_by_role("heading", name="Distributed systems")).to_be_visible()
 
     ada, ben = course("ada"), course("ben")
     ben.context.route("**/auth?*", forget_cookies)
@@ -101,12 +102,29 @@ def test_a_course_links_a_scenario_and_receives_scores(course: Open, school: Sch
     expect(opened.value.get_by_role("region", name="Lesson")).to_contain_text("A refusal")
     # With S2 down no candidate can win, so the prediction is right but the goal stays open.
     play(ada, "2", "c", "3", "e")
-    score(school, "ada", 1)
+    score(school, "ada", 50)
     ada.frame_locator("iframe").get_by_role("button", name="Start over").click()
     play(ada, "3", "e")
-    score(school, "ada", 2)
-    assert school.scores[-1]["scoreMaximum"] == 2
+    score(school, "ada", 100)
+    assert school.scores[-1]["scoreMaximum"] == 100
 
-    row = teacher.frame_locator("iframe").get_by_role("row", name="Ada Lovelace")
-    expect(row).to_contain_text("2 of 2 arrived")
+    page.get_by_role("link", name="Gradebook", exact=True).click()
+    expect(page.get_by_role("row", name="Ada Lovelace")).to_contain_text("100")
     assert {one["userId"] for one in school.scores} == {"ada"}
+
+    school.links["link-1"].custom.pop("scenario")
+    teacher.reload()
+    page.get_by_role("button", name="Switch to the new content").click()
+    expect(page.get_by_role("region", name="Learning platform")).to_be_hidden()
+
+
+def test_a_frame_without_cookies_or_storage_opens_a_window_with_the_unused_login(course: Open, school: School) -> None:
+    school.storage_target = ""
+    school.link("week-3", "Week 3", {"lesson": "every-kind", "scenario": "pick-a-server"})
+    ben = course("ben")
+    # Skip the request that sets the test cookie, as if the browser had dropped it.
+    ben.route("**/lti/login?*", lambda route: route.continue_(url=f"{route.request.url}&cookie_tested=1"), times=1)
+    ben.get_by_role("link", name="Week 3").click()
+    with ben.expect_popup() as opened:
+        ben.frame_locator("iframe").get_by_role("link", name="Open the lab in a new window").click()
+    expect(opened.value.get_by_role("region", name="Lesson")).to_contain_text("A refusal")

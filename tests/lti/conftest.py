@@ -7,13 +7,15 @@ from collections.abc import Iterator
 import pytest
 from fastapi import FastAPI
 
+from app.lti import auto_submit, grade_sync
 from app.lti.key_sets import KeySets
 from app.lti.login import Logins
 from app.main import create_app
 from app.settings import Settings
 from tests.app.conftest import make_settings, serve  # noqa: F401 - fixtures
-from tests.lti.launches import LAB
+from tests.lti.launches import LAB, Browser
 from tests.lti.school import School
+from tests.lti.students import ELECTION
 
 
 @pytest.fixture
@@ -37,7 +39,29 @@ def lab(school: School, shared: FastAPI) -> FastAPI:
     context = shared.state.context
     context.homework._sessions.clear()
     context.classes._sessions.clear()
+    for course in context.courses.all:
+        context.courses.unload(course.id)
     context.lti.key_sets = KeySets()
     context.lti.logins = Logins(context.lti.platforms, context.signer)
     context.lti.platforms.write([school.register(LAB)])
     return shared
+
+
+@pytest.fixture
+def browser(lab: FastAPI, school: School) -> Browser:
+    """Add a scenario link to the course and return a client without cookies."""
+    school.link("week-3", "Week 3", dict(ELECTION))
+    return Browser(lab, school)
+
+
+@pytest.fixture
+def served(serve, school, monkeypatch):  # noqa: F811
+    """Start a server that sends scores without delay, and add a graded scenario link to the course."""
+    monkeypatch.setattr(grade_sync, "RETRY_DELAYS_S", (0.05,))
+    monkeypatch.setattr(grade_sync, "POLL_S", 0.02)
+    monkeypatch.setattr(grade_sync, "PENDING_S", 0.1)
+    monkeypatch.setattr(auto_submit, "DELAY_S", 0.05)
+    server = serve()
+    server.context.lti.platforms.write([school.register(server.http)])
+    school.link("week-3", "Week 3", dict(ELECTION), maximum=100)
+    return server

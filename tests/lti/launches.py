@@ -15,10 +15,11 @@ import httpx
 from fastapi import FastAPI
 from lti1p3platform.registration import Registration
 
-from tests.lti.school import School, new_key
+from app.courses.assignment import Assignment
+from app.courses.course import Course
+from tests.lti.school import CLAIM, School, new_key
 
 LAB = "https://lab.example"
-CLAIM = "https://purl.imsglobal.org/spec/lti/claim/"
 Claims = dict[str, Any]
 
 
@@ -30,45 +31,63 @@ class Browser:
     school: School
     cookies: httpx.Cookies = field(default_factory=httpx.Cookies)
 
-    def ask(self, method: str, url: str, **options: Any) -> httpx.Response:
+    def request(self, method: str, url: str, **options: Any) -> httpx.Response:
         """Send a request to the lab."""
 
-        async def asked() -> httpx.Response:
+        async def send() -> httpx.Response:
             transport = httpx.ASGITransport(self.app, raise_app_exceptions=False)
             async with httpx.AsyncClient(transport=transport, base_url=LAB, cookies=self.cookies) as client:
-                answer = await client.request(method, url, **options)
+                response = await client.request(method, url, **options)
                 self.cookies = client.cookies
-                return answer
+                return response
 
-        return asyncio.run(asked())
+        return asyncio.run(send())
 
-    def begin(self, user: str, link: str) -> dict[str, str]:
+    @property
+    def course(self) -> Course:
+        """The newest course of the platform's context."""
+        connections = self.app.state.context.connections.all
+        (found,) = [each for each in connections if each.context == self.school.context]
+        return self.app.state.context.courses.find(found.id)
+
+    @property
+    def assignment(self) -> Assignment:
+        """The course's newest assignment."""
+        return list(self.course.assignments.values())[-1]
+
+    def api(self, method: str, path: str = "", body: object = None) -> Any:
+        """Send a request to the course's API, and return the body of its successful response."""
+        response = self.request(method, f"/api/courses/{self.course.id}{path}", json=body)
+        assert response.is_success, response.text
+        return response.json()
+
+    def start_login(self, user: str, link: str) -> dict[str, str]:
         """Start a login for a link and return the lab's authentication request parameters."""
-        answer = self.ask("GET", self.school.begin(user, link))
-        assert answer.status_code == 303, code_of(answer)
-        return dict(parse_qsl(urlsplit(answer.headers["location"]).query))
+        response = self.request("GET", self.school.login_url(user, link))
+        assert response.status_code == 303, code_of(response)
+        return dict(parse_qsl(urlsplit(response.headers["location"]).query))
 
-    def end(self, asked: dict[str, str], change: Callable[[Claims], object] = lambda _: None) -> httpx.Response:
+    def finish(self, query: dict[str, str], change: Callable[[Claims], object] = lambda _: None) -> httpx.Response:
         """Finish a launch with an ID token whose claims `change` modifies before signing."""
-        return self.bring(asked["state"], token(self.school, asked, change))
+        return self.post_token(query["state"], token(self.school, query, change))
 
-    def bring(self, state: str, id_token: str, **more: str) -> httpx.Response:
+    def post_token(self, state: str, id_token: str, **more: str) -> httpx.Response:
         """Post an ID token to the launch endpoint."""
-        return self.ask("POST", "/lti/launch", data={"state": state, "id_token": id_token, **more})
+        return self.request("POST", "/lti/launch", data={"state": state, "id_token": id_token, **more})
 
     def launch(self, user: str, link: str, change: Callable[[Claims], object] = lambda _: None) -> httpx.Response:
         """Perform a complete launch."""
-        return self.end(self.begin(user, link), change)
+        return self.finish(self.start_login(user, link), change)
 
 
 def token(
     school: School,
-    asked: dict[str, str],
+    query: dict[str, str],
     change: Callable[[Claims], object] = lambda _: None,
     headers: dict[str, str] | None = None,
 ) -> str:
     """Return an ID token signed by the platform, after applying `change` to its claims."""
-    message = school.message(asked)
+    message = school.message(query)
     message._registration = school.get_registration()
     claims = message.get_launch_data()[0]
     if message._dl is not None:
@@ -82,7 +101,14 @@ def token(
     return signed
 
 
-def code_of(answer: httpx.Response) -> tuple[int, str]:
+def hidden_field(page: str, name: str) -> str:
+    """Return the value of a form field."""
+    found = re.search(rf'name="{name}" value="([^"]*)"', page)
+    assert found is not None, page[:500]
+    return unescape(found[1])
+
+
+def code_of(response: httpx.Response) -> tuple[int, str]:
     """Return the status and error code of a launch error page."""
-    found = re.search(r'data-code="([^"]+)"', answer.text)
-    return answer.status_code, unescape(found[1]) if found else answer.text[:200]
+    found = re.search(r'data-code="([^"]+)"', response.text)
+    return response.status_code, unescape(found[1]) if found else response.text[:200]

@@ -1,12 +1,15 @@
 """A test LMS built on lti1p3platform, with a course, users, a gradebook and a web server.
 
-The package signs and verifies all messages. This module supplies only the users, links and pages.
+The package signs and verifies all messages. This module supplies the users, links and pages, and the habits of real
+platforms: hints that work once, Moodle's limit of 100 points, Canvas's attempts, and Open edX's media types.
 """
 
 from __future__ import annotations
 
 import json
+import secrets
 import threading
+from collections import Counter
 from dataclasses import dataclass, field
 from functools import cache
 from html import escape
@@ -28,6 +31,8 @@ from lti1p3platform.service_connector import AssignmentsGradesService, NamesRole
 
 from app.lti.platforms import Platform
 
+CLAIM = "https://purl.imsglobal.org/spec/lti/claim/"
+CANVAS_SUBMISSION = "https://canvas.instructure.com/lti/submission"
 CLIENT = "the-lab"
 DEPLOYMENT = "deployment-1"
 MEMBERSHIP = "http://purl.imsglobal.org/vocab/lis/v2/membership#"
@@ -60,19 +65,25 @@ class Registered(Registration):
 
 
 @dataclass
-class Someone:
+class Member:
     """A member of the course."""
 
     id: str
     name: str
     role: str = "Learner"
+    other_roles: tuple[str, ...] = ()
+    listed_as: str | None = None
+    """The role in the class list, if it is another. Moodle lists non-editing teachers as learners."""
+
+    def roles(self, *, listed: bool = False) -> list[str]:
+        return [MEMBERSHIP + ((listed and self.listed_as) or self.role), *self.other_roles]
 
     @property
     def email(self) -> str:
         return f"{self.id}@school.example"
 
 
-PEOPLE = (Someone("okafor", "Dr. Okafor", "Instructor"), Someone("ada", "Ada Lovelace"), Someone("ben", "Ben Stone"))
+PEOPLE = (Member("okafor", "Dr. Okafor", "Instructor"), Member("ada", "Ada Lovelace"), Member("ben", "Ben Stone"))
 
 
 @dataclass
@@ -86,7 +97,7 @@ class Link:
     maximum: float | None = None
 
 
-class Asked(Request):
+class RequestAdapter(Request):
     """A request adapter for lti1p3platform."""
 
     def build_metadata(self, request: Any) -> Any:
@@ -148,7 +159,7 @@ class Names(NamesRoleProvisioningService):
     def get_member_data_page(self, page: Any = 1, limit: Any = None, **_: Any) -> Any:
         size, at = int(limit), int(page)
         people = [
-            {"user_id": one.id, "name": one.name, "email": one.email, "roles": [MEMBERSHIP + one.role]}
+            {"user_id": one.id, "name": one.name, "email": one.email, "roles": one.roles(listed=True)}
             for one in self.school.people
         ]
         return {"content": people[(at - 1) * size : at * size], "has_next": at * size < len(people)}
@@ -165,22 +176,29 @@ class School(LTI1P3PlatformConfAbstract):
         self.links: dict[str, Link] = {}
         self.columns: dict[str, dict[str, Any]] = {}
         self.scores: list[dict[str, Any]] = []
-        self.asked: list[str] = []
+        self.requests: list[str] = []
         self.user_agents: set[str | None] = set()
         self.is_down = False
         self.refuses_scores_with = 0
         self.storage_target = ""
-        self.elsewhere = ""
-        self.described: dict[str, Any] = {}
+        self.other_keys_origin = ""
+        self.product = "moodle"
+        self.context = "course-7"
+        self.due_dates: dict[str, str] = {}
+        """The value of the due date variable for each user."""
+        self.allowed_attempts: int | None = None
+        self.attempts: Counter[str] = Counter()
+        self._unused_hints: set[str] = set()
+        self.tool_configuration: dict[str, Any] = {}
         school = self
 
         class Handler(BaseHTTPRequestHandler):
             def do_GET(self) -> None:
-                school.answer(self, {})
+                school.handle(self, {})
 
             def do_POST(self) -> None:
                 length = int(self.headers.get("content-length", 0))
-                school.answer(self, {"body": self.rfile.read(length).decode()})
+                school.handle(self, {"body": self.rfile.read(length).decode()})
 
             def log_message(self, *_: object) -> None:
                 pass
@@ -233,37 +251,41 @@ class School(LTI1P3PlatformConfAbstract):
         self.columns[identity] = {**column, "id": f"{self.url}/lineitems/{identity}"}
         return self.columns[identity]
 
-    def begin(self, user: str, hint: str) -> str:
+    def login_url(self, user: str, hint: str) -> str:
         """Return the login initiation URL for a user who clicks a link."""
         login = Login(None, self)
-        login.set_lti_message_hint(hint=hint)
+        unique = f"{hint} {secrets.token_hex(4)}"
+        self._unused_hints.add(unique)
+        login.set_lti_message_hint(hint=unique)
         if hint in self.links:
             login.set_launch_url(self.links[hint].url)
         address = login.initiate_login(user)
         return f"{address}&{urlencode({'lti_storage_target': self.storage_target})}" if self.storage_target else address
 
-    def message(self, asked: dict[str, str]) -> Message:
+    def message(self, parameters: dict[str, str]) -> Message:
         """Build the unsigned launch message for an authentication request."""
-        who = next(one for one in self.people if one.id == asked["login_hint"])
-        link = self.links.get(asked["lti_message_hint"])
-        message = Message(Asked({"get_data": asked, "form_data": {}}), self)
-        message.set_user_data(who.id, [MEMBERSHIP + who.role], who.name, who.email)
-        message.set_launch_context_claim("course-7", context_title="Distributed systems")
+        who = next(one for one in self.people if one.id == parameters["login_hint"])
+        link = self.links.get(parameters["lti_message_hint"].split()[0])
+        message = Message(RequestAdapter({"get_data": parameters, "form_data": {}}), self)
+        message.set_user_data(who.id, who.roles(), who.name, who.email)
+        message.set_launch_context_claim(self.context, context_title="Distributed systems")
+        message.set_extra_claims({f"{CLAIM}tool_platform": {"guid": "school", "product_family_code": self.product}})
         message.set_nrps(f"{self.url}/members?limit=2")
         if link is None:
             return message.set_dl(f"{self.url}/return?user={who.id}", extra_data="opaque")
         message.set_launch_url(link.url)
         message.set_resource_link_claim(link.id, title=link.title)
-        message.set_custom_parameters_claim(link.custom)
+        due = {"platform_due": self.due_dates[who.id]} if who.id in self.due_dates else {}
+        message.set_custom_parameters_claim({**link.custom, **due})
         own = f"{self.url}/lineitems/{link.id}" if link.id in self.columns else None
         return message.set_ags(f"{self.url}/lineitems", own)
 
     # The web server.
 
-    def answer(self, request: BaseHTTPRequestHandler, more: dict[str, str]) -> None:
+    def handle(self, request: BaseHTTPRequestHandler, more: dict[str, str]) -> None:
         """Handle a request for a page or an LTI service."""
         parts = urlsplit(request.path)
-        self.asked.append(f"{request.command} {parts.path}")
+        self.requests.append(f"{request.command} {parts.path}")
         query, body = dict(parse_qsl(parts.query)), more.get("body", "")
         status, kind, content = 404, "text/plain", "nothing here"
         self.user_agents.add(request.headers.get("user-agent"))
@@ -277,15 +299,18 @@ class School(LTI1P3PlatformConfAbstract):
         elif parts.path in ("/keys", "/token", "/members") or parts.path.startswith("/lineitems"):
             status, kind, content = self._serve(request, parts.path, query, body)
         elif parts.path in ("/openid-configuration", "/register"):
-            status, kind, content = 200, "application/json", json.dumps(self._registered(parts.path, body))
+            status, kind, content = 200, "application/json", json.dumps(self._register_tool(parts.path, body))
         elif parts.path == "/course":
-            status, kind, content = 200, "text/html", self._course(query["user"])
+            status, kind, content = 200, "text/html", self._course_page(query["user"])
         elif parts.path == "/open":
-            status, kind, content = 200, "text/html", self._opened(query["user"], query["link"])
+            status, kind, content = 200, "text/html", self._link_page(query["user"], query["link"])
+        elif parts.path == "/auth" and query["lti_message_hint"] not in self._unused_hints:
+            status, content = 400, "Invalid request"
         elif parts.path == "/auth":
+            self._unused_hints.remove(query["lti_message_hint"])
             status, kind, content = 200, "text/html", self._form(self.message(query).lti_launch())
         elif parts.path == "/return":
-            status, kind, content = 200, "text/html", self._chosen(dict(parse_qsl(body)), query["user"])
+            status, kind, content = 200, "text/html", self._add_links(dict(parse_qsl(body)), query["user"])
         request.send_response(status)
         request.send_header("Content-Type", f"{kind}; charset=utf-8")
         request.end_headers()
@@ -301,6 +326,10 @@ class School(LTI1P3PlatformConfAbstract):
                 return 200, "application/json", json.dumps(self.get_access_token(dict(parse_qsl(body))))
             except LtiException as error:
                 return 401, "text/plain", str(error)
+        if path == "/lineitems" and "lineitem+json" not in request.headers["accept"]:
+            return 406, "text/plain", "not acceptable"
+        if path.endswith("/scores") and not self._use_attempt(json.loads(body)):
+            return 422, "text/plain", "The maximum number of allowed attempts has been reached"
         if path.endswith("/results"):
             # The package wraps the results in an object, where the specification has a list.
             latest = {score["userId"]: score for score in self.scores if score["column"] == path.split("/")[2]}
@@ -309,20 +338,21 @@ class School(LTI1P3PlatformConfAbstract):
                 for user, score in latest.items()
             ]
             return 200, "application/vnd.ims.lis.v2.resultcontainer+json", json.dumps(results)
-        asked = Asked(
+        parameters = RequestAdapter(
             {
                 "method": request.command,
                 "headers": request.headers,
-                "get_data": query,
+                # The package adds 1 to the page number without parsing it.
+                "get_data": {**query, "page": int(query["page"])} if "page" in query else query,
                 "json": json.loads(body) if body else None,
             }
         )
         if path == "/members":
-            names = Names(asked, self, f"{self.url}/members")
+            names = Names(parameters, self, f"{self.url}/members")
             names.school = self
             found = names.handle_resp(names.handle_get_members)
         else:
-            grades = Grades(asked, self, f"{self.url}/lineitems")
+            grades = Grades(parameters, self, f"{self.url}/lineitems")
             grades.school = self
             _, _, identity, *scores = path.split("/") if path != "/lineitems" else ("", "", "")
             if scores:
@@ -331,28 +361,37 @@ class School(LTI1P3PlatformConfAbstract):
                 found = grades.handle_resp(grades.handle_create_lineitem)
         return found.code, found.media_type, json.dumps(found.result)
 
-    def _registered(self, path: str, body: str) -> dict[str, Any]:
+    def _use_attempt(self, score: dict[str, Any]) -> bool:
+        """Count a score as a submission unless it says otherwise, like Canvas. Return whether that is allowed."""
+        if self.product != "canvas" or not score.get(CANVAS_SUBMISSION, {}).get("new_submission", True):
+            return True
+        if self.attempts[score["userId"]] == self.allowed_attempts:
+            return False
+        self.attempts[score["userId"]] += 1
+        return True
+
+    def _register_tool(self, path: str, body: str) -> dict[str, Any]:
         """Implement dynamic registration, which lti1p3platform lacks."""
         if path == "/openid-configuration":
             return {
                 "issuer": self.url,
                 "authorization_endpoint": f"{self.url}/auth",
                 "token_endpoint": f"{self.url}/token",
-                "jwks_uri": f"{self.elsewhere or self.url}/keys",
+                "jwks_uri": f"{self.other_keys_origin or self.url}/keys",
                 "registration_endpoint": f"{self.url}/register",
             }
-        self.described = json.loads(body)
+        self.tool_configuration = json.loads(body)
         return {"client_id": CLIENT, "https://purl.imsglobal.org/spec/lti-tool-configuration": {"deployment_id": "7"}}
 
-    def _course(self, user: str) -> str:
+    def _course_page(self, user: str) -> str:
         links = "".join(
             f"<li><a href='/open?user={quote(user)}&link={quote(link.id)}'>{escape(link.title)}</a></li>"
             for link in self.links.values()
         )
         return f"<h1>Distributed systems</h1><ul>{links}</ul><a href='/open?user={quote(user)}&link={CHOOSE}'>Add</a>"
 
-    def _opened(self, user: str, link: str) -> str:
-        frame = f"<iframe name='tool' width='1200' height='760' src='{escape(self.begin(user, link))}'></iframe>"
+    def _link_page(self, user: str, link: str) -> str:
+        frame = f"<iframe name='tool' width='1200' height='760' src='{escape(self.login_url(user, link))}'></iframe>"
         return f"<h1>Distributed systems</h1>{STORAGE}{frame}"
 
     def _form(self, launch: dict[str, str]) -> str:
@@ -362,9 +401,10 @@ class School(LTI1P3PlatformConfAbstract):
         target = escape(launch["launch_url"])
         return f"<form method='post' action='{target}'>{fields}</form><script>document.forms[0].submit()</script>"
 
-    def _chosen(self, form: dict[str, str], user: str) -> str:
+    def _add_links(self, form: dict[str, str], user: str) -> str:
         """Add the content from a Deep Linking response to the course as links."""
         for item in self.validate_deeplinking_resp(form):
             column = item.get("lineItem", {})
+            assert column.get("scoreMaximum", 0) <= 100, "Moodle refuses to save such an activity"
             self.link(f"link-{len(self.links) + 1}", item["title"], item.get("custom", {}), column.get("scoreMaximum"))
         return f"<p>Added. <a target='_top' href='/course?user={quote(user)}'>Back to the course</a></p>"

@@ -2,17 +2,17 @@
 
 from __future__ import annotations
 
-import time
-from collections.abc import Callable
+import asyncio
 from typing import Any
 from urllib.parse import parse_qsl, urlsplit
 
 import httpx
 
 from tests.app.classmates import SCENARIO, Person, person
-from tests.app.line import Served
-from tests.lti.launches import CLAIM, token
-from tests.lti.school import School
+from tests.app.line import Line, Served
+from tests.app.waiting import wait_until
+from tests.lti.launches import token
+from tests.lti.school import CLAIM, School
 
 ELECTION = {"lesson": "the-raft-algorithm", "scenario": SCENARIO}
 
@@ -20,24 +20,61 @@ ELECTION = {"lesson": "the-raft-algorithm", "scenario": SCENARIO}
 def launch(served: Served, school: School, user: str, link: str, **custom: str) -> Person:
     """Launch a link and return the user's client. Secure cookies are copied by hand, because tests use plain HTTP."""
     who = person(served)
-    asked = dict(parse_qsl(urlsplit(who.client.get(school.begin(user, link)).headers["location"]).query))
-    carry(who)
-    signed = token(school, asked, lambda claims: claims.setdefault(f"{CLAIM}custom", {}).update(custom))
-    answer = who.client.post("/lti/launch", data={"state": asked["state"], "id_token": signed})
-    assert answer.status_code == 303, answer.text
-    carry(who)
+    query = dict(parse_qsl(urlsplit(who.client.get(school.login_url(user, link)).headers["location"]).query))
+    _keep_cookies(who)
+    signed = token(school, query, lambda claims: claims.setdefault(f"{CLAIM}custom", {}).update(custom))
+    response = who.client.post("/lti/launch", data={"state": query["state"], "id_token": signed})
+    assert response.status_code == 303, response.text
+    _keep_cookies(who)
     return who
 
 
-def carry(who: Person) -> None:
+def _keep_cookies(who: Person) -> None:
     known = {cookie.name: cookie.value or "" for cookie in who.client.cookies.jar}
     who.client.cookies = httpx.Cookies(known)
 
 
-def until(arrived: Callable[[], Any], timeout_s: float = 60) -> Any:
-    """Poll until `arrived` returns a true value, and return that value."""
-    deadline = time.monotonic() + timeout_s
-    while not (found := arrived()):
-        assert time.monotonic() < deadline, "it did not come"
-        time.sleep(0.05)
-    return found
+def course_api(served: Served) -> str:
+    """Return the API path of the server's only course."""
+    (course,) = served.context.courses.all
+    return f"/api/courses/{course.id}"
+
+
+def assignment_api(served: Served, user: str | None = None) -> str:
+    """Return the API path of the newest assignment, or of a user's grade in it."""
+    (course,) = served.context.courses.all
+    path = f"{course_api(served)}/assignments/{list(course.assignments)[-1]}"
+    return f"{path}/students/{course.student_by_account(user).id}" if user else path
+
+
+def homework_api(served: Served) -> str:
+    (homework,) = served.context.homework.all
+    return f"/api/homework/{homework.state.id}"
+
+
+def open_room(served: Served, student: Person) -> Line:
+    return student.enter(student.ask("POST", f"{homework_api(served)}/room", {"scenario": SCENARIO})["seat"])
+
+
+def link_status(served: Served, teacher: Person) -> dict[str, Any]:
+    return teacher.ask("GET", f"{course_api(served)}/platform")["links"][-1]
+
+
+def wait_until_sent(served: Served) -> None:
+    """Wait until no work is waiting to be handed in, graded or sent."""
+    context = served.context
+
+    async def is_idle() -> bool:
+        for course in context.courses.all:
+            await context.courses.gradebook(course).settle()
+        is_submitting = any("AutoSubmitter" in repr(task.get_coro()) for task in asyncio.all_tasks())
+        is_grading = any(context.courses.gradebook(course)._outdated for course in context.courses.all)
+        return not (is_submitting or is_grading or context.grade_sync._jobs or context.grade_sync._running)
+
+    wait_until(lambda: served.run(is_idle()))
+
+
+def wait_for_score(school: School, points: float) -> dict[str, Any]:
+    """Wait until the platform's latest score has these points, and return it."""
+    wait_until(lambda: school.scores and school.scores[-1]["scoreGiven"] == points)
+    return school.scores[-1]

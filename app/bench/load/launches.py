@@ -15,8 +15,8 @@ from urllib.parse import parse_qsl, urlencode, urlsplit
 
 from app.bench.server import Server
 from app.bench.table import Row
-from app.lti.platforms import LOOK_S, Platform, Platforms
-from app.lti.rsa_keys import private_key, public_key, signed
+from app.lti.platforms import RELOAD_S, Platform, Platforms
+from app.lti.rsa_keys import generate_key, public_jwk, sign_jwt
 
 AT_ONCE: Final = 10
 """The number of concurrent launches."""
@@ -28,7 +28,7 @@ FORM: Final = {"Content-Type": "application/x-www-form-urlencoded"}
 
 def launch_all(server: Server, students: int) -> list[Row]:
     """Measure the launches of all students."""
-    key = private_key()
+    key = generate_key()
     with _school(key) as url:
         platform = Platform(
             name="school",
@@ -40,7 +40,7 @@ def launch_all(server: Server, students: int) -> list[Row]:
             keys_url=f"{url}/keys",
         )
         Platforms(server.folder).write([platform])
-        sleep(LOOK_S)
+        sleep(RELOAD_S)
         before, began = server.figures(), monotonic()
         with ThreadPoolExecutor(AT_ONCE) as pool:
             waits = sorted(
@@ -81,7 +81,7 @@ def _launch(port: int, issuer: str, key: str, student: str) -> float:
         f"{CLAIM}roles": [],
         f"{CLAIM}custom": SCENARIO,
     }
-    sent = urlencode({"state": asked["state"], "id_token": signed(claims, key, "1")})
+    sent = urlencode({"state": asked["state"], "id_token": sign_jwt(claims, key, "1")})
     launched = _ask(port, "POST", "/lti/launch", sent, {**FORM, "Cookie": _cookie(begun)})
     fields = dict(parse_qsl(urlsplit(launched.headers["Location"]).query))
     body, kind = json.dumps({"scenario": fields["scenario"]}), {"Content-Type": "application/json"}
@@ -108,7 +108,7 @@ def _cookie(answer: HTTPResponse) -> str:
 @contextmanager
 def _school(key: str) -> Iterator[str]:
     """Run a mock platform that only serves its keys, and yield its URL."""
-    content = json.dumps({"keys": [{**public_key(key), "kid": "1"}]}).encode()
+    content = json.dumps({"keys": [{**public_jwk(key), "kid": "1"}]}).encode()
 
     class Handler(BaseHTTPRequestHandler):
         def do_GET(self) -> None:

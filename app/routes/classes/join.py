@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from dataclasses import asdict
-from time import time
 from typing import Final
 
 from fastapi import APIRouter, Request
@@ -16,8 +15,7 @@ from app.errors import RequestError
 from app.http.rate_limits import address_of
 from app.roster.class_list import as_table, read_class_list
 from app.roster.names import format_code, read_name, read_title
-from app.roster.resource_link import is_teacher
-from app.roster.tokens import INSTRUCTOR_COOKIE, cookie_of, delete_cookie, read_cookie, set_cookie
+from app.roster.tokens import INSTRUCTOR_COOKIE, cookie_of, delete_cookie, set_cookie
 from app.routes.classes.requests import (
     MAX_TABLE_BYTES,
     NO_STORE,
@@ -129,8 +127,7 @@ def opening_router(context: Context, classes: Classes) -> APIRouter:
             auth.courses.check_staff(request, session.state)
             _, member = auth.member(request, identity, may_be_over=True)
             return _welcome(request, classes, Joined(session, member, is_new=False), remember=False)
-        if not _taught(context, request, identity):
-            auth.check_instructor(request)
+        auth.check_instructor(request)
         session = classes.find(identity)
         owner = session.state.presenter
         if owner is None:
@@ -192,14 +189,6 @@ def joining_router(context: Context, classes: Classes) -> APIRouter:
         return _welcome(request, classes, classes.come_back(classes.find(identity), body.ticket, address_of(request)))
 
     return router
-
-
-def _taught(context: Context, request: Request, identity: str) -> bool:
-    """Return whether a class has ended, and the request is from a teacher of its course on a learning platform."""
-    state = next((each.state for each in context.classes.sessions if each.state.id == identity), None)
-    if state is None or state.resource_link is None or not state.ended:
-        return False
-    return is_teacher(state.resource_link, read_cookie(request, state.resource_link.cookie), context.signer, time())
 
 
 def _welcome(request: Request, classes: Classes, joined: Joined, *, remember: bool = True) -> JSONResponse:

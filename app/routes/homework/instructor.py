@@ -18,6 +18,7 @@ from app.homework.gradebook import assignments_of, grades, recordings_zip
 from app.homework.scores import ScoreUpdater
 from app.homework.session import HomeworkSession
 from app.homework.state import HomeworkState
+from app.lti.status import add_deliveries
 from app.roster.class_list import read_class_list
 from app.roster.names import read_title
 from app.routes.homework.requests import CreateHomeworkRequest, HomeworkAuth, UpdateHomeworkRequest
@@ -95,7 +96,10 @@ def results_router(context: Context) -> APIRouter:
         """Resend the scores that have not reached the LMS gradebook."""
         await auth.body(request, EmptyRequest)
         homework = auth.managed(request, identity)
-        await context.grade_sync.resend(homework)
+        if (linked := context.connections.find_link(homework.state.course, identity)) is not None:
+            # A grade that a teacher entered in the platform is replaced only from the course page, which says so.
+            refusals = {delivery.refusal for delivery in linked[1].deliveries.values()} - {"edited_grade"}
+            context.grade_sync.check(*linked, refusals)
         return _results(context, homework)
 
     @router.delete("")
@@ -196,6 +200,8 @@ def _assignment_changes(homework: HomeworkSession, changes: dict[str, Any]) -> d
 
 def _results(context: Context, homework: HomeworkSession, status: int = 200) -> JSONResponse:
     document = results_document(homework, homework.catalogue, context.homework.expires_at(homework))
+    if (linked := context.connections.find_link(homework.state.course, homework.state.id)) is not None:
+        add_deliveries(document, context.courses, *linked)
     return JSONResponse(document, status, headers=NO_STORE)
 
 

@@ -114,18 +114,9 @@ class HomeworkAuth(Auth):
         homework = self._registry.get(identity)
         if homework is not None and homework.state.course:
             self.courses.check_staff(request, homework.state)
-        elif not self._teaches(request, identity):
+        else:
             self.check_instructor(request)
         return self._registry.find(identity)
-
-    def _teaches(self, request: Request, identity: str) -> bool:
-        homework = self._registry.get(identity)
-        resource_link = homework.state.resource_link if homework is not None else None
-        return (
-            homework is not None
-            and resource_link is not None
-            and self._registry.is_teacher(homework, read_cookie(request, resource_link.cookie))
-        )
 
     async def token(self, request: Request, homework: HomeworkSession, student: Student, *, is_own: bool) -> str:
         """Return the token of a student's personal link. In a course, it signs in to the whole course.

@@ -1,12 +1,12 @@
 // Completes a login without cookies by retrieving the secret that the platform stored for this browser.
 
-import { askPlatform, pageData } from "./storage.js";
+import { requestStorage, pageData } from "./storage.js";
 
 async function completeLogin() {
   const form = /** @type {HTMLFormElement} */ (document.getElementById("lti"));
   const { key, frame, origin } = pageData();
   const stored = /** @type {HTMLInputElement} */ (form.elements.namedItem("stored"));
-  stored.value = (await askPlatform({ frame, origin }, "lti.get_data", { key })) ?? "";
+  stored.value = (await requestStorage({ frame, origin }, "lti.get_data", { key })) ?? "";
   form.submit();
 }
 

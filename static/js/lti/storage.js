@@ -4,30 +4,30 @@ const TIMEOUT_MS = 2_000;
 
 /**
  * Send a storage request to the platform. Resolves to the value, or to null if there is none or the request times out.
- * @param {{frame: string, origin: string}} where the storage frame, and the only origin that may receive the message
+ * @param {{frame: string, origin: string}} storage the storage frame, and the only origin that may receive the message
  * @param {"lti.put_data"|"lti.get_data"} subject
- * @param {Record<string, string>} more
+ * @param {Record<string, string>} fields
  * @returns {Promise<string|null>}
  */
-export function askPlatform({ frame, origin }, subject, more) {
+export function requestStorage({ frame, origin }, subject, fields) {
   const page = globalThis.parent !== globalThis.self ? globalThis.parent : globalThis.opener;
   /** @type {Window|null} */
   const target = frame === "_parent" ? page : page?.frames?.[/** @type {any} */ (frame)];
   if (!target) return Promise.resolve(null);
   const message_id = crypto.randomUUID();
   return new Promise((resolve) => {
-    const end = (/** @type {string|null} */ value) => {
+    const finish = (/** @type {string|null} */ value) => {
       removeEventListener("message", listen);
       clearTimeout(timer);
       resolve(value);
     };
     const listen = (/** @type {MessageEvent} */ { data, origin: from }) => {
       if (from !== origin || data?.subject !== `${subject}.response` || data.message_id !== message_id) return;
-      end(typeof data.value === "string" ? data.value : null);
+      finish(typeof data.value === "string" ? data.value : null);
     };
-    const timer = setTimeout(() => end(null), TIMEOUT_MS);
+    const timer = setTimeout(() => finish(null), TIMEOUT_MS);
     addEventListener("message", listen);
-    target.postMessage({ subject, message_id, ...more }, origin);
+    target.postMessage({ subject, message_id, ...fields }, origin);
   });
 }
 

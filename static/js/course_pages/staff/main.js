@@ -14,6 +14,7 @@ import { assignmentView } from "./assignment_form.js";
 import { assignmentsView } from "./assignments.js";
 import { changesView } from "./changes.js";
 import { gradebookView } from "./gradebook.js";
+import { platformNotices } from "./platform_notices.js";
 import { rosterView } from "./roster.js";
 import { settingsView } from "./settings.js";
 import { staffView } from "./staff.js";
@@ -80,7 +81,7 @@ async function start() {
       return main.replaceChildren(emptyPage(words.staffOnly, words.staffOnlyText, ...links));
     }
     await refresh();
-    main.replaceChildren(header, content);
+    main.replaceChildren(header, platformNotices(refresh), content);
   } catch (error) {
     showError(error);
   }

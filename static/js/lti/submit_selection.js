@@ -2,4 +2,4 @@
 
 import { byId } from "../course/form.js";
 
-/** @type {HTMLFormElement} */ (byId("chosen")).submit();
+/** @type {HTMLFormElement} */ (byId("selection")).submit();

@@ -1,0 +1,39 @@
+// Text of the notices about a course's learning platform.
+
+import { list } from "./en.js";
+import { results } from "./en_homework.js";
+import { t } from "./translate.js";
+
+const MAX_NAMES = 8;
+
+export const platform = {
+  region: t("Learning platform"),
+  edited: (/** @type {string} */ title) => t("The link to “{title}” was given other content", { title }),
+  editedAdvice: t("Students have already started, so it still opens the old assignment. If you switch, their work stays on this page, and only the new assignment sends scores."),
+  replace: t("Switch to the new content"),
+  warnings: {
+    past_due: (/** @type {string} */ title) => t("“{title}” was already due when it was added", { title }),
+    copied: (/** @type {string} */ title) => t("“{title}” was copied from another course", { title }),
+    invalid_due: (/** @type {string} */ title) => t("The due date in the link to “{title}” cannot be read", { title }),
+    no_column: (/** @type {string} */ title) => t("“{title}” has no column in the platform's gradebook", { title }),
+  },
+  warningAdvice: {
+    past_due: t("All work counts as late. If the link comes from an earlier term, change the due date."),
+    copied: t("Its due date had passed, so it has none now. Set a new one."),
+    invalid_due: t("The assignment has none now. Set one here, or write it in the link as 2027-01-15T23:59+01:00."),
+    no_column: t("Its grades stay on this page."),
+  },
+  addColumn: t("Add a column"),
+  dismiss: t("Dismiss"),
+  retrying: (/** @type {number} */ n, /** @type {string} */ title) => t("“{title}”: {n:score has|scores have} not arrived in the platform's gradebook", { n, title }),
+  retryingAdvice: (/** @type {string} */ error) => t("The server keeps trying. The last error: {error}", { error }),
+  refused(/** @type {string} */ title, /** @type {string[]} */ students) {
+    const shown = students.length > MAX_NAMES ? [...students.slice(0, MAX_NAMES), t("{n} more", { n: students.length - MAX_NAMES })] : students;
+    return t("“{title}”: not sent to the gradebook for {names}", { title, names: list(shown) });
+  },
+  refusals: /** @type {Record<string, string>} */ ({
+    ...results.refusals,
+    edited_grade: t("The grade was changed by hand in the platform. Sending the score again replaces it."),
+  }),
+  resend: results.resend,
+};

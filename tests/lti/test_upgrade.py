@@ -1,0 +1,71 @@
+"""Homework that a version without courses stored for a link keeps its link, students and grades."""
+
+from __future__ import annotations
+
+import time
+from dataclasses import asdict
+
+import httpx
+import pytest
+
+from app.grading.people import Person
+from app.roster.resource_link import ResourceLink
+from app.settings import DAY_S
+from tests.app.classmates import LESSON, SCENARIO, act, person
+from tests.app.homework import work
+from tests.app.line import NO_CERTIFICATES
+from tests.app.waiting import wait_until
+from tests.lti.school import DEPLOYMENT
+from tests.lti.students import course_api, launch, open_room, wait_for_score, wait_until_sent
+
+DUE = int(time.time()) + DAY_S
+
+
+def store_linked_homework(served, school):
+    """Write the records of release 736d5e8 for a link on which Ada has 2 of 15 points. Return her report's path."""
+    wait_until(lambda: served.server.started)
+    context = served.context
+    link = ResourceLink(context.lti.platforms.all[0].id, DEPLOYMENT, school.context, "week-3")
+    settings = {"lesson": LESSON, "scenarios": [SCENARIO], "due": DUE, "asks": "name", "late_per_day": 10.0}
+    people = [Person("Ada Lovelace", id="ada"), Person("Ben Stone", id="ben")]
+    homework = served.run(context.homework.set({"title": "Week 3", "place": asdict(link), **settings}, people))
+    served.run(homework.change({"weights": {"problems": 0}}))
+    member = served.run(context.homework.admit(homework, "ada", people[0]))
+    ada = person(served)
+    ada.client.cookies[f"orbital-homework-{homework.state.id}"] = context.homework.token(homework, member)[0]
+    work(open_room(served, ada))
+    served.run(homework.hand_in(member))
+    services = {"column": f"{school.url}/lineitems/week-3", "columns": f"{school.url}/lineitems", "home": served.http}
+    served.run(homework.log.write("serviced", services=services))
+    served.run(homework.log.write("scored", member=member.id, given=2, possible=15))
+    served.run(homework.log.write("told", member=member.id, trouble=""))
+    signature = context.signer.sign(f"orbital lti report\n{homework.state.id} {member.id}".encode())[:32]
+    return f"/lti/report/{homework.state.id}/{member.id}/{signature}"
+
+
+@pytest.mark.slow
+def test_linked_homework_of_an_earlier_version_moves_into_a_course(served, serve, school):
+    report = store_linked_homework(served, school)
+    served.stop()
+    upgraded = serve(data_dir=served.context.settings.data_dir)
+    school.register(upgraded.http)
+    school.links["week-3"].url = f"{upgraded.http}/lti/launch"
+    wait_until(lambda: [each for each in upgraded.context.connections.all if each.is_upgraded])
+    wait_until_sent(upgraded)
+    assert "Ada Lovelace" in httpx.get(upgraded.http + report, timeout=120, verify=NO_CERTIFICATES).text
+
+    teacher = launch(upgraded, school, "okafor", "week-3")
+    gradebook = teacher.ask("GET", f"{course_api(upgraded)}/gradebook")
+    (assignment,) = gradebook["assignments"]
+    # The instructor had set the date and the penalty in the lab, and the link has neither.
+    assert (assignment["due"], assignment["late_per_day"], assignment["possible"]) == (DUE, 10, 15)
+    points = {row["name"]: row["cells"][0]["points"] for row in gradebook["students"]}
+    assert points == {"Ada Lovelace": 2, "Ben Stone": None}
+    assert school.scores == []
+
+    launch(upgraded, school, "ben", "week-3")
+    line = open_room(upgraded, launch(upgraded, school, "ada", "week-3"))
+    for server in ("S1", "S2", "S3"):
+        act(line, f"crash {server}")
+    assert wait_for_score(school, 3)["userId"] == "ada"
+    assert teacher.ask("GET", course_api(upgraded))["students"] == 2

@@ -12,6 +12,7 @@ from tests.app.graded import parts_of, spy_on_keys
 from tests.browser.axe import violations
 from tests.browser.class_states import ask
 from tests.browser.puzzle import PuzzlePage
+from tests.courses.term import Term, in_days
 
 
 @pytest.fixture
@@ -117,3 +118,29 @@ def test_graded_puzzle_is_played_in_the_lab(page, served, keys):
     puzzle.let_messages_arrive()
     assert puzzle.check_in_lab() == "correct"
     expect(page.locator(".solving-level")).to_contain_text("Points: 80 of 80")
+
+
+def test_quiz_shows_its_results_only_after_it_closes(page, served, keys):
+    term = Term.create(served)
+    options = {"exercises": [{"type": "who-can-win", "level": 2, "count": 2}]}
+    wanted = {"kind": "quiz", "title": "Quiz 1", "options": options, "due": in_days(1)}
+    quiz = term.owner.ask("POST", f"{term.path}/assignments", wanted, 201)
+    ask(page.request, served.http, f"{term.path}/me", {"identity": "Ada Lovelace"})
+    page.goto(served.http + ask(page.request, served.http, f"{term.mine(quiz)}/open", {})["path"])
+    page.get_by_role("link", name="Start: Problem 1").click()
+    problem = GradedPage(page, keys)
+    problem.fill(problem.part.solution)
+    page.get_by_role("button", name="Submit my answer").click()
+    expect(page.get_by_role("link", name="Next: Problem 2")).to_be_visible()
+    page.reload()
+    expect(page.get_by_text("Your answer was sent.")).to_be_visible()
+    expect(problem.verdict).to_have_count(0)
+    page.get_by_role("link", name="All problems of this assignment").click()
+    expect(page.get_by_text("1 of 2 problems answered.")).to_be_visible()
+    assert violations(page) == []
+
+    term.change(quiz, due=in_days(-1))
+    page.reload()
+    expect(page.get_by_text("Points: 50 of 100.")).to_be_visible()
+    page.get_by_role("link", name="Review: Problem 1").click()
+    expect(problem.verdict).to_have_attribute("data-verdict", "correct")

@@ -43,7 +43,7 @@ def test_the_dashboard_shows_and_exports_grades(
     assert started.value.suggested_filename.endswith("-with-names-moodle.csv")
     started.value.save_as(tmp_path / "moodle.csv")
     (row,) = csv.DictReader((tmp_path / "moodle.csv").read_text(encoding="utf-8-sig").splitlines())
-    assert (row["ID number"], row["The Raft algorithm"], row["Maximum grade"]) == ("S7", "1", "1")
+    assert (row["ID number"], row["Tuesday group"], row["Maximum grade"]) == ("S7", "1", "1")
 
 
 def test_a_long_name_leaves_the_points_visible(page: Page, new_context: NewContext, server: Server) -> None:

@@ -131,7 +131,7 @@ def test_quiz_shows_its_results_only_after_it_closes(page, served, keys):
     problem = GradedPage(page, keys)
     problem.fill(problem.part.solution)
     page.get_by_role("button", name="Submit my answer").click()
-    expect(page.get_by_role("link", name="Next: Problem 2")).to_be_visible()
+    expect(page.get_by_role("link", name="Next problem")).to_be_visible()
     page.reload()
     expect(page.get_by_text("Your answer was sent.")).to_be_visible()
     expect(problem.verdict).to_have_count(0)

@@ -12,7 +12,7 @@ export const graded = {
   oneTry: t("You have one attempt."),
   tries: (/** @type {number} */ needed, /** @type {number} */ tries) => t("Solve {needed} of at most {tries} problems. One mistake costs nothing.", { needed, tries }),
   mastery: (/** @type {number} */ needed, /** @type {number} */ window) => t("Get {needed} of your last {window} right.", { needed, window }),
-  worth: (/** @type {number} */ points) => t("Points: {points}", { points: shownPoints(points) }),
+  worth: (/** @type {number} */ points) => t("Possible points: {points}", { points: shownPoints(points) }),
   earned: (/** @type {number} */ earned, /** @type {number} */ points) => t("Points: {earned} of {points}", { earned: shownPoints(earned), points: shownPoints(points) }),
   answered: (/** @type {number} */ done, /** @type {number} */ all) => t("{done} of {all:problem|problems} answered.", { done, all }),
   results: {

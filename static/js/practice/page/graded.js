@@ -50,7 +50,7 @@ function onward(set, exercise) {
   const index = set.exercises.indexOf(exercise);
   const others = [...set.exercises.slice(index + 1), ...set.exercises.slice(0, index)];
   const following = others.find(({ next, scenario }) => next !== null && scenario === exercise.scenario);
-  if (following) return nextLink(problemUrl(page, following), words.nextExercise(titleOf(set, following)));
+  if (following) return nextLink(problemUrl(page, following), set.quiz ? words.next : words.nextExercise(titleOf(set, following)));
   const scenarios = Object.keys(set.scenarios);
   const scenario = set.open ? scenarios.at(scenarios.indexOf(exercise.scenario) + 1) : undefined;
   return scenario ? nextLink(at(set.scenarios[scenario]), words.nextScenario) : nextLink(overviewOf(set), words.overview);

@@ -53,14 +53,16 @@ function explanation({ assignment }, path, { open, loadMore }) {
     expanded.add(path);
     /** @type {[GradeDetails, Node[]|undefined]} */
     const [{ reasons, notes }, more = []] = await Promise.all([api("GET", path), loadMore?.(path)]);
-    content.replaceChildren(...notes.map((note) => el("p", { class: "strip err" }, note)), ...more, reasons.length > 0 ? reasonsTable(reasons) : "");
+    content.replaceChildren(...notes.map((note) => el("p", { class: "strip err" }, note)), ...more, more.length > 0 && reasons.length > 0 ? el("h4", {}, words.reasons) : "", reasons.length > 0 ? reasonsTable(reasons) : "");
   }));
   return node;
 }
 
 /** @param {Grade} grade */
 function score({ points, possible, status, withheld }) {
-  const label = withheld && status === "graded" ? words.withheld : status === "graded" || status === "none" ? "" : words.status[status];
+  // Only staff get the points while they are withheld.
+  const heldBack = points === null ? words.withheld : words.hiddenFromStudent;
+  const label = status === "graded" ? withheld && heldBack : status !== "none" && words.status[status];
   return el(
     "p",
     { class: "grade-score" },

@@ -56,7 +56,8 @@ async function show() {
     const { courses, may_create } = /** @type {CourseList} */ (await ask("GET", "/courses"));
     const list = courses.length > 0 ? courseLinks(courses) : el("p", { class: "muted" }, may_create ? words.noneYet : words.none);
     byId("my-courses").replaceChildren(el("h2", {}, words.mine), list, ...(may_create ? [] : [keyForm()]));
-    byId("new-course").replaceChildren(creationForm(may_create));
+    // Students and assistants come here only to find their courses.
+    byId("new-course").replaceChildren(may_create || courses.length === 0 ? creationForm(may_create) : "");
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
     byId("my-courses").replaceChildren(el("p", { class: "trouble", role: "alert" }, error.whole));

@@ -11,7 +11,9 @@ import { el } from "../page/elements.js";
 import { common as words } from "../words/en_courses.js";
 
 const POLL_MS = 1_500;
-const MESSAGE_MS = 8_000;
+const MAX_POLL_MS = 15_000;
+const MESSAGE_MS = 3_000;
+const READING_MS_PER_LETTER = 80;
 const FOCUSABLE = "a, button, input, select, summary, [tabindex]";
 
 export const main = byId("course");
@@ -32,7 +34,7 @@ export function say(text) {
   const node = byId("message");
   node.textContent = text;
   clearTimeout(messageTimer);
-  messageTimer = setTimeout(() => node.replaceChildren(), MESSAGE_MS);
+  messageTimer = setTimeout(() => node.replaceChildren(), MESSAGE_MS + text.length * READING_MS_PER_LETTER);
 }
 
 /** Wrap an action so that a rejected request is shown as a message. @param {() => Promise<unknown>} action */
@@ -50,11 +52,19 @@ export const follow = async (path) => location.assign(at((await api("POST", path
 
 /** @type {ReturnType<typeof setTimeout>|undefined} */
 let pollTimer;
+let lastPoll = { at: 0, delay: POLL_MS };
 
-/** Run `reload` once after a short delay, instead of any that is waiting. Null only cancels. @param {(() => Promise<unknown>)|null} reload */
+/**
+ * Run `reload` once after a delay, instead of any that is waiting. Null only cancels.
+ * The delay grows while polling goes on, because grading a whole class keeps the server busy.
+ * @param {(() => Promise<unknown>)|null} reload
+ */
 export function poll(reload) {
   clearTimeout(pollTimer);
-  if (reload) pollTimer = setTimeout(reporting(reload), POLL_MS);
+  if (!reload) return;
+  const goesOn = Date.now() - lastPoll.at < 2 * lastPoll.delay;
+  lastPoll = { at: Date.now(), delay: goesOn ? Math.min(MAX_POLL_MS, lastPoll.delay * 1.3) : POLL_MS };
+  pollTimer = setTimeout(reporting(reload), lastPoll.delay);
 }
 
 /** @param {Element} node */

@@ -56,6 +56,7 @@ export const listing = {
 export const grade = {
   status: /** @type {Record<string, string>} */ ({ none: t("Not started"), started: t("Started"), missing: t("Missing"), grading: t("Being graded"), graded: t("Graded"), failed: t("Not graded yet") }),
   withheld: t("Score after it closes"),
+  hiddenFromStudent: t("Hidden until it closes"),
   late: (/** @type {number} */ days) => t("{days:day|days} late", { days }),
   extended: t("extended"),
   corrected: t("corrected"),
@@ -295,7 +296,7 @@ export const understanding = {
   correct: (/** @type {number} */ n, /** @type {number} */ all) => t("{percent}% of {all:answer|answers} right", { percent: all > 0 ? Math.round(100 * n / all) : 0, all }),
   notPractised: t("Not practised yet"),
   byLevel: t("By type of problem"),
-  level: (/** @type {string} */ title, /** @type {number} */ level) => t("{title}, level {level}", { title, level }),
+  level: (/** @type {string} */ title, /** @type {number} */ level) => t("{title} (level {level})", { title, level }),
 };
 
 export const roster = {

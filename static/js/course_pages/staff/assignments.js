@@ -76,7 +76,7 @@ export async function assignmentsView(context) {
     el("li", {}, el("a", { class: "card", href: `#assignments/new/${kind}` }, el("b", {}, icon("plus"), label), el("span", { class: "muted" }, words.summaries[kind])))
   );
   return [
-    viewHead(words.title, mayMove && button(words.move, reporting(() => moveIn(context)), { class: "btn ghost" })),
+    viewHead(words.title, mayMove && button(words.move, reporting(() => moveIn(context)))),
     assignments.length > 0
       ? el("ul", { class: "card course-list" }, ...assignments.map((assignment) => assignmentRow(context, assignment)))
       : el("p", { class: "card course-empty" }, words.none),

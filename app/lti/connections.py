@@ -20,7 +20,7 @@ from app.roster.resource_link import ResourceLink
 from app.settings import DAY_S
 
 TERM_S: Final = 183 * DAY_S
-"""How long a new course is assumed to run. Owners can set its end date."""
+"""The assumed duration of a new course. Owners can set its end date."""
 OVERTIME_S: Final = 30 * DAY_S
 
 

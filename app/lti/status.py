@@ -1,4 +1,4 @@
-"""What the staff of a course see of its links and of the scores that were sent."""
+"""The status of a course's links and scores, for its staff."""
 
 from __future__ import annotations
 

@@ -6,6 +6,7 @@ from base64 import b64decode
 
 import pytest
 
+from raft_core.script import RunFor, RunUntil, Show, View, parse
 from tests.app.classmates import act, ask_class, presenter, student, vote
 from tests.app.graded import parts_of, right, spy_on_keys, wrong
 
@@ -52,3 +53,43 @@ def test_problems_are_graded_in_a_class_without_a_lesson(serve, monkeypatch):
     ask_problem(owner, keys, [(ada, right), (ben, wrong)])
     assert totals(owner) == {"Ada": (1, 1), "Ben": (0, 1)}
     assert b64decode(owner.ask("POST", f"{owner.path}/grades", {"form": "reports"})["content"]).startswith(b"PK")
+
+
+def teach(owner, follower, choose=lambda question: question.right_choice):
+    """Run the solution of the class's scenario, while one student answers each question correctly."""
+    lead, follow = owner.enter(), follower.enter()
+    room = owner.served.context.rooms.find(owner.course["seat"]["room"])
+    scenario, asked = room.guide.scenario, []
+
+    def answer_open_questions():
+        before = len(asked)
+        while (held := room.guide.held(room.branch)) is not None:
+            assert vote(follow, held.right_choice, held.id)["type"] == "accepted"
+            vote(lead, choose(held), held.id)
+            asked.append(held)
+        return len(asked) > before
+
+    answer_open_questions()
+    for directive in parse(scenario.setup + scenario.solution).directives:
+        action = directive.action
+        line = "" if isinstance(action, Show) else action.directive
+        until_us = room.branch.now_us + action.duration_us if isinstance(action, RunFor) else 0
+        while line:
+            act(lead, line)
+            was_held = answer_open_questions()
+            view = View(room.session.world(room.branch), room.session.checks(room.branch))
+            if was_held and room.branch.now_us < until_us:
+                line = f"run {until_us - room.branch.now_us}us"
+            elif not (was_held and isinstance(action, RunUntil) and not action.predicate.holds(view)):
+                line = ""
+    return asked
+
+
+@pytest.mark.slow
+def test_following_a_whole_scenario_and_answering_correctly_gives_full_points(serve):
+    owner = presenter(serve())
+    asked = teach(owner, student(owner, "Ada"))
+    owner.ask("POST", f"{owner.path}/room", {"lesson": "the-raft-algorithm", "scenario": "split-votes"})
+    owner.ask("POST", f"{owner.path}/end", {})
+    assert len(asked) == 4
+    assert totals(owner) == {"Ada": (4, 4)}

@@ -10,6 +10,7 @@ import pytest
 
 from app.settings import DAY_S
 from tests.app.classmates import act
+from tests.app.graded import Solver, right, spy_on_keys
 from tests.app.homework import work
 from tests.app.line import NO_CERTIFICATES
 from tests.app.waiting import wait_until
@@ -149,3 +150,10 @@ def test_deleting_a_student_deletes_the_record_of_their_scores(served, school):
     teacher.ask("DELETE", f"{course_api(served)}/students/{student}")
     assert not served.run(is_stored())
     assert [score["scoreGiven"] for score in school.scores] == [40]
+
+
+def test_generated_problems_are_part_of_the_score(served, school, monkeypatch):
+    keys = spy_on_keys(monkeypatch)
+    ada = launch(served, school, "ada", "week-3")
+    Solver(ada, f"{homework_api(served)}/problems", keys).finish(right)
+    assert wait_for_score(school, 80)["scoreMaximum"] == 100

@@ -10,6 +10,7 @@ from app.grading.assignment import Assignment
 from app.grading.exercises import score_exercises
 from app.grading.results import ProblemResult
 from app.grading.rubric import Rubric
+from app.lessons.question import Design
 from app.practice.exercises import Exercise, Outcome
 
 
@@ -31,14 +32,17 @@ def asked_questions(state: ClassState, lesson: str) -> set[tuple[str, str]]:
 
 
 def restrict_to_asked(assignment: Assignment, asked: Collection[tuple[str, str]]) -> Assignment:
-    """Return the assignment without points for other questions."""
+    """Return the assignment without points for other questions.
+
+    A design question has none either: the run tries the presenter's design, so it cannot judge a student's.
+    """
     rubric = assignment.rubric
     unasked = {
         f"{scenario.id}/{question.id}": 0.0
         for revision in assignment.revisions
         for scenario in revision.scenarios
         for question in scenario.questions
-        if (scenario.id, question.id) not in asked
+        if (scenario.id, question.id) not in asked or isinstance(question, Design)
     }
     worth = {key: points for key, points in rubric.worth.items() if rubric.goals != 0 or tuple(key.split("/")) in asked}
     rubric = replace(rubric, worth=worth | unasked)

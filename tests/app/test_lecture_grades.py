@@ -93,3 +93,11 @@ def test_following_a_whole_scenario_and_answering_correctly_gives_full_points(se
     owner.ask("POST", f"{owner.path}/end", {})
     assert len(asked) == 4
     assert totals(owner) == {"Ada": (4, 4)}
+
+
+@pytest.mark.slow
+def test_presenters_failing_design_costs_students_nothing(serve):
+    owner = presenter(serve(), "raft-in-practice", "dials-no-rest")
+    asked = teach(owner, student(owner, "Ada"), choose=lambda _: None)
+    assert [each.kind for each in asked] == ["predict", "design", "predict"]
+    assert totals(owner) == {"Ada": (2, 2)}

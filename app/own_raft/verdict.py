@@ -24,8 +24,9 @@ from raft_core.session import Session
 
 FEW_ROUNDS: Final = 25
 """The maximum number of shrinking rounds when each attempt is slow because of timeouts or process restarts."""
-SCRIPT_ROUNDS: Final = 60
-"""The maximum number of shrinking rounds for a script, which has few interventions but many steps."""
+SCRIPT_STEPS: Final = 6_000
+SCHEDULE_STEPS: Final = 100_000
+"""The number of steps that shrinking may take. A script is readable as it is, so the user should not wait for it."""
 MAX_DEVIATIONS: Final = 4
 
 FIGURE_2: Final[dict[str, str]] = {
@@ -111,7 +112,7 @@ def _of_scene(players: ProgramCluster, stage: Stage, scene: Scene, broken: Broke
         players.witnesses = ()
         origin = f"Found in the stage {stage.name}, by {scene.title or scene.name!r}."
         case = _case_of_session(found.session, found.finding)
-        check = of_case(players, scene.name, case, origin, SCRIPT_ROUNDS) if shrinks else None
+        check = of_case(players, scene.name, case, origin, SCRIPT_STEPS) if shrinks else None
         script = f"{whole}expect violated.{found.finding.property}\n"
         return check or _of_finding(scene.name, found.finding, script, reference, transcript)
     players.witnesses = ()
@@ -145,15 +146,17 @@ def of_schedule(players: ProgramCluster, name: str, seed: int, broken: Broken, *
     origin = f"Found in schedule {broken.number} of seed {seed} ({outcome.strategy})."
     if broken.was_slow or broken.was_garbled:
         return _of_program(name, finding, _script(case, Replay(finding, case.acts, case.tail), origin))
-    check = of_case(players, name, case, origin, ROUNDS if shrinks else 0)
+    check = of_case(players, name, case, origin, SCHEDULE_STEPS if shrinks else 0)
     return check or Check(name, "failed", _name(finding), finding.says, causes=_causes([], _symptom(finding)))
 
 
-def of_case(players: ProgramCluster, name: str, case: Case, origin: str, rounds: int = ROUNDS) -> Check | None:
+def of_case(players: ProgramCluster, name: str, case: Case, origin: str, steps: int = SCHEDULE_STEPS) -> Check | None:
     """Shrink a failing case and replay it to build a report. Return None if the failure does not recur."""
-    if rounds:
+    length = sum(act.steps + 1 for act in case.acts) + case.tail
+    rounds = min(FEW_ROUNDS if case.breaks == "program" else ROUNDS, steps // max(1, length))
+    if rounds > 1:
         try:
-            case, _ = shrink(case, players, min(rounds, FEW_ROUNDS) if case.breaks == "program" else rounds)
+            case, _ = shrink(case, players, rounds)
         except ValueError:
             return None
     reference, transcript = _watched(players)

@@ -30,7 +30,13 @@ from raft_core.sim.world import World
 def fit(scenario: Scenario) -> Scenario:
     """Adapt a scenario to this schedule: three or four voters and no random faults."""
     settings = replace(
-        scenario.settings, latency=(1_000, 5_000), loss=0, duplicate=0, timers="auto", leader_stickiness=False
+        scenario.settings,
+        latency=(1_000, 5_000),
+        loss=0,
+        duplicate=0,
+        snapshot_every=0,
+        timers="auto",
+        leader_stickiness=False,
     )
     return replace(scenario, servers=(1, 2, 3, 4)[: 3 + len(scenario.servers) % 2], learners=(), settings=settings)
 
@@ -45,24 +51,21 @@ def plan(world: World, random: SeededRandom) -> Iterator[Intervention | None]:
     first = leader(world) or 1
     voters = world.server(first).node.configuration.voters
     # An isolated leader cannot commit the change. An isolated follower will need a snapshot that contains it.
-    isolated = first if random.happens(40) else random.pick([voter for voter in voters if voter != first])
+    isolated = first if random.happens(50) else random.pick([voter for voter in voters if voter != first])
     yield Isolate(isolated)
-    yield add_server(len(voters) + 1, to=first) if random.happens(50) else remove(random.pick(voters), to=first)
+    # Between three and four voters the majority changes, so a wrong configuration shows.
+    grows = random.happens(80 if len(voters) == 3 else 20)
+    yield add_server(len(voters) + 1, to=first) if grows else remove(random.pick(voters), to=first)
     yield from pause(random.pick((0, 5, 60, 60)))
     yield InvokeClient("c2", "put", "x", "during")
-    yield from _snapshots(world, random)
-    yield from pause(random.between(20, 80))
-    yield from _snapshots(world, random)
+    yield TakeSnapshot(first)
+    yield from pause(random.between(40, 80))
+    if isolated != first or random.happens(30):
+        yield from (TakeSnapshot(server.id) for server in world.members())
     yield HealEverything()
     yield from pause(random.between(40, 80))
     for candidate in (isolated, random.pick(voters)):
         yield from _campaign(random, candidate)
-
-
-def _snapshots(world: World, random: SeededRandom) -> Iterator[Intervention]:
-    for server in world.members():
-        if random.happens(80):
-            yield TakeSnapshot(server.id)
 
 
 def _campaign(random: SeededRandom, server: ServerId) -> Iterator[Intervention | None]:

@@ -220,7 +220,8 @@ def _uncomparable(player: Player, node: Node, cause: object) -> set[str]:
     """
     names = {name for field, name in (("role", "role"), ("vote", "votedFor")) if field not in player.tells}
     logged = logged_message_of(cause.payload, cause.source, cause.target) if isinstance(cause, Carrier) else None
-    if not player.reveals("candidate"):
+    # A leader that removes itself may step down as soon as that is committed, or hand over first (diss. 4.2.2).
+    if not player.reveals("candidate") or (node.role.kind == LEADER and not node.configuration.is_voter(node.id)):
         names.add("role")
     if "applies later" in player.tells and "commit" not in player.tells:
         names.add("commitIndex")

@@ -11,17 +11,18 @@ WHOLE: Final = Path(__file__).parent / "programs" / "raft.py"
 class Fault(NamedTuple):
     """A fault: its name (a variant's, if there is one), its stage, and the source replacements that cause it.
 
-    `says` is a part of the first failure's report that leads to the mistake.
+    `check` is a part of the title of a script that finds it, and `says` a part of the report that leads to the mistake.
     """
 
     name: str
     stage: str
     changes: tuple[tuple[str, str], ...]
+    check: str = ""
     says: str = ""
 
 
-def fault(name: str, stage: str, *changes: str, says: str = "") -> Fault:
-    return Fault(name, stage, tuple(zip(changes[::2], changes[1::2], strict=True)), says)
+def fault(name: str, stage: str, *changes: str, check: str = "", says: str = "") -> Fault:
+    return Fault(name, stage, tuple(zip(changes[::2], changes[1::2], strict=True)), check, says)
 
 
 PROBES: Final = (
@@ -150,6 +151,7 @@ SUBTLE: Final = (
         "election",
         NEWER_TERM,
         'if message["term"] > self.term and "Reply" not in message["type"]:',
+        check="deposes a leader",
         says="reply with a newer term",
     ),
     fault(
@@ -157,6 +159,7 @@ SUBTLE: Final = (
         "election",
         NEWER_TERM,
         'if message["term"] > self.term and message["type"] != "RequestVoteReply":',
+        check="ends a candidacy",
         says="reply with a newer term",
     ),
     fault(
@@ -164,6 +167,7 @@ SUBTLE: Final = (
         "election",
         'self.become("follower")\n        self.leader = leader',
         "self.leader = leader",
+        check="follows the leader",
         says="hears from the leader of its term",
     ),
     fault(
@@ -172,6 +176,7 @@ SUBTLE: Final = (
         'if asked["term"] < self.term:\n',
         'if asked["term"] < self.term:\n            if self.role == "candidate":\n'
         '                self.become("follower")\n',
+        check="ignores an old leader",
         says="older term changes nothing",
     ),
     fault(
@@ -179,6 +184,7 @@ SUBTLE: Final = (
         "election",
         'if asked["term"] < self.term:\n',
         'if asked["term"] < self.term:\n            if self.role != "leader":\n                self.wait()\n',
+        check="restarts no timer",
         says="election timer: your program restarted",
     ),
     fault(
@@ -186,6 +192,7 @@ SUBTLE: Final = (
         "election",
         "self.vote_for(candidate)\n            self.wait()",
         "self.vote_for(candidate)",
+        check="a vote restarts",
         says="election timer: your program left running",
     ),
     fault(
@@ -193,6 +200,7 @@ SUBTLE: Final = (
         "election",
         "self.leader = leader\n",
         "self.leader = leader\n        self.vote_for(None)\n",
+        check="votes once",
         says="no longer has that vote",
     ),
     fault(
@@ -200,6 +208,7 @@ SUBTLE: Final = (
         "election",
         'asked["term"] == self.term and self.vote in',
         "self.vote in",
+        check="gets no vote",
         says="vote granted: your program yes",
     ),
     fault(
@@ -207,6 +216,7 @@ SUBTLE: Final = (
         "election",
         'self.wait()\n        if self.role == "leader" or',
         'if self.role == "leader" or',
+        check="is repeated",
         says="A candidate restarts its election timer",
     ),
     fault(
@@ -214,6 +224,7 @@ SUBTLE: Final = (
         "election",
         'start["election_timeout"], start',
         'start["election_timeout"][0], start',
+        check="is repeated",
         says="Random election timeouts",
     ),
     fault(
@@ -221,6 +232,7 @@ SUBTLE: Final = (
         "replication",
         '(asked["last_term"], asked["last_index"]) >= mine',
         'asked["last_term"] >= mine[0] and asked["last_index"] >= mine[1]',
+        check="if it is shorter",
         says="vote granted: your program no",
     ),
     fault(
@@ -229,6 +241,7 @@ SUBTLE: Final = (
         "if before > self.last_index() or (before ==",
         "if before > self.last_index() or (entries and before ==",
         *NO_NOOP,
+        check="conflicting entries",
         says="success: your program yes",
     ),
     fault(
@@ -237,6 +250,7 @@ SUBTLE: Final = (
         "        match = before + len(entries)\n",
         "        match = before + len(entries)\n"
         "        if match < self.last_index():\n            self.replace_after(match, [])\n",
+        check="late request",
         says="last entry: your program",
     ),
     fault(
@@ -244,6 +258,7 @@ SUBTLE: Final = (
         "replication",
         'self.commit_until(min(asked["commit"], match))',
         'self.commit = self.answer["commit"] = min(asked["commit"], match)\n        self.commit_until(0)',
+        check="late request",
         says="commitIndex went back",
     ),
     fault(
@@ -251,6 +266,7 @@ SUBTLE: Final = (
         "replication",
         "self.match = dict.fromkeys(self.peers(), 0)",
         "pass",
+        check="old acknowledgements",
         says="sets every matchIndex to 0",
     ),
     fault(
@@ -258,6 +274,7 @@ SUBTLE: Final = (
         "replication",
         'max(self.match.get(peer, 0), reply["match"])\n',
         "self.last_index()\n",
+        check="only its request",
         says="commitIndex: your program",
     ),
     fault(
@@ -265,6 +282,7 @@ SUBTLE: Final = (
         "persistence",
         "self.vote_for(None)\n",
         'self.vote = self.answer["vote"] = None\n',
+        check="newer term is kept",
         says="saves currentTerm whenever it changes",
     ),
     fault(
@@ -272,6 +290,7 @@ SUBTLE: Final = (
         "persistence",
         "self.vote_for(self.me)",
         'self.vote = self.answer["vote"] = self.me',
+        check="its own vote",
         says="own vote in term 1 before that vote was on disk",
     ),
     fault(
@@ -279,6 +298,7 @@ SUBTLE: Final = (
         "persistence",
         "        self.save(log=self.log)",
         '        if self.role != "leader":\n            self.save(log=self.log)',
+        check="saves its log",
         says="on the disk of",
     ),
     fault(
@@ -288,6 +308,7 @@ SUBTLE: Final = (
         "        length = len(self.log)\n        self.log = self.log[: index",
         "        self.save(log=self.log)",
         "        if len(self.log) > length:\n            self.save(log=self.log)",
+        check="entries are saved",
         says="even if it gets no longer",
     ),
     fault(
@@ -295,6 +316,7 @@ SUBTLE: Final = (
         "snapshots",
         "self.entries_after(index), self.term_at(index),",
         "self.entries_after(index), self.term,",
+        check="term of its last entry",
         says="with term 2, but the entry there has term 1",
     ),
     fault(
@@ -303,6 +325,7 @@ SUBTLE: Final = (
         'self.answer["restore"] = {"index": last["index"], "data": last["data"]}',
         'self.answer["restore"] = {"index": last["index"], "data": last["data"]}\n'
         '            self.answer["apply"] = [{"index": last["index"]}]',
+        check="needs a snapshot",
         says="Restoring a snapshot sets lastApplied",
     ),
     fault(
@@ -310,6 +333,7 @@ SUBTLE: Final = (
         "snapshots",
         "if agrees else [])\n",
         'if agrees else [])\n            self.answer["write"] = {"term": self.term}\n',
+        check="snapshot is saved",
         says="saves a snapshot before it acknowledges",
     ),
     fault(
@@ -317,6 +341,7 @@ SUBTLE: Final = (
         "snapshots",
         'if last["index"] > self.commit:',
         'if last["index"] > self.snapshot["index"]:',
+        check="undoes nothing",
         says="where the snapshot ends",
     ),
     fault(
@@ -324,6 +349,7 @@ SUBTLE: Final = (
         "snapshots",
         "mine = self.term_at(self.last_index()), self",
         'mine = self.log[-1]["term"] if self.log else 0, self',
+        check="an empty log",
         says="those of the snapshot",
     ),
     fault(
@@ -331,6 +357,7 @@ SUBTLE: Final = (
         "membership",
         'last = asked["last"]',
         'last = {**asked["last"], "servers": self.snapshot["servers"]}',
+        check="brings its configuration",
         says="InstallSnapshot carries the configuration",
     ),
     fault(
@@ -338,6 +365,7 @@ SUBTLE: Final = (
         "membership",
         "self.term_at(index), self.configuration(index)[1]",
         "self.term_at(index), self.servers()",
+        check="no later configuration",
         says="not the newest one in the log",
     ),
     fault(
@@ -346,6 +374,7 @@ SUBTLE: Final = (
         '        self.log = disk.get("log", [])',
         '        self.snapshot = {**self.snapshot, "servers": self.first_servers}\n'
         '        self.log = disk.get("log", [])',
+        check="keeps the configuration",
         says="saves the configuration with its snapshot",
     ),
     fault(
@@ -354,6 +383,7 @@ SUBTLE: Final = (
         '        self.send(candidate, type="RequestVoteReply"',
         '        if self.role != "leader":\n            self.wait()\n'
         '        self.send(candidate, type="RequestVoteReply"',
+        check="delays no election",
         says="election timer: your program restarted",
     ),
 )

@@ -9,7 +9,7 @@ import sys
 
 from app.own_raft.stage import SEEDS, STAGES, scenes
 from app.own_raft.trial import scene_breaks, schedules_break, seed_of
-from tests.own_raft.faults import FAULTS, Fault, source
+from tests.own_raft.faults import FAULTS, SUBTLE, Fault, source
 from tests.own_raft.in_process import InProcessCluster
 
 
@@ -26,7 +26,7 @@ def found(fault: Fault, seed: int, schedules: int) -> str:
 
 def main(seeds: int, schedules: int, names: list[str]) -> None:
     """Print a line for each fault, with a column for each seed."""
-    for fault in [fault for fault in FAULTS if not names or fault.name in names]:
+    for fault in [fault for fault in (*FAULTS, *SUBTLE) if not names or fault.name in names]:
         columns = [found(fault, seed, schedules) for seed in range(1, seeds + 1)]
         sys.stdout.write(f"{fault.stage:<12} {fault.name:<30} {' '.join(f'{column:>7}' for column in columns)}\n")
         sys.stdout.flush()

@@ -6,9 +6,12 @@ from typing import Final
 
 import pytest
 
+from app.own_raft.console import Console
+from app.own_raft.selection import select
 from app.own_raft.stage import STAGES, scenes
-from app.own_raft.trial import scene_breaks, schedules_break, seed_of
-from tests.own_raft.faults import FAULTS, WHOLE, Fault, source
+from app.own_raft.trial import COMPACTIONS_INTERVAL, scene_breaks, schedules_break, seed_of
+from app.own_raft.verdict import of_scene
+from tests.own_raft.faults import FAULTS, SUBTLE, WHOLE, Fault, source
 from tests.own_raft.in_process import InProcessCluster
 
 SCHEDULES: Final = 300
@@ -39,19 +42,35 @@ def stage_of(fault: Fault) -> object:
     return next(stage for stage in STAGES if stage.name == fault.stage)
 
 
-@pytest.mark.parametrize(
-    "fault",
-    # never_goes_back floods the network, which is slow, so it has its own test.
-    [fault for fault in FAULTS if fault.name != "never_goes_back"],
-    ids=lambda fault: fault.name,
-)
+@pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: fault.name)
 def test_fault_is_caught_by_its_stage(fault: Fault) -> None:
     stage = stage_of(fault)
     program = InProcessCluster(source(fault))
-    seeds = (seed_of(1, 1),), (seed_of(1, 2),)
-    assert any(
-        scene_breaks(program, stage, scene, one) for one in seeds for scene in scenes(stage.name)
-    ) or schedules_break(program, stage, 1, range(SCHEDULES))
+    cheapest_first = sorted(scenes(stage.name), key=lambda scene: not scene.is_fixed)
+    assert any(scene_breaks(program, stage, scene, (seed_of(1, 1),)) for scene in cheapest_first)
+
+
+@pytest.mark.parametrize("fault", SUBTLE, ids=lambda fault: fault.name)
+def test_a_script_finds_the_fault_and_leads_to_it(fault: Fault) -> None:
+    [stage], name = select(None, fault.stage, fault.check)
+    [scene] = [scene for scene in scenes(stage.name) if scene.name == name]
+    program = InProcessCluster(source(fault))
+    broken = scene_breaks(program, stage, scene, (seed_of(1, 1),))
+    assert broken is not None
+    check = of_scene(program, stage, scene, broken, shrinks=False)
+    assert fault.says in "\n".join(Console((), (), None).failure(stage, check))
+
+
+@pytest.mark.parametrize("name", ["install_ignores_configuration", "snapshot_has_latest_configuration"])
+def test_schedules_take_snapshots_during_membership_changes(name: str) -> None:
+    fault = next(fault for fault in SUBTLE if fault.name == name)
+    program = InProcessCluster(source(fault))
+    broken = schedules_break(program, stage_of(fault), 1, range(1, SCHEDULES, COMPACTIONS_INTERVAL))
+    assert broken is not None
+    assert (broken.outcome.strategy, broken.finding.property in ("configuration", "commit_backing")) == (
+        "compactions",
+        True,
+    )
 
 
 @pytest.mark.slow

@@ -75,6 +75,26 @@ def test_each_check_earns_a_point_unless_no_leader_is_elected() -> None:
     assert points(report(election={"somebody leads"}), "election") == []
 
 
+def test_stages_keep_the_points_of_the_released_versions() -> None:
+    assert [len(checks_of(stage)) for stage in STAGES] == [4, 9, 6, 4, 7, 7, 2, 2]
+
+
+def test_a_script_for_one_rule_decides_the_point_that_it_shares() -> None:
+    document = report()
+    extra = {"name": "a server votes once in a term", "goal": "a vote counts once", "state": "failed", "says": "Twice."}
+    document["stages"][1]["checks"].append(extra)
+    assert set(checks_of(STAGES[1])) - set(points(document, "election")) == {"a vote counts once", SCHEDULES}
+
+
+@pytest.mark.parametrize("counts", [True, False])
+def test_a_skipped_check_earns_its_point_only_if_it_does_not_apply_to_the_design(counts: bool) -> None:
+    document = report()
+    election = document["stages"][1]
+    skipped = election["checks"].pop(6)["name"]
+    election["skipped"] = [{"name": skipped, "says": "it cannot be run", "counts": counts}]
+    assert set(checks_of(STAGES[1])) - set(points(document, "election")) == (set() if counts else {skipped})
+
+
 def test_reports_are_graded_in_every_format(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     for student, document in {"ada": report(), "ben": report(safety={SCHEDULES})}.items():
         (tmp_path / f"{student}.json").write_text(json.dumps(document), encoding="utf-8")

@@ -1,5 +1,6 @@
 """A lesson does not give away its answers, and shows what its text refers to."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import Server
@@ -27,6 +28,7 @@ Name two leaders.
 
 ::: design cure
 ask: not S3.up
+then: run 1s
 stands: S3.up
 within: 5s
 answer: restart
@@ -70,25 +72,29 @@ settle
 """
 
 
-def test_neither_a_finding_nor_the_conclusion_comes_before_the_question(page, tmp_path):
+@pytest.fixture
+def design(chromium, tmp_path):
+    """Start a server whose only lesson has a design step without goals."""
+    assert chromium.exists()
     lessons = write_lesson(tmp_path / "lessons", scenario=DESIGN, setup="cluster S1 S2 S3 timers=manual\n")
     server = Server(tmp_path, "--lessons-dir", lessons, "--replace-course")
-    try:
-        lab = Lab(page).open(f"{server.url}/lab?lesson=small&scenario=first")
-        conclusion = lab.lesson.get_by_text("A restart does.")
-        expect(lab.next_action).to_have_text("Break it")
-        expect(conclusion).to_be_hidden()
-        lab.next_action.click()
-        expect(lab.notices).to_contain_text("Continue with the step")
-        expect(page.get_by_text("Safety broken")).to_have_count(0)
-        lab.lesson.get_by_role("button", name="Ask").click()
-        lab.lesson.get_by_label("Restart it").check()
-        expect(conclusion).to_be_hidden()
-        lab.lesson.get_by_role("button", name="Choose this design").click()
-        expect(conclusion).to_be_visible()
-        page.close()
-    finally:
-        server.stop()
+    yield server
+    server.stop()
+
+
+def test_neither_a_finding_nor_the_conclusion_comes_before_the_question(design, page):
+    lab = Lab(page).open(f"{design.url}/lab?lesson=small&scenario=first")
+    conclusion = lab.lesson.get_by_text("A restart does.")
+    expect(lab.next_action).to_have_text("Break it")
+    expect(conclusion).to_be_hidden()
+    lab.next_action.click()
+    expect(lab.notices).to_contain_text("Continue with the step")
+    expect(page.get_by_text("Safety broken")).to_have_count(0)
+    lab.lesson.get_by_role("button", name="Ask").click()
+    lab.lesson.get_by_label("Restart it").check()
+    expect(conclusion).to_be_hidden()
+    lab.lesson.get_by_role("button", name="Choose this design").click()
+    expect(conclusion).to_be_visible()
 
 
 def test_the_space_time_view_marks_a_stale_read(page, server):

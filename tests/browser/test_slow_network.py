@@ -7,7 +7,7 @@ import re
 import pytest
 from playwright.sync_api import Page, WebSocketRoute, expect
 
-from tests.browser.conftest import Server
+from tests.browser.conftest import TIMEOUT_MS, Server
 from tests.browser.lab import Lab
 
 STORM = "/lab?lesson=why-consensus-is-hard&scenario=the-november-storm"
@@ -33,6 +33,15 @@ class Network:
 
     def hold(self) -> None:
         self.held = []
+
+    def wait_for(self, page: Page, text: str, start: int = 0) -> str:
+        """Return the first held frame from `start` on that contains `text`."""
+        for _ in range(TIMEOUT_MS // 50):
+            for frame in self.held[start:]:
+                if text in str(frame):
+                    return str(frame)
+            page.wait_for_timeout(50)
+        raise AssertionError(f"no frame contains {text}")
 
     def release(self) -> None:
         # More frames may arrive while these are sent.
@@ -124,10 +133,7 @@ def test_a_change_of_speed_does_not_restart_an_action_that_has_ended(
     lab.next_action.click()
     expect(lab.pause).to_be_visible()
     network.hold()
-    while not any('"playing":false' in str(frame) for frame in network.held):
-        lab.next_frame()
+    network.wait_for(page, '"playing":false')
     count = len(network.held)
     page.keyboard.press("+")
-    while not any('"type":"pace"' in str(frame) for frame in network.held[count:]):
-        lab.next_frame()
-    assert not any('"playing":true' in str(frame) for frame in network.held[count:])
+    assert '"playing":false' in network.wait_for(page, '"type":"pace"', count)

@@ -23,8 +23,8 @@ const onLinks = (key, says) => (vm, state) => pairsOf(state).flatMap(({ id, a, b
 
 /** @param {string} key @param {(item: Item, way: string, state: State) => Item} [adapt] @returns {ListItems} */
 const onMessages = (key, adapt = (item) => item) => (vm, state) =>
-  state.messages.flatMap(({ id, type, from, to, term }) =>
-    itemOf(vm, { kind: "message", id: String(id) }, key, words.message(type, from, to, term)).map((item) => adapt(item, `${from}>${to} ${type}`, state))
+  state.messages.flatMap(({ id, type, from, to, term, vote_granted }) =>
+    itemOf(vm, { kind: "message", id: String(id) }, key, words.message(type, from, to, term) + words.vote(vote_granted)).map((item) => adapt(item, `${from}>${to} ${type}`, state))
   );
 
 /** @type {Record<Move, ListItems>} */

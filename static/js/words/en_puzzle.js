@@ -22,6 +22,7 @@ export const moves = {
   heartbeat: (/** @type {string} */ id) => t("Make {id} send heartbeats", { id }),
   snapshot: (/** @type {string} */ id) => t("Make {id} take a snapshot", { id }),
   message: (/** @type {string} */ type, /** @type {string} */ from, /** @type {string} */ to, /** @type {number} */ term) => `${from} → ${to} ${type}, T${term}`,
+  vote: (/** @type {boolean|undefined} */ isGranted) => isGranted === undefined ? "" : `, ${isGranted ? t("vote granted") : t("vote refused")}`,
   by: (/** @type {string} */ time) => tc("delay", "by {time}", { time }),
   none: t("There is none at the moment"),
 };

@@ -44,6 +44,11 @@ def report(*passed):
     return json.dumps({"format": "orbital-raft-test", "version": 1, "stages": stages})
 
 
+def read_file(file):
+    """Return the rows of an exported CSV file."""
+    return list(csv.reader(io.StringIO(b64decode(file["content"]).decode("utf-8-sig"))))
+
+
 @dataclass
 class Term:
     """`owner` has only the course's cookie. `admin` has the instructor key too."""
@@ -140,7 +145,7 @@ class Term:
         """Return the rows and the notes of an export."""
         self.settle()
         file = self.owner.ask("POST", f"{self.path}/export", {"form": form, **more})
-        return list(csv.reader(io.StringIO(b64decode(file["content"]).decode("utf-8-sig")))), file["notes"]
+        return read_file(file), file["notes"]
 
     def history(self, **query):
         return self.owner.client.get(f"{self.path}/history", params=query).json()["changes"]

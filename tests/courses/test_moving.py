@@ -1,0 +1,58 @@
+"""Classes and homework keep their grades, links and cookies when they move into a course."""
+
+import json
+from collections import Counter
+from pathlib import Path
+from zipfile import ZipFile
+
+import pytest
+
+from tests.app.classmates import person
+from tests.app.homework import begin, enter, hand_in, set_homework, work
+from tests.courses.term import Term
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.mark.parametrize("release", ["695e81e", "736d5e8"])
+def test_released_classes_and_homework_keep_their_grades(release, tmp_path, serve):
+    with ZipFile(Path("tests/golden") / f"data-{release}.zip") as archive:
+        archive.extractall(tmp_path)
+    expected = json.loads((tmp_path / "expected.json").read_text(encoding="utf-8"))
+    served = serve(keep_days=36_500, grade_days=36_500)
+    admin = person(served)
+    admin.ask("POST", "/api/instructor", {"key": expected["instructor_key"]})
+    term = Term.create(served, admin, roster="")
+
+    admin.ask("POST", f"{term.path}/moves", {"kind": "lecture", "target": expected["class"]["id"]}, 201)
+    points = Counter()
+    for student, _, _, earned, *_ in expected["class"]["gradebook"]:
+        points[student] += float(earned)
+    # The first release also graded the presenter.
+    points.pop("instructor", None)
+    assert sum(points.values()) > 0
+    assert {name: each for name, each in term.column(0).items() if name in points} == points
+
+    if expected["homework"] is not None:
+        moved = admin.ask("POST", f"{term.path}/moves", {"kind": "homework", "target": expected["homework"]["id"]}, 201)
+        scores = expected["homework"]["scores"]
+        assert {name: [each, moved["possible"]] for name, each in term.column(1).items() if name in scores} == scores
+
+
+def test_moved_homework_joins_the_roster_and_keeps_its_cookies(term):
+    homework = set_homework(term.admin, asks="email")
+    ada, guest = begin(term.served, homework, "ADA@example.edu"), begin(term.served, homework, "guest@example.edu")
+    work(enter(ada, homework))
+    move = {"kind": "homework", "target": homework["homework"]}
+    assert [each["target"] for each in term.admin.ask("GET", f"{term.path}/movable")] == [move["target"]]
+    term.admin.ask("POST", f"{term.path}/moves", move, 201)
+    assert term.admin.refused("POST", f"{term.path}/moves", move) == (409, "already_in_course")
+    hand_in(ada, homework)
+    assert (term.column()["Ada Lovelace"], term.rows()["guest@example.edu"]["listed"]) == (2, False)
+    path = f"/api/homework/{move['target']}"
+    assert term.join("Ada Lovelace").ask("GET", path)["handed_in"] is not None
+
+    # The homework's cookie was never proof of an identity in the course.
+    token = guest.ask("GET", f"{path}/link")["token"]
+    assert guest.refused("POST", f"{term.path}/sign-in", {"token": token}) == (403, "bad_ticket")
+    assert person(term.served).ask("POST", f"{path}/back", {"token": token})["you"] == "guest@example.edu"

@@ -23,6 +23,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     parser.add_argument("--program", metavar="COMMAND", help="instead, schedules of faults on your own Raft")
     parser.add_argument("--against", metavar="REVISION", help="instead, compare the engine with an earlier commit")
     parser.add_argument("--practice", action="store_true", help="instead, generate practice problems of every type")
+    parser.add_argument("--course", action="store_true", help="instead, open the pages of a course of 2,000 students")
     parser.add_argument(
         "--histories", type=Path, metavar="FOLDER", help="instead, check the client histories in a folder"
     )
@@ -35,6 +36,10 @@ def execute(args: argparse.Namespace) -> int:
         from app.bench.practice import main as generate
 
         return generate()
+    if args.course:
+        from app.bench.course import main as visit
+
+        return visit()
     if args.histories is not None:
         from app.bench.histories import main as check
 

@@ -45,6 +45,14 @@ def test_the_dashboard_shows_and_exports_grades(
     (row,) = csv.DictReader((tmp_path / "moodle.csv").read_text(encoding="utf-8-sig").splitlines())
     assert (row["ID number"], row["Tuesday group"], row["Maximum grade"]) == ("S7", "1", "1")
 
+    expect(dialog.get_by_role("row", name="Grace Hopper")).to_contain_text("did not take part")
+    dialog.get_by_label("Column in Canvas or Moodle").fill("Lecture 1")
+    dialog.get_by_label("Give 0 points").check()
+    with page.expect_download(timeout=GRADING_MS) as started:
+        dialog.get_by_role("button", name="Moodle").click()
+    rows = csv.DictReader(started.value.path().read_text(encoding="utf-8-sig").splitlines())
+    assert {row["ID number"]: row["Lecture 1"] for row in rows} == {"S7": "1", "S8": "0"}
+
 
 def test_a_long_name_leaves_the_points_visible(page: Page, new_context: NewContext, server: Server) -> None:
     student(new_context, server, open_class(page, server).code, "W" * 40)

@@ -32,7 +32,7 @@ Chidi Eze,S3,chidi@example.edu
 Dana Haddad,S4,dana@example.edu
 Emre Yilmaz,S5,emre@example.edu
 """
-EXPORTED: Final = """Student,ID,SIS User ID,SIS Login ID,Section,The Raft algorithm (222)
+EXPORTED: Final = """Student,ID,SIS User ID,SIS Login ID,Section,Tuesday group (222)
     Points Possible,,,,,15
 "Diallo, Amara",71,S1,amara,CS 101,
 "Kowalski, Ben",72,S2,ben,CS 101,

@@ -10,7 +10,7 @@ import { deletionNotice } from "./retention.js";
 /** @typedef {{student: string, lesson: string, score: number, possible: number, id: string, listed: boolean, problems: string[]}} Total */
 /** @typedef {{id: string, title: string, possible: number}} Graded */
 /** @typedef {{students: number, unknown: string[], entries: {entry: string, name: string}[], members: {member: string, name: string, entry: string|null}[]}} ClassList */
-/** @typedef {{lessons: Graded[], students: Total[], same_runs: string[][], notes: string[], list: ClassList, expires_at: number, weights: Record<string, number>}} Totals */
+/** @typedef {{lessons: Graded[], students: Total[], same_runs: string[][], notes: string[], list: ClassList, expires_at: number, weights: Record<string, number>, missing: string[]}} Totals */
 
 const COUNTING = /** @type {const} */ (["goals", "questions", "participation", "total"]);
 const PLATFORMS = /** @type {const} */ (["canvas-csv", "moodle-csv", "totals-csv", "reports"]);
@@ -25,11 +25,12 @@ export function pointsOf(fields) {
 }
 
 /** @param {Totals} totals @param {string} lesson */
-function table({ students }, lesson) {
+function table({ students, missing }, lesson) {
   const rows = students.filter((one) => one.lesson === lesson).sort((a, b) => a.student.localeCompare(b.student));
   const cells = rows.map(({ student, id, score, possible }) =>
     el("tr", {}, el("th", { scope: "row", title: student }, student), el("td", {}, id), el("td", { class: "num" }, words.points(score, possible))),
   );
+  for (const name of missing) cells.push(el("tr", {}, el("th", { scope: "row", title: name }, name), el("td", {}), el("td", { class: "num muted" }, words.missing)));
   const head = el("tr", {}, ...[words.student, words.id, words.score].map((title) => el("th", { scope: "col" }, title)));
   return el("table", {}, el("thead", {}, head), el("tbody", {}, ...cells));
 }
@@ -75,6 +76,9 @@ function createForm(of, hasProblems) {
   const people = el("div");
   const keep = el("button", { class: "btn", type: "button" }, words.keepList);
   const gradebook = el("input", { id: "grade-book", type: "file", accept: ".csv,text/csv" });
+  const column = el("input", { class: "input", id: "grade-column", maxlength: "200", placeholder: words.ownTitle });
+  const zeros = el("input", { type: "checkbox" });
+  const zerosLabel = el("label", { class: "grade-a", hidden: true }, zeros, words.missingAsZero);
   const update = el("button", { class: "btn", type: "submit" }, words.update);
   const close = el("button", { class: "btn", type: "button" }, words.close);
   const files = PLATFORMS.map((form) => ({ form, button: el("button", { class: "btn", type: "button" }, words.files[form]) }));
@@ -114,7 +118,7 @@ function createForm(of, hasProblems) {
 
   const draw = () => {
     if (!known) return;
-    place.replaceChildren(known.students.length > 0 ? table(known, lesson.value) : el("p", { class: "muted" }, words.nobody));
+    place.replaceChildren(known.students.length + known.missing.length > 0 ? table(known, lesson.value) : el("p", { class: "muted" }, words.nobody));
   };
 
   /** @param {ClassList} now */
@@ -144,6 +148,7 @@ function createForm(of, hasProblems) {
       if (known.lessons.some((one) => one.id === before)) lesson.value = before;
       lessons.hidden = known.lessons.length < 2;
       showList(known.list);
+      zerosLabel.hidden = known.missing.length === 0;
       setText(deletion, deletionNotice(known.expires_at));
       draw();
       setText(status, words.graded(known.students.filter((one) => one.lesson === lesson.value).length));
@@ -164,7 +169,7 @@ function createForm(of, hasProblems) {
       busy(words.grading, async () => {
         const book = form === "canvas-csv" ? gradebook.files?.[0] : undefined;
         await saveWeights();
-        const file = await ask("POST", `${of}/grades`, { form, ...chosen(), ...(book ? { gradebook: await readText(book) } : {}) });
+        const file = await ask("POST", `${of}/grades`, { form, column: column.value, missing: zeros.checked ? "zero" : "omit", ...chosen(), ...(book ? { gradebook: await readText(book) } : {}) });
         saveFile(file);
         setText(status, words.saved(file.name));
         tell(file.notes);
@@ -183,6 +188,7 @@ function createForm(of, hasProblems) {
     el("fieldset", { class: "grade-c" }, el("legend", {}, words.counts), ...counting.map((one) => one.node), isClass && el("label", { class: "grade-a" }, askedOnly, scoring.askedOnly), update),
     el("details", { class: "grade-l" }, el("summary", {}, words.list), el("label", { for: "grade-list" }, words.paste), list, listSays, people, keep),
     el("h3", {}, words.save),
+    el("div", { class: "grade-f" }, el("label", { for: "grade-column" }, words.column), column, zerosLabel),
     el("div", { class: "grade-s" }, ...files.map(({ button }) => button)),
     el("div", { class: "grade-f" }, el("label", { for: "grade-book" }, words.gradebook), gradebook),
     el("div", { class: "ways" }, close),

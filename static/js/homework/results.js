@@ -19,9 +19,10 @@ import { shownDate } from "../course/dates.js";
 
 const LOOK_EVERY_MS = 10_000;
 const LOOK_WHILE_GRADING_MS = 2_000;
-const QR = "/qr";
 const page = byId("homework");
 const id = decodeURIComponent(location.hash.slice(1));
+/** The route that draws QR codes. The staff of a course have their own, which needs no instructor key. */
+let qrPath = "/qr";
 const path = `/homework/${encodeURIComponent(id)}`;
 const trouble = el("div", { class: "trouble", role: "alert" });
 const say = (/** @type {string} */ says) => setText(byId("polite"), says);
@@ -43,7 +44,7 @@ async function tried(does) {
 /** @param {Results} known */
 function showCode({ code }) {
   const link = `${location.origin}${at("/homework")}#${code}`;
-  showLink(QR, words.linkTitle, [el("p", { class: "link" }, link.replace(/^https?:\/\//, ""))], link, say);
+  showLink(qrPath, words.linkTitle, [el("p", { class: "link" }, link.replace(/^https?:\/\//, ""))], link, say);
 }
 
 /** @param {Row} row @param {boolean} in_course */
@@ -53,7 +54,7 @@ function actionsFor({ id: member, name }, in_course) {
   const letIn = async () => {
     const { token } = await ask("POST", `/members/${member}/link`, {});
     const link = `${location.origin}${at("/homework")}#back=${id}.${token}`;
-    showLink(QR, words.letInTitle(name), [el("p", { class: "link small" }, link), el("p", { class: "muted" }, words.letInSays)], link, say);
+    showLink(qrPath, words.letInTitle(name), [el("p", { class: "link small" }, link), el("p", { class: "muted" }, words.letInSays)], link, say);
   };
   button.addEventListener("click", () => {
     const popup = createPopup(button, "memberm", page);
@@ -207,6 +208,7 @@ let drawn = "";
 
 async function look() {
   const known = /** @type {Results} */ (await ask("GET", "/results"));
+  if (known.course) qrPath = `/courses/${known.course}/qr`;
   const now = JSON.stringify(known);
   // Do not redraw while a menu is open, because that would remove it.
   if (now !== drawn && !document.querySelector(".menu:not([hidden])")) {

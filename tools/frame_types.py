@@ -17,7 +17,20 @@ from typing import Annotated, Any, Final, Literal, Union, get_args, get_origin, 
 
 from pydantic import BaseModel
 
-from app.wire import browser, classroom, courses, homework, lti, metrics, problems, server, state, step, understanding
+from app.wire import (
+    browser,
+    classroom,
+    courses,
+    homework,
+    lti,
+    material,
+    metrics,
+    problems,
+    server,
+    state,
+    step,
+    understanding,
+)
 from app.wire.events import EVENT_MODELS
 from app.wire.fields import Shape
 from app.wire.schema import frame_type
@@ -31,6 +44,7 @@ SOURCES: Final[Mapping[str, Sequence[ModuleType]]] = {
     "homework/documents.js": (homework,),
     "course/documents.js": (courses, understanding),
     "lti/documents.js": (lti,),
+    "course/material_types.js": (material,),
     "practice/graded_types.js": (problems,),
 }
 """The modules whose models each generated file contains."""

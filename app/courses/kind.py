@@ -10,6 +10,7 @@ from typing import ClassVar
 from app.classroom.classes import Classes
 from app.courses.assignment import Assignment
 from app.courses.course import Course
+from app.courses.material import MaterialStore
 from app.homework.registry import HomeworkRegistry
 from app.journal import Journal
 from app.lessons import Library
@@ -60,6 +61,11 @@ class Services:
     workers: Workers
     work_arrived: Callable[[Course, Assignment, str | None], None]
     clock: Callable[[], float]
+
+    @property
+    def material(self) -> MaterialStore:
+        """The lessons that the staff of courses have written."""
+        return MaterialStore(self.journal, self.library)
 
 
 class Kind(ABC):

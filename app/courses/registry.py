@@ -74,6 +74,7 @@ class Courses:
         self.services = Services(
             classes, homework, practice, library, journal, signer, workers, self.work_arrived, self.now
         )
+        self.material = self.services.material
         self.kinds: dict[str, Kind] = {kind.name: kind(self.services) for kind in KINDS}
         self.lecture = cast("LectureKind", self.kinds["lecture"])
         self.homework = cast("HomeworkKind", self.kinds["homework"])
@@ -156,6 +157,7 @@ class Courses:
             for assignment in course.assignments.values():
                 await self.kinds[assignment.kind].delete(course, assignment)
                 await gradebook.store.delete_assignment(assignment.id)
+            await self.material.delete_all(course)
             await course.log.delete()
             self.unload(course.id)
 

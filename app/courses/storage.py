@@ -42,7 +42,7 @@ class CourseLog:
         self._journal = journal
         self._clock = clock
         self._lock = asyncio.Lock()
-        self._is_deleted = False
+        self.is_deleted = False
 
     def replay(self) -> None:
         """Apply the stored records. Raises JournalError."""
@@ -53,7 +53,7 @@ class CourseLog:
         """Store a record and apply it."""
         record = Record(self._stream, kind, {"at": int(self._clock()), **data})
         async with self._lock:
-            if self._is_deleted:
+            if self.is_deleted:
                 raise unknown_course()
             await durably(self._journal.write(record))
             self._course.apply(kind, record.data)
@@ -74,7 +74,7 @@ class CourseLog:
         """Delete the stream, and refuse later records."""
         async with self._lock:
             await durably(self._journal.forget(self._stream))
-            self._is_deleted = True
+            self.is_deleted = True
 
 
 def _without(data: Mapping[str, Any], student: str) -> dict[str, Any]:

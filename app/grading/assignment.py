@@ -24,7 +24,7 @@ VERSION: Final = 1
 
 _KINDS: Final[Mapping[str, type[Question]]] = {kind.kind: kind for kind in (Prediction, Pick, Order, Number, Design)}
 _KEPT: Final = ("id", "title", "goals", "question", "remember")
-_LISTS: Final = ("sources", "among", "then", "parts", "do", "editions")
+_LISTS: Final = ("sources", "among", "then", "parts", "do", "editions", "awaited")
 _PAIRS: Final = ("remember", "outcome")
 
 

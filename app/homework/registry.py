@@ -56,14 +56,19 @@ class HomeworkRegistry(Registry[HomeworkSession]):
         """All assignments, newest first."""
         return sorted(self._sessions.values(), key=lambda homework: homework.state.set, reverse=True)
 
-    async def set(self, settings: dict[str, Any], people: Sequence[Person]) -> HomeworkSession:
-        """Create an assignment. Raises RequestError if the limit is reached or the journal cannot be written."""
+    async def set(
+        self, settings: dict[str, Any], people: Sequence[Person], lesson: Lesson | None = None
+    ) -> HomeworkSession:
+        """Create an assignment. Pass the `lesson` if it is not in the public catalogue.
+
+        Raises RequestError if the limit is reached or the journal cannot be written.
+        """
         if len(self._sessions) >= MAX_HOMEWORK:
             says = Errors.homework_limit()
             raise RequestError("homework_limit", says, legal=Legal.most_homework(MAX_HOMEWORK), status=503)
         homework = self._new_session(secrets.token_hex(8))
         title = read_title(settings.pop("title"))
-        lesson = self._history.current(settings["lesson"])
+        lesson = lesson or self._history.current(settings["lesson"])
         revision = await self._store(lesson) if lesson is not None else ""
         scenarios = [each for each in lesson.scenarios if each.id in settings["scenarios"]] if lesson else []
         settings["exercises"] = [asdict(each) for each in exercises_for(scenarios, self._history.catalogue)]

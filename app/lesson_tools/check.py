@@ -87,6 +87,11 @@ def _chosen(lesson: Lesson | BrokenLesson, only: str | None) -> Lesson | BrokenL
     return replace(lesson, scenarios=scenarios, translations={}, reports=(), rubric={}) if scenarios else None
 
 
+def check_lesson(lesson: Lesson) -> list[str]:
+    """Return the problems of a lesson's own texts, translations and rubric, without those of its scenarios."""
+    return [*wording_of(lesson), *_wrong_translations(lesson), *_wrong_rubric(lesson)]
+
+
 def check_scenario(scenario: Scenario, lesson: Lesson) -> Report:
     """Run all checks on a scenario."""
     report = Report(scenario, warnings=[*style_warnings(scenario), *unused_recordings(scenario)])
@@ -203,8 +208,7 @@ def _tell_lesson(lesson: Lesson | BrokenLesson, catalogue: Catalogue, tell: Call
         for reason in lesson.reasons:
             tell(f"  BROKEN  {reason}")
         return Counter(problem=len(lesson.reasons))
-    problems = [*wording_of(lesson), *_missing_prerequisites(lesson, catalogue), *_wrong_translations(lesson)]
-    problems += _wrong_rubric(lesson)
+    problems = [*_missing_prerequisites(lesson, catalogue), *check_lesson(lesson)]
     for problem in problems:
         tell(f"  WRONG   {problem}")
     warnings = list(_only_in_translations(lesson, style_warnings))

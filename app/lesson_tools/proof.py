@@ -9,7 +9,7 @@ from app.lesson_tools.trial import Asked, Trial, try_design
 from app.lessons.document import feedback
 from app.lessons.error import ScriptError
 from app.lessons.progress import Answer
-from app.lessons.question import FALLS, NOBODY, STANDS, Design, Number, Order, Pick, Prediction, Question
+from app.lessons.question import FALLS, NOBODY, OTHERWISE, STANDS, Design, Number, Order, Pick, Prediction, Question
 
 MAX_CANDIDATES: Final = 60
 
@@ -43,6 +43,11 @@ def _is_on_show(question: Question, asked: Asked) -> str:
         return ": its falls is already true when it is asked"
     if isinstance(question, Number):
         return f": its when is already true when it is asked, so {showing} is visible"
+    if isinstance(question, Prediction) and asked.held_when_asked[0] != question.answer:
+        return (
+            f": option {showing} is already true when it is asked, so students who answer {question.answer} will be "
+            f"marked wrong; give that option when: {OTHERWISE}, and the question a wait:"
+        )
     what = "option" if isinstance(question, Prediction) else "item" if isinstance(question, Order) else "pick"
     return f": {what} {showing} is already true when it is asked, so the answer is visible"
 
@@ -102,7 +107,10 @@ def _design(question: Design, asked: Asked, answer: Answer, trial: Trial) -> str
 def _differs(meant: str, answer: Answer) -> str:
     if answer.came_true == meant:
         return ""
-    return f": {meant} is marked as the right answer, but {answer.came_true} comes true at event {answer.decided_at}"
+    return (
+        f": {meant} is marked as the right answer, but {answer.came_true} comes true at event {answer.decided_at}, "
+        f"so students who answer {meant} will be marked wrong"
+    )
 
 
 def _told(question: Question, came_true: str) -> str:

@@ -51,7 +51,8 @@ def html_of_all(block: Block, kind: str) -> str:
 
 def sources_of(block: Block) -> tuple[str, ...]:
     """Return a container's citations. `lessons check` verifies that they exist."""
-    return tuple(source.strip() for source in required(block, "source").value.split(",") if source.strip())
+    listed = required(block, "source").value
+    return tuple(source.strip() for source in listed.split(",") if source.strip()) if listed != "none" else ()
 
 
 def points_of(block: Block) -> int:

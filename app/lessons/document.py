@@ -9,10 +9,9 @@ from typing import Any, Final
 from app.lessons.answers import Answer
 from app.lessons.conditions import filled
 from app.lessons.judging import Asked
-from app.lessons.model import BrokenLesson, Catalogue, Goal, Lesson, Scenario, Step
+from app.lessons.model import BrokenLesson, Catalogue, Goal, Lesson, Scenario, Step, is_private
 from app.lessons.progress import Progress
 from app.lessons.question import Design, Number, Order, Pick, Prediction, Question
-from app.lessons.render import plain
 from app.lessons.views import introduced_parts, needed_views
 from app.lessons.words import explained
 
@@ -69,7 +68,8 @@ def lesson_document(lesson: Lesson, scenario: Scenario) -> dict[str, Any]:
             "number": scenario.number,
             "of": len(lesson.scenarios),
             "next": _next(lesson, scenario),
-            "challenge": scenario.challenge is not None,
+            # The page of a challenge is public, so it cannot name a course's own lesson.
+            "challenge": scenario.challenge is not None and not is_private(lesson.id),
             "steps": _steps(scenario.steps),
         },
     }
@@ -207,4 +207,4 @@ def feedback(answer: Answer) -> str | None:
     if answer.choice is not None and not answer.correct:
         told.append(question.instead(answer.choice))
     told.append(question.because(answer.choice, answer.came_true))
-    return filled(plain(" ".join(part for part in told if part)), answer.told) or None
+    return filled(" ".join(part for part in told if part), answer.told) or None

@@ -116,6 +116,13 @@ class LessonHistory:
             return []
         return [Record(stream, "revision", revision_document(replace(lesson, revision=self._dated(lesson))))]
 
+    def evict(self, prefix: str) -> list[str]:
+        """Drop the cached revisions of the lessons whose IDs start with `prefix`, and return their streams."""
+        streams = self._journal.streams(PREFIX + prefix) if self._journal is not None else []
+        for stream in streams:
+            self._stored.pop(stream, None)
+        return streams
+
     def _earlier(self, lesson: str, revision: str) -> Lesson | None:
         path = packaged_files(lesson).get(revision)
         return _packaged(path) if path is not None else self._from_journal(_stream(lesson, revision))

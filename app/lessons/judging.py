@@ -13,6 +13,7 @@ from app.lessons.event_pattern import event_pattern
 from app.lessons.question import (
     FALLS,
     NOBODY,
+    OTHERWISE,
     STANDS,
     Design,
     Number,
@@ -47,13 +48,18 @@ class Moment:
 
 @dataclass(slots=True, frozen=True)
 class Asked:
-    """The state of an asked question on one branch. `seen` lists the ordering items observed so far."""
+    """The state of an asked question on one branch.
+
+    `seen` lists the ordering items, or the awaited interventions of a timed prediction, observed so far. `due_us` is
+    the time from which a timed prediction is decided, once that is known.
+    """
 
     values: Values
     position: int
     time_us: int
     candidates: tuple[str, ...] = ()
     seen: tuple[tuple[str, int], ...] = ()
+    due_us: int | None = None
 
 
 class Judge:
@@ -84,7 +90,9 @@ class Judge:
         return Asked(values, moment.position, moment.time_us, candidates)
 
     def watch(self, question: Question, asked: Asked, moment: Moment) -> Asked:
-        """Record which items of an ordering question have just occurred."""
+        """Record which items of an ordering question have just occurred, or start a timed prediction's wait."""
+        if isinstance(question, Prediction) and question.wait_us is not None and asked.due_us is None:
+            return _start_wait(question.awaited, question.wait_us, asked, moment)
         if not isinstance(question, Order) or moment.position <= asked.position:
             return asked
         known = {item for item, _ in asked.seen}
@@ -138,11 +146,31 @@ def _candidates(question: Pick, view: View) -> tuple[str, ...]:
     return tuple(sorted(entries, key=lambda entry: int(entry.partition(":")[2]))[-MAX_ENTRIES:])
 
 
+def _start_wait(after: tuple[str, ...], wait_us: int, asked: Asked, moment: Moment) -> Asked:
+    """Record an awaited intervention, and set the due time once there are no more to wait for."""
+    if not after:
+        return replace(asked, due_us=asked.time_us + wait_us)
+    done = moment.step.cause.intervention if moment.step is not None else None
+    # A refused action is observed at the position of the step before it, which must not count twice.
+    if done is None or moment.position <= (asked.seen[-1][1] if asked.seen else asked.position):
+        return asked
+    try:
+        if done.directive != parse_directive(filled(after[len(asked.seen)], asked.values)).directive:
+            return asked
+    except ScriptError:
+        return asked
+    seen = (*asked.seen, (done.directive, moment.position))
+    return replace(asked, seen=seen, due_us=moment.time_us + wait_us if len(seen) == len(after) else None)
+
+
 # Answers whose conditions currently hold.
 
 
 def _options_showing(judge: Judge, question: Prediction, asked: Asked, moment: Moment) -> list[str]:
-    return [option.id for option in question.options if judge.holds(option.when, asked.values, moment.view)]
+    if question.wait_us is not None and (asked.due_us is None or moment.time_us < asked.due_us):
+        return []
+    showing = [option.id for option in question.options if judge.holds(option.when, asked.values, moment.view)]
+    return showing or [option.id for option in question.options if option.when == OTHERWISE]
 
 
 def _picks_showing(judge: Judge, question: Pick, asked: Asked, moment: Moment) -> list[str]:

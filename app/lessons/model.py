@@ -6,6 +6,7 @@ predicates stored as text, in which `{name}` refers to a value remembered earlie
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -17,6 +18,17 @@ from app.lessons.revision import Revision
 
 Mode = Literal["eventually", "always", "never"]
 MODES: Final[tuple[Mode, ...]] = ("eventually", "always", "never")
+_PRIVATE_ID: Final = re.compile(r"course-[0-9a-f]{16}-.*", re.DOTALL)
+
+
+def private_prefix(course: str) -> str:
+    """Return the start of the IDs of a course's own lessons."""
+    return f"course-{course}-"
+
+
+def is_private(lesson: str) -> bool:
+    """Return whether a lesson belongs to a course. Only that course may open rooms with it."""
+    return _PRIVATE_ID.fullmatch(lesson) is not None
 
 
 @dataclass(slots=True, frozen=True)

@@ -22,7 +22,9 @@ from app.lessons.containers import (
 )
 from app.lessons.error import LessonError, Place, shown, unknown_word
 from app.lessons.question import (
+    NEVER,
     NUMBER,
+    OTHERWISE,
     START,
     Design,
     Item,
@@ -42,7 +44,7 @@ ASKED: Final = ("ask", "answer", "aim", "source", "points", "remember", "outcome
 """The fields that every kind of question has."""
 TOLD: Final = ("because", "instead")
 FIELDS: Final[Mapping[str, tuple[str, ...]]] = {
-    "predict": ASKED,
+    "predict": (*ASKED, "after", "wait"),
     "pick": (*ASKED, "among", "when", "until", *TOLD),
     "order": (*ASKED, *TOLD),
     "number": (*ASKED, "value", "count", "when", "tolerance", "unit", *TOLD),
@@ -130,7 +132,15 @@ def _prediction(asking: _QuestionSource) -> Question:
     options = _options(asking)
     answer = _one_of(required(asking.block, "answer"), [option.id for option in options], "option of this question")
     _require_explanations(options, [answer], required(asking.block, "answer").place)
-    return Prediction(**asking.common, answer=answer, options=options)
+    block = asking.block
+    if sum(option.when == OTHERWISE for option in options) > 1:
+        raise LessonError(block.place, f"several options with when: {OTHERWISE}", "at most one")
+    is_timed = {"wait", "after"} & block.fields.keys() or any(option.when in (OTHERWISE, NEVER) for option in options)
+    if not is_timed:
+        return Prediction(**asking.common, answer=answer, options=options)
+    after = asking.scope.directives(block.fields["after"]) if "after" in block.fields else ()
+    wait_us = _duration(required(block, "wait"))
+    return Prediction(**asking.common, answer=answer, options=options, awaited=after, wait_us=wait_us)
 
 
 def _pick(asking: _QuestionSource) -> Question:
@@ -304,7 +314,9 @@ def _option(block: Block, asking: _QuestionSource) -> Option:
     told = {key: plain(block.fields[key].value) if key in block.fields else "" for key in TOLD}
     for text in told.values():
         asking.told.text(text, block.place)
-    when = asking.scope.predicate(required(block, "when")) if kind == "predict" else ""
+    when = required(block, "when").value if kind == "predict" else ""
+    if when not in ("", OTHERWISE, NEVER):
+        asking.scope.predicate(block.fields["when"])
     # An option without `do` leaves the cluster unchanged.
     do = asking.scope.directives(block.fields["do"]) if "do" in block.fields else ()
     return Option(block.name, says, when, told["because"], told["instead"], do)

@@ -20,7 +20,7 @@ from app.lessons.conditions import outcome, recall
 from app.lessons.judging import Asked, Judge, Moment, picked
 from app.lessons.marks import Changes, GoalMark, Marks, Values
 from app.lessons.model import Goal, Scenario
-from app.lessons.question import START, Design, Number, Pick, Question
+from app.lessons.question import START, Design, Number, Pick, Prediction, Question
 from raft_core.script import View
 from raft_core.sim.step import Step
 
@@ -305,9 +305,11 @@ class Progress:
         if self.answers.open is not None and self.answers.open is question:
             return False
         required = self._required[step]
-        if not required and question is not None:
+        is_timed = isinstance(question, Prediction) and question.wait_us is not None
+        if question is not None and (is_timed or not required):
             answer = self.answer_to(question.id)
-            return answer is not None and answer.came_true is not None
+            if answer is None or answer.came_true is None:
+                return False
         for goal in required:
             if not self.mark(goal.id).met:
                 return False

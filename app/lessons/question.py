@@ -22,6 +22,9 @@ Kind = Literal["predict", "pick", "order", "number", "design"]
 START: Final = "start"
 """The trigger of a question that is asked as soon as its step begins."""
 
+OTHERWISE, NEVER = "otherwise", "never"
+"""The conditions of a timed prediction's option that is correct if no other is, and of one that is never correct."""
+
 NOBODY: Final = "none"
 """The outcome of a pick question when no candidate matches."""
 STANDS, FALLS = "stands", "falls"
@@ -119,7 +122,14 @@ class _Choosing(Question):
 
 @dataclass(slots=True, frozen=True)
 class Prediction(_Choosing):
-    """A multiple-choice prediction. The first option whose predicate holds is correct."""
+    """A multiple-choice prediction. The first option whose predicate holds is correct.
+
+    With `wait_us` it is timed: it is decided no sooner than this long after the learner has done the interventions in
+    `awaited`, or without any, after it was asked.
+    """
+
+    awaited: tuple[str, ...] = ()
+    wait_us: int | None = None
 
     kind = "predict"
 

@@ -15,6 +15,7 @@ from app.languages import ENGLISH, Words
 from app.lessons import Catalogue, Lesson
 from app.lessons import Scenario as LessonScenario
 from app.lessons.history import LessonHistory
+from app.lessons.model import is_private
 from app.live.directives import run_directive
 from app.live.replay import best_version_of, read, replay, verified
 from app.live.room import Room
@@ -183,7 +184,8 @@ async def _from_trace(text: str, builder: _Builder, history: LessonHistory) -> R
         legal = Legal.most_steps(f"{builder.settings.max_steps:,}")
         raise RequestError("too_large", says, where="trace", legal=legal, status=413)
     verification = await builder.workers.submit(verified, text)
-    versions = history.scenarios_of(trace, builder.words.tag)
+    # Anybody can upload a trace, and a room with a course's own lesson would give away its answers.
+    versions = [] if is_private(trace.header.lesson) else history.scenarios_of(trace, builder.words.tag)
     lesson = versions[0] if versions else None
     if len(versions) > 1:
         lesson = versions[await builder.workers.submit(best_version_of, text, [scenario for _, scenario in versions])]

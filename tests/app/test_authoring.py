@@ -72,7 +72,10 @@ def test_problems_found_by_running_the_solution_are_reported(serve: Serve, tmp_p
         f"{served.http}/api/authoring/every-kind/a-number", timeout=PATIENCE_S, verify=NO_CERTIFICATES
     ).json()
     assert told["problems"] == [
-        "04-a-number: question how-many: 4 is marked as the right answer, but 3 comes true at event 24"
+        (
+            "04-a-number: question how-many: 4 is marked as the right answer, but 3 comes true at event 24, "
+            "so students who answer 4 will be marked wrong"
+        )
     ]
 
 

@@ -59,12 +59,12 @@ class HomeworkKind(HostedKind[HomeworkSession]):
         if previous is not None:
             check_unchanged(assignment, previous, "lesson", "scenarios")
             return
-        lesson = find_lesson(self.services.library.catalogue, options.lesson, options.scenarios)
+        lesson = find_lesson(self.services.material.catalogue(course.id), options.lesson, options.scenarios)
         scenarios = [each.id for each in lesson.scenarios if each.id in options.scenarios or not options.scenarios]
         assignment.options["scenarios"] = scenarios
         assignment.weights = {**HOMEWORK_WEIGHTS, "total": DEFAULT_TOTAL, **assignment.weights}
         settings = {**self._settings(assignment), "lesson": lesson.id, "scenarios": scenarios, "asks": "name"}
-        state = (await self.registry.set({**settings, "course": course.id}, [])).state
+        state = (await self.registry.set({**settings, "course": course.id}, [], lesson)).state
         assignment.target, assignment.revision = state.id, state.revision
 
     async def sync(self, course: Course, assignment: Assignment) -> None:

@@ -67,7 +67,7 @@ class LectureKind(HostedKind[ClassSession]):
             check_unchanged(assignment, previous, "lesson", "scenario")
         elif options.lesson is not None or options.scenario is not None:
             scenarios = [options.scenario] if options.scenario is not None else []
-            find_lesson(self.services.library.catalogue, options.lesson or "", scenarios)
+            find_lesson(self.services.material.catalogue(course.id), options.lesson or "", scenarios)
 
     async def sync(self, course: Course, assignment: Assignment) -> None:
         """Copy the settings to the class, remove revoked staff from it, and grade it if it has paused or ended."""

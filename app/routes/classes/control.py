@@ -165,7 +165,7 @@ def presenting_router(context: Context, classes: Classes) -> APIRouter:
         """Move the class to a new room, with the same or another lesson."""
         body = await auth.body(request, MoveClassRequest)
         session, member = auth.member(request, identity, *PRESENTING)
-        room = await new_room(context, request, body)
+        room = await new_room(context, request, body, session.state.course)
         await actions.move(session, room, *lesson_ids(room))
         return JSONResponse({"seat": session.seat(member, room.id).model_dump()})
 

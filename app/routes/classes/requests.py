@@ -158,11 +158,17 @@ class ClassAuth(Auth):
         return self.member(request, identity, *roles, may_be_over=may_be_over)[0]
 
 
-async def new_room(context: Context, request: Request, body: CreateClassRequest | MoveClassRequest) -> Room:
-    """Create a presenter's room without registering it. The room limit does not apply to it."""
+async def new_room(
+    context: Context, request: Request, body: CreateClassRequest | MoveClassRequest, course: str = ""
+) -> Room:
+    """Create a presenter's room without registering it. The room limit does not apply to it.
+
+    A class that belongs to a `course` can also use that course's own lessons.
+    """
     wanted = OpenRoomRequest(lesson=body.lesson, scenario=body.scenario)
     words = context.words(request)
-    return await open_room(wanted, context.catalogue, context.settings, context.metrics, context.workers, words)
+    catalogue = context.courses.material.catalogue(course) if course else context.catalogue
+    return await open_room(wanted, catalogue, context.settings, context.metrics, context.workers, words)
 
 
 def lesson_ids(room: Room) -> tuple[str | None, str | None]:

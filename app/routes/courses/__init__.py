@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from app.routes.courses import assignments, course, problems, review, roster, student
+from app.routes.courses import assignments, course, material, problems, review, roster, student
 
 ROUTERS: Final = (
     *course.ROUTERS,
@@ -11,4 +11,5 @@ ROUTERS: Final = (
     *student.ROUTERS,
     *problems.ROUTERS,
     review.review_router,
+    *material.ROUTERS,
 )

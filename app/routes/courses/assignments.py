@@ -143,8 +143,8 @@ async def open_for_staff(
 
     async def new_room() -> Room:
         wanted = OpenRoomRequest(lesson=assignment.options["lesson"], scenario=assignment.options["scenario"])
-        words = context.words(request)
-        return await open_room(wanted, context.catalogue, context.settings, context.metrics, context.workers, words)
+        words, catalogue = context.words(request), context.courses.material.catalogue(course.id)
+        return await open_room(wanted, catalogue, context.settings, context.metrics, context.workers, words)
 
     if assignment.kind == "lecture":
         session = await context.courses.lecture.present(course, assignment, staff, new_room)

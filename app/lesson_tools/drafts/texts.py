@@ -1,0 +1,92 @@
+"""The texts that the editor offers, and the problems that it reports."""
+
+from raft_core.phrase import Text, Texts
+
+
+class DraftLabels(Texts):
+    """Suggested wording for buttons, goals and questions."""
+
+    wait = Text("Let time pass")
+    crash = Text("Crash {subject}")
+    restart = Text("Restart {subject}")
+    pause = Text("Pause {subject}")
+    resume = Text("Resume {subject}")
+    isolate = Text("Cut {subject} off")
+    cut = Text("Cut {subject}")
+    heal = Text("Heal the network")
+    partition = Text("Split the network: {subject}")
+    timeout = Text("Let {subject} time out")
+    write = Text("Write {key} = {value}")
+    read = Text("Read {key}")
+
+    leads = Text("{server} leads")
+    is_down = Text("{server} is down")
+    is_up = Text("{server} is running")
+    is_candidate = Text("{server} stands for election")
+    is_follower = Text("{server} is a follower")
+    committed = Text("{key} = {value} is committed")
+    no_leader = Text("No server leads")
+    some_leader = Text("A server leads")
+    two_leaders = Text("Two servers believe that they lead")
+    converged = Text("All running servers agree")
+    violated = Text("A safety property is broken")
+
+    will_commit = Text("Will the write {key} = {value} commit?")
+    yes = Text("Yes")
+    no = Text("No")
+    who_leads = Text("Who will lead after this step?")
+    someone_else = Text("Another server, or none")
+
+
+class DraftProblems(Texts):
+    """Reasons why material cannot be published."""
+
+    empty = Text("Fill this in.")
+    no_feedback = Text("Write what students who choose this answer should read.")
+    too_long = Text("This has {count} words. Use at most {most}.")
+    step_too_long = Text("The text and the buttons have {count} words. Use at most {most}, or split the step.")
+    unknown_source = Text("{citation} does not exist in the Raft paper or the dissertation.")
+    braces = Text("A question cannot contain curly brackets. Use round ones.")
+    brackets = Text("A button cannot contain square brackets. Use round ones.")
+    no_run = Text("Play the situation in the lab, then press Use this run.")
+    bad_script = Text("A button can only change the cluster, and its script cannot contain curly brackets.")
+    does_nothing = Text("This button does nothing. Let time pass after it, or remove it.")
+    refused = Text("The cluster refuses this: {reason}.")
+    no_condition = Text("Choose a condition.")
+    bad_condition = Text("A condition cannot contain semicolons or curly brackets.")
+    unknown_server = Text("This cluster has no server {server}.")
+    goal_not_met = Text("The buttons of this step never make this true.")
+    goal_by_waiting = Text("This is true even if students only wait. Choose something that the buttons cause.")
+    goals_too_early = Text(
+        "These goals are met before the last button is pressed. Add a later goal or a question, or start a new step "
+        "at that button."
+    )
+    no_end = Text("Add a goal or a question, so that the lab knows when this step is done.")
+    nothing_happens = Text("Nothing happens in this step, so the question is never decided. Let more time pass.")
+    marked_wrong = Text("Students who answer “{answer}” will be marked wrong, because “{actual}” is what happens.")
+    also_true = Text("“{answer}” comes true as well, but students who answer it will be marked wrong.")
+    undecided = Text(
+        "No answer comes true, so students who answer “{answer}” will get no points. Let one answer be right otherwise."
+    )
+    second_otherwise = Text("Only one answer can be right otherwise.")
+    same_answer = Text("Another answer has the same text.")
+    no_answer = Text("Mark the right answer.")
+    too_slow = Text("This takes too long to simulate. Use a shorter run, less load or slower timing.")
+
+
+class DraftErrors(Texts):
+    """Reasons why a request about material is refused."""
+
+    no_such_material = Text("There is no such material in this course.")
+    limit = Text("A course can have at most {count} pieces of material.")
+    changed_elsewhere = Text("This material was changed in another window. Reload the page to see that version.")
+    has_problems = Text("This cannot be published yet: {problem}")
+    in_use = Text("The assignment {title} uses this material, so it cannot be deleted.")
+    cannot_open = Text("This cannot be opened yet: {problem}")
+    not_a_draft = Text("A run can only be recorded into material that was written in the form.")
+    too_many_actions = Text("This run has more than {count} actions. Record a shorter one.")
+    not_an_archive = Text("This is not a ZIP file that can be read.")
+    too_large = Text("A lesson can have at most {files} files, with {size} KiB in total.")
+    no_lesson = Text("The ZIP file must contain exactly one lesson: a folder such as 01-elections with lesson.md.")
+    bad_path = Text("The file {name} is outside the lesson's folder, occurs twice, or has a name that is not allowed.")
+    not_text = Text("The file {name} is not UTF-8 text. A lesson can only contain text files.")

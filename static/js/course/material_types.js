@@ -1,0 +1,165 @@
+// Generated from app/wire/material.py by `make frame-types`. Do not edit.
+
+/**
+ * A button that carries out Raft script, which may be empty, and then lets time run.
+ * @typedef {object} DraftButton
+ * @property {string} label
+ * @property {string} script
+ * @property {number} wait_ms
+ */
+
+/**
+ * A goal. `condition` is a predicate.
+ * @typedef {object} DraftGoal
+ * @property {string} text
+ * @property {string} condition
+ */
+
+/**
+ * An answer. It is right if its `condition`, a predicate or `otherwise`, holds after the step's last button.
+ * @typedef {object} DraftOption
+ * @property {string} text
+ * @property {string} condition
+ * @property {string} feedback
+ */
+
+/**
+ * A question. `answer` is the index of the right option. If it `is_fixed`, the conditions are ignored.
+ * @typedef {object} DraftQuestion
+ * @property {string} prompt
+ * @property {boolean} is_fixed
+ * @property {number} answer
+ * @property {DraftOption[]} options
+ */
+
+/**
+ * One page of a scenario.
+ * @typedef {object} DraftStep
+ * @property {string} title
+ * @property {string} text
+ * @property {DraftButton[]} buttons
+ * @property {DraftGoal[]} goals
+ * @property {DraftQuestion|null} question
+ */
+
+/**
+ * The contents of the form: one scenario, which may be incomplete. `setup` is its cluster as Raft script.
+ * @typedef {object} Draft
+ * @property {string} title
+ * @property {string} summary
+ * @property {string} setup
+ * @property {DraftStep[]} steps
+ */
+
+/**
+ * An uploaded lesson that the form cannot represent: the name of its folder, and its files by path.
+ * @typedef {object} LessonFolder
+ * @property {string} name
+ * @property {{[key: string]: string}} files
+ */
+
+/**
+ * A request to add material. It is empty, unless `archive` has the ZIP file of a lesson in base64.
+ * @typedef {object} NewMaterial
+ * @property {string|null} [archive]
+ */
+
+/**
+ * A request to save material as `version`. It is refused unless `base` is the stored version.
+ * @typedef {object} MaterialChange
+ * @property {string} base
+ * @property {string} version
+ * @property {Draft|LessonFolder} content
+ */
+
+/**
+ * A request to publish the stored material, if it still has this version.
+ * @typedef {object} Publication
+ * @property {string} version
+ */
+
+/**
+ * A run from the lab as Raft script, to be turned into buttons.
+ * @typedef {object} RecordedRun
+ * @property {string} script
+ */
+
+/**
+ * The buttons of a run. If it `continues` the draft's own run, they are only the additional ones.
+ * @typedef {object} Recording
+ * @property {string} setup
+ * @property {DraftButton[]} buttons
+ * @property {boolean} continues
+ */
+
+/**
+ * A scenario of published material.
+ * @typedef {object} OfferedScenario
+ * @property {string} id
+ * @property {string} title
+ * @property {string} summary
+ * @property {number} minutes
+ * @property {number} goals
+ * @property {number} questions
+ * @property {boolean} challenge
+ */
+
+/**
+ * Published material, as the form for an assignment offers it.
+ * @typedef {object} OfferedLesson
+ * @property {string} id
+ * @property {string} title
+ * @property {OfferedScenario[]} scenarios
+ */
+
+/**
+ * Material in a list. `lesson` is null until it is published, and `has_changes` says if it was edited since.
+ * @typedef {object} MaterialSummary
+ * @property {string} id
+ * @property {string} title
+ * @property {number} updated
+ * @property {string} by
+ * @property {OfferedLesson|null} lesson
+ * @property {boolean} has_changes
+ */
+
+/**
+ * Material with its contents.
+ * @typedef {object} MaterialDocument
+ * @property {MaterialSummary} summary
+ * @property {string} version
+ * @property {Draft|LessonFolder} content
+ */
+
+/**
+ * A problem at a field, such as `steps.0.goals.1.text` or `files.lesson.md`. It is empty for the whole.
+ * @typedef {object} FieldProblem
+ * @property {string} field
+ * @property {string} says
+ */
+
+/**
+ * A predicate that the form offers, with its wording.
+ * @typedef {object} Condition
+ * @property {string} condition
+ * @property {string} title
+ */
+
+/**
+ * The conditions that would work as a step's goals, those that hold after it, and ready-made questions.
+ * @typedef {object} StepOffers
+ * @property {string[]} goals
+ * @property {string[]} outcomes
+ * @property {DraftQuestion[]} questions
+ */
+
+/**
+ * The result of checking material. `script` reproduces a draft's run in the lab.
+ * @typedef {object} Review
+ * @property {FieldProblem[]} problems
+ * @property {Condition[]} conditions
+ * @property {StepOffers[]} steps
+ * @property {string} script
+ */
+
+export {};

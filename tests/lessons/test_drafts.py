@@ -1,0 +1,176 @@
+"""The editor's drafts: recording, problems, the files that are written, and archives."""
+
+import io
+import zipfile
+
+import pytest
+
+from app.lesson_tools.drafts import archive, buttons, jobs
+from app.lesson_tools.trial import solve
+from app.lessons.document import feedback
+from app.lessons.history import read_revision
+from app.lessons.render import plain_html
+from app.wire.material import MAX_ARCHIVE_BYTES, MAX_FILES, Draft, LessonFolder
+from tests.courses.material import SETUP, draft
+
+HOSTILE = [
+    "<img src=x onerror=alert(1)> &amp; *a* _b_ `c` \\",
+    ":::",
+    "::: goal evil",
+    "```",
+    "---",
+    "1. [Crash](javascript:x) [Note] # 是",
+    "points: 100 \"a' &x *x !!python/none",
+    "=HYPERLINK(1)",
+]
+
+
+def problems_of(content):
+    return {(each["field"], str(each["says"])) for each in jobs.review(Draft.model_validate(content))["problems"]}
+
+
+def lesson_of(content):
+    return read_revision(jobs.build(Draft.model_validate(content), "mine", must_pass=True))
+
+
+def zipped(files, method=zipfile.ZIP_DEFLATED):
+    content = io.BytesIO()
+    with zipfile.ZipFile(content, "w", method) as file:
+        for name, text in files.items():
+            file.writestr(name, text)
+    return content.getvalue()
+
+
+def test_a_run_becomes_buttons_and_a_longer_run_adds_to_them():
+    script = f"{SETUP}\nrun 1s\ntimeout S1\nrun 4s\ncrash S2\ncrash S3\n"
+    content = draft()
+    first = buttons.record(Draft.model_validate(content), script)
+    assert not first["continues"]
+    assert [tuple(button.values()) for button in first["buttons"]] == [
+        ("Let time pass", "", 1_000),
+        ("Let S1 time out", "timeout S1", 4_000),
+        ("Crash S2, S3", "crash S2; crash S3", 5_000),
+    ]
+    content["steps"][0]["buttons"] = first["buttons"]
+    more = buttons.record(Draft.model_validate(content), f"{script}run 5s\nrestart S2\nrun 2s\n")
+    assert more["continues"]
+    assert more["buttons"] == [{"label": "Restart S2", "script": "restart S2", "wait_ms": 2_000}]
+
+
+def test_all_problems_are_reported_at_once_each_at_its_field():
+    content = draft()
+    step = content["steps"][0]
+    content["title"], step["text"] = "", "word " * 50 + "§5.9"
+    step["buttons"].append({"label": "[Again]", "script": "crash S3", "wait_ms": 0})
+    step["goals"] += [{"text": "a", "condition": each} for each in ("leader != none", "not S2.up", "S3.down", "S7.up")]
+    step["question"] |= {"answer": 1, "prompt": "{x}?"}
+    step["question"]["options"][0]["feedback"] = " "
+    found = problems_of(content)
+    assert {field.removeprefix("steps.0.") for field, _ in found} == {
+        *("title", "text", "buttons.3.label", "buttons.3.script"),
+        *(f"goals.{at}.condition" for at in (1, 2, 3, 4)),
+        *("question.prompt", "question.answer", "question.options.0.feedback"),
+    }
+    says = "Students who answer “No” will be marked wrong, because “Yes” is what happens."
+    assert ("steps.0.question.answer", says) in found
+    assert jobs.build(Draft.model_validate(content), "preview", must_pass=False)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("crash", ["crash S3", "crash S2; crash S3"])
+def test_every_offered_question_and_goal_can_be_published(crash):
+    content = draft()
+    step = content["steps"][0]
+    step["buttons"][1]["script"] = crash
+    offers = jobs.review(Draft.model_validate(content))["steps"][0]
+    assert [each["prompt"] for each in offers["questions"]] == [
+        "Will the write x = 1 commit?",
+        "Who will lead after this step?",
+    ]
+    assert offers["questions"][0]["answer"] == (crash != "crash S3")
+    step["goals"] = [{"text": "Done", "condition": condition} for condition in offers["goals"]]
+    for question in offers["questions"]:
+        step["question"] = question | {"options": [each | {"feedback": "So."} for each in question["options"]]}
+        assert problems_of(content) == set()
+
+
+def test_a_fixed_answer_is_right_also_in_a_step_that_only_waits():
+    content = draft()
+    question = content["steps"][0]["question"] | {"is_fixed": True, "answer": 1}
+    wait = {"label": "Wait", "script": "", "wait_ms": 3_000}
+    content["steps"].append({"title": "Later", "text": "Go on.", "buttons": [wait], "goals": [], "question": question})
+    progress = solve(lesson_of(content).scenarios[0]).progress
+    assert [answer.came_true for answer in progress.given] == ["a", "b"]
+    assert progress.points == progress.possible_points == 2
+
+
+@pytest.mark.parametrize("text", HOSTILE)
+def test_typed_text_stays_text(text):
+    content = draft()
+    step, label = content["steps"][0], text.replace("[", "").replace("]", "")
+    content["title"] = content["summary"] = step["title"] = step["goals"][0]["text"] = step["question"]["prompt"] = text
+    step["text"], step["buttons"][0]["label"] = f"{text}\n{text}\r\n[x]{{crash S1}}", label
+    step["question"]["options"][0] |= {"text": text, "feedback": text}
+    assert jobs.upload(jobs.download(Draft.model_validate(content))[1]).model_dump() == content
+    lesson = read_revision(jobs.build(Draft.model_validate(content), "mine", must_pass=False))
+    (scenario,) = lesson.scenarios
+    (read,) = scenario.steps
+    said = [lesson.title, lesson.summary, scenario.title, read.title, read.goals[0].title, read.question.prompt]
+    assert {*said, read.question.options[0].says, feedback(solve(scenario).progress.given[0])} == {text}
+    assert read.text.split("\n") == [text, text, "[x]{crash S1}", label, "Crash S3", "Write x = 1"]
+    assert plain_html(read.html).startswith(text)
+    assert not any(tag in read.html for tag in ("<img", "<a", "<em", "<code", "<hr"))
+    assert (len(read.acts), len(read.goals), read.question.points) == (3, 1, 1)
+
+
+@pytest.mark.parametrize("script", ['client c1 put x "}; crash S1"', "crash S1\nexpect leader = S9", "run 9s"])
+def test_a_button_cannot_smuggle_in_script(script):
+    content = draft()
+    content["steps"][0]["buttons"][1]["script"] = script
+    assert "steps.0.buttons.1.script" in dict(problems_of(content))
+
+
+@pytest.mark.parametrize(("title", "name"), [('../../"a"\r\nB.exe', "01-a-b-exe.zip"), ("选举", "01-lesson.zip")])
+def test_the_file_name_has_only_plain_letters(title, name):
+    assert jobs.download(Draft.model_validate(draft() | {"title": title}))[0] == name
+
+
+def test_an_option_that_is_true_from_the_start_is_said_to_mark_the_right_answer_wrong():
+    folder = archive.unpack(jobs.download(Draft.model_validate(draft()))[1])
+    path = "01-scenario/scenario.md"
+    lines = [line for line in folder.files[path].split("\n") if not line.startswith(("after:", "wait:"))]
+    folder.files[path] = "\n".join(lines).replace("when: otherwise", "when: committed.x = none")
+    uploaded = jobs.upload(archive.pack(folder))
+    assert uploaded == folder
+    (problem,) = jobs.review(uploaded)["problems"]
+    assert problem["field"] == f"files.{path}"
+    assert "students who answer a will be marked wrong; give that option when: otherwise" in problem["says"]
+
+
+@pytest.mark.parametrize(
+    ("content", "says"),
+    [
+        (b"PK not a ZIP", "not a ZIP file"),
+        (zipped({"01-a/lesson.md": "x"}, zipfile.ZIP_BZIP2), "not a ZIP file"),
+        (zipped({"01-a/scenario.md": ""}), "exactly one lesson"),
+        (zipped({"01-a/lesson.md": "", "01-a/../../x": ""}), "is outside"),
+        (zipped({"01-a/lesson.md": "", "notes.txt": ""}), "is outside"),
+        (zipped({"01-a/lesson.md": "", "01-a/x.png": b"\x89PNG\xff"}), "not UTF-8"),
+        (zipped({"01-a/lesson.md": "0" * 20 * MAX_ARCHIVE_BYTES}), "at most 100 files"),
+        (zipped({f"01-a/{number}": "" for number in range(MAX_FILES + 1)}), "at most 100 files"),
+    ],
+    ids=["no zip", "method", "no lesson", "parent", "beside", "binary", "size", "count"],
+)
+def test_a_bad_archive_is_refused(content, says):
+    result, reason = jobs.run_job(jobs.upload, content)
+    assert result is None
+    assert says in reason
+
+
+def test_an_endless_solution_is_stopped(monkeypatch):
+    folder = archive.unpack(jobs.download(Draft.model_validate(draft()))[1])
+    files = folder.files | {"01-scenario/solution.raft": "step 1000000\n" * 100}
+    monkeypatch.setattr(jobs, "MAX_PROCESSOR_S", 0.2)
+    result, reason = jobs.run_job(jobs.review, LessonFolder(name=folder.name, files=files))
+    assert result is None
+    assert "too long to simulate" in reason

@@ -246,7 +246,7 @@ def course(site: Site, path: Path) -> None:
 def course_student(site: Site, path: Path) -> None:
     """Show a student's page, with open assignments, scores and a comment."""
     student = teach_course(site)[1]
-    student.set_viewport_size({"width": 900, "height": 720})
+    student.set_viewport_size({"width": 900, "height": 780})
     student.get_by_text("points so far").wait_for()
     student.screenshot(path=path)
 

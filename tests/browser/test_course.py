@@ -1,4 +1,4 @@
-"""A small course from its creation to the export of its grades, and the gradebook of a large one."""
+"""A small course from its creation to the export of its grades, a project, and the gradebook of a large course."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ import csv
 import re
 from pathlib import Path
 from typing import Final
+from urllib.parse import urljoin
 
 import pytest
 from playwright.sync_api import Page, expect
@@ -16,6 +17,7 @@ from tests.browser.course_pages import StaffPage, StudentPage, read_link, submit
 from tests.browser.course_states import create_course
 from tests.browser.lab import Lab
 from tests.browser.states import Visitor
+from tests.courses.term import report
 
 MARKUP: Final = "<b>Eve</b> & <img src=x>"
 ROSTER: Final = f"Name,ID\nWei Zhang,1001\nWei Zhang,1002\n{MARKUP},1003\n"
@@ -69,13 +71,17 @@ def invite_assistant(owner: StaffPage, page: Page) -> StaffPage:
 
 
 def lecture(staff: StaffPage, title: str, answers: dict[StudentPage, re.Pattern[str]]) -> None:
-    """Ask the scenario's first question, and end the lecture."""
+    """Ask the scenario's first question, and end the lecture. Students join from their page or by the code."""
     staff.press(f"Start lecture: {title}")
-    expect(Dashboard(staff.page).students).to_be_visible()
+    dashboard = Dashboard(staff.page)
+    expect(dashboard.students).to_be_visible()
     presenter = present(staff.page)
     for student, option in answers.items():
-        student.page.reload()
-        student.press(f"Join: {title}")
+        if option is STANDS:
+            student.page.reload()
+            student.press(f"Join: {title}")
+        else:
+            student.page.goto(urljoin(student.page.url, f"/join#{dashboard.code}"))
         answer(Person(student.page, Lab(student.page)), option)
     expect(presenter.lab.lesson).to_contain_text(f"{len(answers)} of {len(answers)} answered")
     close_vote(presenter)
@@ -192,10 +198,42 @@ def test_a_small_course(page: Page, new_context: NewContext, server: Server, tmp
         "1003": ["0", "0", "0", "0"],
     }
 
+    owner.cells(WEI).last.click()
+    page.get_by_role("button", name="Show problem 1").click()
+    expect(page.locator(".problem-verdict")).to_be_visible()
     owner.open("Changes")
     expect(page.get_by_role("row").filter(has_text="Corrected")).to_contain_text(re.compile("Tariq.*1002.*7.5"))
     owner.open("Understanding")
     expect(page.get_by_text("From the graded problems of 1 student.")).to_be_visible()
+
+
+def test_a_late_student_uploads_and_deletes_a_project(page: Page, new_context: NewContext, server: Server) -> None:
+    url = f"{server.url}/courses/{create_course(Visitor(page, server))}"
+    owner, student = StaffPage(page), StudentPage(new_context().new_page())
+    page.goto(f"{url}#students")
+    owner.press("Upload a roster")
+    page.get_by_label("Roster", exact=True).fill("Name,ID\nAmara Diallo,1\nChidi Eze,3\n")
+    owner.press("Preview the changes")
+    expect(page.get_by_role("dialog").get_by_role("listitem")).to_have_text(
+        ["1 new: Chidi Eze", "1 not in this roster: Ben Kowalski", "1 unchanged"]
+    )
+    submit_dialog(page, "Save the roster")
+
+    student.page.goto(f"{url}/me")
+    student.identify("Chidi Eze")
+    student.press("Upload report: Project 1")
+    file = {"name": "report.json", "mimeType": "application/json", "buffer": report("talk").encode()}
+    student.page.get_by_label("Report file").set_input_files(file)
+    submit_dialog(student.page, "Upload report")
+    expect(student.item("Project 1")).to_contain_text("self-reported")
+    student.press("Delete my work")
+    submit_dialog(student.page, "Delete my work")
+
+    # The server sets this flag only in the last weeks before it deletes the course.
+    page.route("**/api/courses/*", lambda route: route.fulfill(json=route.fetch().json() | {"expires_soon": True}))
+    page.get_by_role("link", name="Chidi Eze").click()
+    expect(page.get_by_text("This student's work was deleted on")).to_be_visible()
+    expect(page.get_by_text("Export the gradebook now")).to_be_visible()
 
 
 def test_the_gradebook_of_a_large_course(page: Page, server: Server) -> None:

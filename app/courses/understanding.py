@@ -1,4 +1,4 @@
-"""What the students of a course have not understood, computed from the attempts in their stored grades."""
+"""Summaries of mastery and misconceptions in a course, computed from the attempts in its stored grades."""
 
 from __future__ import annotations
 

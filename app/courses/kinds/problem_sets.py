@@ -41,7 +41,7 @@ class _Options(CourseRequest):
 
 
 class ProblemSetKind(Kind):
-    """What practice sets and quizzes share. Every answer counts at once, so there is nothing to hand in."""
+    """The base class of practice sets and quizzes. Every answer counts at once, so there is nothing to hand in."""
 
     is_quiz = False
 

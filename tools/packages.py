@@ -13,7 +13,7 @@ from typing import Final
 from tools.environment import tell
 
 TIMEOUT_SECONDS: Final = 600
-SERVERS: Final[Mapping[str, str]] = {"pg_ctl": "postgresql", "nginx": "nginx-light"}
+SERVERS: Final[Mapping[str, str]] = {"pg_ctl": "postgresql", "nginx": "nginx-light", "etcd": "etcd-server"}
 """The Debian package of each server program."""
 
 

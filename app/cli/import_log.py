@@ -27,13 +27,13 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         "import",
         help="read the log of another implementation",
         description=(
-            "Reads the log of another Raft, as JSON lines (docs/importing.md) or as etcd's state trace, and checks "
-            "it: election safety, log matching and their kin. The output of a test runner may stand between the "
-            "lines; each test is a run with its own verdict. Nothing is executed. Exit code 0: every property "
+            "Checks the log of another Raft for election safety, log matching and other properties. Reads JSON lines "
+            "(docs/importing.md), and the logs of etcd, Consul, Vault, Nomad and TiKV. Test output may be mixed "
+            "in; each test is a run with its own verdict. Nothing is executed. Exit code 0: every property "
             "holds, 1: one is broken, 2: bad input."
         ),
     )
-    parser.add_argument("log", metavar="LOG", help="the file; - is stdin")
+    parser.add_argument("log", metavar="LOG", nargs="+", help="the file, or one for each server; - is stdin")
     parser.add_argument("--out", metavar="PAGE", help="also write a page that shows the run")
     parser.add_argument(
         "--pattern",
@@ -43,6 +43,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         help="how to read a log in your own format; repeatable",
     )
     parser.add_argument("--pattern-file", metavar="FILE", help="a file with such lines")
+    parser.add_argument("--members", metavar="A,B,C", default="", help="all voters, if the log does not list them")
     parser.add_argument("--run", metavar="NUMBER", type=int, help="which run to check and show, if there are several")
     parser.add_argument("--one-run", action="store_true", help="treat restarted servers as part of the same run")
     parser.add_argument("--check", action="store_true", help="print the findings (as without --out)")
@@ -51,16 +52,19 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
 
 def execute(args: argparse.Namespace) -> int:
     """Import the log and return the exit code."""
+    from raft_core.observe.files import join_files
+    from raft_core.observe.knowledge import reported_in
     from raft_core.observe.observation import MAX_BYTES, LogError
     from raft_core.observe.read import read_runs
     from raft_core.observe.verdict import judged
 
+    names = " ".join(args.log)
     try:
         check_writable(args.out)
-        text = read_text(args.log, MAX_BYTES)
-        file = read_runs(text, _pattern(args), is_one_run=args.one_run)
+        text = join_files([(label, read_text(path, MAX_BYTES)) for path, label in _labels(args.log).items()])
+        file = read_runs(text, _pattern(args), is_one_run=args.one_run, members=args.members.replace(",", " ").split())
         if args.run is not None and not 1 <= args.run <= len(file.runs):
-            raise FileError(f"{args.log}: there is no run {args.run}; the log has {_runs(len(file.runs))}")
+            raise FileError(f"{names}: there is no run {args.run}; the log has {_runs(len(file.runs))}")
         runs = {number: judged(log) for number, log in enumerate(file.runs, 1) if args.run in (None, number)}
         if args.check or args.out is None:
             _print(file, runs)
@@ -70,10 +74,20 @@ def execute(args: argparse.Namespace) -> int:
         print_error(str(error))
         return BAD_INPUT
     except LogError as error:
-        print_error(f"{args.log}: {error}")
-        _suggest(args.log, error.pattern)
+        print_error(f"{error.file or names}: {error}")
+        _suggest(names, error.pattern)
+        return BAD_INPUT
+    lines = [line for run in runs.values() for line in run.lines]
+    if not any(reported_in(line) or line.sent or line.received or line.applied or line.note for line in lines):
+        print_error(f"{names}: only the names of servers were read, and no term, role, vote or entry")
         return BAD_INPUT
     return FOUND if any(run.findings for run in runs.values()) else 0
+
+
+def _labels(paths: Sequence[str]) -> dict[str, str]:
+    """Return the name by which to show each file: without its folder, unless that tells the files apart."""
+    names = {path: Path(path).name for path in paths}
+    return names if len(set(names.values())) == len(names) else {path: path for path in paths}
 
 
 def _pattern(args: argparse.Namespace) -> Pattern | None:
@@ -108,13 +122,17 @@ def _write(args: argparse.Namespace, file: LogFile, runs: dict[int, Observed]) -
     """Write the page for the first run with a violation, or else for the first run. Raises FileError."""
     from app.cli.export import progress_bar
     from app.offline.imported_log import page_of_run
+    from raft_core.observe.verdict import reading_notes
 
     number = next((number for number, run in runs.items() if run.findings), min(runs))
-    name = "stdin" if args.log == STDIN else Path(args.log).name
-    page, _ = page_of_run(file.runs[number - 1], name, progress_bar if sys.stderr.isatty() else None)
+    name = ", ".join("stdin" if each == STDIN else Path(each).name for each in args.log)
+    notes = reading_notes(file)
+    page, _ = page_of_run(file.runs[number - 1], name, progress_bar if sys.stderr.isatty() else None, notes=notes)
     if sys.stderr.isatty():
         print(file=sys.stderr)
     write_text(args.out, page)
+    for note in notes if not args.check else ():
+        print_error(note)
     if len(runs) > 1:
         print_error(f"{args.out} shows run {number} of {len(runs)}; --run NUMBER shows another one")
 

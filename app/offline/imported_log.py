@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from time import time
@@ -21,6 +21,7 @@ from app.wire.server import Branch, PaceNow, Played, RoomLimits, Welcome
 from raft_core import ENGINE_VERSION
 from raft_core.ids import MAX_SERVERS, SERVER_NAMES, SIMULATED
 from raft_core.metrics import Meter, reading_document
+from raft_core.observe.files import Files
 from raft_core.observe.lines import json_object
 from raft_core.observe.observation import ObservedLog
 from raft_core.observe.observed import Observed, Seen
@@ -85,7 +86,7 @@ def page_of_recording(path: Path, program: str) -> str:
 
 
 def page_of_run(
-    log: ObservedLog, name: str, progress: Progress | None = None, program: str = ""
+    log: ObservedLog, name: str, progress: Progress | None = None, program: str = "", notes: Sequence[str] = ()
 ) -> tuple[str, Observed]:
     """Return the page for a run, and the checked run. Raises LogError."""
     observed = Observed(log)
@@ -95,7 +96,9 @@ def page_of_run(
     # A failed test cuts the run short, so the cluster only looks stuck. `failed` gives the real reason.
     waits = why_stuck(observed) if not log.failed else []
     mistake = next((position for position, line in enumerate(observed.lines, 1) if line.line == log.mistake), 0)
-    imported = Imported(observed.form, nodes, observed.judged, findings, servers, waits, program, log.failed, mistake)
+    imported = Imported(
+        observed.form, nodes, observed.judged, findings, servers, waits, program, log.failed, mistake, notes
+    )
     return offline_page(told, Origin(name, 0, int(time()), imported), []), observed
 
 
@@ -103,7 +106,8 @@ def render_log(observed: Observed, title: str, progress: Progress | None = None)
     """Render each line of a log as a step, in a single pass. Raises LogError."""
     start, steps = observed.start, len(observed.lines)
     drawn = Drawn([SERVER_NAMES[number] for number in observed.servers.values()])
-    state = drawn.of(state_document(start, [], UNKNOWN))
+    unknown: dict[int, list[str]] = {}
+    state = drawn.of(_with_unknown(state_document(start, [], UNKNOWN), observed.unknown_state(start), unknown))
     keyframe = {"type": "keyframe", "branch": MAIN, "position": 0, "time_us": 0, "state": state}
     frames = [_welcome(observed, title), orjson.dumps(keyframe).decode()]
     rows: list[Row] = [{"headline": "The log begins.", "text": "", "verdicts": [], "led": None}]
@@ -113,18 +117,27 @@ def render_log(observed: Observed, title: str, progress: Progress | None = None)
     pending: list[dict[str, Any]] = []
     for seen in observed.play():
         document = step_document(seen.step)
-        document["delta"] = writer.delta(seen.world, seen.found, None)
+        delta = writer.delta(seen.world, seen.found, None)
+        document["delta"] = _with_unknown(delta, observed.unknown_state(seen.world), unknown)
         meter.fold(seen.world, seen.step)
         for reading in meter.between(seen.step.position, seen.step.position):
             document["metrics"] = reading_document(reading, with_baseline=False)
         pending.append(drawn.of(document))
-        rows.append(_row(seen, is_played))
+        rows.append(_row(seen, observed.files, is_played))
         if len(pending) == MAX_FRAME_STEPS or seen.step.position == steps:
             frames.append(_frame(pending, seen.world.time_us))
             pending = []
         if progress is not None and seen.step.position % REPORT_EVERY == 0:
             progress(seen.step.position, steps)
     return RenderedLog(title, frames, LogReasons(rows), steps)
+
+
+def _with_unknown(document: Row, unknown: dict[int, list[str]], sent: dict[int, list[str]]) -> Row:
+    """Add the servers' unknown state to a state or a delta where it differs from `sent`, and update `sent`."""
+    for number, parts in unknown.items():
+        if parts != sent.get(number, []):
+            document.setdefault("servers", {}).setdefault(SERVER_NAMES[number], {})["unknown"] = sent[number] = parts
+    return document
 
 
 def _frame(steps: list[dict[str, Any]], time_us: int) -> str:
@@ -155,11 +168,13 @@ def _welcome(observed: Observed, title: str) -> str:
 def _stage_names(observed: Observed) -> dict[str, str]:
     """Return the log's own node names as stage labels, truncated to fit."""
     names = {SERVER_NAMES[number]: node for node, number in observed.servers.items()}
-    return {
-        server: shortened(node, MAX_NAME_LENGTH)
-        for server, node in names.items()
-        if node != server and server in SIMULATED
-    }
+    labels = {server: shortened(node, MAX_NAME_LENGTH) for server, node in names.items()}
+    if len(set(labels.values())) < len(labels):
+        # Long host names may differ only in the middle.
+        columns = enumerate(zip(*names.values(), strict=False))
+        start = max(0, next((at for at, letters in columns if len(set(letters)) > 1), 0) - MAX_NAME_LENGTH // 2)
+        labels = {server: shortened(f"…{node[start:]}", MAX_NAME_LENGTH) for server, node in names.items()}
+    return {server: label for server, label in labels.items() if names[server] != server and server in SIMULATED}
 
 
 def shortened(text: str, limit: int) -> str:
@@ -167,18 +182,19 @@ def shortened(text: str, limit: int) -> str:
     return text if len(text) <= limit else f"{text[: limit - 1]}…"
 
 
-def _row(seen: Seen, is_played: bool) -> Row:
+def _row(seen: Seen, files: Files, is_played: bool) -> Row:
     """Build the Why tab row for a step. `is_played` is true for logs that the lab wrote while running a program."""
     line, step = seen.line, seen.step
     text = shortened(line.text, MAX_LINE_LENGTH)
     server = SERVER_NAMES[step.cause.server]
     says = headline(step)
     played = _played(line.note)
+    file, number = files.locate(line.line)
     if step.cause.kind == START and not step.events:
-        says = _told(server, played) if played else f"{server} printed line {line.line}."
+        says = _told(server, played) if played else f"{server} printed line {number}."
     said = f"Line {line.line} of the recording."
     if not is_played:
-        said = f"Line {line.line} of the log: {text}"
+        said = f"Line {number} of {file or 'the log'}: {text}"
     elif not played:
         said = f"This was done to the cluster, so no rule decided it. {said}"
     led = step.cause.position if step.cause.position and step.cause.position < step.position else None

@@ -61,7 +61,7 @@ def page_of(answer: ParsedLog, name: str, number: int) -> str:
     """Return the page for one run of a previously parsed log."""
     with _time_limit():
         runs = read_runs(zlib.decompress(answer.packed).decode(), _pattern(answer.pattern)).runs
-    return page_of_run(runs[number - 1], name)[0]
+    return page_of_run(runs[number - 1], name, notes=answer.notes)[0]
 
 
 def _read(text: str, packed: bytes, pattern: str) -> ParsedLog:
@@ -72,8 +72,9 @@ def _read(text: str, packed: bytes, pattern: str) -> ParsedLog:
         verdicts = [build_verdict(judged(run)) for run in file.runs]
     except LogError as error:
         lines = pattern or "\n".join(error.pattern)
+        says = f"{error.says} (in {error.file})" if error.file else error.says
         wants = error.wants_pattern or bool(pattern)
-        return ParsedLog(packed, lines, line=error.line, says=error.says, wants_pattern=wants, sample=sample)
+        return ParsedLog(packed, lines, line=error.line, says=says, wants_pattern=wants, sample=sample)
     except PatternError as error:
         return ParsedLog(packed, pattern, line=1, says=str(error), wants_pattern=True, sample=sample)
     except TimeoutError:

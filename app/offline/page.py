@@ -61,7 +61,7 @@ class Imported:
 
     `servers` is the total count; servers missing from `nodes` are checked but not drawn. `waits` explains why the run
     makes no more progress. `program` is the lesson's name for the implementation. `failed` is the test's failure
-    message, and `mistake` the position at which the page then opens.
+    message, and `mistake` the position at which the page then opens. `notes` say what was not read.
     """
 
     form: str
@@ -73,6 +73,7 @@ class Imported:
     program: str = ""
     failed: str = ""
     mistake: int = 0
+    notes: Sequence[str] = ()
 
 
 @dataclass(slots=True, frozen=True)

@@ -21,6 +21,7 @@ Range = Annotated[
 ]
 Percent = Annotated[float, Field(ge=0, le=100)]
 Role = Literal["follower", "pre_candidate", "candidate", "leader"]
+Unknown = Literal["term", "role", "vote", "log", "commit", "quorum", "members"]
 
 
 class Document(BaseModel):
@@ -209,6 +210,8 @@ class Server(Document):
 
     `quorums` has one group, or the old and then the new voters during joint consensus. A leader counts its own log up
     to `own_match_index`. No number of copies commits its next `blocked_entries` uncommitted entries (5.4.2).
+
+    `unknown` lists what an imported log does not show. The corresponding fields then hold placeholders.
     """
 
     up: bool
@@ -242,6 +245,7 @@ class Server(Document):
     lease_until_us: int | None
     transfer: Transfer | None
     reads: list[Read]
+    unknown: list[Unknown] = OPTIONAL
 
 
 class Link(Document):

@@ -30,6 +30,7 @@ from app.wire.state import (
     Timer,
     TimeUs,
     Transfer,
+    Unknown,
     Violation,
     Votes,
     WaitingReply,
@@ -72,6 +73,7 @@ class ServerChange(Document):
     up: bool = OPTIONAL
     paused: bool = OPTIONAL
     wiped: bool = OPTIONAL
+    unknown: list[Unknown] = OPTIONAL
     role: Role = OPTIONAL
     term: int = OPTIONAL
     voted_for: ServerName | None = OPTIONAL

@@ -8,7 +8,7 @@ included, so entries are tracked by index and term from the leader that appended
 from collections import deque
 from typing import Any, Final
 
-from raft_core.observe.json_lines import natural
+from raft_core.observe.knowledge import natural
 from raft_core.observe.observation import MAX_NODES, LogChange, LogError, LoggedMessage, Observation, ObservedLog
 
 ROLES: Final = {

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
 from raft_core.messages import MESSAGE_TYPES
+from raft_core.observe.knowledge import natural, uncheckable
 from raft_core.observe.observation import MAX_NODES, ROLES, LogChange, LogError, LoggedMessage, Observation, ObservedLog
 from raft_core.observe.values import vote_of
 
@@ -24,8 +25,9 @@ FIELDS: Final = (
     "start",
     "cut",
     "note",
+    "group",
 )
-_IDENTIFYING_FIELDS: Final = frozenset({"cluster", *FIELDS} - {"time", "note", "log"})
+_IDENTIFYING_FIELDS: Final = frozenset({"cluster", *FIELDS} - {"time", "note", "log", "group"})
 MESSAGE_FIELDS: Final = (
     "id",
     "type",
@@ -43,9 +45,7 @@ MESSAGE_FIELDS: Final = (
 TYPES: Final = tuple(kind.type_name for kind in MESSAGE_TYPES if not kind.type_name.startswith("ReadIndex"))
 MAX_TIME_S: Final = 10_000_000_000
 MAX_NUMBER: Final = 1_000_000_000
-
-_OF_COMMITS: Final = frozenset({"monotonic_commit", "own_term_commit", "apply_order", "commit_backing"})
-_OF_LOGS: Final = frozenset({"leader_append_only", "log_matching", "leader_completeness", "state_machine_safety"})
+MAX_NAME_LENGTH: Final = 300
 
 
 class _Line:
@@ -85,8 +85,8 @@ class _Line:
         value = self.fields.get(field)
         if isinstance(value, int) and not isinstance(value, bool):
             return str(value)
-        if value is not None and (not isinstance(value, str) or len(value) > 40):
-            raise self.wrong(field, "a name of at most 40 letters, or a number")
+        if value is not None and (not isinstance(value, str) or len(value) > MAX_NAME_LENGTH):
+            raise self.wrong(field, f"a name of at most {MAX_NAME_LENGTH} characters, or a number")
         return value
 
     def names(self, field: str) -> tuple[str, ...] | None:
@@ -116,7 +116,8 @@ class _Line:
 
 def is_json_line(fields: Mapping[str, Any]) -> bool:
     """Return whether an object describes a node or the cluster, rather than coming from an unrelated logger."""
-    return not _IDENTIFYING_FIELDS.isdisjoint(fields)
+    is_of_a_logger = "@message" in fields or {"msg", "level", "caller"} <= fields.keys()
+    return not is_of_a_logger and not _IDENTIFYING_FIELDS.isdisjoint(fields)
 
 
 def read_json_lines(lines: list[tuple[int, str, dict[str, Any]]]) -> ObservedLog:
@@ -141,23 +142,14 @@ def read_json_lines(lines: list[tuple[int, str, dict[str, Any]]]) -> ObservedLog
 def read_by_pattern(lines: list[tuple[int, str, dict[str, Any]]]) -> ObservedLog:
     """Parse a log whose lines a user's pattern has converted to JSON objects. Raises LogError."""
     log = read_json_lines(lines)
-    log.form = "own pattern"
+    log.form, log.is_partial = "own pattern", True
     # Free-text logs rarely mention an entry on every server that has it.
     log.skips |= {"commit_backing"}
     return log
 
 
-def uncheckable(lines: list[Observation]) -> frozenset[str]:
-    """Return the properties that cannot be checked because nodes do not report their log contents."""
-    tells = {line.node for line in lines if line.log is not None or line.snapshot is not None}
-    commits = {line.node for line in lines if line.commit or line.applied}
-    if not tells:
-        return _OF_LOGS | _OF_COMMITS
-    return frozenset() if commits <= tells else _OF_COMMITS
-
-
 def _cluster(line: _Line) -> tuple[str, ...]:
-    line.only(("cluster", "note"))
+    line.only(("cluster", "note", "group"))
     names = line.fields["cluster"]
     if not isinstance(names, list) or not names or not all(isinstance(name, str | int) for name in names):
         raise line.wrong("cluster", 'a list of names, such as ["n1","n2","n3"]')
@@ -194,18 +186,9 @@ def _reported_members(lines: list[Observation]) -> Iterator[str]:
                 yield from content
 
 
-def natural(name: str) -> tuple[int, str, int]:
-    """Return a sort key that puts n2 before n10."""
-    digits = name[len(name.rstrip("0123456789")) :]
-    return (0, name[: len(name) - len(digits)], int(digits)) if digits else (1, name, 0)
-
-
 def _observation(line: _Line, text: str) -> Observation:
     line.only(FIELDS)
     node = line.needed("node")
-    role = line.name("role")
-    if role is not None and role not in ROLES:
-        raise line.wrong("role", ", ".join(ROLES))
     snapshot = line.object("snapshot")
     return Observation(
         line.number,
@@ -213,7 +196,7 @@ def _observation(line: _Line, text: str) -> Observation:
         text,
         time_us=_time(line),
         term=line.number_of("term"),
-        role=role,
+        role=_role(line),
         vote=vote_of(line.name("vote") or "") if "vote" in line.fields else None,
         log=_log(line),
         commit=line.number_of("commit"),
@@ -226,6 +209,19 @@ def _observation(line: _Line, text: str) -> Observation:
         cut=line.names("cut"),
         note=line.fields.get("note"),
     )
+
+
+def _role(line: _Line) -> str | None:
+    """Return the role, which may be written as in a program: Leader, PRE_CANDIDATE, StateFollower."""
+    written = line.name("role")
+    if written is None:
+        return None
+    letters = "".join(filter(str.isalpha, written.lower())).removeprefix("state")
+    for role in ROLES:
+        if letters == role.replace("_", ""):
+            return role
+    advice = "; programs number the roles differently, so print the name" if written.isdigit() else ""
+    raise line.wrong("role", ", ".join(ROLES) + advice)
 
 
 def _time(line: _Line) -> int | None:
@@ -242,12 +238,16 @@ def _log(line: _Line) -> LogChange | None:
     if change is None:
         return None
     change.only(("from", "entries"))
-    first = change.number_of("from", 1)
+    first = change.number_of("from")
     entries = change.fields.get("entries")
     if first is None or not isinstance(entries, list):
         legal = '{"from": 4, "entries": [{"term": 2, "command": "put x 1"}]}'
         raise line.wrong("log", f"what the log holds from an index on, such as {legal}")
-    return LogChange(first, [_entry(line.number, place, entry) for place, entry in enumerate(entries)])
+    # Index 0 holds a dummy entry, as in the labs of MIT 6.5840.
+    read = [_entry(line.number, place, entry) for place, entry in enumerate(entries)]
+    if first == 0 and read and read[0][0] != 0:
+        raise change.wrong("from", "1 or more, because the first index is 1; 0 only for a dummy entry of term 0")
+    return LogChange(first, read) if first else LogChange(1, read[1:])
 
 
 def _entry(number: int, place: int, entry: object) -> tuple[int, str | tuple[str, ...] | None]:

@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from typing import Any, Final, TypeAlias
 
+from raft_core.observe.files import HEADER
 from raft_core.observe.observation import MAX_LINES, LogError
 
 Fields: TypeAlias = dict[str, Any]
@@ -46,18 +47,24 @@ class Part:
         return any(not _is_fresh(fields) for _, _, fields in self.lines)
 
 
-def parts_of(text: str, read: ReadLine) -> tuple[list[Part], int]:
-    """Split a log into tests, and return them with the number of skipped lines. Raises LogError."""
+def parts_of(text: str, read: ReadLine) -> tuple[list[Part], int, list[int]]:
+    """Return a log's tests, the number of skipped lines, and the broken last lines. Raises LogError."""
     parts = [Part()]
     count = passed_over = 0
     damaged: LogError | None = None
+    cut_off: list[int] = []
     for number, line in lines_of(text):
+        if HEADER.fullmatch(line):
+            damaged = None
+            continue
         if damaged is not None:
             raise damaged
         try:
             fields = read(line)
         except ValueError as error:
-            damaged = LogError(number, str(error))  # tolerated on the last line, which a killed process may cut off
+            # This is tolerated on a file's last line, which a killed process may cut off.
+            damaged = LogError(number, str(error))
+            cut_off.append(number)
             continue
         if fields is None:
             passed_over += 1
@@ -67,14 +74,16 @@ def parts_of(text: str, read: ReadLine) -> tuple[list[Part], int]:
         if count > MAX_LINES:
             raise LogError(number, f"the log has more than {MAX_LINES:,} lines; run one test at a time, or cut it")
         last = parts[-1]
-        if ("cluster" in fields and last.has_begun) or (last.is_over and last.lines and _is_fresh(fields)):
+        if ("cluster" in fields and "group" not in fields and last.has_begun) or (
+            last.is_over and last.lines and _is_fresh(fields)
+        ):
             last = Part()
             parts.append(last)
         last.lines.append((number, line, fields))
     if damaged is not None and not count:
         raise damaged
     parts = [part for part in parts if part.nodes]
-    return _joined(parts), passed_over
+    return _joined(parts), passed_over, cut_off
 
 
 def _joined(parts: list[Part]) -> list[Part]:
@@ -103,11 +112,12 @@ def lines_of(text: str) -> Iterator[tuple[int, str]]:
 
 
 def _printed(line: str) -> str:
-    """Unwrap the test output from a `go test -json` line. Return other lines unchanged."""
-    if '"Action":"' not in line:
+    """Unwrap the output from a line of `go test -json` or of Docker's log file. Return other lines unchanged."""
+    name = "Output" if '"Action":"' in line else "log" if line.startswith(('{"log":"', '{"log": "')) else ""
+    if not name:
         return line
     try:
-        return str(json.loads(line).get("Output", ""))
+        return str(json.loads(line).get(name, ""))
     except (ValueError, AttributeError, RecursionError):
         return line
 

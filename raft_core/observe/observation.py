@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from typing import Final
 
 from raft_core.ids import SERVER_NAMES
+from raft_core.observe.files import Files
 
 ROLES: Final = ("follower", "pre_candidate", "candidate", "leader")
 
@@ -17,12 +18,14 @@ class LogError(ValueError):
     """Raised for a log that cannot be read, with the line number and the problem.
 
     `wants_pattern` is true if no line has a known format. `pattern` has the lines of a suggested pattern.
+    `file` is set if the log consists of several.
     """
 
     def __init__(self, line: int, says: str, pattern: Sequence[str] = (), *, wants_pattern: bool = False) -> None:
         super().__init__(f"line {line}: {says}")
         self.line = line
         self.says = says
+        self.file = ""
         self.pattern = pattern
         self.wants_pattern = wants_pattern
 
@@ -60,7 +63,8 @@ class Observation:
     """The state and messages that one log line reports for its node.
 
     Unreported fields are None, and an empty `vote` means no vote. `cut` lists the nodes to which the link is cut in
-    both directions. `note` is arbitrary data to display.
+    both directions. `note` is arbitrary data to display. `leader` is the node that this one follows, and `hides_term`
+    means that its term may have changed without being printed.
     """
 
     line: int
@@ -80,6 +84,8 @@ class Observation:
     starts: bool = False
     cut: tuple[str, ...] | None = None
     note: object = None
+    leader: str | None = None
+    hides_term: bool = False
 
 
 @dataclass(slots=True)
@@ -90,6 +96,8 @@ class ObservedLog:
     properties that the log has too little data to check. `title` is the test's name. `is_guessed` is true if the start
     of the run was inferred rather than marked. `failed` describes the failure if a failed test of a program wrote the
     log, and `mistake` is then the number of the line that most likely shows its cause.
+
+    `is_partial` means that the log was not written for us, and may leave out any change. `notes` say how it was read.
     """
 
     form: str
@@ -103,11 +111,18 @@ class ObservedLog:
     joined: frozenset[str] = frozenset()
     failed: str = ""
     mistake: int = 0
+    is_partial: bool = False
+    files: Files = field(default_factory=Files)
+    notes: list[str] = field(default_factory=list)
 
 
 @dataclass(slots=True, frozen=True)
 class LogFile:
-    """A parsed log file: at least one run, and the number of unrelated lines that were skipped."""
+    """A parsed log file: at least one run, and the number of unrelated lines that were skipped.
+
+    `cut_off` has the numbers of broken last lines, which were not read either.
+    """
 
     runs: list[ObservedLog]
     passed_over: int = 0
+    cut_off: tuple[int, ...] = ()

@@ -7,14 +7,17 @@ from typing import Final
 from raft_core import event as happened
 from raft_core.check import Checks, Finding
 from raft_core.configuration import Configuration
+from raft_core.event import Event
 from raft_core.ids import MAX_SERVERS, NOBODY, SIMULATED, ServerId
 from raft_core.log import Log
 from raft_core.node import Durable, Node
 from raft_core.observe.entries import Entries
+from raft_core.observe.knowledge import OF_TERMS, Knowledge
 from raft_core.observe.message_matching import MessageMatcher, message_of
 from raft_core.observe.observation import LoggedMessage, Observation, ObservedLog
 from raft_core.observe.reaction import ObservedReaction
-from raft_core.role import NEVER
+from raft_core.quorum import majority
+from raft_core.role import NEVER, Leader
 from raft_core.rules import RAFT
 from raft_core.sim.server import Flight, Server
 from raft_core.sim.settings import Settings
@@ -76,7 +79,13 @@ class Observed:
         self.knows_voters = bool(log.voters)
         self.voters_change = log.voters_change
         self.lines = log.lines
+        self.files = log.files
+        self.is_partial = log.is_partial
+        self._log = log
+        self.knowledge = Knowledge(log)
         self.servers = _numbers(log)
+        self._names = {number: name for name, number in self.servers.items()}
+        self._dated_leaders: set[ServerId] = set()
         self.findings: list[Finding] = []
         self.judged = tuple(name for name in JUDGED if name not in log.skips)
         self._times = _times(log.lines)
@@ -115,15 +124,75 @@ class Observed:
         """Replay the lines in order, yielding the world and the new findings after each. Raises LogError."""
         world = self.start
         checks = Checks(world, is_observed=True)
+        self.knowledge = Knowledge(self._log)
         for position, line in enumerate(self.lines, 1):
             world = world.copy()
             world.position, world.time_us = position, self._times[position - 1]
             before = len(checks.findings)
             step = self._step(world, line, checks)
-            found = [finding for finding in checks.findings[before:] if finding.property in self.judged]
+            self.knowledge.learn(line)
+            self._credit_votes(world, self.servers[line.node])
+            if self.is_partial:
+                step.events[:] = self._shown_events(world, step.events)
+            found = [finding for finding in checks.findings[before:] if self._is_shown(finding, line)]
             self.findings += found
             self.end = world
             yield Seen(world, step, found, line)
+
+    def unknown_state(self, world: World) -> dict[ServerId, list[str]]:
+        """Return the parts of each server's current state that the log does not show.
+
+        Besides those of `Knowledge`, there are "members", and "quorum": the votes or copies that the server counts.
+        """
+        found: dict[ServerId, list[str]] = {}
+        for name, number in self.servers.items():
+            if (server := world.servers[number]) is not None:
+                node, unknown = server.node, set(self.knowledge.unknown[name])
+                if "term" in unknown:
+                    unknown.add("vote")
+                elif node.voted_for != NOBODY:
+                    unknown.discard("vote")
+                lacks_votes = isinstance(node.role, Leader) and len(node.role.votes) < majority(len(self.voters))
+                if self.is_partial and (lacks_votes or not self.knows_voters or "vote" not in self.knowledge.reported):
+                    unknown.add("quorum")
+                if not self.knows_voters:
+                    unknown.add("members")
+                found[number] = sorted(unknown)
+        return found
+
+    def _shown_events(self, world: World, events: list[Event]) -> list[Event]:
+        """Return a step's events without the tallies of an election whose votes or voters are unknown."""
+        shown: list[Event] = []
+        for event in events:
+            if isinstance(event, happened.BecameLeader):
+                is_known = "quorum" not in self.unknown_state(world)[event.server]
+                role = world.server(event.server).node.role
+                votes = role.votes[:] if is_known and isinstance(role, Leader) else []
+                shown.append(happened.BecameLeader(event.server, event.term, votes))
+            elif not isinstance(event, happened.VoteCounted) or self.knows_voters:
+                shown.append(event)
+        return shown
+
+    def _is_shown(self, finding: Finding, line: Observation) -> bool:
+        """Return whether the log shows a violation, which it does not if that rests on an unknown term."""
+        is_guessed = finding.property in OF_TERMS and "term" in self.knowledge.unknown[line.node]
+        if finding.property == "election_safety" and self.is_partial:
+            is_guessed |= not self._dated_leaders.issuperset(finding.servers)
+        return finding.property in self.judged and not is_guessed
+
+    def _credit_votes(self, world: World, number: ServerId) -> None:
+        """Add to a leader's votes those that the voters have reported, since few logs show them being counted."""
+        node = world.server(number).node
+        if isinstance(node.role, Leader):
+            is_dated = "term" not in self.knowledge.unknown[self._names[number]]
+            (self._dated_leaders.add if is_dated else self._dated_leaders.discard)(number)
+        server = world.servers[node.voted_for] if node.voted_for != NOBODY else None
+        if server is None or not isinstance(role := server.node.role, Leader):
+            return
+        vote = server.node.current_term, server.id
+        voters = [each.id for each in world.members() if (each.node.current_term, each.node.voted_for) == vote]
+        if new := [voter for voter in voters if voter not in role.votes]:
+            world.own(server.id).node.role = Leader({}, [*role.votes, *new], role.since_us)
 
     def _step(self, world: World, line: Observation, checks: Checks) -> Step:
         """Apply one line to the world and run the checkers."""
@@ -149,6 +218,8 @@ class Observed:
         reaction.term()
         for logged in line.received:
             self._note(reaction, logged)
+        if line.leader is not None:
+            reaction.node.leader_id = self.servers.get(line.leader, NOBODY)
         resigns = reaction.resigns
         if not resigns:
             reaction.role()
@@ -219,7 +290,7 @@ class Observed:
         if delivery.arrives_at is not None:
             self._flights[id(logged)] = flight
             world.queue = [*world.queue, (arrives_us, MESSAGE, flight.order, flight)]
-        elif self._matcher.counts_arrivals:
+        elif self._matcher.counts_arrivals and not self.is_partial:
             _never_arrives(world, flight, is_lost=delivery.is_lost)
 
 

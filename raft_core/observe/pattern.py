@@ -24,6 +24,10 @@ _ALIASES: Final = {"host": "node", "date": "time", "event": "note", "clock": "no
 _GROUP: Final = re.compile(r"\(\?<(?=\w)")
 _BACK: Final = re.compile(r"\\k<(\w+)>")
 _MAPPING: Final = re.compile(r"([a-z_]+)(?: +(\S.*?))? *= *(\S+)")
+_OF_A_MESSAGE: Final = re.compile(
+    r"\b(?:args?|reply|req(?:uest)?|resp(?:onse)?|msg|message|entry)[._ ]$", re.IGNORECASE
+)
+"""What precedes the term of a message, as in `args.Term`. That is not the term of the server that prints it."""
 _MAX_LINES: Final = 100
 """The maximum number of lines in a pattern."""
 
@@ -52,7 +56,7 @@ class Pattern:
 
     def _found(self, line: str) -> Iterator[tuple[str, Any]]:
         for expression in self.expressions:
-            match = expression.search(line)
+            match = next((each for each in expression.finditer(line) if not _is_foreign_term(each)), None)
             for name, value in match.groupdict().items() if match else ():
                 if value is not None:
                     yield _ALIASES.get(name, name), value
@@ -61,6 +65,13 @@ class Pattern:
             value = _at(document, place)
             if value is not None:
                 yield name, value
+
+
+def _is_foreign_term(match: re.Match[str]) -> bool:
+    """Return whether an expression for any term has found that of a message."""
+    if match.re.groupindex.keys() != {"term"}:
+        return False
+    return _OF_A_MESSAGE.search(match.string[max(0, match.start() - 12) : match.start()]) is not None
 
 
 def pattern_from(text: str) -> Pattern:

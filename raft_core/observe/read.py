@@ -1,20 +1,24 @@
 """The entry points for reading a log: format detection, parsing and splitting into runs."""
 
-from collections.abc import Callable
+import re
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import Final, TypeAlias
 
 from raft_core.observe.etcd import is_etcd, read_etcd
+from raft_core.observe.files import HEADER, Files
 from raft_core.observe.json_lines import is_json_line, nodes_of, read_by_pattern, read_json_lines
 from raft_core.observe.lines import Fields, Part, RawLine, json_object, lines_of, parts_of
 from raft_core.observe.observation import MAX_BYTES, LogError, LogFile, ObservedLog
 from raft_core.observe.order import in_order
 from raft_core.observe.pattern import Pattern
 from raft_core.observe.run_boundaries import runs_in
+from raft_core.observe.services.read import read_services
 from raft_core.observe.suggest import first_matching_line, shortened, suggested
 
 EXAMPLE: Final = '{"node":"n1","term":1,"role":"candidate"}'
 ADVICE: Final = "Print JSON lines, or say with a pattern where the server stands in a line"
+_GROUP_ID: Final = re.compile(r"\b(?:region_id|group_id|raft_group|gid)[=:] ?(\w+)")
 Reader: TypeAlias = Callable[[list[RawLine]], ObservedLog]
 
 
@@ -23,26 +27,69 @@ def read_log(text: str) -> ObservedLog:
     return read_runs(text).runs[0]
 
 
-def read_runs(text: str, pattern: Pattern | None = None, *, is_one_run: bool = False) -> LogFile:
+def read_runs(
+    text: str, pattern: Pattern | None = None, *, is_one_run: bool = False, members: Sequence[str] = ()
+) -> LogFile:
     """Parse a log from another implementation into runs. Raises LogError.
 
     `pattern` extracts the fields if the lines have no known format. `is_one_run` disables the inference of run
-    boundaries, but explicit markers still split the log.
+    boundaries, but explicit markers still split the log. `members` are the voters, for a log that does not list them.
     """
     if len(text) > MAX_BYTES:
         raise LogError(1, f"the log has more than {MAX_BYTES:,} bytes")
+    files = Files.of(text)
+    try:
+        file = _read(text, files, pattern, is_one_run=is_one_run)
+        for run in file.runs:
+            run.files = files
+            if members and not run.voters:
+                run.voters = tuple(members)
+                run.nodes = nodes_of(run.lines, run.voters)
+    except LogError as error:
+        raise in_its_file(error, files) from None
+    return file
+
+
+def in_its_file(error: LogError, files: Files) -> LogError:
+    """Return an error with the name of its file, and the line's number in that file."""
+    name, line = files.locate(error.line)
+    located = LogError(line, error.says, error.pattern, wants_pattern=error.wants_pattern)
+    located.file = name
+    return located
+
+
+def _read(text: str, files: Files, pattern: Pattern | None, *, is_one_run: bool) -> LogFile:
     forms = _Forms()
-    parts, passed_over = parts_of(text, forms.read if pattern is None else pattern.read)
-    if not parts:
-        raise _nothing_in(text, pattern, passed_over)
+    try:
+        parts, passed_over, cut_off = parts_of(text, forms.read if pattern is None else pattern.read)
+        if not parts:
+            raise _nothing_in(text, pattern, passed_over)
+    except LogError:
+        if pattern is None and not forms.is_known and (file := read_services(text, files)) is not None:
+            return file
+        raise
     read = forms.reader if pattern is None else read_by_pattern
-    runs = [run for part in parts for run in _runs(part, read, is_one_run=is_one_run)]
-    return LogFile(runs, passed_over)
+    runs = [run for part in parts for group in _groups(part) for run in _runs(group, read, is_one_run=is_one_run)]
+    return LogFile(runs, passed_over, tuple(cut_off))
+
+
+def _groups(part: Part) -> list[Part]:
+    """Split a test's lines by Raft group: the field `group`, or else a usual ID that all lines have."""
+    names = [fields.get("group") for _, _, fields in part.lines]
+    if all(name is None for name in names):
+        names = [found[1] if (found := _GROUP_ID.search(line)) else None for _, line, _ in part.lines]
+        if None in names:
+            return [part]
+    groups: dict[str, Part] = {}
+    for name, line in zip(names, part.lines, strict=True):
+        title = ", ".join(filter(None, [part.title, "" if name is None else f"group {name}"]))
+        groups.setdefault(title, Part(title)).lines.append(line)
+    return [group for group in groups.values() if group.nodes]
 
 
 def _nothing_in(text: str, pattern: Pattern | None, passed_over: int) -> LogError:
     """Build the error for a log that has no readable line."""
-    number, line = next(lines_of(text), (1, ""))
+    number, line = next((each for each in lines_of(text) if not HEADER.fullmatch(each[1])), (1, ""))
     if not passed_over:
         return LogError(1, f"the log is empty; legal is one JSON object a line, such as {EXAMPLE}")
     if pattern is None:
@@ -58,6 +105,11 @@ class _Forms:
 
     def __init__(self) -> None:
         self._fits: Callable[[Fields], bool] | None = None
+
+    @property
+    def is_known(self) -> bool:
+        """Whether a line had one of the formats."""
+        return self._fits is not None
 
     @property
     def reader(self) -> Reader:

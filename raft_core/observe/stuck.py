@@ -16,6 +16,8 @@ def why_stuck(run: Observed) -> list[str]:
     if run.voters_change or not any(line.role for line in run.lines):
         return []  # the quorum or the leader is unknown
     end = _End(run)
+    if not end.dated:
+        return []
     leader = max(end.with_role("leader"), key=lambda node: node.current_term, default=None)
     said = []
     if leader is None or leader.current_term < end.term:
@@ -37,6 +39,11 @@ class _End:
         self.stopped = {server.id for server in servers if not server.up}
         self.needed = majority(len(servers))
         self.term = max(node.current_term for node in self.nodes)
+        knowledge = run.knowledge
+        self.dated = {number for name, number in run.servers.items() if "term" not in knowledge.unknown[name]}
+        self.speakers = sorted([run.servers[name] for name in knowledge.speakers])
+        self.has_votes = "vote" in knowledge.reported
+        self.is_partial = run.is_partial
         self.tell_log = {run.servers[line.node] for line in run.lines if line.log is not None or line.snapshot}
         self.tell_commit = {run.servers[line.node] for line in run.lines if line.commit is not None}
         # Unless the log lists the members, the cluster may have more servers than appear in it.
@@ -67,8 +74,17 @@ class _End:
 def _election(end: _End, leader: Node | None) -> str:
     """Explain why the newest term has no leader."""
     standing = [node for node in end.with_role("candidate") if node.current_term == end.term]
+    standing = [node for node in standing if node.id in end.dated]
+    if any(line.leader is not None and line.term == end.term for line in end.lines):
+        return ""
+    if len(end.speakers) == 1 and end.least and len(end.nodes) == 1:
+        return _alone(end, standing, leader)
+    if standing and not end.has_votes and end.is_partial:
+        stand = f"{end.named(node.id for node in standing)} {'stands' if len(standing) == 1 else 'stand'}"
+        return f"{stand} for election in term {end.term}. The log shows no votes, so it cannot tell why nobody has won."
     if not standing:
-        if leader is not None:
+        # In a partial log, the leader may be a server whose lines are missing.
+        if leader is not None or (end.is_partial and (end.least or len(end.dated) < len(end.nodes))):
             return ""
         nobody = f"Nobody leads term {end.term} and nobody" if end.term else "Nobody"
         rule = "A server does when its election timeout ends without a word from a leader (5.2)"
@@ -91,6 +107,15 @@ def _election(end: _End, leader: Node | None) -> str:
     stands = f"{end.names[candidate.id]} stands for election in term {end.term}"
     votes_had = "1 vote" if len(have) == 1 else f"{len(have)} votes"
     return f"{stands}. It has {votes_had} and needs {end.least}{end.needed} (5.2){': ' if why else ''}{why}."
+
+
+def _alone(end: _End, standing: list[Node], leader: Node | None) -> str:
+    """Explain what the lines of a single server cannot show."""
+    only = f"The log shows only one server, {end.named(end.speakers)}"
+    if not standing:
+        return "" if leader is not None else f"{only}, so it cannot tell whether the cluster has a leader."
+    advice = "add the logs of the other servers, or name all of them with --members"
+    return f"{only}, which waits for votes in term {end.term}. The size of the cluster is not known: {advice}."
 
 
 def _votes_for(end: _End, candidate: Node) -> list[ServerId]:

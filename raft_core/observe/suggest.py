@@ -4,6 +4,7 @@ import re
 from itertools import islice
 from typing import Final
 
+from raft_core.observe.files import HEADER
 from raft_core.observe.lines import json_object, lines_of
 
 _SAMPLE_LINES: Final = 2_000
@@ -15,14 +16,17 @@ _NODES: Final = (
     r"\b[Ss]erver[ :=#]*(?<node>\d+)\b",
     r"\b[Nn]ode[ :=#]*(?<node>\d+)\b",
     r"\b[Pp]eer[ :=#]*(?<node>\d+)\b",
-    r"\bNode at (?<node>[^\s\"]+)",  # hashicorp/raft
-    r"\braft: (?<node>\w+) (?:is|became|received|\[)",  # etcd
     r"\[(?<node>\d+)\]",
 )
-_TERMS: Final = (r"\bT(?<term>\d+)\b", r"\b[Tt]erm[ :=]*(?<term>\d+)")
+_SHORT_TERM: Final = r"\bT(?<term>\d+)\b"
+_TERMS: Final = (
+    r"[Tt]erm[ :=]*\d+ *[-=]+> *(?<term>\d+)",
+    r"[Cc]urrent[_ ]?[Tt]erm[ :=]*(?<term>\d+)",
+    r"\b[Tt]erm[ :=]*(?<term>\d+)",
+)
+"""A line may mention several terms. The first expression that matches counts, so the surest come first."""
 _STARTS: Final = (r"\b(?<start>(?:re)?started)$",)
 _COMMITS: Final = (r"\b[Cc]ommit ?[Ii]ndex[ :=]*(?<commit>\d+)",)
-_REFUSES: Final = (r"\brejected MsgVote from (?<refuses>\w+)",)  # etcd
 _BECOMES: Final = re.compile(
     r"\b((?:became|becom\w+|convert\w* to|entering|turn\w* into|now)(?: an?| the)?) (leader|candidate|follower)\b",
     re.IGNORECASE,
@@ -52,7 +56,7 @@ def suggested(text: str) -> list[str]:
 def first_matching_line(text: str, pattern: list[str]) -> tuple[int, str]:
     """Return the number and text of the first line in which the pattern finds a node, or else of the first line."""
     expressions = [_compiled(line) for line in pattern if "<node>" in line]
-    lines = list(islice(lines_of(text), _SAMPLE_LINES))
+    lines = [each for each in islice(lines_of(text), _SAMPLE_LINES) if not HEADER.fullmatch(each[1])]
     found = (numbered for numbered in lines if any(expression.search(numbered[1]) for expression in expressions))
     return next(found, lines[0])
 
@@ -94,8 +98,10 @@ def _expressions(lines: list[str]) -> list[str]:
         roles += [f"{found} (?<candidate>{election})" for found, election in _found(_STANDS, text)]
     roles += [f"{found} (?<leader>{election})" for found, election in _found(_WINS, text)]
     votes = [rf"{found} {letter}(?<vote>\d+)" for found, letter in _found(_VOTES, text)]
-    others = (_first(expressions, text) for expressions in (_TERMS, _STARTS, _COMMITS, _REFUSES))
-    found = [_first(_TIMES, text), node, *others, *roles, *votes]
+    short = _first((_SHORT_TERM,), text)
+    terms = [short] if short else [_first((expression,), text) for expression in _TERMS]
+    others = (_first(expressions, text) for expressions in (_STARTS, _COMMITS))
+    found = [_first(_TIMES, text), node, *terms, *others, *roles, *votes]
     return list(dict.fromkeys(line for line in found if line))
 
 

@@ -11,7 +11,7 @@ from raft_core.messages import MESSAGE_TYPES
 NO_VOTE: Final = frozenset({"", "-1", "none", "null", "nil", "<nil>"})
 """The values that programs print for "no vote"."""
 _ROLE: Final = re.compile(r"pre.?candidate|candidate|leader|follower", re.IGNORECASE)
-_DATE: Final = re.compile(r"(\d{4})[-/](\d\d)[-/](\d\d)[T ](.+?)(?:Z|[+-]\d\d:?\d\d)?")
+_DATE: Final = re.compile(r"(\d{4})[-/](\d\d)[-/](\d\d)[T ](.+?)(?:Z| ?([+-])(\d\d):?(\d\d))?")
 _CLOCK: Final = re.compile(r"(\d+):(\d\d):(\d\d(?:[.,]\d+)?)")
 _TYPES: Final = {kind.type_name.lower(): kind.type_name for kind in MESSAGE_TYPES} | {
     "heartbeat": "AppendEntries",
@@ -31,6 +31,8 @@ def time_of(value: object) -> float:
     if date is not None:
         year, month, day, text = int(date[1]), int(date[2]), int(date[3]), date[4]
         day_s = datetime(year, month, day, tzinfo=timezone.utc).timestamp()  # noqa: UP017 - autograders run on 3.10
+        if date[5]:
+            day_s -= int(f"{date[5]}1") * (int(date[6]) * 3600 + int(date[7]) * 60)
     clock = _CLOCK.fullmatch(text)
     if clock is not None:
         return day_s + int(clock[1]) * 3600 + int(clock[2]) * 60 + float(clock[3].replace(",", "."))
@@ -80,6 +82,7 @@ def is_true(value: object) -> bool:
 
 VALUES: Final[dict[str, Callable[[Any], Any]]] = {
     "node": str,
+    "group": str,
     "time": time_of,
     "term": number_of,
     "role": role_of,

@@ -2,8 +2,9 @@
 
 from dataclasses import dataclass
 
-from raft_core.observe.observation import LogFile, ObservedLog
+from raft_core.observe.observation import LogError, LogFile, ObservedLog
 from raft_core.observe.observed import JUDGED, Observed
+from raft_core.observe.read import in_its_file
 from raft_core.observe.stuck import why_stuck
 
 
@@ -28,41 +29,58 @@ class Verdict:
 def judged(log: ObservedLog) -> Observed:
     """Replay and check a run to its end. Raises LogError."""
     observed = Observed(log)
-    for _ in observed.play():
-        pass
+    try:
+        for _ in observed.play():
+            pass
+    except LogError as error:
+        raise in_its_file(error, log.files) from None
     return observed
 
 
 def build_verdict(observed: Observed) -> Verdict:
     """Build the report for a replayed run."""
     findings = [
-        f"line {observed.lines[finding.position - 1].line}: {finding.property}: {observed.named(finding.says)}"
+        f"{observed.files.place(observed.lines[finding.position - 1].line)}: "
+        f"{finding.property}: {observed.named(finding.says)}"
         for finding in observed.findings
     ]
     nodes = ", ".join(observed.servers)
     count, broken = len(observed.judged), len({finding.property for finding in observed.findings})
-    holds = f"{broken} broken of {count} properties" if broken else f"{count} properties hold"
-    if count < len(JUDGED):
+    holds = "1 property holds" if count == 1 else f"{count} properties hold"
+    if broken:
+        holds = f"{broken} broken of {count} properties"
+    if not count:
+        holds = "nothing could be checked, because the lines show no terms and no entries"
+    elif count < len(JUDGED):
         holds += f", and the log does not tell enough for {len(JUDGED) - count} more"
-    sums_up = f"{observed.form}, {len(observed.lines):,} lines of {nodes}: {holds}"
+    lines = "1 line" if len(observed.lines) == 1 else f"{len(observed.lines):,} lines"
+    sums_up = f"{observed.form}, {lines} of {nodes}: {holds}"
     return Verdict(heading(observed), findings, sums_up, why_stuck(observed))
 
 
 def heading(run: Observed | ObservedLog) -> str:
     """Return a run's test name and line range."""
     numbers = [line.line for line in run.lines]
-    place = f"lines {min(numbers):,} to {max(numbers):,}"
+    names = dict.fromkeys([run.files.locate(number)[0] for number in sorted(numbers)])
+    place = ", ".join(names) if run.files.names else f"lines {min(numbers):,} to {max(numbers):,}"
     return f"{run.title}, {place}" if run.title else place
 
 
 def reading_notes(file: LogFile) -> list[str]:
-    """Return notes about inferred run boundaries and skipped lines."""
+    """Return notes about missing servers, inferred run boundaries and skipped lines."""
     notes = []
     for run in file.runs:
+        notes += run.notes
+        speakers = {line.node for line in run.lines}
+        if run.is_partial and (silent := [node for node in run.nodes if node not in speakers]):
+            only = "only one server; it has " if len(speakers) == 1 else ""
+            notes.append(f"the log {'shows' if only else 'has'} {only}no lines of {', '.join(silent)}")
         if run.is_guessed:
             first = min(line.line for line in run.lines)
-            says = f"line {first}: every server is back in its first term, so another run begins here"
+            says = f"{run.files.place(first)}: every server is back in its first term, so another run begins here"
             notes.append(f"{says}; if it is one run, use --one-run")
+    for number in file.cut_off:
+        notes.append(f"{file.runs[0].files.place(number)}: the last line is broken or cut off, and was not read")
     if file.passed_over:
         lines = "line is" if file.passed_over == 1 else "lines are"
         notes.append(f"{file.passed_over:,} other {lines} not of the log, and passed over")

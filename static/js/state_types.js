@@ -187,6 +187,8 @@
  *
  * `quorums` has one group, or the old and then the new voters during joint consensus. A leader counts its own log up
  * to `own_match_index`. No number of copies commits its next `blocked_entries` uncommitted entries (5.4.2).
+ *
+ * `unknown` lists what an imported log does not show. The corresponding fields then hold placeholders.
  * @typedef {object} Server
  * @property {boolean} up
  * @property {boolean} paused
@@ -219,6 +221,7 @@
  * @property {number|null} lease_until_us
  * @property {Transfer|null} transfer
  * @property {WaitingRead[]} reads
+ * @property {("term"|"role"|"vote"|"log"|"commit"|"quorum"|"members")[]} [unknown]
  */
 
 /**
@@ -466,6 +469,7 @@
  * @property {boolean} [up]
  * @property {boolean} [paused]
  * @property {boolean} [wiped]
+ * @property {("term"|"role"|"vote"|"log"|"commit"|"quorum"|"members")[]} [unknown]
  * @property {"follower"|"pre_candidate"|"candidate"|"leader"} [role]
  * @property {number} [term]
  * @property {string|null} [voted_for]

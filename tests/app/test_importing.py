@@ -53,7 +53,7 @@ def test_invalid_line_is_reported_with_its_number(client: Browser) -> None:
     assert answer.status_code == 422
     told = error_of(answer)
     assert (told["code"], told["where"]) == ("bad_log", "line 2")
-    assert told["says"] == "line 2: 'node' is 7.5; legal is a name of at most 40 letters, or a number."
+    assert told["says"] == "line 2: 'node' is 7.5; legal is a name of at most 300 characters, or a number."
 
 
 @pytest.mark.slow

@@ -14,6 +14,7 @@ from tests.browser.conftest import NewContext, Server, Watch
 from tests.browser.lab import Lab
 from tests.browser.uploads import SCRIPT, another_room, drop, refused
 from tests.importing.logs import GOOD, Line, entry, log, text_of
+from tests.importing.services import ETCD_FILES
 
 BROKEN: tuple[Line, ...] = (
     *GOOD,
@@ -92,6 +93,27 @@ def test_a_dropped_log_is_shown_with_its_findings(lab: Lab) -> None:
     page.go_back()
     Lab(page).ready()
     assert page.url == before
+
+
+def test_one_file_for_each_server_opens_as_one_run_with_unknown_state(lab: Lab) -> None:
+    page = lab.page
+    page.evaluate(
+        """(files) => {
+            const dataTransfer = new DataTransfer();
+            for (const [name, text] of Object.entries(files)) dataTransfer.items.add(new File([text], name));
+            dispatchEvent(new DragEvent("drop", { dataTransfer, cancelable: true }));
+        }""",
+        ETCD_FILES,
+    )
+    page.wait_for_url(re.compile("/imports/"))
+    Lab(page).ready()
+    page.get_by_role("region", name="Timeline").get_by_role("button", name="End", exact=True).click()
+    expect(page.get_by_role("button", name=re.compile("^S1 a, leader, term 2, voted S1$"))).to_be_visible()
+    expect(page.get_by_role("button", name="S3 c, not in the log")).to_be_visible()
+    expect(page.get_by_role("button", name=re.compile("^T2 votes: 2 of"))).to_be_visible()
+    expect(page.get_by_text("The imported log does not show entries")).to_be_visible()
+    expect(page.get_by_text("the log has no lines of c")).to_be_visible()
+    expect(page.get_by_text("commit 0")).to_have_count(0)
 
 
 def test_an_invalid_log_reports_the_bad_line(lab: Lab, watch: Watch) -> None:

@@ -69,7 +69,7 @@ def test_properties_without_data_are_skipped() -> None:
         "S1 leads T1, commit 5\nS1 leads T1, commit 4\n", r"S(?<node>\d)", r"T(?<term>\d)", r"commit (?<commit>\d)"
     )
     assert run.findings == []
-    assert set(run.judged) == {"election_safety", "leader_term", "one_vote_per_term", "monotonic_term"}
+    assert set(run.judged) == {"monotonic_term"}
 
 
 def test_json_fields_can_be_mapped_by_path() -> None:
@@ -107,15 +107,8 @@ def test_shiviz_group_names_are_accepted() -> None:
     assert last_states(run) == {"n1": (0, "leader")}
 
 
-HASHICORP = r"""
-2023-05-01T10:00:00.000-0700 [INFO]  raft: initial configuration: index=1 servers="[{Suffrage:Voter ID:node1}]"
-2023-05-01T10:00:00.001-0700 [INFO]  raft: entering follower state: follower="Node at 127.0.0.1:12000 [Follower]"
-2023-05-01T10:00:01.501-0700 [INFO]  raft: entering candidate state: node="Node at 127.0.0.1:12000 [Candidate]" term=2
-"""
-
-
-@pytest.mark.parametrize("text", [LAB, ETCD, HASHICORP], ids=["lab", "etcd", "hashicorp"])
-def test_suggested_pattern_reads_plain_text_log(text: str) -> None:
+def test_suggested_pattern_reads_plain_text_log() -> None:
+    text = LAB
     with pytest.raises(LogError) as error:
         read_runs(text)
     assert error.value.says.startswith("no line of this log has a form that is known; this one says '202")
@@ -126,9 +119,7 @@ def test_suggested_pattern_reads_plain_text_log(text: str) -> None:
 
 def test_etcd_text_log_shows_who_denied_the_vote() -> None:
     """Diagnose a log like the one in etcd issue 13346, whose author asks why no leader is elected."""
-    with pytest.raises(LogError) as error:
-        read_runs(ETCD)
-    (sentence,) = why_stuck(run_of(ETCD, *error.value.pattern))
+    (sentence,) = why_stuck(judged(read_runs(ETCD).runs[0]))
     assert sentence == (
         "a1 stands for election in term 59. It has 1 vote and needs at least 2 (5.2): c3 refused, as a server does "
         "that voted for another one or has a newer last entry (5.2, 5.4.1)."
@@ -149,7 +140,7 @@ def test_log_without_server_names_gets_advice() -> None:
 @pytest.mark.parametrize(
     ("line", "answer"),
     [
-        (r"S(?<nod>\d)", r"'nod' in 'S(?<nod>\\d)' is no field; fields are node, time, term, role"),
+        (r"S(?<nod>\d)", r"'nod' in 'S(?<nod>\\d)' is no field; fields are node, group, time, term, role"),
         (r"S(?<node>\d", "is no regular expression: missing ), unterminated subpattern"),
         (r"S\d", r"has no named group; name what it finds, such as (?<term>\d+)"),
         (r"T(?<term>\d)", r"does not say which server a line is about; add a group such as S(?<node>\d+)"),

@@ -45,12 +45,26 @@ export async function openFile(file, send) {
   send({ type: "open", wanted: { [kind]: text }, failed });
 }
 
+/**
+ * Open one file of any type, or several as the logs of one cluster.
+ * @param {File[]} files @param {Send} send
+ */
+export async function openFiles(files, send) {
+  if (files.length < 2) return files[0] && openFile(files[0], send);
+  const name = files.map((file) => file.name).join(", ");
+  if (files.reduce((sum, { size }) => sum + size, 0) > MAX_BYTES.log) return send({ type: "toast", says: words.tooLarge(name, MAX_BYTES.log / 1024 / 1024) });
+  // The server tells the files apart by these headers, which `tail` also prints.
+  const texts = await Promise.all(files.map(async (file) => `==> ${file.name} <==\n${await textOf(file)}\n`)).catch(() => null);
+  if (texts === null) return send({ type: "toast", says: words.unreadable(name) });
+  send({ type: "toast", says: words.opening(name) });
+  send({ type: "open_log", file: new File(texts, name), failed: (says) => send({ type: "toast", says }) });
+}
+
 /** @param {Send} send */
 export function pickFile(send) {
-  const input = el("input", { type: "file", accept: ".raft,.jsonl,.ndjson,.json,.log,.txt", hidden: true });
+  const input = el("input", { type: "file", accept: ".raft,.jsonl,.ndjson,.json,.log,.txt", multiple: true, hidden: true });
   input.addEventListener("change", () => {
-    const file = input.files?.[0];
-    if (file) openFile(file, send);
+    openFiles([...input.files ?? []], send);
     input.remove();
   });
   document.body.append(input);
@@ -74,7 +88,6 @@ export function listenToDrops(send) {
     if (!carriesFile(event)) return;
     event.preventDefault();
     sign.hidden = true;
-    const file = event.dataTransfer?.files[0];
-    if (file) openFile(file, send);
+    openFiles([...event.dataTransfer?.files ?? []], send);
   });
 }

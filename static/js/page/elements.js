@@ -123,8 +123,8 @@ export function termClass(term) {
 /**
  * @param {number} term
  */
-export function termChip(term) {
-  return el("span", { class: `chip term ${termClass(term)}` }, `T${term}`);
+export function termChip(term, label = `T${term}`) {
+  return el("span", { class: `chip term ${termClass(term)}` }, label);
 }
 
 /**

@@ -2,6 +2,7 @@
 
 /** @import { Server, State } from "../state_types.js" */
 
+import { isUnknown } from "./unknown.js";
 import { groupsOf } from "./links.js";
 import { election } from "./quorum.js";
 import { describeTally } from "./quorum_sentences.js";
@@ -22,7 +23,7 @@ export function describe(state) {
   const term = Math.max(...Object.values(state.servers).map((server) => server.term));
   const candidates = each((id, { up, role }) => up && role === "candidate" && words.isCandidate(id, describeTally(election(state, id).circles)));
   const leaders = each((id, server) =>
-    server.up && server.role === "leader" && (server.term < term ? words.stillLeads(id, server.term) : words.isLeader(id, server.commit_index))
+    server.up && server.role === "leader" && (server.term < term ? words.stillLeads(id, server.term) : isUnknown(server, "commit") ? words.leads(id) : words.isLeader(id, server.commit_index))
   );
   return [
     ...state.violations.slice(0, 1).map(() => words.isBroken),

@@ -22,6 +22,7 @@ const logs = {
   key: t("Key to the cells"),
   index: t("index"),
   empty: t("No entries yet"),
+  unknown: t("The imported log does not show entries"),
   tail: t("Newest entries"),
   split: t("Height of the logs"),
   goTo: t("Go to index"),
@@ -75,7 +76,7 @@ const logs = {
   matchTitle: (/** @type {string} */ leader, /** @type {number} */ index) => t("{leader} believes matchIndex = {index}", { leader, index }),
   nextTitle: (/** @type {string} */ leader, /** @type {number} */ index) => t("{leader} will send from nextIndex = {index}", { leader, index }),
   rowLabel: (/** @type {string} */ id, /** @type {Server} */ server) =>
-    t("{id}, {role}, term {term}, commit {commit}, applied {applied}", { id, role: roleName(server), term: server.term, commit: server.commit_index, applied: server.last_applied }),
+    server.unknown?.some((part) => ["role", "term", "commit"].includes(part)) ? id : t("{id}, {role}, term {term}, commit {commit}, applied {applied}", { id, role: roleName(server), term: server.term, commit: server.commit_index, applied: server.last_applied }),
   /**
    * @param {number} index
    * @param {number} term

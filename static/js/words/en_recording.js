@@ -33,6 +33,7 @@ export const recording = {
   back: t("Back to the lesson"),
   judged: (/** @type {Imported} */ { findings, judged }) =>
     {
+    if (judged.length === 0) return t("Nothing could be checked: the log shows no terms and no entries.");
     if (!findings) return t("All {n} properties that can be checked here hold.", { n: judged.length });
     return t("{findings:finding,|findings, each} on the Safety tab once the run gets there.", { findings });
   },
@@ -52,6 +53,7 @@ export const recording = {
     engine: t("Engine"),
     waits: t("Why nothing more happens"),
     form: t("Form"),
+    notes: t("Not read"),
     checked: t("Checked"),
     nodes: t("Servers"),
   },

@@ -6,6 +6,7 @@ import { el, termChip } from "../../page/elements.js";
 import { election, votersWho } from "../../raft/quorum.js";
 import { describeNextCommit, describeTally } from "../../raft/quorum_sentences.js";
 import { lastIndex } from "../logs/model.js";
+import { isUnknown } from "../../raft/unknown.js";
 
 /**
  * @import { Server, State } from "../../state_types.js"
@@ -33,6 +34,14 @@ function row(name, value, old = null, note = "") {
   shown.append(value);
   if (note) shown.append(" ", el("span", { class: "faint" }, note));
   return el("div", { class: old === null ? null : "changed" }, el("dt", {}, name), shown);
+}
+
+/**
+ * Return the row for a value that an imported log does not show, or null if the value is known.
+ * @param {Server} server @param {Parameters<typeof isUnknown>[1]} part @param {string} name
+ */
+function unknownRow(server, part, name) {
+  return isUnknown(server, part) ? row(name, el("span", { class: "faint" }, stage.notInLog)) : null;
 }
 
 /**
@@ -72,19 +81,19 @@ export function persistentBox(server, previous) {
     el(
       "dl",
       {},
-      row(
+      unknownRow(server, "term", "currentTerm") ?? row(
         "currentTerm",
         termChip(server.term),
         was(server.term, previous?.term, (term) => `T${term}`),
         server.durable_term === server.term ? "" : words.state.durableTerm(server.durable_term),
       ),
-      row(
+      unknownRow(server, "vote", "votedFor") ?? row(
         "votedFor",
         server.voted_for ? server.voted_for : el("span", { class: "faint" }, none),
         was(server.voted_for, previous?.voted_for, vote),
         server.durable_voted_for === server.voted_for ? "" : words.state.durableVote(vote(server.durable_voted_for)),
       ),
-      row("log[]", logRange(server), previous ? was(server, previous, logRange) : null, notes.join(", ")),
+      unknownRow(server, "log", "log[]") ?? row("log[]", logRange(server), previous ? was(server, previous, logRange) : null, notes.join(", ")),
     ),
   );
 }
@@ -119,8 +128,8 @@ export function volatileBox(server, previous) {
     el(
       "dl",
       {},
-      row("commitIndex", count(server.commit_index), was(server.commit_index, previous?.commit_index, count)),
-      row("lastApplied", count(server.last_applied), was(server.last_applied, previous?.last_applied, count)),
+      unknownRow(server, "commit", "commitIndex") ?? row("commitIndex", count(server.commit_index), was(server.commit_index, previous?.commit_index, count)),
+      (server.last_applied ? null : unknownRow(server, "commit", "lastApplied")) ?? row("lastApplied", count(server.last_applied), was(server.last_applied, previous?.last_applied, count)),
     ),
   );
 }
@@ -133,6 +142,7 @@ export function volatileBox(server, previous) {
 export function votesBox(state, id) {
   const server = state.servers[id];
   if (server.role !== "candidate" && server.role !== "pre_candidate") return null;
+  if (isUnknown(server, "quorum")) return null;
   const { granted, refused } = server.votes;
   const { circles } = election(state, id);
   const waiting = votersWho(circles, "wait", "cut");

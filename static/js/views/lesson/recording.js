@@ -16,7 +16,7 @@ function factsOf({ recorded, edge }) {
   if (imported?.program) return [[facts.checked, words.judged(imported)], [facts.length, words.length(edge.time_us)]];
   /** @type {[string, string][]} */
   const of = imported
-    ? [[facts.waits, imported.waits.join(" ")], [facts.form, imported.form], [facts.checked, words.judged(imported)], [facts.nodes, words.nodes(imported)]]
+    ? [[facts.waits, imported.waits.join(" ")], [facts.form, imported.form], [facts.checked, words.judged(imported)], [facts.nodes, words.nodes(imported)], [facts.notes, (imported.notes ?? []).join("; ")]]
     : [[facts.verified, words.verified(difference)]];
   return [
     [facts.source, source],

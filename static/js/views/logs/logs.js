@@ -15,6 +15,7 @@ import { columnOf, createRow } from "./row.js";
 import { drawPointed } from "./pointed.js";
 import { createSplit } from "./split.js";
 import { LogWindow } from "./window.js";
+import { isUnknown } from "../../raft/unknown.js";
 
 /**
  * @import { Entry, State } from "../../state_types.js"
@@ -60,7 +61,7 @@ class LogMatrix {
   #matrix = el("div", { class: "mx", role: "grid", tabindex: 0, "aria-label": words.logs.label, "aria-readonly": "true" });
   #wrap = el("div", { class: "mx-wrap" }, this.#matrix);
   #tail = el("button", { class: "btn sm tailb", type: "button", hidden: true }, words.logs.tail, icon("chevr"));
-  #empty = el("p", { class: "mx-empty faint", hidden: true }, words.logs.empty);
+  #empty = el("p", { class: "mx-empty faint", hidden: true });
   #window = new LogWindow(this.#wrap);
   #findBroken = createBrokenEntries();
   #map = createMap((index) => this.#center(index));
@@ -194,6 +195,7 @@ class LogMatrix {
       this.#window.measure(this.root);
     }
     setHidden(this.#empty, columns.last > 0);
+    setText(this.#empty, Object.values(state.servers).some((server) => isUnknown(server, "log")) ? words.logs.unknown : words.logs.empty);
     this.#window.setColumns(columns);
     this.#widen(state);
     const overflows = this.#window.furthest > 0;

@@ -4,6 +4,7 @@ import { words } from "../../words/en_panels.js";
 import { promises } from "../../words/en_views.js";
 import { el, icon, roleGlyph, setAttribute, setHidden, setProperty, setText, termChip, termClass } from "../../page/elements.js";
 import { cellAt, cellLabel, fullText, isConflicting, lastIndex, shortText } from "./model.js";
+import { termLabel } from "../../raft/unknown.js";
 
 /**
  * @import { Server, State } from "../../state_types.js"
@@ -94,7 +95,7 @@ function isSame(a, b) {
 /** Compare the server fields that a row shows. Most steps of a quiet run change only timers. @param {Server} a @param {Server} b */
 function looksSame(a, b) {
   return a === b || (a.log === b.log && a.commit_index === b.commit_index && a.last_applied === b.last_applied &&
-    a.durable_index === b.durable_index && a.term === b.term && a.role === b.role && a.up === b.up);
+    a.durable_index === b.durable_index && a.term === b.term && a.role === b.role && a.up === b.up && a.unknown === b.unknown);
 }
 
 /** Compare the leader fields that a row shows. @param {Server|null} a @param {Server|null} b @param {string} id */
@@ -118,8 +119,8 @@ function updateHeader(parts, props, shown) {
   setAttribute(parts.node, "aria-rowindex", String(props.order + 2));
   setAttribute(parts.header, "aria-label", words.logs.rowLabel(props.id, server));
   const before = shown?.server;
-  if (before && before.term === server.term && before.role === server.role && before.up === server.up) return;
-  parts.header.replaceChildren(roleGlyph(server), el("b", {}, `${props.id} ${props.label}`.trim()), termChip(server.term));
+  if (before && before.term === server.term && before.role === server.role && before.up === server.up && before.unknown === server.unknown) return;
+  parts.header.replaceChildren(roleGlyph(server), el("b", {}, `${props.id} ${props.label}`.trim()), termChip(server.term, termLabel(server)));
   parts.node.classList.toggle("down", !server.up);
 }
 

@@ -3,6 +3,7 @@
 /** @import { State } from "../../state_types.js" */
 /** @import { Send, ViewModel } from "../../view_types.js" */
 
+import { isUnknown } from "../../raft/unknown.js";
 import { anythingToHeal } from "../../raft/links.js";
 import { knownVariant, rulebook } from "../../raft/rulebook.js";
 import { quorumsOf } from "../../raft/quorum.js";
@@ -88,7 +89,7 @@ export function createHeader(root, send) {
       for (const acts of [plus, breakRuleButton, toolbar]) acts.hidden = Boolean(recorded);
       TOOLS.forEach(([name], i) => setAttribute(tools[i], "aria-pressed", String(name === (tool ?? "select"))));
       const { settings, links } = state;
-      const voters = describeQuorums(quorumsOf(state));
+      const voters = Object.values(state.servers).some((server) => isUnknown(server, "members")) ? words.membersUnknown : describeQuorums(quorumsOf(state));
       const now = [settings, links, voters];
       if (now.every((one, i) => one === shown[i])) return;
       shown = now;

@@ -10,6 +10,7 @@ import { describeTally } from "../../raft/quorum_sentences.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { stage as words } from "../../words/en.js";
 import { setAttribute, svg, termClass } from "../../page/elements.js";
+import { isUnknown } from "../../raft/unknown.js";
 
 const OUTER = 41.8;
 const INNER = 30.2;
@@ -133,24 +134,25 @@ export class Hub {
     const question = questions[this.#turn % Math.max(1, questions.length)];
     const circles = question?.circles.map(({ needed, yes, stands }) => [needed, yes, ...stands]);
     const several = countingIn(state) > 1;
-    const look = JSON.stringify([ring.width, ring.height, ring.cy, ring.hub, [...ring.spots.keys()], several, question && { ...question, circles }]);
+    const isHidden = question ? isUnknown(state.servers[question.asker], "quorum") : Object.values(state.servers).some((server) => isUnknown(server, "quorum") || isUnknown(server, "role"));
+    const look = JSON.stringify([isHidden, ring.width, ring.height, ring.cy, ring.hub, [...ring.spots.keys()], several, question && { ...question, circles }]);
     if (look === this.#drawn) return;
     this.#drawn = look;
     for (const part of [this.#node, this.#words]) setAttribute(part, "transform", `translate(${ring.cx.toFixed(1)},${(ring.cy + 2).toFixed(1)})`);
     setAttribute(this.#hit, "r", String(HUB * ring.hub));
-    if (question) this.#draw(question, ring, several);
-    else this.#drawIdle(ring);
+    if (question && !isHidden) this.#draw(question, ring, several);
+    else this.#drawIdle(ring, isHidden ? words.hubUnknown : words.noLeader);
   }
 
-  /** @param {Ring} ring */
-  #drawIdle(ring) {
+  /** @param {Ring} ring @param {string} says */
+  #drawIdle(ring, says) {
     /** @type {Circle} */
     const nobody = { needed: 0, yes: 0, stands: new Map([...ring.spots.keys()].map((id) => [id, "wait"])) };
     const parts = svg("g", { transform: `scale(${ring.hub})` }, ...circleParts(nobody, ring, 1));
     this.#art.replaceChildren(parts);
-    this.#write(ring, svg("text", { class: "hubsmall", "aria-hidden": "true", y: 4 }, words.noLeader));
+    this.#write(ring, svg("text", { class: "hubsmall", "aria-hidden": "true", y: 4 }, says));
     setAttribute(this.#node, "class", "hub idle");
-    setAttribute(this.#hit, "aria-label", words.noLeader);
+    setAttribute(this.#hit, "aria-label", says);
   }
 
   /** Draw the text at full size, regardless of the hub's scale. @param {Ring} ring @param {SVGElement[]} lines */

@@ -16,6 +16,7 @@ import { words as panels } from "../../words/en_panels.js";
 import { setAttribute, setText, svg, termClass } from "../../page/elements.js";
 import { NAME_GAP } from "./tag_places.js";
 import { tagOf } from "./tags.js";
+import { isUnknown, termLabel } from "../../raft/unknown.js";
 
 const LOW = 0.2;
 /** An arc is redrawn after moving this many degrees, or a quarter turn with reduced motion. */
@@ -175,12 +176,12 @@ function ariaLabel(id, server, state, vm) {
   const learner = standing === "learner";
   return [
     vm.names[id] ? `${id} ${vm.names[id]}` : id,
-    (!server.up ? roles.down : learner ? roles.learner : roles[server.role]).toLowerCase(),
-    words.term(server.term),
+    isUnknown(server, "role") ? stage.notInLog : (!server.up ? roles.down : learner ? roles.learner : roles[server.role]).toLowerCase(),
+    !isUnknown(server, "term") && words.term(server.term),
     !learner && stage.standing[standing],
-    words.vote(server.voted_for),
-    words.commit(server.commit_index),
-    words.applied(server.last_applied),
+    !isUnknown(server, "vote") && words.vote(server.voted_for),
+    !isUnknown(server, "commit") && words.commit(server.commit_index),
+    !isUnknown(server, "commit") && words.applied(server.last_applied),
     server.paused && words.paused,
     server.up && !learner && part !== null && words.timer(tenth(part) * 10),
     flying > 0 && words.inFlight(flying),
@@ -257,12 +258,12 @@ export class Servers {
     setAttribute(drawn.hit, "aria-pressed", String(selected));
     shape(drawn, ring, server, learner);
     setBadge(drawn, badgeOf(server));
-    setText(drawn.term, ring.body < 18 ? "" : lost ? stage.empty : `T${server.term}`);
+    setText(drawn.term, ring.body < 18 ? "" : lost ? stage.empty : termLabel(server));
     const tag = tagOf(id, vm, server);
     const spot = ring.spots.get(id);
     if (spot) placeTag(drawn, spot.tag, tag.name !== "");
     const form = spot?.tag.form;
-    const first = ring.body < 18 ? `${tag.role} T${server.term}` : tag.role;
+    const first = ring.body < 18 ? `${tag.role} ${termLabel(server)}` : tag.role;
     setText(drawn.role, form ? first : "");
     setText(drawn.name, form?.name ? tag.name : "");
     setText(drawn.vote, form && form.lines > 0 ? tag.vote : "");

@@ -10,6 +10,7 @@ import { onPhone } from "../../page/shell.js";
 import { roles, server as short, stage as words } from "../../words/en.js";
 import { textWidth } from "./measure.js";
 import { boxOf, widthOf } from "./tag_places.js";
+import { isUnknown } from "../../raft/unknown.js";
 
 /** @typedef {{role: string, name: string, vote: string, progress: string}} Tag */
 
@@ -50,7 +51,7 @@ function hardwareFaults(server, settings) {
  */
 function projectorTag(server, standing, [odd]) {
   const role = server.up ? (standing === "learner" ? roles.learner : roles[server.role]) : roles.down;
-  const vote = server.wiped ? words.empty : words.standingShort[standing] || odd || short.vote(server.voted_for);
+  const vote = server.wiped ? words.empty : words.standingShort[standing] || odd || (isUnknown(server, "vote") ? "" : short.vote(server.voted_for));
   return { role, name: "", vote, progress: "" };
 }
 
@@ -103,17 +104,19 @@ export function tagOf(id, vm, server) {
   // Only one of the two fits, and a fault matters more than the station name.
   const name = odd.join(" ") || (vm.names[id] ?? "");
   const standing = membershipStatus(state, id);
-  const vote = words.standing[standing] || (server.voted_for ? words.voted(server.voted_for, server.term) : words.noVote(server.term));
+  const voted = isUnknown(server, "vote") ? "" : server.voted_for ? words.voted(server.voted_for, server.term) : words.noVote(server.term);
+  const vote = words.standing[standing] || voted;
+  if (isUnknown(server, "role")) return { role: "?", name, vote: words.notInLog, progress: "" };
   if (vm.projector) return projectorTag(server, standing, odd);
   if (!server.up) {
     if (server.wiped) return { role: roles.down, name, vote: words.diskLost, progress: "" };
-    return { role: roles.down, name, vote, progress: words.onDisk(server.durable_index) };
+    return { role: roles.down, name, vote, progress: isUnknown(server, "log") ? "" : words.onDisk(server.durable_index) };
   }
   return {
     role: standing === "learner" ? roles.learner : roles[server.role],
     name,
     vote: activityOf(server, vm.time_us) ?? vote,
-    progress: words.progress(server.commit_index, server.last_applied),
+    progress: isUnknown(server, "commit") ? "" : words.progress(server.commit_index, server.last_applied),
   };
 }
 

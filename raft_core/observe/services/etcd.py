@@ -1,0 +1,101 @@
+"""A reader for the log of etcd, in text or JSON, and for that of TiKV, whose Raft library is a port of etcd's."""
+
+import re
+from collections.abc import Iterable
+from typing import Final
+
+from raft_core.observe.observation import LoggedMessage, Observation, ObservedLog
+from raft_core.observe.services.cluster import Cluster
+from raft_core.observe.services.line import ServiceLine
+from raft_core.observe.values import role_of
+
+KEYWORDS: Final = re.compile(r"at term \d|newRaft|switched to configuration")
+"""A quick test for the lines that may be read."""
+
+_LOGGER: Final = re.compile(r"raft\d{4}/|\| raft(?:\.node)?: |logger=raft\b|caller=\S*raft|\traft[\t/]")
+_ID: Final = r"\b([0-9a-f]{1,16})"
+_TERM: Final = r"at term (\d{1,9})\b"
+_BECAME: Final = re.compile(rf"{_ID} became (follower|pre-candidate|candidate|leader) {_TERM}")
+_STARTED: Final = re.compile(rf"newRaft {_ID} \[peers: \[([0-9a-f,]*)\], term: (\d{{1,9}})\b")
+_CONFIGURED: Final = re.compile(rf"{_ID} switched to configuration voters=\(([\d ]*)\)")
+_ASKED: Final = re.compile(rf"{_ID} \[logterm[^\]]*\] sent MsgVote request to {_ID} {_TERM}")
+_ANSWERED: Final = re.compile(rf"{_ID} \[logterm[^\]]*\] (cast MsgVote for|rejected MsgVote from) {_ID} .*?{_TERM}")
+_COUNTED: Final = re.compile(rf"{_ID} received MsgVoteResp (rejection )?from {_ID} {_TERM}")
+_FOLLOWS: Final = re.compile(rf"{_ID} (?:elected leader|changed leader from \w+ to) {_ID} {_TERM}")
+_TIKV_BECAME: Final = re.compile(rf'\["became (follower|pre-candidate|candidate|leader) {_TERM}.*\[raft_id=(\d+)\]')
+_TIKV_REGION: Final = re.compile(r"\[region_id=(\d+)\]")
+
+
+def read_etcd_log(lines: Iterable[ServiceLine]) -> list[ObservedLog]:
+    """Return the runs in etcd's log, or none if it is another log."""
+    reader = _Reader()
+    for line in lines:
+        if _LOGGER.search(line.message):
+            reader.read(line)
+    return reader.finish().runs("etcd's log")
+
+
+def read_tikv_log(lines: Iterable[ServiceLine]) -> list[ObservedLog]:
+    """Return a run for each region in TiKV's log, or none if it is another log."""
+    regions: dict[str, Cluster] = {}
+    for line in lines:
+        if (found := _TIKV_BECAME.search(line.message)) and (region := _TIKV_REGION.search(line.message)):
+            seen = line.about(found[3])
+            seen.role, seen.term = role_of(found[1]), int(found[2])
+            regions.setdefault(region[1], Cluster(f"region {region[1]}")).lines.append(seen)
+    return [run for cluster in regions.values() for run in cluster.runs("TiKV's log")]
+
+
+class _Reader:
+    def __init__(self) -> None:
+        self._cluster = Cluster()
+        self._last: dict[str, Observation] = {}
+        self._voters: dict[str, frozenset[str]] = {}
+
+    def read(self, line: ServiceLine) -> None:
+        """Add what a line of the Raft library reports."""
+        if found := _BECAME.search(line.message):
+            seen = self._add(line, found[1], found[3])
+            seen.role = role_of(found[2])
+            # A starting member replays its configurations one by one, so only those in use count.
+            if seen.role == "leader" and self._voters.get(seen.node):
+                self._cluster.configurations.append(self._voters[seen.node])
+        elif found := _STARTED.search(line.message):
+            # The member has just printed that it became a follower, which was its start and no step down.
+            last = self._last.get(found[1])
+            is_start = last is not None and (last.role, last.term) == ("follower", int(found[3]))
+            (last if last is not None and is_start else self._add(line, found[1], found[3])).starts = True
+            self._voters[found[1]] = frozenset(found[2].split(",")) - {""}
+        elif found := _CONFIGURED.search(line.message):
+            self._voters[found[1]] = frozenset([f"{int(voter[:20]):x}" for voter in found[2].split()])
+        elif found := _FOLLOWS.search(line.message):
+            self._add(line, found[1], found[3]).leader = found[2]
+        else:
+            self._read_election(line)
+
+    def finish(self) -> Cluster:
+        """Return everything that was read."""
+        self._cluster.configurations += [voters for voters in self._voters.values() if voters]
+        return self._cluster
+
+    def _read_election(self, line: ServiceLine) -> None:
+        """Add a message of an election. Its term identifies it, which orders the lines of different members."""
+        if found := _ASKED.search(line.message):
+            node, voter, term = found.groups()
+            self._add(line, node, term).sent.append(LoggedMessage("RequestVote", node, voter, term, int(term)))
+        elif found := _ANSWERED.search(line.message):
+            node, answer, candidate, term = found.groups()
+            seen, granted = self._add(line, node, term), answer.startswith("cast")
+            seen.vote = candidate if granted else None
+            seen.received.append(LoggedMessage("RequestVote", candidate, node, term, int(term)))
+            seen.sent.append(LoggedMessage("RequestVoteReply", node, candidate, term, int(term), granted))
+        elif (found := _COUNTED.search(line.message)) and found[1] != found[3]:
+            node, rejection, voter, term = found.groups()
+            reply = LoggedMessage("RequestVoteReply", voter, node, term, int(term), not rejection)
+            self._add(line, node, term).received.append(reply)
+
+    def _add(self, line: ServiceLine, node: str, term: str) -> Observation:
+        seen = self._last[node] = line.about(node)
+        seen.term = int(term)
+        self._cluster.lines.append(seen)
+        return seen

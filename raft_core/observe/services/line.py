@@ -1,0 +1,63 @@
+"""One line of a service's log: its time, the file or container that it came from, and its text."""
+
+import json
+import re
+from dataclasses import dataclass
+from typing import Final
+
+from raft_core.observe.lines import json_object
+from raft_core.observe.observation import Observation
+from raft_core.observe.values import time_of
+
+_PREFIXES: Final = (
+    re.compile(r"([\w.-]+) +\| "),  # docker compose logs
+    re.compile(r"\[pod/([^/\]]+)/[^\]]*\] "),  # kubectl logs --prefix
+    re.compile(r"(?:\w{3} [ \d]\d [\d:.]+|\d{4}-\S+) (\S+ [\w.-]+)\[\d+\]: "),  # journalctl and syslog
+)
+_COLOUR: Final = re.compile(r"\x1b\[[\d;]*m")
+_TIME: Final = re.compile(r"\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z| ?[+-]\d\d:?\d\d)?")
+
+
+@dataclass(slots=True, frozen=True)
+class ServiceLine:
+    """A log line. `message` is its text without a container's prefix, and with a JSON line's fields as `key=value`."""
+
+    number: int
+    text: str
+    source: str
+    message: str
+    time_us: int | None
+
+    @classmethod
+    def parse(cls, number: int, text: str, file: str) -> "ServiceLine":
+        """Parse a line of a file."""
+        message, source = _COLOUR.sub("", text), file
+        for prefix in _PREFIXES:
+            if found := prefix.match(message):
+                message, source = message[found.end() :], found[1]
+                break
+        seconds: object = None
+        try:
+            fields = json_object(message) or {}
+        except ValueError:
+            fields = {}
+        if "msg" in fields or "@message" in fields:
+            seconds = fields.get("ts")
+            message = " ".join([f"{name}={_plain(value)}" for name, value in fields.items()])
+        return cls(number, text, source, message, _time_us(seconds, message))
+
+    def about(self, node: str) -> Observation:
+        """Return an observation of a node that reports nothing yet."""
+        return Observation(self.number, node, self.text, self.time_us)
+
+
+def _plain(value: object) -> str:
+    return value if isinstance(value, str) else json.dumps(value)
+
+
+def _time_us(seconds: object, message: str) -> int | None:
+    found = _TIME.search(message)
+    try:
+        return round(time_of(seconds if isinstance(seconds, float) or found is None else found[0]) * 1_000_000)
+    except (ValueError, OverflowError):
+        return None

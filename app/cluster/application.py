@@ -131,8 +131,10 @@ class ClusterApplication:
         body = await exchange.body() if routing.needs_body(exchange.scope, path) else b""
         if path.startswith("/lti"):
             await self.member.synchronize_files()
-        name = routing.resource_of(path, body, self.member.context)
-        return await self.member.locate(name) if name is not None else None
+        for name in routing.resources_of(path, body, self.member.context):
+            if (holder := await self.member.locate(name)) is not None:
+                return holder
+        return None
 
     async def _serve_here(self, exchange: _Exchange) -> None:
         member = self.member

@@ -191,6 +191,7 @@ class Member:
         self._journal, self._is_resigning = journals[0], False
         self._log.info("joined the cluster", extra={"fence": self._journal.fence, "pid": os.getpid()})
         context = self.context
+        context.lti.logins.share(self._leases.use_once)
         for registry in (context.classes, context.homework):
             registry.is_code_taken = lambda kind, code: self._leases.exists(code_name(kind, code))
 

@@ -9,8 +9,9 @@ from typing import Any, Final
 from starlette.responses import JSONResponse, Response
 from starlette.types import Scope
 
-from app.cluster.resources import CLASS, COURSE, HOMEWORK, ROOM, code_name
+from app.cluster.resources import CLASS, COURSE, HOMEWORK, ROOM, code_name, context_name
 from app.context import Context
+from app.lti.routing import link_of_request
 from app.roster.names import read_code
 
 PREFIXES: Final = {"rooms": ROOM, "classes": CLASS, "homework": HOMEWORK, "courses": COURSE}
@@ -21,6 +22,7 @@ BY_CODE: Final = {
     "/api/homework/look": "homework",
     "/api/homework/begin": "homework",
 }
+REPORT: Final = re.compile(r"/lti/report/(\w+)/", re.ASCII)
 MOVE: Final = re.compile(r"/api/courses/[\w-]+/moves")
 LISTING: Final = re.compile(r"/api/(?:classes|homework|lists|courses|courses/[\w-]+/movable)")
 """The routes that list resources of all servers."""
@@ -44,14 +46,18 @@ def needs_body(scope: Scope, path: str) -> bool:
     return scope.get("method") == "POST" and (path in BY_CODE or path.startswith("/lti/") or bool(MOVE.fullmatch(path)))
 
 
-def resource_of(path: str, body: bytes, context: Context) -> str | None:
-    """Return the resource that a request is about, or None if any server can handle it."""
+def resources_of(path: str, body: bytes, context: Context) -> list[str]:
+    """Return the resources that a request may be about, of which at most one exists. There may be none."""
     if path in BY_CODE:
         code = read_code(_field(body, "code"))
-        return code_name(BY_CODE[path], code) if code else None
+        return [code_name(BY_CODE[path], code)] if code else []
     if found := BY_ID.match(path):
-        return PREFIXES[found[1]] + found[2]
-    return None
+        return [PREFIXES[found[1]] + found[2]]
+    if found := REPORT.match(path):
+        # The links that earlier versions sent to platforms name homework.
+        return [COURSE + found[1], HOMEWORK + found[1]]
+    link = link_of_request(path, body, context.lti, context.signer) if path.startswith("/lti/") else None
+    return [context_name(link)] if link is not None else []
 
 
 def moved_resource(path: str, body: bytes) -> str | None:

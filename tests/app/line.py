@@ -103,6 +103,11 @@ class Served:
         """Run a coroutine on the server's event loop and return its result."""
         return asyncio.run_coroutine_threadsafe(work, self.server.servers[0].get_loop()).result(PATIENCE_S)
 
+    @property
+    def contexts(self) -> list[Context]:
+        """The services of every server behind this address."""
+        return [self.context]
+
     def room(self, identity: str) -> Room:
         """Return a loaded room."""
         return self.context.rooms.find(identity)

@@ -45,6 +45,7 @@ class Balanced(Served):
         return max(self.servers, key=lambda each: len(each.server.context.journal.held))
 
     context = property(lambda self: self.holder.server.context)
+    contexts = property(lambda self: [each.server.context for each in self.servers])
     server = property(lambda self: self.holder.server)
 
     def room(self, identity):

@@ -62,6 +62,8 @@ def served(serve, school, monkeypatch):  # noqa: F811
     monkeypatch.setattr(grade_sync, "PENDING_S", 0.1)
     monkeypatch.setattr(auto_submit, "DELAY_S", 0.05)
     server = serve()
-    server.context.lti.platforms.write([school.register(server.http)])
+    platform = school.register(server.http)
+    for context in server.contexts:
+        context.lti.platforms.write([platform])
     school.link("week-3", "Week 3", dict(ELECTION), maximum=100)
     return server

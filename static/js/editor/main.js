@@ -1,0 +1,136 @@
+// Entry point of the editor. Each change is saved, then reviewed by the server, then previewed.
+
+/** @import { MaterialDocument, MaterialSummary, Review } from "../course/material_types.js" */
+/** @import { Editing } from "./fields.js" */
+
+import { saveFile } from "../course/api.js";
+import { button } from "../course_pages/forms.js";
+import { assignLinks, stateChip } from "../course_pages/material_state.js";
+import { api, coursePath, main, redraw, reporting, say, showError } from "../course_pages/page.js";
+import { backLink } from "../course_pages/staff/view.js";
+import { at } from "../page/base.js";
+import { el } from "../page/elements.js";
+import { editor as words, material } from "../words/en_editor.js";
+import { Autosave } from "./autosave.js";
+import { draftFields, fileFields } from "./draft_form.js";
+import { focusFirstProblem, idOf, problemsAt, showProblems } from "./fields.js";
+import { LabPane } from "./lab_pane.js";
+
+const path = `/material/${encodeURIComponent(main.dataset.material ?? "")}`;
+
+/** @implements {Editing} */
+class Editor {
+  #autosave;
+  #lab;
+  #header = el("header", { class: "editor-head" });
+  #form = el("div", { class: "course-form" });
+  #saveState = el("span", { class: "muted editor-saved" });
+  #verdict = el("span", { role: "status" }, words.checking);
+  #goToProblem = button(words.goTo, () => focusFirstProblem(this.#form), { hidden: true });
+  #status = el("div", { class: "editor-status" }, this.#verdict, this.#goToProblem);
+  /** @type {Review} */
+  #review = { problems: [], conditions: [], steps: [], script: "" };
+  /** @type {((review: Review) => void)[]} */
+  #reviewListeners = [];
+  #isReviewing = false;
+
+  /** @param {MaterialDocument} stored */
+  constructor(stored) {
+    this.#autosave = new Autosave(path, stored, {
+      saved: (summary) => {
+        if (!this.#autosave.isDirty) this.#saveState.textContent = words.saved;
+        this.#drawHeader(summary);
+        this.#refresh();
+      },
+      failed: (error) => void this.#saveState.replaceChildren(el("b", { role: "alert" }, `${words.unsaved}: ${error.whole}`)),
+    });
+    this.#lab = new LabPane(path, this.#autosave, () => this.restructured());
+    this.#drawHeader(stored.summary);
+    this.#drawForm();
+    main.replaceChildren(this.#header, el("div", { class: "editor-form" }, this.#status, this.#form), this.#lab.node);
+    addEventListener("beforeunload", (event) => this.#autosave.isDirty && event.preventDefault());
+    this.#refresh();
+  }
+
+  changed() {
+    this.#saveState.textContent = words.saving;
+    this.#autosave.changed();
+  }
+
+  /** @param {string} [focus] */
+  restructured(focus) {
+    this.changed();
+    // Problems are addressed by position, which may have changed.
+    this.#review = { ...this.#review, problems: [] };
+    this.#drawForm();
+    if (focus) document.getElementById(idOf(focus))?.focus();
+  }
+
+  /** @param {(review: Review) => void} listener */
+  onReview(listener) {
+    this.#reviewListeners.push(listener);
+    listener(this.#review);
+  }
+
+  /** @param {MaterialSummary} summary */
+  #drawHeader(summary) {
+    const title = summary.title || material.untitled;
+    const download = reporting(async () => {
+      await this.#autosave.flush();
+      saveFile(await api("GET", `${path}/archive`));
+    });
+    const publish = summary.has_changes && button(words.publish, reporting(() => this.#publish()), { class: "btn primary" });
+    const actions = el("div", { class: "course-actions" }, button(words.download, download), publish, ...assignLinks(summary));
+    redraw(this.#header, backLink(at(`${coursePath}#material`), material.title), el("h1", { tabindex: -1 }, title), stateChip(summary), this.#saveState, actions);
+    document.title = `${title} | ${words.title} | Orbital Raft`;
+  }
+
+  #drawForm() {
+    const { content } = this.#autosave;
+    this.#reviewListeners = [];
+    redraw(this.#form, problemsAt(""), ...("steps" in content ? draftFields(this, content) : fileFields(this, content)));
+  }
+
+  /** Review the saved material and update the preview, again if it has changed meanwhile. */
+  #refresh = reporting(async () => {
+    if (this.#isReviewing) return;
+    this.#isReviewing = true;
+    try {
+      for (let reviewed = ""; reviewed !== this.#autosave.version;) {
+        reviewed = this.#autosave.version;
+        const review = /** @type {Review} */ (await api("GET", `${path}/review`));
+        if (this.#autosave.isDirty || reviewed !== this.#autosave.version) continue;
+        this.#showReview(review);
+        await this.#lab.update(review.script);
+      }
+    } finally {
+      this.#isReviewing = false;
+    }
+  });
+
+  /** @param {Review} review */
+  #showReview(review) {
+    const { length } = review.problems;
+    this.#review = review;
+    for (const listener of this.#reviewListeners) listener(review);
+    showProblems(this.#form, review.problems);
+    this.#verdict.textContent = length > 0 ? words.problems(length) : words.noProblems;
+    this.#status.dataset.state = length > 0 ? "problems" : "ready";
+    this.#goToProblem.hidden = length === 0;
+  }
+
+  async #publish() {
+    await this.#autosave.flush();
+    try {
+      this.#drawHeader(await api("POST", `${path}/publish`, { version: this.#autosave.version }));
+    } catch (error) {
+      focusFirstProblem(this.#form);
+      throw error;
+    }
+    say(words.wasPublished);
+  }
+}
+
+// The rooms were released when the page was left.
+addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
+await api("GET", path).then((stored) => new Editor(stored), showError);

@@ -43,8 +43,8 @@ async function loadDemonstration(seat) {
 
 /** @param {Seat} seat @param {Attending|null} attending @returns {(lab: Lab, listeners: Listeners) => Source} */
 const roomOf = (seat, attending) => (lab, listeners) => {
-  // In a class, the server saves progress.
-  const keep = attending ? () => {} : createProgressSaver(lab, seat);
+  // In a class, the server saves progress. A preview in the editor has none to save.
+  const keep = attending || document.body.dataset.inEditor ? () => {} : createProgressSaver(lab, seat);
   if (attending) listeners = attending.between(listeners);
   const frame = (/** @type {import("./frames.js").ServerFrame} */ frame) => {
     listeners.frame(frame);

@@ -11,6 +11,7 @@ from fastapi.routing import APIRoute
 
 from app.main import routers
 from tests.app.classmates import LESSON, QUESTION, SCENARIO, ask_class, person, vote
+from tests.courses.material import draft
 from tests.courses.term import Term, in_days, report, seat_in
 
 pytestmark = pytest.mark.slow
@@ -58,6 +59,7 @@ ROUTES = {
             *("GET /classroom", "GET /join", "GET /class"),
             *("GET /homework", "GET /homework/new", "GET /homework/results", "GET /homework/{}/problems"),
             *("GET /courses", "GET /courses/{}", "GET /courses/{}/me", "GET /courses/{}/me/assignments/{}/problems"),
+            *("GET /courses/{}/material/{}", "GET /courses/{}/lab"),
         ],
         (ANYBODY,),
     ),
@@ -116,6 +118,16 @@ ROUTES = {
     f"POST {C}/assignments/{{}}/platform/column": (STAFF,),
     f"POST {C}/assignments/{{}}/platform/replace": (STAFF,),
     f"POST {C}/assignments/{{}}/platform/dismiss": (STAFF, {"warning": "copied"}),
+    f"GET {C}/material": (STAFF,),
+    f"POST {C}/material": (STAFF,),
+    f"GET {C}/material/{{}}": (STAFF,),
+    f"PUT {C}/material/{{}}": (STAFF, {"base": "", "version": "1", "content": draft()}),
+    f"GET {C}/material/{{}}/review": (STAFF,),
+    f"POST {C}/material/{{}}/recording": (STAFF, {"script": ""}),
+    f"POST {C}/material/{{}}/preview": (STAFF,),
+    f"POST {C}/material/{{}}/publish": (STAFF, {"version": ""}),
+    f"GET {C}/material/{{}}/archive": (STAFF,),
+    f"DELETE {C}/material/{{}}": (OWNERS,),
     f"GET {C}/movable": (KEY,),
     f"POST {C}/moves": (KEY, {"kind": "homework", "target": "x"}),
     f"POST {C}/staff": (OWNERS, {"name": "N"}),

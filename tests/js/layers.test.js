@@ -11,7 +11,7 @@ const SCRIPTS = new URL("../../static/js/", import.meta.url);
  * A module belongs to the longest entry that its path starts with.
  */
 const LAYERS = [
-  ["live.js", "framed/", "offline/", "home.js", "recap.js", "report.js", "theme.js"],
+  ["live.js", "editor/", "framed/", "offline/", "home.js", "recap.js", "report.js", "theme.js"],
   ["class/dashboard/", "class/student/", "class/join/", "homework/", "course_pages/", "lti/", "practice/page/"],
   ["class/"],
   ["course/"],

@@ -97,7 +97,9 @@ def material_router(context: Context) -> APIRouter:
         course, staff = auth.staff(request, identity)
         body = await auth.body(request, wire.MaterialChange, MAX_BODY_BYTES)
         found = store.find(course, material)
-        check_version(found, body.base)
+        # A client that got no response sends the same version again.
+        if found.version != body.version:
+            check_version(found, body.base)
         if isinstance(body.content, wire.LessonFolder):
             try:
                 archive.check_folder(body.content)

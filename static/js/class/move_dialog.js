@@ -63,6 +63,13 @@ function createForm(known, lessons) {
   return { node, pick, trouble, go, stay };
 }
 
+/** Return a course's published material. A student who was made a presenter may not list it. @param {string|null|undefined} course */
+async function fetchCourseLessons(course) {
+  /** @type {import("../course/material_types.js").MaterialSummary[]} */
+  const material = course ? await ask("GET", `/courses/${course}/material`).catch(() => []) : [];
+  return material.flatMap(({ lesson }) => lesson ?? []);
+}
+
 /**
  * Open the dialog. The server notifies all members of the move.
  * @param {string} id of the class
@@ -70,9 +77,9 @@ function createForm(known, lessons) {
  * @throws {ApiError} if the catalogue cannot be loaded
  */
 export async function openMove(id, known) {
-  const [all] = await Promise.all([ask("GET", "/lessons"), fetchSheet("class_move")]);
+  const [all, own] = await Promise.all([ask("GET", "/lessons"), fetchCourseLessons(known.head.course), fetchSheet("class_move")]);
   if (document.querySelector(".movec")) return;
-  const lessons = /** @type {Offered[]} */ (all).filter(({ broken }) => !broken);
+  const lessons = /** @type {Offered[]} */ ([...all, ...own]).filter(({ broken }) => !broken);
   const { node, pick, trouble, go, stay } = createForm(known, lessons);
   const dialog = el("dialog", { class: "movec", "aria-labelledby": "move-h" }, node);
   stay.addEventListener("click", () => dialog.close());

@@ -40,7 +40,9 @@ export class LabPane {
   /** @param {string} path of the material's route @param {Autosave} autosave @param {() => void} onRecorded */
   constructor(path, autosave, onRecorded) {
     const { content } = autosave;
-    [this.#path, this.#autosave, this.#onRecorded] = [path, autosave, onRecorded];
+    this.#path = path;
+    this.#autosave = autosave;
+    this.#onRecorded = onRecorded;
     this.#draft = "steps" in content ? content : null;
     this.#isPlaying = this.#draft !== null && !this.#hasButtons;
     const scenarios = Object.keys("files" in content ? content.files : {}).sort().flatMap((name) => /^\d+-(.+)\/scenario\.md$/.exec(name)?.[1] ?? []);

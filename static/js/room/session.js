@@ -108,7 +108,8 @@ export async function takeSeat() {
 
 /** Navigate to another room. Back returns to the current one. @param {Seat} seat */
 export function enter(seat) {
-  history.pushState(null, "", at(`/lab${fragmentFor(seat)}`));
+  // Only the lab's page for the editor may be shown in its frame.
+  history.pushState(null, "", (document.body.dataset.inEditor ? location.pathname : at("/lab")) + fragmentFor(seat));
   location.reload();
 }
 

@@ -136,6 +136,7 @@ export const staffPage = {
   parts: t("Parts of the course"),
   views: /** @type {Record<string, string>} */ ({
     assignments: t("Assignments"),
+    material: t("Material"),
     gradebook: t("Gradebook"),
     understanding: t("Understanding"),
     students: t("Students"),

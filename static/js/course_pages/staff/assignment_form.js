@@ -1,6 +1,7 @@
-// The form that creates an assignment (#assignments/new/KIND) or edits one (#assignments/ID).
+// The form that creates an assignment (#assignments/new/KIND, optionally /LESSON) or edits one (#assignments/ID).
 
 /** @import { Assignment, KindName } from "../../course/documents.js" */
+/** @import { MaterialSummary } from "../../course/material_types.js" */
 /** @import { Context } from "./view.js" */
 
 import { ApiError } from "../../course/api.js";
@@ -14,12 +15,15 @@ import { backLink, viewHead } from "./view.js";
 
 /** @typedef {Pick<Assignment, "kind"|"title"|"opens"|"due"|"closes"|"late_per_day"|"weights"|"options"|"target">} Draft */
 
+const publicLessons = choices.lessons;
 const showList = () => void (location.hash = "assignments");
 
-/** @param {KindName} kind @returns {Draft} */
-function newDraft(kind) {
+/** @param {KindName} kind @param {string} [lessonId] the material to assign @returns {Draft} */
+function newDraft(kind, lessonId) {
+  const lesson = choices.lessons.find(({ id }) => id === lessonId);
+  const options = lesson ? { lesson: lesson.id, scenario: lesson.scenarios[0].id } : {};
   const due = kind === "lecture" ? null : inAWeek(Date.now());
-  return { kind, title: "", opens: null, due, closes: null, late_per_day: 0, weights: choices.weights[kind], options: {}, target: "" };
+  return { kind, title: lesson?.title.slice(0, 80) ?? "", opens: null, due, closes: null, late_per_day: 0, weights: choices.weights[kind], options, target: "" };
 }
 
 /** @param {Draft} draft */
@@ -75,11 +79,13 @@ function actions({ isOwner }, { id, kind, title, state, due }) {
 }
 
 /** @param {Context} context */
-export function assignmentView(context) {
-  const [id, kind] = context.args;
+export async function assignmentView(context) {
+  const [id, kind, lessonId] = context.args;
+  const material = /** @type {MaterialSummary[]} */ (await api("GET", "/material"));
+  choices.lessons = [...publicLessons, ...material.flatMap(({ lesson }) => lesson ?? [])];
   const back = backLink("#assignments", assignments.title);
   if (id === "new" && Object.hasOwn(OPTION_FIELDS, kind)) {
-    return [back, viewHead(words.headings[kind]), el("p", { class: "view-lead" }, assignments.summaries[kind]), assignmentForm(newDraft(/** @type {KindName} */ (kind)), null)];
+    return [back, viewHead(words.headings[kind]), el("p", { class: "view-lead" }, assignments.summaries[kind]), assignmentForm(newDraft(/** @type {KindName} */ (kind), lessonId), null)];
   }
   const assignment = context.course.assignments.find((each) => each.id === id);
   if (!assignment) throw new ApiError("unknown_assignment", words.unknown);

@@ -15,6 +15,7 @@ import { assignmentsView } from "./assignments.js";
 import { changesView } from "./changes.js";
 import { gradebookView } from "./gradebook.js";
 import { platformNotices } from "./platform_notices.js";
+import { materialView } from "./material.js";
 import { rosterView } from "./roster.js";
 import { settingsView } from "./settings.js";
 import { staffView } from "./staff.js";
@@ -24,6 +25,7 @@ import { understandingView } from "./understanding.js";
 /** @type {Record<string, View>} */
 const VIEWS = {
   assignments: (context) => (context.args.length > 0 ? assignmentView : assignmentsView)(context),
+  material: materialView,
   gradebook: gradebookView,
   understanding: understandingView,
   students: (context) => (context.args.length > 0 ? studentView : rosterView)(context),

@@ -1,0 +1,102 @@
+"""An instructor writes material in the browser, from playing the situation to a student's graded answer."""
+
+from __future__ import annotations
+
+import re
+from typing import Final
+
+import pytest
+from playwright.sync_api import FrameLocator, Page, expect
+
+from tests.browser.conftest import LIMIT_S, NewContext, Server
+from tests.browser.course_pages import StaffPage, StudentPage
+from tests.browser.course_states import create_course
+from tests.browser.states import Visitor
+
+TITLE: Final = "A <b>majority</b> & more"
+TEXT: Final = "Two servers will crash. <img src=x> *Three* remain."
+WRITE: Final = re.compile(r"Will the write .* commit")
+
+
+def play(page: Page) -> None:
+    """Elect S1, crash two followers, write, and take the run."""
+    lab = page.frame_locator("iframe[title='Play the situation']")
+    lab.locator('.node[data-server="S1"]').click()
+    page.keyboard.press("e")
+    lab.locator("#time").get_by_role("button", name="Play", exact=True).click()
+    expect(lab.get_by_role("button", name=re.compile(r"^S1\b[^,]*, leader"))).to_be_visible()
+    lab.locator("#time").get_by_role("button", name="Pause", exact=True).click()
+    for server in "45":
+        page.keyboard.press(server)
+        page.keyboard.press("c")
+        expect(lab.get_by_role("button", name=re.compile(rf"^S{server}\b[^,]*, down"))).to_be_visible()
+    lab.locator("#client").get_by_role("button", name="Send", exact=True).click()
+    expect(lab.locator("#client")).to_contain_text("c1")
+    page.get_by_role("button", name="Use this run").click()
+    expect(page.get_by_role("textbox", name="Button 2")).to_have_value("Crash S4, S5")
+
+
+def write(page: Page) -> None:
+    """Fill in the form, with the wrong answer marked at first."""
+    page.get_by_role("button", name=WRITE).click()
+    page.get_by_role("group", name="Answer 2").get_by_role("radio").check()
+    expect(page.get_by_text("Students who answer “No” will be marked wrong")).to_be_visible()
+    expect(page.get_by_text("6 problems to fix")).to_be_visible()
+    expect(page.get_by_label("Heading")).to_have_accessible_description("Fill this in.")
+    page.get_by_role("button", name="Publish").click()
+    expect(page.get_by_text("This cannot be published yet")).to_be_visible()
+    expect(page.get_by_label("Title", exact=True)).to_be_focused()
+
+    page.get_by_label("Title", exact=True).fill(TITLE)
+    page.get_by_label("Heading").fill("Two down")
+    page.get_by_label("What students read").fill(TEXT)
+    page.get_by_role("group", name="Answer 1").get_by_role("radio").check()
+    page.get_by_role("button", name="Add a goal").click()
+    page.get_by_label("Feedback").first.fill("Three of five are a majority.")
+    page.get_by_label("Feedback").last.fill("A leader does not wait for every server.")
+
+
+def answer_and_press_buttons(lab: Page | FrameLocator) -> None:
+    lesson = lab.locator("#lesson")
+    expect(lesson).to_contain_text(TEXT)
+    lesson.get_by_role("radio", name="Yes").check()
+    lesson.get_by_role("button", name="Lock in answer").click()
+    for name in ("Let S1 time out", "Crash S4, S5", "Write"):
+        lesson.locator("button.act.next", has_text=name).click()
+    expect(lesson).to_contain_text("Three of five are a majority.")
+
+
+@pytest.mark.timeout(2 * LIMIT_S)
+def test_material_from_the_lab_to_a_grade(page: Page, new_context: NewContext, server: Server) -> None:
+    course = create_course(Visitor(page, server), projects=0)
+    page.goto(f"{server.url}/courses/{course}")
+    staff = StaffPage(page)
+    staff.open("Material")
+    staff.press("Write new material")
+    play(page)
+    write(page)
+
+    # The last changes have not been sent yet.
+    page.on("dialog", lambda dialog: dialog.accept())
+    page.reload()
+    expect(page.get_by_label("Feedback").last).to_have_value("A leader does not wait for every server.")
+    expect(page.get_by_text("No problems found.")).to_be_visible()
+    expect(page.frame_locator("iframe[title=Preview]").locator("#lesson")).to_contain_text(TEXT)
+    page.get_by_label("Heading").fill("Three are left")
+    expect(page.frame_locator("iframe[title=Preview]").locator("#lesson")).to_contain_text("Three are left")
+    expect(page.get_by_label("Heading")).to_be_focused()
+
+    staff.press("Publish")
+    page.get_by_role("link", name="Assign as homework").click()
+    staff.finish_assignment(TITLE)
+
+    student = StudentPage(new_context().new_page())
+    student.page.goto(f"{server.url}/courses/{course}/me")
+    student.identify("Amara Diallo")
+    student.press(f"Start: {TITLE}")
+    student.page.get_by_role("link", name=f"Start: {TITLE}").click()
+    answer_and_press_buttons(student.page)
+    student.press("Hand in")
+    expect(student.page.get_by_text("Your work is handed in.").first).to_be_attached()
+    staff.open("Gradebook")
+    expect(staff.cells("Amara Diallo").last).to_have_text("100")

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from typing import Any
+from http import HTTPStatus
+from typing import Any, Final
 
 from app.courses.assignment import Assignment
 from app.courses.assignments import add_assignment, change_assignment, delete_assignment
 from app.courses.course import Course
 from app.courses.registry import Courses
+from app.errors import RequestError
 from app.lessons import Catalogue
 from app.lti.connection import Connection, Link
 from app.lti.content import Content
@@ -15,6 +17,8 @@ from app.lti.due_dates import general_due, grant_extensions
 from app.lti.launch import Launch
 from app.roster.names import MAX_TITLE_LENGTH
 from app.wire.lti import LinkWarning
+
+REPLACED: Final = " (old)"
 
 
 class LinkedAssignments:
@@ -73,6 +77,15 @@ class LinkedAssignments:
         await grant_extensions(self._courses, course, link, list(link.student_due))
         return assignment
 
+    async def switch(self, link: Link, content: Content, title: str) -> None:
+        """Give an edited link a new assignment, and rename the old one if it has the same title."""
+        previous = self._course.find_assignment(link.assignment)
+        if (await self.create(link, content, title)).title == previous.title:
+            renamed = previous.title[: MAX_TITLE_LENGTH - len(REPLACED)] + REPLACED
+            await change_assignment(
+                self._courses, self._course, previous.id, {"title": renamed}, by=self._course.platform
+            )
+
     async def _store_services(self, launch: Launch) -> Link:
         # A column that the lab added may be missing from later launches, so a known URL is kept.
         urls = {"column_url": launch.column_url, "columns_url": launch.columns_url}
@@ -120,8 +133,15 @@ class LinkedAssignments:
         # A link that an earlier version stored has no settings yet, and its homework keeps its own.
         previous = link.settings or settings
         changes = {name: value for name, value in settings.items() if value != previous[name]}
-        if changes:
-            await change_assignment(self._courses, self._course, assignment.id, changes, by=self._course.platform)
+        for name, value in changes.items():
+            try:
+                await change_assignment(
+                    self._courses, self._course, assignment.id, {name: value}, by=self._course.platform
+                )
+            except RequestError as error:
+                # A setting that the assignment cannot have, such as no date for a quiz, must not lock students out.
+                if error.status >= HTTPStatus.INTERNAL_SERVER_ERROR:
+                    raise
         is_newly_invalid = content.has_invalid_due and "due" in changes
         warnings = [*link.warnings, "invalid_due"] if is_newly_invalid else link.warnings
         await self._connection.update_link(link.id, settings=settings, warnings=warnings)

@@ -57,6 +57,7 @@ def test_staff_decide_about_new_content_after_a_student_has_started(browser, tea
     assert not status(teacher)["edited"]
     assert browser.launch("ada", "week-3").headers["location"].endswith(f"&scenario={other_scenario}")
     assert [each["status"] for each in browser.api("GET", "/me")["grades"]] == ["started", "none"]
+    assert [each.title for each in browser.course.assignments.values()] == ["Week 3 (old)", "Week 3"]
 
 
 def test_a_change_on_the_course_page_lasts_until_the_link_changes_that_setting(teacher, school):
@@ -145,6 +146,14 @@ def test_the_platforms_date_does_not_undo_an_extension_from_staff(browser, teach
     school.due_dates["ada"] = iso(NEXT_WEEK + DAY_S)
     browser.launch("ada", "week-3")
     assert assignment.due_for(ada) == NEXT_WEEK + 9 * DAY_S
+
+
+def test_a_quiz_keeps_its_date_if_the_platform_removes_it(browser, teacher, school):
+    school.link("quiz", "Quiz", {"opens": "quiz", "exercises": "who-can-win:1"})
+    for value in (iso(NEXT_WEEK), ""):
+        school.due_dates["okafor"] = value
+        assert teacher.launch("okafor", "quiz").status_code == browser.launch("ada", "quiz").status_code == 303
+    assert browser.assignment.due == NEXT_WEEK
 
 
 def test_a_closed_assignment_leads_to_the_students_page(browser, teacher):

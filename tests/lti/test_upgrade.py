@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 import time
-from dataclasses import asdict
+from dataclasses import asdict, replace
 
 import httpx
 import pytest
 
+from app.classroom.classes import Account
 from app.grading.people import Person
+from app.live.opening import OpenRoomRequest
+from app.live.opening import open_room as open_lesson_room
 from app.roster.resource_link import ResourceLink
 from app.settings import DAY_S
 from tests.app.classmates import LESSON, SCENARIO, act, person
@@ -16,13 +19,21 @@ from tests.app.homework import work
 from tests.app.line import NO_CERTIFICATES
 from tests.app.waiting import wait_until
 from tests.lti.school import DEPLOYMENT
-from tests.lti.students import course_api, launch, open_room, wait_for_score, wait_until_sent
+from tests.lti.students import ELECTION, course_api, launch, open_room, wait_for_score, wait_until_sent
 
 DUE = int(time.time()) + DAY_S
 
 
-def store_linked_homework(served, school):
-    """Write the records of release 736d5e8 for a link on which Ada has 2 of 15 points. Return her report's path."""
+async def open_room_for_class(context):
+    wanted = OpenRoomRequest(lesson=LESSON, scenario=SCENARIO)
+    return await open_lesson_room(wanted, context.catalogue, context.settings, context.metrics, context.workers)
+
+
+def store_linked_work(served, school):
+    """Write what 736d5e8 stored for a running class, and for homework on which Ada has 2 of 15 points.
+
+    Return the path of her report.
+    """
     wait_until(lambda: served.server.started)
     context = served.context
     link = ResourceLink(context.lti.platforms.all[0].id, DEPLOYMENT, school.context, "week-3")
@@ -39,13 +50,19 @@ def store_linked_homework(served, school):
     served.run(homework.log.write("serviced", services=services))
     served.run(homework.log.write("scored", member=member.id, given=2, possible=15))
     served.run(homework.log.write("told", member=member.id, trouble=""))
+    room = served.run(open_room_for_class(context))
+    session = served.run(context.classes.open("Tuesday", "Dr. Okafor", room, LESSON, SCENARIO)).session
+    served.run(
+        session.log.write("opened", code=session.state.code, title="Tuesday", place=asdict(replace(link, link="live")))
+    )
+    served.run(context.classes.admit(session, Account("ben", people[1]), "learner"))
     signature = context.signer.sign(f"orbital lti report\n{homework.state.id} {member.id}".encode())[:32]
     return f"/lti/report/{homework.state.id}/{member.id}/{signature}"
 
 
 @pytest.mark.slow
 def test_linked_homework_of_an_earlier_version_moves_into_a_course(served, serve, school):
-    report = store_linked_homework(served, school)
+    report = store_linked_work(served, school)
     served.stop()
     upgraded = serve(data_dir=served.context.settings.data_dir)
     school.register(upgraded.http)
@@ -56,13 +73,17 @@ def test_linked_homework_of_an_earlier_version_moves_into_a_course(served, serve
 
     teacher = launch(upgraded, school, "okafor", "week-3")
     gradebook = teacher.ask("GET", f"{course_api(upgraded)}/gradebook")
-    (assignment,) = gradebook["assignments"]
+    assignment, lecture = gradebook["assignments"]
     # The instructor had set the date and the penalty in the lab, and the link has neither.
     assert (assignment["due"], assignment["late_per_day"], assignment["possible"]) == (DUE, 10, 15)
     points = {row["name"]: row["cells"][0]["points"] for row in gradebook["students"]}
     assert points == {"Ada Lovelace": 2, "Ben Stone": None}
     assert school.scores == []
 
+    school.link("live", "Tuesday", {**ELECTION, "opens": "class"})
+    ben = launch(upgraded, school, "ben", "live")
+    assert ben.ask("GET", f"/api/classes/{lecture['target']}")
+    assert [each.name for each in upgraded.context.classes.find(lecture["target"]).state.students] == ["Ben Stone"]
     launch(upgraded, school, "ben", "week-3")
     line = open_room(upgraded, launch(upgraded, school, "ada", "week-3"))
     for server in ("S1", "S2", "S3"):

@@ -71,7 +71,7 @@ def status_router(context: Context) -> APIRouter:
             edited = link.edited or {}
             if (content := parse_content(edited, context.catalogue)) is not None:
                 linked = LinkedAssignments(context.courses, course, connection, context.catalogue)
-                await linked.create(link, content, edited["title"])
+                await linked.switch(link, content, edited["title"])
         return respond_with_status(course)
 
     @router.post("/assignments/{assignment}/platform/dismiss")

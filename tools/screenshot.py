@@ -251,6 +251,37 @@ def course_student(site: Site, path: Path) -> None:
     student.screenshot(path=path)
 
 
+def writing_material(site: Site, path: Path) -> None:
+    """Show the editor with a question whose marked answer is not the one that comes true."""
+    page = site.new_instructor(height=900)
+    page.set_viewport_size({"width": 1440, "height": 900})
+    ends = int(time.time()) + 90 * DAY_S
+    course = (
+        f"/courses/{site.post(page, '/api/courses', title='Distributed Systems', owner='Instructor', ends=ends)['id']}"
+    )
+    material = site.post(page, f"/api{course}/material")["id"]
+    buttons = [
+        {"label": "Elect S1", "script": "timeout S1", "wait_ms": 4_000},
+        {"label": "Crash S4 and S5", "script": "crash S4; crash S5", "wait_ms": 0},
+        {"label": "Write x = 1", "script": "client c1 put x 1", "wait_ms": 5_000},
+    ]
+    options = [
+        {"text": "Yes", "condition": "committed.x = 1", "feedback": "Three of five servers are a majority (§5.3)."},
+        {"text": "No", "condition": "otherwise", "feedback": "A leader does not wait for every server."},
+    ]
+    question = {"prompt": "Will the write x = 1 commit?", "is_fixed": False, "answer": 1, "options": options}
+    text = "Two of the five servers will crash before a client writes."
+    step = {"title": "Two down", "text": text, "buttons": buttons, "goals": [], "question": question}
+    content = {"title": "Is a majority enough?", "summary": "", "setup": CLUSTER, "steps": [step]}
+    body = {"base": material, "version": "1", "content": content}
+    page.request.put(f"/api{course}/material/{material}", data=body, headers={"Origin": site.url})
+    page.goto(f"{course}/material/{material}")
+    page.frame_locator("iframe").get_by_role("radio", name="Yes").wait_for()
+    page.get_by_role("group", name="Question").evaluate("node => node.scrollIntoView()")
+    page.wait_for_timeout(ANIMATION_MS)
+    page.screenshot(path=path)
+
+
 def answer(student: Page, option: str) -> None:
     """Answer the open question."""
     student.get_by_role("radio", name=option).check()
@@ -265,6 +296,7 @@ SCREENSHOTS: Final[Mapping[str, Callable[[Site, Path], None]]] = {
     "homework": homework,
     "course": course,
     "course-student": course_student,
+    "writing-material": writing_material,
 }
 
 

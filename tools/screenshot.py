@@ -248,7 +248,7 @@ def course_student(site: Site, path: Path) -> None:
     student = teach_course(site)[1]
     student.set_viewport_size({"width": 900, "height": 780})
     student.get_by_text("points so far").wait_for()
-    student.screenshot(path=path)
+    student.screenshot(path=path, full_page=True)
 
 
 def writing_material(site: Site, path: Path) -> None:

@@ -18,11 +18,12 @@ export const courseCrumbs = (id, forStaff) => (id ? [{ title: words.course, href
  * @param {string|null} id @param {boolean} forStaff
  */
 export function linkToCourse(id, forStaff) {
-  const nav = document.querySelector(".mainnav");
-  if (!id || !nav || nav.querySelector(".to-course")) return;
+  const brand = document.querySelector(".topbar .brand");
+  if (!id || !brand || document.querySelector(".to-course")) return;
   const href = courseUrl(id, forStaff);
-  nav.replaceChildren(el("a", { class: "to-course", href }, icon("chevl"), words.toCourse));
-  document.querySelector("a.brand")?.setAttribute("href", href);
+  document.querySelector(".mainnav")?.remove();
+  brand.after(el("nav", { class: "mainnav", "aria-label": words.course }, el("a", { class: "to-course", href }, icon("chevl"), words.toCourse)));
+  if (brand instanceof HTMLAnchorElement) brand.href = href;
 }
 
 /** Enter a course's class or homework through the student's page, which first asks who they are if it does not know. @param {string} id @param {string} target */

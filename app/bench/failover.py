@@ -31,7 +31,7 @@ class Server:
     def __init__(self, stack: ExitStack, database: str) -> None:
         folder = stack.enter_context(TemporaryDirectory())
         options = ("--port", "0", "--database", database, "--data-dir", folder, "--log-level", "error")
-        command = [Path(sys.executable).with_name("orbital-raft"), "serve", *options]
+        command = [str(Path(sys.executable).with_name("orbital-raft")), "serve", *options]
         self.process = stack.enter_context(subprocess.Popen(command, stdout=subprocess.PIPE, text=True))  # noqa: S603
         stack.callback(self.process.kill)
         self.url = self.read_word()
@@ -42,7 +42,7 @@ class Server:
         words = self.process.stdout.readline().split() if self.process.stdout is not None else []
         if not words:
             sys.exit("orbital-raft: the server did not start")
-        return words[4]
+        return str(words[4])
 
 
 def main() -> None:

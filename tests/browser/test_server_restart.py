@@ -8,8 +8,11 @@ from pathlib import Path
 
 from playwright.sync_api import Page, expect
 
+from app.settings import Settings
+from tests.app.waiting import wait_until
 from tests.browser.conftest import NewContext, Restarted, Watch
 from tests.browser.lab import DROPPED, Lab, open_after_election
+from tests.cluster.servers import two_servers
 
 
 def reconnected(lab: Lab) -> None:
@@ -71,6 +74,23 @@ def test_an_open_lab_continues_after_a_restart(new_context: NewContext, restarte
     assert other.leader(above=leader.term) == successor
 
     dies_while_time_runs(one, restarted)
+    watch.errors[:] = [said for said in watch.errors if not DROPPED.search(said)]
+
+
+def test_an_open_lab_continues_through_a_rolling_restart(
+    page: Page, database: str, tmp_path: Path, watch: Watch
+) -> None:
+    with two_servers(Settings(data_dir=tmp_path / "data", port=0, database=database)) as served:
+        lab = Lab(page).open(f"{served.http}/lab")
+        for number in range(2):
+            served.restart(number)
+            wait_until(lambda: any(room.viewers for each in served.contexts for room in each.rooms._rooms.values()))
+            reconnected(lab)
+            page.keyboard.press(str(number + 1))
+            page.keyboard.press("c")
+            expect(lab.server(f"S{number + 1}")).to_have_accessible_name(re.compile(", down, "))
+        expect(lab.server("S1")).to_have_accessible_name(re.compile(", down, "))
+        page.goto("about:blank")
     watch.errors[:] = [said for said in watch.errors if not DROPPED.search(said)]
 
 

@@ -52,6 +52,12 @@ class Balanced(Served):
         (rooms,) = [each.server.context.rooms for each in self.servers if each.server.context.rooms.is_awake(identity)]
         return rooms.find(identity)
 
+    def restart(self, number):
+        """Stop one server, and start another on its port."""
+        old = self.servers[number]
+        old.stop()
+        self.servers[number] = start_in_thread(old.context.settings.model_copy(update={"port": old.port}))
+
     def stop(self):
         self.lines.close()
         for each in self.servers:
@@ -61,6 +67,15 @@ class Balanced(Served):
             assert not each.thread.is_alive(), "the server did not stop"
 
 
+def start_in_thread(settings):
+    # A lease must not expire because the machine is busy.
+    settings = settings.model_copy(update={"lease_seconds": PATIENCE_S})
+    server, listener = ClusterServer(settings), listen(settings)
+    thread = threading.Thread(target=server.run, args=([listener, server.peer_listener],), daemon=True)
+    thread.start()
+    return Served(listener.getsockname()[1], server.context, server, thread)
+
+
 @contextmanager
 def two_servers(settings):
     """Run two servers, each with a data folder of its own, behind nginx."""
@@ -68,13 +83,8 @@ def two_servers(settings):
     instructor_key = create_keys(settings.database, folder / "0")
     servers = []
     for number in range(2):
-        # A lease must not expire because the machine is busy.
-        own = settings.model_copy(update={"data_dir": folder / str(number), "lease_seconds": PATIENCE_S})
-        server, listener = ClusterServer(own), listen(own)
-        server.context.classes.instructor.fresh = instructor_key
-        thread = threading.Thread(target=server.run, args=([listener, server.peer_listener],), daemon=True)
-        thread.start()
-        servers.append(Served(listener.getsockname()[1], server.context, server, thread))
+        servers.append(start_in_thread(settings.model_copy(update={"data_dir": folder / str(number)})))
+        servers[-1].context.classes.instructor.fresh = instructor_key
     balanced = Balanced(0, servers)
     with ExitStack() as stack:
         stack.callback(balanced.stop)

@@ -11,6 +11,7 @@ from app.cluster.forwarding import HEADER
 from tests.app.classmates import instructor, presenter
 from tests.app.homework import begin, enter, hand_in, set_homework, work
 from tests.app.line import NO_CERTIFICATES
+from tests.app.waiting import wait_until
 from tests.courses.term import Term
 
 pytestmark = [pytest.mark.slow, pytest.mark.two_servers]
@@ -67,3 +68,17 @@ def test_port_for_other_servers_needs_a_signature(serve):
     url = f"http://{serve().servers[0].server.member.me.address}/healthz"
     for headers in ({}, {HEADER: b"W10=.0000"}):
         assert httpx.get(url, headers=headers, verify=NO_CERTIFICATES).status_code == 403
+
+
+def test_homework_of_a_stopped_server_is_adopted_and_collected_without_a_request(serve, monkeypatch):
+    monkeypatch.setattr("app.cluster.member.ADOPT_S", 0.1)
+    served = serve()
+    first, second = served.servers
+    homework = set_homework(through(instructor(served), first))
+    work(enter(begin(served, homework, "Ada"), homework))
+    first.stop()
+    wait_until(lambda: second.context.homework.sessions)
+    (session,) = second.context.homework.sessions
+    second.run(session.change({"due": 1}))
+    second.run(second.context.homework.tidy())
+    assert [bool(student.handed_in) for student in session.state.students.values()] == [True]

@@ -35,6 +35,7 @@ def meet_second_goal(line):
         act(line, f"crash {server}")
 
 
+@pytest.mark.on_two_servers
 def test_every_change_of_the_final_grade_arrives(served, school):
     teacher = launch(served, school, "okafor", "week-3")
     weights = {"problems": 0, "total": None}

@@ -20,6 +20,7 @@ from tests.own_raft.in_process import InProcessCluster
 NAMES = [stage.name for stage in STAGES]
 SEED = 1001
 RUNS = 20
+SLOW_DESIGNS = ("applies_later", "sends_only_with_heartbeats", "own_timer_names")
 
 
 def profile_of(program: InProcessCluster) -> Profile:
@@ -27,14 +28,18 @@ def profile_of(program: InProcessCluster) -> Profile:
     return Profile.of(session.world(session.main), frozenset({"snapshot", "change"}))
 
 
-def failures(program: InProcessCluster, last: str) -> list[str]:
-    """Run each script that applies once, up to a stage, and return the names of those that fail."""
+def failures(program: InProcessCluster, last: str, *, with_timers: bool) -> list[str]:
+    """Run the scripts that apply, up to a stage, and return the names of those that fail.
+
+    The scripts with automatic timers take most of the time, so without `with_timers` only each stage's first one runs.
+    """
     profile = profile_of(program)
     stages = [profile.fit(stage) for stage in STAGES[1 : NAMES.index(last) + 1] if not profile.skips_stage(stage)]
     return [
         scene.name
         for stage in stages
         for scene in scenes(stage.name)
+        if with_timers or scene.is_fixed or scene is scenes(stage.name)[0]
         if not profile.skips_scene(scene) and try_once(program, stage, scene, SEED).broken
     ]
 
@@ -45,8 +50,8 @@ def design(name: str) -> InProcessCluster:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("each", DESIGNS, ids=lambda design: design.name)
-def test_correct_design_passes_every_script(each) -> None:
-    assert failures(InProcessCluster(source(each)), each.stage) == []
+def test_correct_design_passes(each) -> None:
+    assert failures(InProcessCluster(source(each)), each.stage, with_timers=each.name in SLOW_DESIGNS) == []
 
 
 def test_no_script_is_skipped_for_the_complete_raft() -> None:

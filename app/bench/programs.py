@@ -15,7 +15,7 @@ from app.bench.measurer import cpu_seconds
 from app.own_raft.process import Timeouts
 from app.own_raft.processes import ProgramProcesses
 from app.own_raft.running import BATCH, HEALED
-from app.own_raft.trial import Program, try_schedules
+from app.own_raft.trial import Program, strategy_of, try_schedules
 from raft_core.explore.schedule import run_schedule
 from raft_core.explore.search import schedule_seed
 from raft_core.sim.players import Players
@@ -69,7 +69,10 @@ def main(text: str) -> int:
 def _steps(players: Players | None, numbers: range) -> int:
     """Run the schedules and return their total number of steps."""
     return sum(
-        run_schedule(schedule_seed(SEED, number), largest=5, converge=True, players=players).steps for number in numbers
+        run_schedule(
+            schedule_seed(SEED, number), largest=5, strategy=strategy_of(HEALED, number), converge=True, players=players
+        ).steps
+        for number in numbers
     )
 
 

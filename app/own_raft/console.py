@@ -93,6 +93,8 @@ class Console:
                 yield f"    Probably from a cause shown above: {_some(others)}."
         elif stage.name == "talk":
             yield from (f"    Some checks will be skipped: {REASONS[state]}." for state in _hidden(profile))
+            if "disk" in profile.lacks and "crashes" not in profile.lacks:
+                yield "    The program saves nothing, which persistence needs. If it has no disk, use --no-crashes."
         else:
             yield from self._pass(report)
 

@@ -28,7 +28,7 @@ REASONS: Final = {
 
 @dataclass(slots=True, frozen=True)
 class Profile:
-    """The keys of `REASONS` that apply to a program."""
+    """The keys of `REASONS` that apply to a program, and "disk" if it saves nothing, which skips no check."""
 
     lacks: frozenset[str] = frozenset()
 
@@ -38,7 +38,7 @@ class Profile:
         lacks = {"snapshot", "change"} - wants
         # A program that sends nothing hides nothing. It is unfinished, and the scripts say what to write.
         if is_known(world, "messages"):
-            lacks |= {state for state in STATE if not is_known(world, state)}
+            lacks |= {state for state in (*STATE, "disk") if not is_known(world, state)}
         return cls(frozenset(lacks))
 
     def why_not(self, needs: list[str] | tuple[str, ...]) -> str:

@@ -125,14 +125,13 @@ def scene_breaks(players: ProgramCluster, stage: Stage, scene: Scene, seeds: tup
 
 def schedules_break(players: ProgramCluster, stage: Stage, seed: int, numbers: range) -> Broken | None:
     """Return the first schedule that violates a property that the stage checks."""
-    has_both = {"snapshot", "change"} <= stage.inputs
     for number in numbers:
         players.coverage["schedules"] += 1
         outcome = run_schedule(
             schedule_seed(seed, number),
             smallest=2,
             largest=5,
-            strategy="compactions" if has_both and number % COMPACTIONS_INTERVAL == 1 else PORTFOLIO,
+            strategy=strategy_of(stage, number),
             converge=stage.faults == "healed",
             wanted=stage.judges,
             players=players,
@@ -145,6 +144,12 @@ def schedules_break(players: ProgramCluster, stage: Stage, seed: int, numbers: r
         if number % DETERMINISM_INTERVAL == 0 and (says := players.contradiction()):
             return Broken(number, Finding("program", outcome.steps, 0, (), says), outcome=outcome)
     return None
+
+
+def strategy_of(stage: Stage, number: int) -> str:
+    """Return the strategy of one of a stage's schedules."""
+    has_both = {"snapshot", "change"} <= stage.inputs
+    return "compactions" if has_both and number % COMPACTIONS_INTERVAL == 1 else PORTFOLIO
 
 
 def is_spared(stage: Stage, act: Intervention) -> bool:

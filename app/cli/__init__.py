@@ -29,6 +29,8 @@ from app.cli import (
     test_program,
     verify,
 )
+from app.cli.cluster_option import ClusterOptionError
+from app.cli.files import print_error
 from raft_core import ENGINE_VERSION
 
 COMMANDS: Final = (
@@ -73,6 +75,9 @@ def main(arguments: Sequence[str] | None = None) -> int:
         sys.stdout.flush()
     except KeyboardInterrupt:
         return INTERRUPTED
+    except ClusterOptionError as error:
+        print_error(f"orbital-raft: --cluster: {error}")
+        return BAD_INPUT
     except BrokenPipeError:
         # The reader, such as `head`, closed the pipe. Redirect stdout so that the flush at exit does not fail too.
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())

@@ -4,22 +4,23 @@ from __future__ import annotations
 
 import argparse
 import os
-import sys
 from concurrent.futures.process import BrokenProcessPool
+from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
+from app.cli.cluster_option import add_cluster_option, pool_of
 from app.cli.explore_flp import play
 from app.cli.files import print_error, tell
+from app.cli.progress import ProgressBar
 from app.memory import tune_garbage_collector
 from raft_core.units import parse_duration
 
 if TYPE_CHECKING:
-    from raft_core.explore import Found, Report
+    from raft_core.explore import Report
 
 BAD_INPUT: Final = 2
 FOUND: Final = 1
-BAR_WIDTH: Final = 30
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
@@ -39,6 +40,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     parser.add_argument("--seed", type=_seed, default=1, metavar="N", help="random seed (1)")
     parser.add_argument("--from", type=_seed, default=0, dest="first", metavar="N", help="the first schedule (0)")
     parser.add_argument("--workers", type=_workers, default=os.cpu_count() or 1, metavar="N", help="processes (all)")
+    add_cluster_option(parser)
     parser.add_argument("--strategy", default="portfolio", metavar="NAME", help="use only this strategy (all)")
     parser.add_argument("--steps", type=_count, default=200, metavar="N", help="steps of each schedule (200)")
     parser.add_argument("--out", type=Path, metavar="DIR", help="write each counterexample as a script into DIR")
@@ -71,6 +73,9 @@ def execute(args: argparse.Namespace) -> int:
         except OSError as error:
             print_error(f"orbital-raft: --out: cannot make {args.out}: {error.strerror}")
             return BAD_INPUT
+    if args.cluster is not None and (args.exhaustive or args.flp is not None):
+        print_error("orbital-raft: --exhaustive and --flp run in one process, and cannot use --cluster")
+        return BAD_INPUT
     if args.flp is not None:
         return play(args)
     if args.exhaustive:
@@ -81,18 +86,22 @@ def execute(args: argparse.Namespace) -> int:
         servers=args.servers,
         schedules=args.schedules,
         seconds=args.seconds,
-        workers=args.workers,
         steps=args.steps,
         strategy=args.strategy,
     )
     tune_garbage_collector()
     try:
-        report = search(plan, args.first, _progress if sys.stderr.isatty() else None, tune_garbage_collector)
+        with pool_of(args) as pool, ProgressBar("schedules") as bar:
+            report = search(
+                replace(plan, workers=pool.workers),
+                args.first,
+                lambda done, total, found: bar.update(done, total, ", ".join(each.property for each in found)),
+                tune_garbage_collector,
+                pool.executor,
+            )
     except BrokenProcessPool:
         print_error("orbital-raft: a worker ended unexpectedly; try --workers 1")
         return BAD_INPUT
-    if sys.stderr.isatty():
-        print(file=sys.stderr)
     return _print_report(report, args)
 
 
@@ -120,9 +129,13 @@ def _print_report(report: Report, args: argparse.Namespace) -> int:
 
 
 def _run_exhaustive(names: tuple[str, ...], args: argparse.Namespace) -> int:
-    from raft_core.explore.small_world import Bounds, explore
+    from raft_core.explore.small_world import STATES, Bounds, explore
 
-    result = explore(Bounds(servers=args.servers or 3), names, args.seconds)
+    bounds = Bounds(servers=args.servers or 3)
+    with ProgressBar("states that fit in memory,") as bar:
+        result = explore(
+            bounds, names, args.seconds, lambda states, depth: bar.update(states, STATES, f"depth {depth}")
+        )
     how = "all of them" if result.complete else "not all of them: time ran out"
     print(
         f"{result.states:,} distinct states, {how}; depth {result.depth}, {result.seconds:.1f} s, "
@@ -135,13 +148,6 @@ def _run_exhaustive(names: tuple[str, ...], args: argparse.Namespace) -> int:
     for line in result.path:
         print(f"  {line}")
     return FOUND
-
-
-def _progress(done: int, of: int, found: list[Found]) -> None:
-    filled = BAR_WIDTH * done // max(1, of)
-    bar = "#" * filled + "." * (BAR_WIDTH - filled)
-    names = ", ".join(one.property for one in found)
-    print(f"\r[{bar}] {done:,} of {of:,} {names}", end="", file=sys.stderr, flush=True)
 
 
 def _integer(text: str, lowest: int, highest: int) -> int:

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import argparse
-import sys
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from app.cli.files import FileError, check_writable, print_error, read_text, write_text
+from app.cli.progress import ProgressBar
 
 if TYPE_CHECKING:
     from raft_core.trace.read import Trace
@@ -15,7 +15,6 @@ if TYPE_CHECKING:
 DIFFERS: Final = 1
 BAD_INPUT: Final = 2
 FORMATS: Final = ("script", "jsonl", "shiviz", "tla", "mermaid", "svg", "perfetto", "html")
-BAR_WIDTH: Final = 30
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
@@ -76,22 +75,13 @@ def _page(args: argparse.Namespace, trace: Trace, text: str) -> int:
     if trace.end["position"] > LONGEST:
         steps = trace.end["position"]
         raise FileError(f"{args.trace}: a page holds at most {LONGEST:,} events; this trace has {steps:,}")
-    page, difference = page_of_trace(trace, text, Path(args.trace).name, progress_bar if sys.stderr.isatty() else None)
-    if sys.stderr.isatty():
-        print(file=sys.stderr)
+    with ProgressBar("events") as bar:
+        page, difference = page_of_trace(trace, text, Path(args.trace).name, bar.update)
     _write(args.out, page, "")
     if difference is None:
         return 0
     print_error(f"{args.trace}: differs at position {difference.position}: {difference.says}")
     return DIFFERS
-
-
-def progress_bar(done: int, of: int) -> None:
-    """Draw a terminal progress bar while a page is generated."""
-    filled = BAR_WIDTH * done // max(1, of)
-    print(
-        f"\r[{'#' * filled}{'.' * (BAR_WIDTH - filled)}] {done:,} of {of:,} events", end="", file=sys.stderr, flush=True
-    )
 
 
 def _check_name(form: str, out: str | None) -> None:

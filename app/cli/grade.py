@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import argparse
-import sys
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
+from app.cli.cluster_option import add_cluster_option, pool_of
 from app.cli.files import FileError, check_writable, print_error, read_text, write_text
 from app.cli.keys import add_key_options, key_of
+from app.cli.progress import ProgressBar
 
 if TYPE_CHECKING:
     from app.grading.assignment import Assignment
@@ -21,7 +22,6 @@ if TYPE_CHECKING:
     from app.lessons.history import LessonHistory
 
 BAD_INPUT: Final = 2
-BAR: Final = 30
 MAX_BYTES: Final = 64 * 1024 * 1024
 """The maximum size of a roster or gradebook."""
 FORMATS: Final = ("table", "json", "gradescope", "canvas-csv", "moodle-csv", "csv", "xapi", "html")
@@ -59,6 +59,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         "--tests", action="store_true", help="grade your own reports of `orbital-raft test --json`, one a student"
     )
     parser.add_argument("--workers", type=_workers, default=0, metavar="N", help="processes (all processors)")
+    add_cluster_option(parser)
     parser.set_defaults(execute=execute)
 
 
@@ -98,14 +99,12 @@ def _grade(chosen: argparse.Namespace) -> int:
         print_error(f"{name} is not a trace, so it is not graded")
     if not inventory.traces:
         raise FileError(f"no trace is in {', '.join(chosen.traces)}; traces end in .trace.jsonl")
-    shows = sys.stderr.isatty() and not chosen.tests
     if chosen.tests:
         inventory.traces, results = _reports(inventory.traces, next(iter(assignments.values())))
     else:
         grader = Grader(assignments, key, chosen.lesson, detailed=chosen.form == "html")
-        results = grade_all(grader, inventory.traces, chosen.workers, _progress if shows else None)
-    if shows:
-        print(file=sys.stderr)
+        with pool_of(chosen) as pool, ProgressBar("traces") as bar:
+            results = grade_all(grader, inventory.traces, pool.workers, bar.update, pool.executor)
     owned = owners_of(inventory, results, roster, gradebook)
     naming = Naming(chosen.names, {**roster, **owned.people}, key)
     book = book_of(owned.traces, assignments, owned.presented, owned.notes)
@@ -210,6 +209,8 @@ def _check_options(chosen: argparse.Namespace) -> None:
         raise FileError("--gradebook is filled in with --format canvas-csv")
     if chosen.tests and (chosen.replays or chosen.lesson is not None):
         raise FileError("--tests grades reports, which have no lesson and no replay")
+    if chosen.tests and chosen.cluster is not None:
+        raise FileError("--tests only reads reports, and needs no --cluster")
     if chosen.replays and (chosen.form != "html" or chosen.out is None):
         raise FileError("--replays go beside the pages of --format html, into the folder of --out")
     if chosen.form not in PER_STUDENT_FORMATS:
@@ -299,12 +300,6 @@ def _text(path: Path) -> str:
         return read_text(str(path), MAX_BYTES)
     except FileError as error:
         raise FileError(str(error).replace("as UTF-8", "as UTF-8 (in Excel: CSV UTF-8)")) from None
-
-
-def _progress(done: int, of: int) -> None:
-    filled = BAR * done // max(1, of)
-    bar = "#" * filled + "." * (BAR - filled)
-    print(f"\r[{bar}] {done:,} of {of:,} traces", end="", file=sys.stderr, flush=True)
 
 
 def _workers(text: str) -> int:

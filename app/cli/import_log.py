@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import argparse
-import sys
 from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from app.cli.files import FileError, check_writable, print_error, read_text, tell, write_text
+from app.cli.progress import ProgressBar
 
 if TYPE_CHECKING:
     from raft_core.observe.observation import LogFile
@@ -120,16 +120,14 @@ def _runs(count: int) -> str:
 
 def _write(args: argparse.Namespace, file: LogFile, runs: dict[int, Observed]) -> None:
     """Write the page for the first run with a violation, or else for the first run. Raises FileError."""
-    from app.cli.export import progress_bar
     from app.offline.imported_log import page_of_run
     from raft_core.observe.verdict import reading_notes
 
     number = next((number for number, run in runs.items() if run.findings), min(runs))
     name = ", ".join("stdin" if each == STDIN else Path(each).name for each in args.log)
     notes = reading_notes(file)
-    page, _ = page_of_run(file.runs[number - 1], name, progress_bar if sys.stderr.isatty() else None, notes=notes)
-    if sys.stderr.isatty():
-        print(file=sys.stderr)
+    with ProgressBar("events") as bar:
+        page, _ = page_of_run(file.runs[number - 1], name, bar.update, notes=notes)
     write_text(args.out, page)
     for note in notes if not args.check else ():
         print_error(note)

@@ -11,9 +11,12 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
+from app.cli.cluster_option import add_cluster_option, pool_of
 from app.cli.files import FileError, check_writable, not_started, print_error, read_bytes, write_text
 
 if TYPE_CHECKING:
+    from concurrent.futures import Executor
+
     from app.own_raft.running import Plan, StageReport
     from app.own_raft.stage import Stage
     from app.own_raft.verdict import Check
@@ -48,6 +51,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         "--schedules", type=_count, default=DEFAULT_SCHEDULES, metavar="N", help="schedules of faults a stage (300)"
     )
     parser.add_argument("--workers", type=_count, default=os.cpu_count() or 1, metavar="N", help="processes (all)")
+    add_cluster_option(parser)
     parser.add_argument("--json", metavar="OUT", help="write the report as JSON")
     parser.add_argument("--out", type=Path, metavar="DIR", help="write each counterexample into DIR, as script and log")
     parser.add_argument("--replay", metavar="SCRIPT", help="instead, play one script and tell it line by line")
@@ -59,6 +63,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
 def execute(args: argparse.Namespace) -> int:
     """Run the stages and return the exit code."""
     from app.own_raft.process import Timeouts
+    from app.own_raft.remote import ProgramFiles
     from app.own_raft.report import document
     from app.own_raft.running import Plan
     from app.own_raft.selection import SelectionError, select
@@ -78,7 +83,8 @@ def execute(args: argparse.Namespace) -> int:
         check_writable(args.json)
         if args.out is not None:
             args.out.mkdir(parents=True, exist_ok=True)
-        reports = _run(plan, args.out)
+        with pool_of(args, ProgramFiles.of(program.command).find_problem if args.cluster else None) as pool:
+            reports = _run(plan, args.out, pool.executor)
         if args.json is not None:
             report = document(program.command, args.seed, reports)
             write_text(args.json, json.dumps(report, ensure_ascii=False, indent=1))
@@ -91,7 +97,7 @@ def execute(args: argparse.Namespace) -> int:
     return FAILED if any(report.state == "failed" for report in reports) else 0
 
 
-def _run(plan: Plan, out: Path | None) -> list[StageReport]:
+def _run(plan: Plan, out: Path | None, executor: Executor | None) -> list[StageReport]:
     """Run the stages, and print each failure and each stage's result as soon as it is known."""
     from app.own_raft.console import Console
     from app.own_raft.earlier_failures import EarlierFailures
@@ -112,7 +118,7 @@ def _run(plan: Plan, out: Path | None) -> list[StageReport]:
                 write_text(str(path.with_suffix(".jsonl")), check.log)
         show(console.failure(stage, check))
 
-    runner = StageRunner(plan, progress.start, fails, EarlierFailures.of(plan.program.command, plan.seed))
+    runner = StageRunner(plan, progress.start, fails, EarlierFailures.of(plan.program.command, plan.seed), executor)
     reports = []
     for report in runner.stages():
         reports.append(report)

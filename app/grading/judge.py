@@ -37,8 +37,18 @@ class Grader:
     only: str | None = None
     detailed: bool = False
 
-    def grade(self, file: str, content: bytes) -> Result:
-        """Grade the contents of a file. Invalid content produces a result, not an exception."""
+    def signature_of(self, content: bytes) -> Signature:
+        """Check a file's signature, so that a grader without the key can grade it."""
+        try:
+            return check_signature(text_of(content).encode(), self.key)
+        except TextError:
+            return "none"
+
+    def grade(self, file: str, content: bytes, signature: Signature | None = None) -> Result:
+        """Grade the contents of a file. Invalid content produces a result, not an exception.
+
+        `signature` is the result of `signature_of`, if that has been called already.
+        """
         try:
             text = text_of(content)
         except TextError as error:
@@ -49,7 +59,7 @@ class Grader:
             trace = read_trace(text)
         except TraceError as error:
             return _unreadable(file, content, error.message)
-        return self._grade(trace, _header(file, trace, check_signature(content, self.key)))
+        return self._grade(trace, _header(file, trace, signature or check_signature(content, self.key)))
 
     def _grade(self, trace: Trace, result: Result) -> Result:
         lesson = trace.header.lesson.partition("/")[0]

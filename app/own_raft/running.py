@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
-from concurrent.futures import ProcessPoolExecutor
+from concurrent.futures import Executor, ProcessPoolExecutor
 from contextlib import ExitStack
 from dataclasses import dataclass, field, replace
 from multiprocessing import get_context
@@ -15,6 +15,7 @@ from app.own_raft.earlier_failures import EarlierFailures
 from app.own_raft.process import Timeouts
 from app.own_raft.processes import ProgramProcesses
 from app.own_raft.profile import Profile
+from app.own_raft.remote import in_current_folder
 from app.own_raft.stage import SCHEDULES, SEEDS, STAGES, Scene, Stage, scenes
 from app.own_raft.talk import interview
 from app.own_raft.trial import Broken, Program, Tried, seed_of, try_once, try_scene, try_schedules
@@ -72,7 +73,7 @@ class StageRunner:
 
     `begins` is called at the start of each check, and `fails` with each failure as soon as it is found. The first one
     may belong to any stage, and may be passed again in its turn. The reports depend neither on the `earlier` failures
-    nor on the number of workers, unless the run stops.
+    nor on the number of workers, unless the run stops. An `executor` replaces the pool of worker processes.
     """
 
     def __init__(
@@ -81,6 +82,7 @@ class StageRunner:
         begins: Callable[[Stage, str], None] | None = None,
         fails: Callable[[Stage, Check], None] | None = None,
         earlier: EarlierFailures | None = None,
+        executor: Executor | None = None,
     ) -> None:
         self.profile = Profile()
         self._plan = plan
@@ -89,7 +91,8 @@ class StageRunner:
         self._earlier = earlier or EarlierFailures()
         self._program = plan.program
         self._resources = ExitStack()
-        self._pool: ProcessPoolExecutor | None = None
+        self._pool = executor
+        self._is_remote = executor is not None
         self._running: ProgramProcesses | None = None
         self._causes: set[str] = set()
         self._fatal: tuple[str, Check] | None = None
@@ -246,8 +249,9 @@ class StageRunner:
 
     def _first_failure(self, work: Callable[..., Tried], parts: Sequence[tuple[object, ...]]) -> Tried:
         """Run tasks and return the first failure in task order, regardless of which worker finishes first."""
-        is_parallel = self._plan.workers > 1 and len(parts) > 1
-        futures = [self._workers.submit(work, self._program, *part) for part in parts] if is_parallel else []
+        is_parallel = (self._is_remote or self._plan.workers > 1) and len(parts) > 1
+        program = in_current_folder(self._program) if self._is_remote else self._program
+        futures = [self._workers.submit(work, program, *part) for part in parts] if is_parallel else []
         results = (future.result() for future in futures) if futures else (work(self._program, *p) for p in parts)
         coverage: Counter[str] = Counter()
         for tried in results:
@@ -308,7 +312,7 @@ class StageRunner:
         return self._running
 
     @property
-    def _workers(self) -> ProcessPoolExecutor:
+    def _workers(self) -> Executor:
         if self._pool is None:
             context = get_context("spawn")
             self._pool = ProcessPoolExecutor(self._plan.workers, mp_context=context, initializer=tune_garbage_collector)

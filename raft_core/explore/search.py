@@ -6,7 +6,7 @@ search can resume where another stopped.
 
 import time
 from collections.abc import Callable, Iterator
-from concurrent.futures import Future, ProcessPoolExecutor
+from concurrent.futures import Executor, Future, ProcessPoolExecutor
 from dataclasses import dataclass, field, replace
 from multiprocessing import get_context
 from typing import Final
@@ -106,14 +106,21 @@ def schedule_seed(seed: int, number: int) -> int:
     return seed * SEED_STRIDE + number
 
 
-def search(plan: Plan, first: int = 0, tell: Progress | None = None, begin: Callable[[], None] | None = None) -> Report:
+def search(
+    plan: Plan,
+    first: int = 0,
+    tell: Progress | None = None,
+    begin: Callable[[], None] | None = None,
+    executor: Executor | None = None,
+) -> Report:
     """Run a plan's schedules, starting with number `first`.
 
-    `begin` initializes each worker. Raises RuntimeError if a worker dies.
+    `begin` initializes each worker process. With an `executor`, no processes are started, and `plan.workers` should be
+    its number of workers. Raises RuntimeError if a worker dies.
     """
     report = Report(plan, first)
     began = time.monotonic()
-    for batch in _batches(plan, first, began, begin):
+    for batch in _batches(plan, first, began, begin, executor):
         report.schedules = batch.first + batch.count
         report.steps += batch.steps
         for number, outcome in batch.broken:
@@ -180,19 +187,21 @@ def _is_enough(report: Report) -> bool:
     return any(found.interventions <= SHORT or report.schedules > 2 * found.first + FURTHER for found in wanted)
 
 
-def _batches(plan: Plan, first: int, began: float, begin: Callable[[], None] | None) -> Iterator[Batch]:
+def _batches(
+    plan: Plan, first: int, began: float, begin: Callable[[], None] | None, executor: Executor | None
+) -> Iterator[Batch]:
     """Yield a plan's batches in order as they finish."""
     starts = range(first, first + plan.schedules, BATCH)
     sizes = {start: min(BATCH, first + plan.schedules - start) for start in starts}
-    if plan.workers <= 1:
+    if executor is None and plan.workers <= 1:
         for start in starts:
             if plan.seconds is not None and time.monotonic() - began >= plan.seconds:
                 return
             yield run_batch(plan, start, sizes[start])
         return
-    pool = ProcessPoolExecutor(plan.workers, mp_context=get_context("spawn"), initializer=begin)
+    pool = executor or ProcessPoolExecutor(plan.workers, mp_context=get_context("spawn"), initializer=begin)
+    pending: list[Future[Batch]] = []
     try:
-        pending: list[Future[Batch]] = []
         todo = list(starts)
         while todo or pending:
             while todo and len(pending) < 2 * plan.workers:
@@ -204,4 +213,7 @@ def _batches(plan: Plan, first: int, began: float, begin: Callable[[], None] | N
             if pending:
                 yield pending.pop(0).result()
     finally:
-        pool.shutdown(wait=True, cancel_futures=True)
+        for future in pending:
+            future.cancel()
+        if executor is None:
+            pool.shutdown(wait=True)

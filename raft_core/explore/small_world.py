@@ -7,6 +7,7 @@ flight, and history of leaders, votes and commits.
 
 import time
 from collections import deque
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Final, TypeAlias
 
@@ -30,6 +31,7 @@ from raft_core.sim.settings import Scenario, Settings
 from raft_core.sim.step import Cause, Step, arrive, begin, finish
 from raft_core.sim.world import World
 
+PROGRESS_INTERVAL: Final = 1_000
 STATES: Final = 500_000
 """The maximum number of stored states."""
 
@@ -76,10 +78,15 @@ class Exhausted:
     path: list[str] = field(default_factory=list)
 
 
-def explore(bounds: Bounds, variant: tuple[str, ...] = (), seconds: float | None = None) -> Exhausted:
+def explore(
+    bounds: Bounds,
+    variant: tuple[str, ...] = (),
+    seconds: float | None = None,
+    tell: Callable[[int, int], None] | None = None,
+) -> Exhausted:
     """Search until a violation is found, all states are visited, or time runs out.
 
-    Raises ValueError for an unknown variant.
+    `tell` regularly receives the number of states and the depth so far. Raises ValueError for an unknown variant.
     """
     settings = Settings(network="manual", timers="manual", fsync=(0, 0), noop=False, max_inflight=1, variant=variant)
     scenario = Scenario(tuple(range(1, bounds.servers + 1)), settings=settings)
@@ -105,6 +112,8 @@ def explore(bounds: Bounds, variant: tuple[str, ...] = (), seconds: float | None
             if mark not in seen:
                 seen.add(mark)
                 queue.append((after, depth + 1))
+                if tell is not None and len(seen) % PROGRESS_INTERVAL == 0:
+                    tell(len(seen), depth)
     result.states = len(seen)
     result.seconds = time.monotonic() - began
     return result

@@ -6,9 +6,10 @@ import re
 from typing import Final
 
 import pytest
-from playwright.sync_api import FrameLocator, Page, expect
+from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import LIMIT_S, NewContext, Server
+from tests.browser.axe import violations
+from tests.browser.conftest import LIMIT_S, NewContext, Server, Watch
 from tests.browser.course_pages import StaffPage, StudentPage
 from tests.browser.course_states import create_course
 from tests.browser.states import Visitor
@@ -45,6 +46,7 @@ def write(page: Page) -> None:
     expect(page.get_by_text("Students who answer “No” will be marked wrong")).to_be_visible()
     expect(page.get_by_text("6 problems to fix")).to_be_visible()
     expect(page.get_by_label("Heading")).to_have_accessible_description("Fill this in.")
+    assert violations(page) == []
     page.get_by_role("button", name="Publish").click()
     expect(page.get_by_text("This cannot be published yet")).to_be_visible()
     expect(page.get_by_label("Title", exact=True)).to_be_focused()
@@ -58,8 +60,8 @@ def write(page: Page) -> None:
     page.get_by_label("Feedback").last.fill("A leader does not wait for every server.")
 
 
-def answer_and_press_buttons(lab: Page | FrameLocator) -> None:
-    lesson = lab.locator("#lesson")
+def answer_and_press_buttons(page: Page) -> None:
+    lesson = page.locator("#lesson")
     expect(lesson).to_contain_text(TEXT)
     lesson.get_by_role("radio", name="Yes").check()
     lesson.get_by_role("button", name="Lock in answer").click()
@@ -69,7 +71,7 @@ def answer_and_press_buttons(lab: Page | FrameLocator) -> None:
 
 
 @pytest.mark.timeout(2 * LIMIT_S)
-def test_material_from_the_lab_to_a_grade(page: Page, new_context: NewContext, server: Server) -> None:
+def test_material_from_the_lab_to_a_grade(page: Page, new_context: NewContext, server: Server, watch: Watch) -> None:
     course = create_course(Visitor(page, server), projects=0)
     page.goto(f"{server.url}/courses/{course}")
     staff = StaffPage(page)
@@ -77,6 +79,7 @@ def test_material_from_the_lab_to_a_grade(page: Page, new_context: NewContext, s
     staff.press("Write new material")
     play(page)
     write(page)
+    assert "422" in watch.errors.pop(), "the browser logs the refused publication"
 
     # The last changes have not been sent yet.
     page.on("dialog", lambda dialog: dialog.accept())

@@ -14,7 +14,7 @@ from app.live.directives import run_directive
 from raft_core.script import parse
 from tests.app.classmates import person, vote
 from tests.courses.material import Author, draft
-from tests.courses.term import Term
+from tests.courses.term import Term, seat_in
 
 pytestmark = pytest.mark.slow
 KINDS = Path(__file__).parents[1] / "lessons" / "kinds"
@@ -68,6 +68,25 @@ async def press_buttons(room):
     async with room.writing():
         for action in parse(room.guide.scenario.setup + room.guide.scenario.solution, "script").doings:
             await run_directive(room, room.branch, action)
+
+
+def test_a_lecture_grades_the_votes_on_a_fixed_answer(term):
+    content = draft()
+    content["steps"][0]["question"] |= {"is_fixed": True, "answer": 1}
+    lecture = assign(term, Author(term).save(content).publish()["lesson"], "lecture")
+    path = term.present(term.owner, lecture)
+    seat = term.owner.ask("POST", f"{path}/return", {})["seat"]
+    lead = term.owner.enter(seat)
+    lead.until("question")
+    for name, choice in (("Ada Lovelace", "b"), ("Ben Stone", "a")):
+        student = term.join(name)
+        student.ask("POST", f"{term.mine(lecture)}/open", {})
+        vote(seat_in(student, path), choice, "question-1")
+    vote(lead, "b", "question-1")
+    term.served.run(press_buttons(term.served.context.rooms.admit(seat["room"], seat["key"])[0]))
+    term.owner.ask("POST", f"{path}/end", {})
+    term.tick()
+    assert list(term.column().values())[:2] == [10, 0]
 
 
 def test_material_stays_in_its_course_and_is_deleted_with_it(term):

@@ -53,6 +53,12 @@ export class LabFrame {
     this.node.replaceChildren(frame);
   }
 
+  close() {
+    this.#release();
+    this.source = this.#frame = null;
+    this.node.replaceChildren();
+  }
+
   #release() {
     const { seat } = this;
     if (seat) releaseRoom(seat);

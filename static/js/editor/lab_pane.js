@@ -104,6 +104,7 @@ export class LabPane {
       const step = draft.steps[continues ? draft.steps.length - 1 : 0];
       [draft.setup, step.buttons] = [setup, [...step.buttons, ...buttons].slice(0, MAX_BUTTONS)];
       this.#isPlaying = false;
+      this.#play.close();
       this.#draw();
       this.#onRecorded();
     };

@@ -84,7 +84,7 @@ export function questionFields(editing, step, number) {
   }
   return fieldset(
     words.question,
-    el("div", { class: "editor-item plain" }, textField(editing, prefix, question, "prompt", words.questionHint, { rows: 2 }), removeButton(words.removeQuestion, remove)),
+    el("div", { class: "editor-item plain" }, textField(editing, prefix, question, "prompt", words.prompt, { rows: 2 }), hint, removeButton(words.removeQuestion, remove)),
     field(words.judged, judge),
     problemsAt(`${prefix}answer`),
     ...question.options.map((_, at) => optionFields(editing, question, number, at)),

@@ -1,6 +1,6 @@
 // Text of the list of a course's material, and of the editor.
 
-import { t } from "./translate.js";
+import { t, tc } from "./translate.js";
 
 export const material = {
   title: t("Material"),
@@ -50,7 +50,7 @@ export const lab = {
 export const form = {
   title: t("Title"),
   summary: t("Summary (optional)"),
-  step: (/** @type {number} */ n) => t("Step {n}", { n }),
+  step: (/** @type {number} */ n) => tc("editor", "Step {n}", { n }),
   stepTitle: t("Heading"),
   text: t("What students read"),
   addStep: t("Add a step"),
@@ -77,6 +77,7 @@ export const form = {
   happens: (/** @type {string} */ title) => t("{title} (true in this run)", { title }),
   question: t("Question"),
   questionHint: t("Students answer it before they press this step's buttons."),
+  prompt: t("What you ask"),
   fixedQuestion: t("My own question, with a fixed answer"),
   removeQuestion: t("Remove the question"),
   judged: t("Who decides"),

@@ -13,7 +13,7 @@ from app.lessons.answers import Answer
 from app.lessons.deciding_condition import deciding_condition
 from app.lessons.designing import WHO, apply_design, plan_of, rest_of
 from app.lessons.document import asked_questions, feedback, goals_document, lesson_document, question_document
-from app.lessons.question import FALLS
+from app.lessons.question import FALLS, Prediction
 from app.wire.server import Decided, Goal, Goals
 from app.wire.server import Question as QuestionFrame
 from raft_core.script import View
@@ -234,7 +234,9 @@ class Guide:
 
 
 def _ran_out_of_time(answer: Answer) -> bool:
-    """Return whether a design failed by timeout, in which case no particular step caused the failure."""
+    """Return whether a question was decided by the clock, in which case no particular step caused the outcome."""
+    if isinstance(answer.question, Prediction):
+        return answer.question.wait_us is not None
     return isinstance(answer.question, Design) and answer.came_true == FALLS and answer.question.falls is None
 
 

@@ -25,6 +25,7 @@ FAILED: Final = 1
 BAD_INPUT: Final = 2
 DEFAULT_SEED: Final = 1
 DEFAULT_SCHEDULES: Final = 300
+MIT: Final = "--mit-6.5840"
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
@@ -55,13 +56,15 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     parser.add_argument("--json", metavar="OUT", help="write the report as JSON")
     parser.add_argument("--out", type=Path, metavar="DIR", help="write each counterexample into DIR, as script and log")
     parser.add_argument("--replay", metavar="SCRIPT", help="instead, play one script and tell it line by line")
-    parser.add_argument("program", metavar="PROGRAM", help="your program")
+    parser.add_argument(MIT, dest="mit", metavar="FOLDER", help="instead of PROGRAM, a solution of MIT's Raft lab")
+    parser.add_argument("program", metavar="PROGRAM", nargs="?", help="your program")
     parser.add_argument("arguments", metavar="ARG", nargs=argparse.REMAINDER, help="what it is started with")
     parser.set_defaults(execute=execute)
 
 
 def execute(args: argparse.Namespace) -> int:
     """Run the stages and return the exit code."""
+    from app.own_raft.mit.errors import BuildError
     from app.own_raft.process import Timeouts
     from app.own_raft.remote import ProgramFiles
     from app.own_raft.report import document
@@ -69,12 +72,16 @@ def execute(args: argparse.Namespace) -> int:
     from app.own_raft.selection import SelectionError, select
     from app.own_raft.trial import Program
 
+    if (args.program is None) == (args.mit is None):
+        print_error(f"orbital-raft: name either a PROGRAM or {MIT} FOLDER")
+        return BAD_INPUT
+    named = (args.program, *args.arguments) if args.mit is None else (MIT, args.mit)
     try:
         stages, check = select(args.stage, args.only, args.check)
-    except SelectionError as error:
+        program = Program(named if args.mit is None else _build(Path(args.mit)), Timeouts())
+    except (SelectionError, BuildError) as error:
         print_error(f"orbital-raft: {error}")
         return BAD_INPUT
-    program = Program((args.program, *args.arguments), Timeouts())
     crashes, stops = not args.no_crashes, not args.keep_going
     plan = Plan(program, stages, args.seed, args.schedules, args.workers, check=check, crashes=crashes, stops=stops)
     if args.replay is not None:
@@ -84,26 +91,35 @@ def execute(args: argparse.Namespace) -> int:
         if args.out is not None:
             args.out.mkdir(parents=True, exist_ok=True)
         with pool_of(args, ProgramFiles.of(program.command).find_problem if args.cluster else None) as pool:
-            reports = _run(plan, args.out, pool.executor)
+            reports = _run(plan, named, args.out, pool.executor)
         if args.json is not None:
-            report = document(program.command, args.seed, reports)
+            report = document(named, args.seed, reports)
             write_text(args.json, json.dumps(report, ensure_ascii=False, indent=1))
     except FileError as error:
         print_error(f"orbital-raft: {error}")
         return BAD_INPUT
     except OSError as error:
-        print_error(f"orbital-raft: {not_started(args.program, error)}")
+        print_error(f"orbital-raft: {not_started(program.command[0], error)}")
         return BAD_INPUT
     return FAILED if any(report.state == "failed" for report in reports) else 0
 
 
-def _run(plan: Plan, out: Path | None, executor: Executor | None) -> list[StageReport]:
-    """Run the stages, and print each failure and each stage's result as soon as it is known."""
+def _build(folder: Path) -> tuple[str, ...]:
+    """Build a 6.5840 solution, print what the tests can see of it, and return its command line."""
+    from app.own_raft.mit.build import build
+
+    built = build(folder, print_error)
+    print(*built.summary(), sep="\n", flush=True)
+    return built.command
+
+
+def _run(plan: Plan, named: tuple[str, ...], out: Path | None, executor: Executor | None) -> list[StageReport]:
+    """Run the stages, and print each result as soon as it is known. `named` is the program as the user gave it."""
     from app.own_raft.console import Console
     from app.own_raft.earlier_failures import EarlierFailures
     from app.own_raft.running import STOPPED, StageRunner
 
-    console, progress = Console(plan.program.command, _options(plan), out), Progress()
+    console, progress = Console(named, _options(plan), out), Progress()
 
     def show(lines: Iterable[str]) -> None:
         progress.clear()
@@ -118,7 +134,7 @@ def _run(plan: Plan, out: Path | None, executor: Executor | None) -> list[StageR
                 write_text(str(path.with_suffix(".jsonl")), check.log)
         show(console.failure(stage, check))
 
-    runner = StageRunner(plan, progress.start, fails, EarlierFailures.of(plan.program.command, plan.seed), executor)
+    runner = StageRunner(plan, progress.start, fails, EarlierFailures.of(named, plan.seed), executor)
     reports = []
     for report in runner.stages():
         reports.append(report)

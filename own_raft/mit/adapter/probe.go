@@ -105,7 +105,7 @@ func (t *trial) elect() bool {
 	}
 	t.Term = find(leader, func(path string) bool {
 		return fresh[path] == "0" && leader[path] == strconv.Itoa(term) && follower[path] == leader[path]
-	}, `cur\w*term`, `^term$`)
+	}, `cur\w*term`, `(^|\.)term(\.v)?$`)
 	t.Role = find(candidate, func(path string) bool {
 		values := map[string]bool{fresh[path]: true, candidate[path]: true, leader[path]: true}
 		return len(values) == 3 && follower[path] == fresh[path]

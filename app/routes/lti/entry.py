@@ -84,18 +84,21 @@ class LaunchResolver:
                 self._check_may_create(launch, content)
             course, connection = await self._connections.connect(launch)
             link = await self._follow_link(course, connection, launch, content)
+            person: Staff | Student
             if launch.role is not None:
-                staff = await self._roster.admit_staff(course, launch, launch.role)
+                person = await self._roster.admit_staff(course, launch, launch.role)
             else:
-                student = await self._roster.admit_student(course, launch)
-                await follow_student_due(self._courses, course, connection, link, launch, student.id)
+                person = await self._roster.admit_student(course, launch)
+                await follow_student_due(self._courses, course, connection, link, launch, person.id)
         self._roster.refresh(course, connection, launch)
         assignment = course.assignments.get(link.assignment)
-        if assignment is None:
-            return EmptyLink(launch.resource_link, staff.id)
-        if launch.is_staff:
-            return Entry.to(await self._staff_path(request, course, assignment, staff), self._context, course, staff)
-        return Entry.to(await self._student_path(course, assignment, student, launch), self._context, course, student)
+        if isinstance(person, Student):
+            path = await self._student_path(course, course.find_assignment(link.assignment), person, launch)
+        elif assignment is None:
+            return EmptyLink(launch.resource_link, person.id)
+        else:
+            path = await self._staff_path(request, course, assignment, person)
+        return Entry.to(path, self._context, course, person)
 
     def _has_assignment(self, launch: Launch) -> bool:
         connection = self._connections.of_context(launch.resource_link)

@@ -129,6 +129,8 @@ class ClusterApplication:
             return None
         path = routing.path_of(exchange.scope, self.member.settings.root_path)
         body = await exchange.body() if routing.needs_body(exchange.scope, path) else b""
+        if imported := routing.IMPORTED.match(path):
+            return await self.member.find_server(int(imported[1]))
         if path.startswith("/lti"):
             await self.member.synchronize_files()
         for name in routing.resources_of(path, body, self.member.context):

@@ -71,9 +71,9 @@ class Leases:
                 return me, [stream for (stream,) in self._database.query(TREE, root)]
         return None, []
 
-    def orphans(self, rooms_before: float) -> list[str]:
-        """Return the trees without a holder. Of single rooms, return only those last written before a time."""
-        limits = dict.fromkeys(TREES, 2**62) | {ROOM: int(rooms_before)}
+    def orphans(self, rooms_before: float | None) -> list[str]:
+        """Return the trees without a holder. Single rooms count only if last written before `rooms_before`."""
+        limits = dict.fromkeys(TREES, 2**62) | ({} if rooms_before is None else {ROOM: int(rooms_before)})
         return [
             name
             for prefix, before in limits.items()

@@ -23,6 +23,7 @@ from app.context import Context
 from app.journal import JournalError
 from app.main import create_app, housekeeping, restore
 from app.monitoring.logging_json import LOGGER
+from app.routes.log_imports import SERVER_TAG
 from app.settings import DAY_S, Settings
 
 POLL_S: Final = 0.5
@@ -72,7 +73,7 @@ class Member:
     async def application(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Handle a request here. Raises NotHandledError while the application is being replaced."""
         self._check_lease()
-        await self._application(scope, receive, send)
+        await self._application({**scope, SERVER_TAG: f"{self.me.fence}."}, receive, send)
 
     def resign(self) -> None:
         """Give up all leases soon, and join again."""
@@ -109,13 +110,20 @@ class Member:
         self._load([stream for stream in streams if stream not in journal.held])
         return None
 
+    async def find_server(self, fence: int) -> Server | None:
+        """Return the other live server that has a fencing number, or None."""
+        servers = await self.refresh_servers() if fence != self.me.fence else []
+        return next((server for server in servers if server.fence == fence), None)
+
     async def adopt_orphans(self, *, at_once: bool = False) -> None:
         """Take this server's share of the resources without a holder, so that their due dates and deletions happen."""
-        rooms_before = time() - self.settings.keep_days * DAY_S
+        # Finding expired rooms takes a scan of all rooms, which no request should wait for.
+        rooms_before = None if at_once else time() - self.settings.keep_days * DAY_S
         servers = await self.refresh_servers()
         orphans = set(await asyncio.to_thread(self._leases.orphans, rooms_before))
-        seen_before, self._orphans = self._orphans, orphans
-        for name in sorted(orphans if at_once else orphans & seen_before):
+        if not at_once:
+            orphans, self._orphans = orphans & self._orphans, orphans
+        for name in sorted(orphans):
             if _assign(name, servers) == self.me:
                 await self.locate(name)
 

@@ -28,6 +28,8 @@ MAX_LOG_BYTES: Final = 8 * 1024 * 1024
 MAX_CACHED: Final = 16
 """The maximum number of cached logs, and of cached pages. The oldest is evicted first."""
 MAX_NAME_LENGTH: Final = 80
+SERVER_TAG: Final = "orbital.server"
+"""The key in the ASGI scope of a prefix for tokens, by which other servers find the one that has the log."""
 LOG_TYPE: Final = "application/x-ndjson"
 
 
@@ -39,7 +41,7 @@ class Imports:
         self._logs: OrderedDict[str, tuple[str, ParsedLog]] = OrderedDict()
         self._pages: OrderedDict[tuple[str, int], str] = OrderedDict()
 
-    async def take(self, content: bytes, name: str) -> str:
+    async def take(self, content: bytes, name: str, prefix: str = "") -> str:
         """Parse and store a log, and return its token. Raises RequestError."""
         answer = await self._context.workers.submit(read_first, content)
         if answer.line and not answer.wants_pattern:
@@ -47,7 +49,7 @@ class Imports:
             raise RequestError(
                 "bad_log", Errors.bad_log_line(line=answer.line, reason=answer.says), where=where, status=422
             )
-        token = new_token()
+        token = prefix + new_token()
         self._logs[token] = name, answer
         if len(self._logs) > MAX_CACHED:
             self._logs.popitem(last=False)
@@ -100,7 +102,7 @@ def imports_router(context: Context) -> APIRouter:
         """Accept a log upload and return the URL of its page."""
         _check_sender(context, request)
         check_rate(request)
-        token = await imports.take(await _log(request), name[:MAX_NAME_LENGTH])
+        token = await imports.take(await _log(request), name[:MAX_NAME_LENGTH], request.scope.get(SERVER_TAG, ""))
         return JSONResponse({"page": f"/imports/{token}"}, 201)
 
     @router.get("/imports/{token}")

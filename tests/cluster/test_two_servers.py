@@ -8,7 +8,7 @@ import httpx
 import pytest
 
 from app.cluster.forwarding import HEADER
-from tests.app.classmates import instructor, presenter
+from tests.app.classmates import instructor, person, presenter
 from tests.app.homework import begin, enter, hand_in, set_homework, work
 from tests.app.line import NO_CERTIFICATES
 from tests.app.waiting import wait_until
@@ -82,3 +82,11 @@ def test_homework_of_a_stopped_server_is_adopted_and_collected_without_a_request
     second.run(session.change({"due": 1}))
     second.run(second.context.homework.tidy())
     assert [bool(student.handed_in) for student in session.state.students.values()] == [True]
+
+
+def test_imported_log_opens_through_either_server(serve):
+    served = serve()
+    client = person(served).client
+    upload = {"content": '{"node":"n1","term":1}', "headers": {"content-type": "application/x-ndjson"}}
+    page = client.post("/api/imports", **upload).json()["page"]
+    assert [client.get(server.http + page).status_code for server in served.servers] == [200, 200]

@@ -57,6 +57,7 @@ from app.routes.practice import practice_pages_router, practice_router
 from app.routes.recordings import recordings_router
 from app.routes.reference import reference_router
 from app.routes.room_socket import socket_router
+from app.routes.security_contact import security_contact_router
 from app.security import SecurityHeaders, Signer
 from app.settings import Settings
 from app.templates import Templates
@@ -219,6 +220,7 @@ async def housekeeping(context: Context) -> AsyncIterator[None]:
 def routers(context: Context) -> Iterator[APIRouter]:
     """Yield all routers."""
     yield api_router(context)
+    yield security_contact_router(context.settings.security_contact)
     yield reading_router(context)
     yield downloads_router(context)
     yield imports_router(context)

@@ -27,6 +27,7 @@ GRADE_DAYS: Final = 366
 _PATH: Final = re.compile(r"(?:/[A-Za-z0-9._~-]+)+")
 _ADDRESS: Final = re.compile(r"(?:[A-Za-z0-9._-]+|\[[0-9A-Fa-f:]+\])(?::[0-9]{1,5})?")
 _PASSWORD: Final = re.compile(r"(://[^:/@]*:).*(?=@)|(password\s*=\s*)(?:'[^']*'|[^\s&]*)")
+_CONTACT: Final = re.compile(r"(?:mailto:|https://|tel:)[!-~]+")
 _HEADER: Final = re.compile(r"[A-Za-z0-9_-]+")
 _ORIGIN: Final = re.compile(r"https?://(?:\*\.)?[a-z0-9-]+(?:\.[a-z0-9-]+)*(?::[0-9]{1,5})?")
 
@@ -96,6 +97,9 @@ class Settings(BaseModel):
     sign_on_header: str = Field(
         "", description="header in which trusted proxies name the signed-on user, such as X-Forwarded-Email"
     )
+    security_contact: tuple[str, ...] = Field(
+        (), description="where to report vulnerabilities, for security.txt: mailto:, https: or tel: addresses"
+    )
 
     @property
     def grade_retention_days(self) -> int:
@@ -114,6 +118,20 @@ class Settings(BaseModel):
     @classmethod
     def _split(cls, value: object) -> object:
         return tuple(value.replace(",", " ").split()) if isinstance(value, str) else value
+
+    @field_validator("security_contact", mode="before")
+    @classmethod
+    def _split_at_spaces(cls, value: object) -> object:
+        return tuple(value.split()) if isinstance(value, str) else value
+
+    @field_validator("security_contact")
+    @classmethod
+    def _known_contacts(cls, value: tuple[str, ...]) -> tuple[str, ...]:
+        if not all(map(_CONTACT.fullmatch, value)):
+            raise ValueError(
+                "expected addresses such as mailto:security@school.example or https://school.example/report"
+            )
+        return value
 
     @field_validator("root_path")
     @classmethod

@@ -8,6 +8,7 @@ from __future__ import annotations
 import os
 import subprocess
 import sys
+import sysconfig
 from pathlib import Path
 from typing import Any
 
@@ -27,9 +28,9 @@ class CompiledModules(BuildHookInterface[Any]):
             return
         folder = Path(self.root, "build", "compiled")
         subprocess.run([sys.executable, "-m", "tools.compilation", folder], cwd=self.root, check=True)
-        for path in folder.rglob("*"):
-            if path.suffix in (".so", ".pyd"):
-                build_data["force_include"][str(path)] = path.relative_to(folder).as_posix()
+        # The folder may still have a library for another Python, since cibuildwheel builds them all in one checkout.
+        for path in folder.rglob(f"*{sysconfig.get_config_var('EXT_SUFFIX')}"):
+            build_data["force_include"][str(path)] = path.relative_to(folder).as_posix()
         build_data["pure_python"] = False
         build_data["infer_tag"] = True
 

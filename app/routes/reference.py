@@ -52,6 +52,7 @@ HTTP: Final = (
     ("GET /healthz", "whether the server is healthy"),
     ("GET /readyz", "whether the server can save work; 503 while it is read-only"),
     ("GET /metrics", "counters in the format of Prometheus"),
+    ("GET /.well-known/security.txt", "where to report a vulnerability, if the operator has set security_contact"),
 )
 TIME: Final = (
     ("step [N]", "Take the next N steps, whenever they are due."),

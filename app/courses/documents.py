@@ -188,7 +188,8 @@ class Documents:
             by, at = correction.by, correction.at
             grade["correction"] = {"points": correction.points, "comment": correction.comment, "by": by, "at": at}
         if grade["withheld"] and not for_staff:
-            grade.update({"points": None, "computed": None, "correction": None, "has_report": False})
+            # Only points can be late, so lateness would show that an answer was correct.
+            grade.update({"points": None, "computed": None, "correction": None, "has_report": False, "late": 0})
         return grade
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import secrets
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import asdict, replace
 from typing import Any
 
@@ -112,10 +112,13 @@ async def change_student(course: Course, identity: str, changes: Mapping[str, An
         await _edit(course, replace(student, person=person, dropped=changes.get("dropped", student.dropped)), by)
 
 
-async def identify(course: Course, typed: str, *, sure: bool, user: str | None = None) -> Student:
+async def identify(
+    course: Course, typed: str, *, sure: bool, was_member: Callable[[Student], bool], user: str | None = None
+) -> Student:
     """Claim the entry with a typed name, ID or e-mail address, or else enrol a new student if the course allows it.
 
-    A `user` from the sign-on proxy is not on the roster, and cannot claim another student's entry.
+    A `user` from the sign-on proxy is not on the roster, and cannot claim another student's entry. An entry whose work
+    was moved into the course is reserved for the client that `was_member` there, until staff release it.
     """
     identity = read_identity(typed)
     async with course.lock:
@@ -125,6 +128,10 @@ async def identify(course: Course, typed: str, *, sure: bool, user: str | None =
             if student.joined and not user:
                 says = CourseErrors.identity_taken(identity)
                 raise RequestError("identity_taken", says, where="identity", status=409)
+            has_moved = any(student.id in each.members for each in course.assignments.values())
+            if has_moved and not student.generation and not user and not was_member(student):
+                says = CourseErrors.identity_reserved(identity)
+                raise RequestError("identity_reserved", says, where="identity", status=409)
             await mark_joined(course, student)
             return student
         person = Person(identity, login=user) if user else _typed_person(identity, course.asks)

@@ -13,6 +13,7 @@ from app.courses.texts import CourseNotes
 from app.grading.formats.columns import Column
 from app.grading.formats.exports import Export, export_columns
 from app.grading.people import plain
+from app.texts import Parts
 from app.wire import courses as wire
 
 
@@ -31,6 +32,11 @@ def export_gradebook(courses: Courses, course: Course, wanted: wire.Export) -> E
         title = _distinct_title(wanted.columns.get(assignment.id, "").strip() or assignment.title, titles)
         columns.append(Column(title, gradebook.possible(assignment), points, comments))
         notes += _notes(assignment, grades, is_busy=courses.kinds[assignment.kind].is_busy(course, assignment))
+    notes += [
+        Parts.attempts_deleted(name=course.label(student), count=len(student.deletions))
+        for student in course.enrolled
+        if student.deletions
+    ]
     exported = export_columns(wanted.form, people, columns, wanted.gradebook)
     return Export(exported.text, (*notes, *exported.notes))
 

@@ -25,6 +25,10 @@ class CourseErrors(Texts):
         "Somebody has already joined as {identity}. If that was you, open your personal link, or ask your instructor "
         "for it."
     )
+    identity_reserved = Text(
+        "{identity} has already taken part in a class or homework. If that was you, open this page in the browser that "
+        "you used then, or ask your instructor for your personal link."
+    )
     roster_lacks_ids = Text("Students identify themselves by their ID, but the roster has none for {name}.")
     roster_lacks_emails = Text("Students identify themselves by e-mail address, but the roster has none for {name}.")
     sign_on_needed = Text("Sign in with your university account, or open your personal link.")

@@ -222,10 +222,11 @@ class HomeworkSession:
             await self.log.write("answered_problem", member=student.id)
         self._tell(student)
 
-    async def change(self, changes: Mapping[str, Any]) -> None:
-        """Change the settings, and collect the students' work if that closes the homework."""
+    async def change(self, changes: Mapping[str, Any], *, closed_at: int | None = None) -> None:
+        """Change the settings. If that closes the homework, collect the students' work, dated `closed_at` or now."""
         is_closing = self.state.open and changes.get("open") is False
-        await self.log.write("changed", **changes, **({"collect": True} if is_closing else {}))
+        closing = {"collect": True, "closed_at": closed_at} if is_closing else {}
+        await self.log.write("changed", **changes, **closing)
         if is_closing:
             await self.collect()
         if not changes.keys().isdisjoint(GRADING_SETTINGS):
@@ -236,7 +237,7 @@ class HomeworkSession:
     async def collect(self) -> None:
         """Collect work that was not handed in, once at the due date and once when the homework is closed.
 
-        A student who has an extension is left out until it ends, and their work is collected then.
+        A student who has an extension is left out until it ends or is removed, and their work is collected then.
         """
         state = self.state
         async with self._collecting:
@@ -257,11 +258,12 @@ class HomeworkSession:
     async def _collect_extension(self, member: str) -> None:
         state = self.state
         student, ends = state.students.get(member), state.extensions.get(member)
-        if student is None or ends is None or self._clock() < ends:
+        if student is None or (ends is not None and self._clock() < ends):
             return
-        was_collected_on_closing = state.closed_at is not None and state.closed_at >= ends
-        if (student.has_unsubmitted_work or student.missing) and not was_collected_on_closing:
-            await self.hand_in(student, ends)
+        at = ends if ends is not None else state.collected_at
+        was_collected_on_closing = ends is not None and state.closed_at is not None and state.closed_at >= ends
+        if at is not None and (student.has_unsubmitted_work or student.missing) and not was_collected_on_closing:
+            await self.hand_in(student, at)
         await self.log.write("extension_collected", member=member)
 
     async def _hand_in_all(self, at: int | None) -> bool:

@@ -146,6 +146,12 @@ class HomeworkState(RosterState):
         """Return whether a student can work. Closed homework stays open until their extension ends."""
         return self.open or now < self.extensions.get(student.id, 0)
 
+    @property
+    def collected_at(self) -> int | None:
+        """The earliest date at which the work of students without an extension was collected, if any."""
+        dates = (self.due if self.collected else None, self.closed_at)
+        return min((date for date in dates if date is not None), default=None)
+
     def days_late(self, student: Student, at: int) -> int:
         """Return the days between the due date and `at`, rounded up, or 0 if `at` is not late."""
         due = self.due_for(student)
@@ -198,7 +204,7 @@ class HomeworkState(RosterState):
         if self.open:
             self.closed_at = None
         elif data.get("collect"):
-            self.closed_at, self.collected_on_closing = data["at"], False
+            self.closed_at, self.collected_on_closing = data.get("closed_at") or data["at"], False
 
     def _on_serviced(self, data: Mapping[str, Any]) -> None:
         self.services = data["services"]
@@ -236,8 +242,8 @@ class HomeworkState(RosterState):
             self.extensions[data["member"]] = data["due"]
             self.uncollected_extensions.add(data["member"])
         else:
+            # The student stays uncollected, because the extension may have kept them out of a collection.
             self.extensions.pop(data["member"], None)
-            self.uncollected_extensions.discard(data["member"])
 
     def _on_extension_collected(self, data: Mapping[str, Any]) -> None:
         self.uncollected_extensions.discard(data["member"])
@@ -291,7 +297,8 @@ class HomeworkState(RosterState):
 
     def _on_forgotten(self, data: Mapping[str, Any]) -> None:
         super()._on_forgotten(data)
-        self._on_extended({**data, "due": None})
+        self.extensions.pop(data["member"], None)
+        self.uncollected_extensions.discard(data["member"])
         student = self.students.pop(data["member"], None)
         for _, room in student.rooms if student is not None else ():
             del self.room_owners[room]

@@ -70,7 +70,7 @@ def test_exports_have_a_column_for_each_assignment(term):
     second = term.assign("project", "=Lab", weights={"total": 10})
     term.owner.ask("POST", f"{term.path}/students", {"name": "@Eve", "sis_id": "S9"}, 201)
     ada = term.join("Ada Lovelace")
-    term.owner.ask("PUT", f"{term.of(first, ada)}/correction", {"points": 150, "comment": "+1"})
+    term.owner.ask("PUT", f"{term.of(first, ada)}/correction", {"points": 150, "comment": "+1\r=2"})
     term.owner.ask("PUT", f"{term.of(second, ada)}/correction", {"points": 9})
     assert term.export("csv")[0][:4] == [
         ["Name", "ID", "Login", "Email", "'=Lab", "'=Lab #2", "Total"],
@@ -79,7 +79,7 @@ def test_exports_have_a_column_for_each_assignment(term):
         ["Ada Lovelace", "S1", "", "ada@example.edu", "150", "9", "159"],
     ]
     rows, notes = term.export("moodle-csv", missing="blank")
-    assert ([row[4:] for row in rows[1:3]], len(notes)) == ([["", "", ""], ["75", "9", "'+1"]], 1)
+    assert ([row[4:] for row in rows[1:3]], len(notes)) == ([["", "", ""], ["75", "9", "'+1\n=2"]], 1)
     canvas = "student,id,sis user id,Quiz (3),Lab 2 (7)\n points possible,,,5,10\n=A,71,S1,5,\nStone,72,S2,4,-2\n"
     rows, _ = term.export("canvas-csv", gradebook=canvas, columns={first["id"]: "Lab 1", second["id"]: "Lab 2"})
     assert rows == [

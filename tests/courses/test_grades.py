@@ -4,6 +4,7 @@ import pytest
 
 from app.courses.kinds.homework import HomeworkKind
 from tests.app.classmates import act, ask_class, person, vote
+from tests.app.graded import parts_of, right, spy_on_keys, wrong
 from tests.app.homework import enter, scores
 from tests.courses.term import DAY, in_days, seat_in
 
@@ -97,6 +98,34 @@ def test_extension_postpones_collection_and_closing(term, monkeypatch):
     assert ada.refused("POST", f"{path}/hand-in", {}) == (403, "homework_closed")
 
 
+def test_work_is_collected_as_of_the_closing_time_and_not_of_the_next_tick(term):
+    closes = in_days(0) - 3
+    homework = term.assign("homework", due=closes - DAY, late_per_day=25)
+    term.tick()
+    ada, ben = term.join("Ada Lovelace"), term.join("Ben Stone")
+    for student in (ada, ben):
+        term.do_homework(student, homework, hand_in=False)
+    term.owner.ask("PUT", f"{term.of(homework, ben)}/extension", {"due": closes})
+    term.change(homework, closes=closes)
+    assert list(term.column().values())[:2] == [1.5, 2]
+
+
+@pytest.mark.parametrize("date", ["due", "closes"])
+def test_removing_an_extension_collects_the_work_that_it_held_back(date, term):
+    homework = term.assign("homework", **{date: in_days(1)}, late_per_day=50)
+    ada = term.join("Ada Lovelace")
+    term.do_homework(ada, homework, hand_in=False)
+    extension = f"{term.of(homework, ada)}/extension"
+    for general, expected in ((in_days(1), "started"), (in_days(-1), 2)):
+        term.owner.ask("PUT", extension, {"due": in_days(3)})
+        term.change(homework, **{date: general})
+        term.tick()
+        assert term.column()["Ada Lovelace"] == "started"
+        term.owner.ask("PUT", extension, {"due": None})
+        term.tick()
+        assert term.column()["Ada Lovelace"] == expected
+
+
 def test_work_that_was_handed_in_just_before_a_crash_is_graded_after_the_restart(term, serve, monkeypatch):
     homework = term.assign("homework")
     ada, ben = term.join("Ada Lovelace"), term.join("Ben Stone")
@@ -149,6 +178,25 @@ def test_lecture_is_graded_when_it_ends(term):
     assert list(term.column().values()) == [10, 0, "missing", "missing"]
 
 
+def test_questions_of_a_lecture_count_the_same_in_each_of_its_lessons(term, monkeypatch):
+    keys, lecture = spy_on_keys(monkeypatch), term.assign("lecture", weights={"total": 8})
+    ada, path = term.join("Ada Lovelace"), term.present(term.owner, lecture)
+    ada.ask("POST", f"{term.mine(lecture)}/open", {})
+
+    def ask(respond):
+        question = term.owner.ask("POST", f"{path}/problems", {"type": "who-votes", "level": 1}, 201)["question"]
+        ada.ask("POST", f"{path}/problems/{question}/answer", {"response": respond(parts_of(keys[-1])[0], None)})
+        term.owner.ask("POST", f"{path}/problems/{question}/dismiss", {})
+
+    for _ in range(3):
+        ask(right)
+    term.owner.ask("POST", f"{path}/room", {"lesson": "first-steps", "scenario": "your-first-cluster"})
+    ask(wrong)
+    term.owner.ask("POST", f"{path}/end", {})
+    grade = term.grade(ada, lecture)
+    assert (grade["points"], [reason["possible"] for reason in grade["reasons"]]) == (6, [2, 2, 2, 2])
+
+
 def test_deleted_work_leaves_the_entry_and_a_note(term):
     homework, project = term.assign("homework"), term.assign("project")
     ada = term.join("Ada Lovelace")
@@ -162,6 +210,7 @@ def test_deleted_work_leaves_the_entry_and_a_note(term):
     assert ada.ask("DELETE", f"{term.path}/me/work")["total"] == 0
     notes = [(each["action"], each["by"], each["assignment"]) for each in term.history(student=ada.id)]
     assert notes == [("work_deleted", "Ada Lovelace", ""), ("work_deleted", "Ada Lovelace", "Homework")]
+    assert term.export("csv")[1] == ["Ada Lovelace: 2 earlier attempts were deleted under this name."]
     journal = term.served.context.journal
     assert not [
         each

@@ -7,7 +7,7 @@ from zipfile import ZipFile
 
 import pytest
 
-from tests.app.classmates import person
+from tests.app.classmates import person, presenter, student
 from tests.app.homework import begin, enter, hand_in, set_homework, work
 from tests.courses.term import Term
 
@@ -26,8 +26,8 @@ def test_released_classes_and_homework_keep_their_grades(release, tmp_path, serv
 
     admin.ask("POST", f"{term.path}/moves", {"kind": "lecture", "target": expected["class"]["id"]}, 201)
     points = Counter()
-    for student, _, _, earned, *_ in expected["class"]["gradebook"]:
-        points[student] += float(earned)
+    for name, _, _, earned, *_ in expected["class"]["gradebook"]:
+        points[name] += float(earned)
     # The first release also graded the presenter.
     points.pop("instructor", None)
     assert sum(points.values()) > 0
@@ -50,9 +50,24 @@ def test_moved_homework_joins_the_roster_and_keeps_its_cookies(term):
     hand_in(ada, homework)
     assert (term.column()["Ada Lovelace"], term.rows()["guest@example.edu"]["listed"]) == (2, False)
     path = f"/api/homework/{move['target']}"
-    assert term.join("Ada Lovelace").ask("GET", path)["handed_in"] is not None
+    assert guest.refused("POST", f"{term.path}/me", {"identity": "Ada Lovelace"}) == (409, "identity_reserved")
+    ada.ask("POST", f"{term.path}/me", {"identity": "Ada Lovelace"}, 201)
+    phone = person(term.served)
+    phone.ask("POST", f"{term.path}/sign-in", {"token": ada.ask("GET", f"{term.path}/me/link")["token"]})
+    assert phone.ask("GET", path)["handed_in"] is not None
 
     # The homework's cookie was never proof of an identity in the course.
     token = guest.ask("GET", f"{path}/link")["token"]
     assert guest.refused("POST", f"{term.path}/sign-in", {"token": token}) == (403, "bad_ticket")
     assert person(term.served).ask("POST", f"{path}/back", {"token": token})["you"] == "guest@example.edu"
+
+
+def test_a_name_with_moved_work_needs_its_browser_until_staff_free_it(term):
+    owner = presenter(term.served)
+    ada, _ = student(owner, "Ada Lovelace"), student(owner, "Ben Stone")
+    term.admin.ask("POST", f"{term.path}/moves", {"kind": "lecture", "target": owner.course["class"]}, 201)
+    for name in ("Ada Lovelace", "Ben Stone"):
+        assert person(term.served).refused("POST", f"{term.path}/me", {"identity": name}) == (409, "identity_reserved")
+    ada.ask("POST", f"{term.path}/me", {"identity": "Ada Lovelace"}, 201)
+    term.owner.ask("POST", f"{term.path}/students/{term.rows()['Ben Stone']['id']}/release", {})
+    term.join("Ben Stone")

@@ -90,6 +90,15 @@ def test_quiz_reveals_nothing_until_it_closes_for_the_student(term, keys):
     assert (term.grade(ben.who, quiz)["points"], ben.progress()["3"]["results"]) == (10, [False])
 
 
+def test_lateness_does_not_reveal_that_a_quiz_answer_was_right(term, keys):
+    quiz = assign(term, "quiz", QUIZ, due=in_days(-0.5), closes=in_days(1))
+    ada = solver(term, term.join("Ada Lovelace"), quiz, keys)
+    ada.solve("1", 1, right)
+    assert term.grade(ada.who, quiz)["late"] == 0
+    wait(term, 2)
+    assert term.grade(ada.who, quiz)["late"] == 1
+
+
 def test_settings_are_checked(term, keys):
     def refused(**wanted):
         body = {"kind": "quiz", "title": "Quiz", "options": QUIZ, "due": in_days(1), **wanted}

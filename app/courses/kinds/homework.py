@@ -84,7 +84,7 @@ class HomeworkKind(HostedKind[HomeworkSession]):
                 await homework.log.write("extended", member=member, due=wanted.get(member))
         changes = {name: value for name, value in self._settings(assignment).items() if value != getattr(state, name)}
         if changes:
-            await homework.change(changes)
+            await homework.change(changes, closed_at=assignment.closes)
 
     def load(self, course: Course) -> None:
         """Start to listen for the work of a course's students."""

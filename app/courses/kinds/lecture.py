@@ -136,12 +136,15 @@ class LectureKind(HostedKind[ClassSession]):
         session = self.registry.find(assignment.target)
         groups = self.groups(session, assignment, students)
         names = {session.state.members[members[0]].pseudonym: student for student, members in groups.items()}
-        return marks_by_student(await self._replay(session, MARKS, groups), names, assignment.weights.get("total"))
+        # The grader would scale each lesson to the total, however few of the questions it had.
+        graded = await self._replay(session, GradeRequest(MARKS, names=True, points={"total": None}), groups)
+        return marks_by_student(graded, names, assignment.weights.get("total"))
 
     async def report(self, course: Course, assignment: Assignment, student: str) -> str | None:
         """Replay a student's work, and return the report."""
         session = self.registry.find(assignment.target)
-        return only_report(await self._replay(session, REPORTS, self.groups(session, assignment, [student])))
+        groups = self.groups(session, assignment, [student])
+        return only_report(await self._replay(session, GradeRequest(REPORTS, names=True), groups))
 
     async def open(self, course: Course, assignment: Assignment, student: str) -> str:
         """Admit a student, and return the path of the lab."""
@@ -210,9 +213,8 @@ class LectureKind(HostedKind[ClassSession]):
         polls = [poll for each in state.rounds for poll in each.polls.values()]
         return f"{len(state.rounds)} {sum(poll.closed + (poll.came_true is not None) for poll in polls)}"
 
-    async def _replay(self, session: ClassSession, form: str, groups: Mapping[str, Sequence[str]]) -> Graded:
-        services, wanted = self.services, GradeRequest(form, names=True)
-        history = services.library.history
+    async def _replay(self, session: ClassSession, wanted: GradeRequest, groups: Mapping[str, Sequence[str]]) -> Graded:
+        services, history = self.services, self.services.library.history
         return await gradebook.grades(session, services.signer, services.workers, history, wanted, [*groups.values()])
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Final
 
 from fastapi import APIRouter, Request
@@ -15,10 +16,11 @@ from app.courses.documents import Documents
 from app.courses.texts import CourseErrors
 from app.errors import RequestError
 from app.http.forwarded import signed_on_user
-from app.roster.tokens import delete_cookie
+from app.roster.tokens import cookie_of, delete_cookie, read_cookie
 from app.routes.course_access import cookie_name
 from app.routes.courses.auth import CourseAuth, respond
 from app.routes.courses.reports import report_response
+from app.routes.homework.requests import cookie_of as homework_cookie_of
 from app.routes.qr_codes import qr_response
 from app.routes.requests import MAX_TABLE_BYTES, QrCodeRequest
 from app.wire import courses as wire
@@ -62,7 +64,8 @@ def entry_router(context: Context) -> APIRouter:
             raise RequestError("opens_elsewhere", says, where="course", status=403)
         if has_sign_on and user is None:
             raise RequestError("sign_on_needed", CourseErrors.sign_on_needed(), where="identity", status=403)
-        student = await enrolment.identify(course, body.identity, sure=body.sure, user=user)
+        was_member = partial(_was_member, context, request, course)
+        student = await enrolment.identify(course, body.identity, sure=body.sure, was_member=was_member, user=user)
         response = await _page(context, request, course, student, 201)
         if user is None:
             auth.courses.remember(request, response, course, student)
@@ -172,6 +175,21 @@ def work_router(context: Context) -> APIRouter:
         return respond(auth.documents(course).grade_details(found, student, for_staff=False))
 
     return router
+
+
+def _was_member(context: Context, request: Request, course: Course, student: Student) -> bool:
+    """Return whether the client has the student's cookie of a class or homework that was moved into the course."""
+    for assignment in course.assignments.values():
+        target, members = assignment.target, assignment.members.get(student.id, ())
+        if (session := context.classes.get(target)) is not None:
+            member = context.classes.member(session, read_cookie(request, cookie_of(target)))
+            if member is not None and member.id in members:
+                return True
+        elif (homework := context.homework.get(target)) is not None:
+            known = context.homework.student(homework, read_cookie(request, homework_cookie_of(target)))
+            if known is not None and known.id in members:
+                return True
+    return False
 
 
 def _may_release(request: Request, course: Course, student: Student) -> bool:

@@ -27,7 +27,7 @@ export function identifyForm({ title, asks, names, self_enrol, sign_on, user, pl
   );
   /** The unlisted identity that the student was warned about. Submitting it again confirms it. */
   let warned = "";
-  listenToForm(form, "", { not_listed: "who", not_on_roster: "who", identity_taken: "who", bad_name: "who" }, async () => {
+  listenToForm(form, "", { not_listed: "who", not_on_roster: "who", identity_taken: "who", identity_reserved: "who", bad_name: "who" }, async () => {
     const identity = who.value();
     if (!identity) throw new FieldError("who", taking.noIdentity);
     try {

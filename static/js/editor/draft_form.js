@@ -43,7 +43,7 @@ function buttonFields(editing, { steps }, number, at) {
     { class: "editor-button", role: "group", "aria-label": words.button(at + 1) },
     textField(editing, prefix, own, "label", words.button(at + 1)),
     checkedField(`${prefix}wait_ms`, words.wait, wait),
-    el("details", {}, el("summary", {}, words.more), textField(editing, prefix, own, "script", words.script, { class: "input mono", placeholder: "crash S1", spellcheck: "false" }), actions),
+    el("details", {}, el("summary", {}, words.more), textField(editing, prefix, own, "script", words.script, { class: "input mono", placeholder: words.scriptExample, spellcheck: "false" }), actions),
   );
 }
 

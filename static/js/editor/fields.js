@@ -54,7 +54,7 @@ export function textField(editing, prefix, owner, key, label, attributes = {}) {
  */
 export function conditionField(editing, prefix, owner, label, offered, onChoice) {
   const menu = select([]);
-  const typed = textInput({ class: "input mono", "aria-label": words.predicate, maxlength: 300, placeholder: "S1.term > 2", spellcheck: "false", hidden: true });
+  const typed = textInput({ class: "input mono", "aria-label": words.predicate, maxlength: 300, placeholder: words.predicateExample, spellcheck: "false", hidden: true });
   let shown = "";
   editing.onReview((review) => {
     const options = [["", words.choose], ...offered(review).map(({ condition, title }) => [condition, title]), [CUSTOM, words.custom]];

@@ -119,7 +119,7 @@ class MaterialStore:
     async def save(
         self, course: Course, old: Material, version: str, content: Draft | LessonFolder, now: float, *, by: str
     ) -> Material:
-        """Replace the contents of material, unless somebody else has done so since `old`."""
+        """Replace the contents of material, unless it has changed since `old` was read."""
         async with course.lock:
             current = self.find(course, old.id)
             check_version(current, old.version)

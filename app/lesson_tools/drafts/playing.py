@@ -24,7 +24,7 @@ Press = tuple[str, int]
 
 @dataclass(slots=True)
 class PlayedStep:
-    """What a step's buttons did.
+    """The result of pressing a step's buttons.
 
     `lines` has the directives of each button, and `failures` the problems by button. `met` has the position and time at
     which each condition first held, and `by_waiting` the conditions that hold without any button. `acted` is the

@@ -59,7 +59,8 @@ def rubric_in(path: Path) -> Rubric:
     if len(content) > MAX_BYTES:
         raise RubricError(f"a rubric has at most {MAX_BYTES:,} bytes")
     try:
-        text = text_of(content)
+        # Text that is copied from a web page often has no-break spaces, which YAML does not treat as spaces.
+        text = text_of(content).replace("\N{NO-BREAK SPACE}", " ")
         return read_rubric(json.loads(text) if path.suffix.lower() == ".json" else yaml.safe_load(text) or {})
     except (yaml.YAMLError, TextError, json.JSONDecodeError, RecursionError) as error:
         says = " ".join(str(error).split())

@@ -144,3 +144,10 @@ def test_rubric_accepts_unicode_encodings_and_any_case(tmp_path: Path) -> None:
     file.write_bytes("# Zoë\ntotal: 30\n".encode("cp1252"))
     with pytest.raises(RubricError, match="line 1: found the byte 0xEB, which is not UTF-8; save the file as UTF-8"):
         rubric_in(file)
+
+
+def test_no_break_spaces_in_a_rubric_are_read_as_spaces(tmp_path) -> None:
+    path = tmp_path / "rubric.yaml"
+    path.write_text("goals:\u00a00\npoints:\n\u00a0\u00a0an-election/stands: 2\n", encoding="utf-8")
+    rubric = rubric_in(path)
+    assert (rubric.goals, dict(rubric.worth)) == (0, {"an-election/stands": 2})

@@ -45,7 +45,10 @@ class Solution:
         imports: set[str] = set()
         packages = [folder.name]
         for package in packages:
-            for name, original in _sources(folder.parent / package).items():
+            sources = _sources(folder.parent / package)
+            if not sources and package != "raftapi":
+                raise BuildError(f"{folder} needs the package {package}, but {folder.parent / package} has no Go files")
+            for name, original in sources.items():
                 content = original
                 for path in _imports(original):
                     local = _local(path, prefix, package, folder.parent)

@@ -27,6 +27,7 @@ type trial struct {
 	disks       [probeServers]Persister
 	isConnected bool
 	leader      int
+	fresh sample // a server's state when Make returned
 }
 
 // probe prints the layout after each phase, so that an unfinished solution keeps what was found before it failed.
@@ -37,6 +38,8 @@ func probe(makeRaft any) {
 		for me := range t.servers {
 			time.Sleep(time.Millisecond)
 			t.servers[me].launch(makeRaft, t.ends(), me, &t.disks[me])
+			// The solution's goroutines have not run yet. Some start an election at once.
+			t.fresh = sampleOf(reflect.ValueOf(t.servers[me].raft))
 		}
 		if t.elect() {
 			respond(t.layout)
@@ -82,7 +85,7 @@ func (t *trial) noteUnexported(message any) {
 
 // elect finds the term, the vote and the role. It returns whether a leader was elected.
 func (t *trial) elect() bool {
-	fresh := t.sample(0)
+	fresh := t.fresh
 	// Without a network, the last server can only become a candidate. With pre-votes, it stays a follower.
 	const last = probeServers - 1
 	var candidate sample
@@ -108,8 +111,8 @@ func (t *trial) elect() bool {
 	}, `cur\w*term`, `(^|\.)term(\.v)?$`)
 	t.Role = find(candidate, func(path string) bool {
 		values := map[string]bool{fresh[path]: true, candidate[path]: true, leader[path]: true}
-		return len(values) == 3 && follower[path] == fresh[path]
-	}, `state|role|status|identity`)
+		return len(values) == 3
+	}, `(state|role|status|identity)(\.v)?$`)
 	t.Candidate, t.Leader = candidate[t.Role], leader[t.Role]
 	return true
 }
@@ -165,8 +168,7 @@ func (t *trial) findLog(command string, last, term int) {
 	})
 	t.Log = find(logs, func(path string) bool {
 		log := lookUp(raft, path)
-		newest, values := log.Index(log.Len()-1), sample{}
-		walk(newest, "", func(path string, value reflect.Value) { values[path] = textOf(value) })
+		values := sampleOf(log.Index(log.Len() - 1))
 		t.EntryCommand = find(values, func(path string) bool { return values[path] == command }, ``)
 		t.EntryTerm = find(values, func(path string) bool { return values[path] == strconv.Itoa(term) }, `term`)
 		t.FirstIndex = last + 1 - log.Len()
@@ -205,14 +207,19 @@ func (t *trial) compact(compacts snapshotter, full sample, last, term int) {
 	}
 	after := samples[last-3]
 	t.SnapshotTerm = find(after, func(path string) bool {
-		return after[path] == strconv.Itoa(term) && full[path] != after[path]
+		// Without a placeholder at first, the first entry had this term before, too.
+		return after[path] == strconv.Itoa(term) && (full[path] != after[path] || t.FirstIndex > t.FirstIndexAfterSnapshot)
 	}, names...)
 }
 
 func (t *trial) sample(me int) sample {
 	synctest.Wait()
+	return sampleOf(reflect.ValueOf(t.servers[me].raft))
+}
+
+func sampleOf(value reflect.Value) sample {
 	values := sample{}
-	walk(reflect.ValueOf(t.servers[me].raft), "", func(path string, value reflect.Value) { values[path] = textOf(value) })
+	walk(value, "", func(path string, value reflect.Value) { values[path] = textOf(value) })
 	return values
 }
 

@@ -21,7 +21,15 @@ func fieldsOf(value reflect.Value) fields {
 	return found
 }
 
-func (f fields) number(name string) (int, bool) { return numberOf(f[name]) }
+// number also accepts a name that says whose value it is, such as LeaderTerm or CandidateLastLogIndex.
+func (f fields) number(name string) (int, bool) {
+	for _, prefix := range []string{"", "current", "cur", "leader", "candidate", "follower"} {
+		if number, ok := numberOf(f[prefix+name]); ok {
+			return number, true
+		}
+	}
+	return 0, false
+}
 
 func (f fields) flag(name string) (value, ok bool) {
 	ok = f[name].Kind() == reflect.Bool

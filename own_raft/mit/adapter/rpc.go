@@ -29,9 +29,11 @@ func encode(value any) []byte {
 func decode(encoded []byte, into any) { check(gob.NewDecoder(bytes.NewReader(encoded)).Decode(into)) }
 
 // The fields of Figures 2 and 13 that are shown to the checkers if a message has them, in any letter case.
-var numberFields = []string{
-	"term", "lastLogIndex", "lastLogTerm", "prevLogIndex", "prevLogTerm", "leaderCommit",
-	"lastIncludedIndex", "lastIncludedTerm",
+var numberFields = map[string][]string{
+	"RequestVote":     {"lastLogIndex", "lastLogTerm"},
+	"PreVote":         {"lastLogIndex", "lastLogTerm"},
+	"AppendEntries":   {"prevLogIndex", "prevLogTerm", "leaderCommit"},
+	"InstallSnapshot": {"lastIncludedIndex", "lastIncludedTerm"},
 }
 
 // typeOf returns the paper's name for a request, or the method's name if the request is not recognized.
@@ -56,7 +58,7 @@ func typeOf(method string, args fields) string {
 // describe returns the part of a message that the checkers and the lab read.
 func describe(kind string, values fields) object {
 	described := object{"type": kind}
-	for _, name := range numberFields {
+	for _, name := range append([]string{"term"}, numberFields[kind]...) {
 		if number, ok := values.number(strings.ToLower(name)); ok {
 			described[name] = number
 		}
@@ -67,7 +69,7 @@ func describe(kind string, values fields) object {
 		}
 	}
 	for _, name := range []string{"entries", "logentries", "logs", "log"} {
-		if count, ok := values.length(name); ok {
+		if count, ok := values.length(name); ok && kind == "AppendEntries" {
 			described["entries"] = count
 			break
 		}

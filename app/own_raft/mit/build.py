@@ -108,9 +108,10 @@ def _workspace(solution: Solution, go: Toolchain) -> dict[str, bytes]:
     folders |= {f"course/{name}": f"lab/{name}" for name in ("labrpc", "labgob", "tester1")}
     if not any(path.startswith("raftapi/") for path in solution.files):
         folders["course/raftapi"] = "lab/raftapi"
-    if f"{solution.module}/tester1" not in solution.imports:
-        folders["course/raft"] = f"lab/{package}"
     files = {f"{to}/{path.name}": path.read_bytes() for at, to in folders.items() for path in (ours / at).glob("*.go")}
+    if f"{solution.module}/tester1" not in solution.imports:
+        persister = files["lab/tester1/persister.go"].replace(b"package tester", b"package raft")
+        files[f"lab/{package}/course_persister.go"] = persister
     files |= {path: text.encode() for path, text in texts.items()}
     return files | {f"lab/{path}": content for path, content in solution.files.items()}
 

@@ -24,10 +24,9 @@ type sample map[string]string
 type trial struct {
 	layout
 	servers     [probeServers]solution
-	disks       [probeServers]Persister
 	isConnected bool
 	leader      int
-	fresh sample // a server's state when Make returned
+	fresh       sample // a server's state when Make returned
 }
 
 // probe prints the layout after each phase, so that an unfinished solution keeps what was found before it failed.
@@ -37,7 +36,7 @@ func probe(makeRaft any) {
 		defer close(done)
 		for me := range t.servers {
 			time.Sleep(time.Millisecond)
-			t.servers[me].launch(makeRaft, t.ends(), me, &t.disks[me])
+			t.servers[me].launch(makeRaft, t.ends(), me, disk{})
 			// The solution's goroutines have not run yet. Some start an election at once.
 			t.fresh = sampleOf(reflect.ValueOf(t.servers[me].raft))
 		}
@@ -191,7 +190,7 @@ func (t *trial) compact(compacts snapshotter, full sample, last, term int) {
 		firsts[t.FirstIndexAfterSnapshot] = true
 	}
 	isTrimmed := t.Log != "" && len(firsts) == 1 && (firsts[0] || firsts[1])
-	if t.HasSnapshots = isTrimmed || t.disks[t.leader].SnapshotSize() > 0; !t.HasSnapshots {
+	if t.HasSnapshots = isTrimmed || len(t.servers[t.leader].disk().Snapshot) > 0; !t.HasSnapshots {
 		return
 	}
 	placeholder := `^` + regexp.QuoteMeta(normalize(t.Log)) + `\.0\.`

@@ -22,7 +22,12 @@ type start struct {
 	ElectionTimeout [2]int64 `json:"election_timeout"`
 	Heartbeat       int64
 	Random          uint64
-	Disk            struct{ State, Snapshot []byte }
+	Disk            disk
+}
+
+type disk struct {
+	State    []byte `json:"state"`
+	Snapshot []byte `json:"snapshot"`
 }
 
 // message is a request with Args, or else its reply. It also has the fields of Figure 2, for the checkers.

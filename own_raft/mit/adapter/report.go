@@ -12,7 +12,7 @@ import (
 // reported is what the simulation has been told, so that an answer contains only changes.
 type reported struct {
 	values        object
-	disk          Persister
+	disk          disk
 	base          int // the index before log
 	log           []entry
 	lastApplied   int
@@ -60,8 +60,8 @@ func (s *server) report(starts bool) error {
 	if s.layout.Log != "" {
 		s.reportLog(starts)
 	}
-	if old := s.reported.disk; !bytes.Equal(old.state, s.disk.state) || !bytes.Equal(old.snapshot, s.disk.snapshot) {
-		s.answer["write"], s.reported.disk = object{"state": s.disk.state, "snapshot": s.disk.snapshot}, s.disk
+	if old, now := s.reported.disk, s.solution.disk(); !bytes.Equal(old.State, now.State) || !bytes.Equal(old.Snapshot, now.Snapshot) {
+		s.answer["write"], s.reported.disk = now, now
 	}
 	return nil
 }
@@ -118,7 +118,7 @@ func (s *server) reportTakenSnapshot() {
 	if len(s.reported.offered) == 0 {
 		return
 	}
-	taken := max(s.base(), parseSnapshot(s.disk.snapshot).Index)
+	taken := max(s.base(), parseSnapshot(s.solution.disk().Snapshot).Index)
 	for _, offered := range s.reported.offered {
 		if offered.Index == taken && taken > s.reported.snapshotIndex {
 			s.reportSnapshot(offered)

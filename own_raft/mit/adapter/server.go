@@ -19,7 +19,6 @@ type server struct {
 	layout   layout
 	settings start
 	solution solution
-	disk     Persister
 	clock    clock
 	state    state
 	reported reported
@@ -44,11 +43,10 @@ func (s *server) start(makeRaft any, in input) object {
 	s.settings, s.answer = *in.Start, object{}
 	s.clock.now = time.Duration(in.Now) * time.Microsecond
 	s.state.unlockedAt = s.clock.now
-	s.disk.Save(in.Start.Disk.State, in.Start.Disk.Snapshot)
-	s.reported = reported{disk: s.disk, values: object{}}
+	s.reported = reported{disk: in.Start.Disk, values: object{}}
 	// Solutions seed their generators with the time, so each server needs another one.
 	time.Sleep(time.Duration(in.Start.Random))
-	go s.solution.launch(makeRaft, s.ends(), slices.Index(s.settings.Servers, s.settings.You), &s.disk)
+	go s.solution.launch(makeRaft, s.ends(), slices.Index(s.settings.Servers, s.settings.You), in.Start.Disk)
 	runUntil(time.Second, func() bool { synctest.Wait(); return s.solution.raft != nil })
 	if s.solution.raft == nil {
 		return object{"error": "Make does not return. Start its loops with `go`. " + blockedGoroutines()}
@@ -56,7 +54,7 @@ func (s *server) start(makeRaft any, in input) object {
 	if s.layout.HasSnapshots {
 		s.answer["wants"] = []string{"snapshot"}
 	}
-	if saved := s.disk.snapshot; len(saved) > 0 {
+	if saved := in.Start.Disk.Snapshot; len(saved) > 0 {
 		// After a restart, the service reads the snapshot from the persister itself.
 		s.solution.applied = slices.Insert(s.solution.applied, 0, applied{index: parseSnapshot(saved).Index, snapshot: saved})
 	}
@@ -96,7 +94,10 @@ func (s *server) onTimer(name string) {
 	case "election":
 		// A candidate may repeat the requests of its current term, which is no new election.
 		isNew := func(sent outgoing) bool { return sent.Message["type"] != "RequestVote" || sent.Message["term"] != term }
-		runUntil(maxElectionWait, func() bool { s.observe(); return s.state.term != term || slices.ContainsFunc(s.sent, isNew) })
+		runUntil(maxElectionWait, func() bool {
+			s.observe()
+			return s.state.term != term || s.state.isLeader || slices.ContainsFunc(s.sent, isNew)
+		})
 		s.restartTimer, s.lastLeader = true, nil
 	case "heartbeat":
 		runUntil(maxHeartbeatWait, func() bool { s.observe(); return !s.state.isLeader || s.hasSentToAll() })

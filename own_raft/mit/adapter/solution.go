@@ -17,6 +17,12 @@ type raft interface {
 	Start(command any) (index, term int, isLeader bool)
 }
 
+type persister interface {
+	Save(state, snapshot []byte)
+	ReadRaftState() []byte
+	ReadSnapshot() []byte
+}
+
 type snapshotter interface {
 	Snapshot(index int, data []byte)
 }
@@ -36,12 +42,15 @@ type applied struct {
 // solution is one Raft peer. Its types differ from year to year, so it is used through reflection.
 type solution struct {
 	raft
-	applied []applied
+	persister persister
+	applied   []applied
 }
 
 // launch calls Make, and collects what the peer sends on its apply channel.
-func (s *solution) launch(makeRaft any, peers []*ClientEnd, me int, disk *Persister) {
+func (s *solution) launch(makeRaft any, peers []*ClientEnd, me int, saved disk) {
 	function := reflect.ValueOf(makeRaft)
+	s.persister = reflect.New(function.Type().In(2).Elem()).Interface().(persister)
+	s.persister.Save(saved.State, saved.Snapshot)
 	channel := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, function.Type().In(3).Elem()), 0)
 	made := make(chan struct{})
 	go func() {
@@ -49,10 +58,12 @@ func (s *solution) launch(makeRaft any, peers []*ClientEnd, me int, disk *Persis
 			s.collect(message, made)
 		}
 	}()
-	arguments := []reflect.Value{reflect.ValueOf(peers), reflect.ValueOf(me), reflect.ValueOf(disk), channel}
+	arguments := []reflect.Value{reflect.ValueOf(peers), reflect.ValueOf(me), reflect.ValueOf(s.persister), channel}
 	s.raft = function.Call(arguments)[0].Interface().(raft)
 	close(made)
 }
+
+func (s *solution) disk() disk { return disk{s.persister.ReadRaftState(), s.persister.ReadSnapshot()} }
 
 func (s *solution) collect(message reflect.Value, made chan struct{}) {
 	fields := fieldsOf(message)

@@ -1,10 +1,6 @@
 // Package tester stands in for the parts of the course's package that a solution uses.
 package tester
 
-import "orbital/adapter"
-
-type Persister = adapter.Persister
-
 // Annotations are for the course's timeline, so they are ignored.
 var (
 	Annotate, AnnotatePointColor, AnnotateInfo, AnnotateInfoInterval   = ignore, ignore, ignore, ignore

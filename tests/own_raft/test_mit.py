@@ -1,0 +1,224 @@
+"""Tests for `orbital-raft test --mit-6.5840`, with a small solution in the layouts of several years."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+import pytest
+
+from app.cli import main
+from app.own_raft.mit.build import build
+from app.own_raft.mit.solution import Solution
+from app.own_raft.process import Timeouts
+from app.own_raft.processes import ProgramProcesses
+from app.own_raft.stage import STAGES, scenes
+from app.own_raft.trial import schedules_break, seed_of, try_once
+from tools import go
+
+PEER = (Path(__file__).parent / "programs" / "mit" / "peer.go").read_text(encoding="utf-8")
+MISSING = "THE 6.5840 ADAPTER IS NOT TESTED: it needs Go 1.25 or newer, on PATH or in ORBITAL_GO"
+
+APPLY_MSG = """
+type ApplyMsg struct {
+	CommandValid, SnapshotValid bool
+	Command interface{}
+	Snapshot []byte
+	CommandIndex, SnapshotIndex, SnapshotTerm int
+}
+"""
+BEFORE_2025 = {
+    '\t"6.5840/raftapi"\n\t"6.5840/tester1"\n': "",
+    "raftapi.": "",
+    "tester.": "",
+    "\ntype Entry": f"{APPLY_MSG}\ntype Entry",
+}
+YEAR_2020 = BEFORE_2025 | {
+    "6.5840/": "../",
+    "Save(state.Bytes(), r.image)": "SaveRaftState(state.Bytes())",
+    "disk.ReadRaftState()": "disk.raftstate",
+    ") Snapshot(": ") unused(",
+}
+YEAR_2021 = BEFORE_2025 | {
+    "6.5840/": "6.824/",
+    "disk.Save(": "disk.SaveStateAndSnapshot(",
+    "r.trim(m.PrevLogIndex, m.PrevLogTerm, m.Data)": (
+        "go func() { r.out <- ApplyMsg{"
+        "SnapshotValid: true, Snapshot: m.Data, SnapshotIndex: m.PrevLogIndex, SnapshotTerm: m.PrevLogTerm} }()"
+    ),
+    "func (r *Raft) Start(": """func (r *Raft) CondInstallSnapshot(term, index int, image []byte) (ok bool) {
+	r.locked(func() {
+		if ok = index > r.commit; ok {
+			r.trim(index, term, image)
+			r.applied = index
+		}
+	})
+	return ok
+}
+
+func (r *Raft) Start(""",
+}
+TESTER = {
+    "config.go": 'package raft\nimport "testing"\nvar broken testing.Missing\n',
+    "persister.go": "package raft\ntype Persister struct{}\n",
+    "server.go": "package raft\ntype rfsrv struct{ ts *Test }\n",
+    "test_test.go": "not Go",
+}
+
+
+def lab(folder: Path, *changes: dict[str, str], package: str = "raft") -> Path:
+    """Write a lab folder with the changed solution, and with files that stand for the course's tester."""
+    text = PEER
+    for old, new in (pair for change in changes for pair in change.items()):
+        assert old in text
+        text = text.replace(old, new)
+    raft = folder / "src" / package
+    raft.mkdir(parents=True, exist_ok=True)
+    for name, content in (TESTER | {"raft.go": text}).items():
+        (raft / name).write_text(content, encoding="utf-8")
+    return folder
+
+
+def failures(command: tuple[str, ...], *stages: str) -> dict[str, str]:
+    """Run each script of the stages once, and return the failures by name."""
+    with ProgramProcesses(command, Timeouts()) as processes:
+        tried = {
+            scene.name: try_once(processes, stage, scene, seed_of(1, 1))
+            for stage in STAGES
+            if stage.name in stages
+            for scene in scenes(stage.name)
+        }
+    assert sum(bool(each.unmet) for each in tried.values()) <= len(tried) // 10
+    return {name: str(each.broken) for name, each in tried.items() if each.broken is not None}
+
+
+def run(capsys, folder: Path, *options: str) -> tuple[int, str]:
+    code = main(["test", "--mit-6.5840", str(folder), "--workers", "1", *options])
+    output = capsys.readouterr()
+    return code, output.out + output.err
+
+
+@pytest.fixture(scope="module")
+def found_go() -> str | None:
+    return go.find()
+
+
+@pytest.fixture
+def recent_go(found_go, monkeypatch):
+    if found_go is None:
+        pytest.skip(MISSING)
+    monkeypatch.setenv("ORBITAL_GO", found_go)
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("recent_go")
+class TestWithGo:
+    def test_solution_of_2025_passes_and_is_deterministic(self, tmp_path):
+        built = build(lab(tmp_path, package="raft1"))
+        assert "role from rf.role, vote from rf.Durable.VotedFor, log from rf.Durable.Log" in built.summary()[1]
+        assert failures(built.command, "election", "replication", "persistence", "snapshots") == {}
+        with ProgramProcesses(built.command, Timeouts()) as processes:
+            assert schedules_break(processes, STAGES[4], 1, range(2)) is None
+            assert processes.contradiction() == ""
+        assert build(tmp_path / "src" / "raft1", on_compile=pytest.fail).command == built.command
+
+    def test_solution_of_2021_installs_snapshots_on_condition(self, tmp_path):
+        assert failures(build(lab(tmp_path, YEAR_2021)).command, "snapshots") == {}
+
+    def test_solution_of_2020_that_forgets_its_vote_fails_and_replays(self, tmp_path, capsys):
+        folder = lab(tmp_path, YEAR_2020, {"r.commit, r.applied =": "r.VotedFor = -1\n\tr.commit, r.applied ="})
+        before = {path: path.read_bytes() for path in folder.rglob("*.go")}
+        out, report = tmp_path / "found", tmp_path / "report.json"
+        code, said = run(capsys, folder, "--check", "a vote is kept", "--out", str(out), "--json", str(report))
+        assert code == 1
+        assert "S3 voted for S1 in term 1, but its disk no longer has that vote" in said
+        assert "No snapshots are tested" in said
+        assert "data races" in said
+        assert f"--replay {out}/persistence-a-vote-is-kept.raft --mit-6.5840 {folder}" in said
+        assert json.loads(report.read_bytes())["program"] == ["--mit-6.5840", str(folder)]
+        code, said = run(capsys, folder, "--replay", str(out / "persistence-a-vote-is-kept.raft"))
+        assert code == 1
+        assert "debug output of peer 2" in said
+        assert {path: path.read_bytes() for path in folder.rglob("*.go")} == before
+
+    def test_mistakes_lead_to_their_rules(self, tmp_path):
+        mistakes = {
+            " && r.termAt(index) == r.Term {": " {",
+            "; !r.has(index, entry.Term) {": "; index > r.Base {",
+            "r.disk.Save(state.Bytes(), r.image)": (
+                "if bytes.Equal(r.image, r.saved) { r.disk.Save(state.Bytes(), nil) } "
+                "else { r.disk.Save(state.Bytes(), r.image); r.saved = r.image }"
+            ),
+            "\timage               []byte": "\timage, saved []byte",
+        }
+        failed = failures(build(lab(tmp_path, mistakes)).command, "replication", "snapshots")
+        assert "own_term_commit" in failed["an entry of an old term is not committed by counting"]
+        assert "a late request removes nothing" in failed
+        assert "Pass the current snapshot to every Save" in failed["a restart from a snapshot"]
+
+    def test_deadlock_names_the_waiting_lines_and_unknown_state_is_not_guessed(self, tmp_path, capsys):
+        relock = "r.Log = append(r.Log, Entry{term, command})"
+        folder = lab(tmp_path, {relock: "r.GetState()", "VotedFor": "Choice", "Term, From,": "Term, From, hint,"})
+        code, said = run(capsys, folder, "--check", "a command reaches everybody")
+        line = PEER.splitlines().index("func (r *Raft) GetState() (int, bool) {") + 2
+        assert code == 1
+        assert "deadlock: GetState has not returned" in said
+        assert f"raft/raft.go:{line} (sync.Mutex.Lock)" in said
+        assert "the checks that need it are skipped: vote, log, commit index." in said
+        assert "RPCs do not send fields with lower-case names: Message.hint." in said
+
+    def test_compiler_error_names_the_students_file(self, tmp_path, capsys):
+        code, said = run(capsys, lab(tmp_path, {"r.applied++": "r.missing++"}))
+        line = PEER.splitlines().index("\t\tr.applied++") + 1
+        assert code == 2
+        assert f"{tmp_path}/src/raft/raft.go:{line}:5: r.missing undefined" in said
+
+
+def test_own_files_and_packages_are_copied_unchanged(tmp_path):
+    lab(tmp_path, {'"6.5840/labgob"': '"6.5840/labgob"\n\t"6.5840/mine"\n\t// "6.5840/absent"'})
+    (tmp_path / "src" / "go.mod").write_text("module 6.5840\n\ngo 1.15\n\nrequire example.com/unused v1.0.0\n")
+    (tmp_path / "src" / "raft" / "config.go").write_text("package raft\nconst timeout = 300\n")
+    (tmp_path / "src" / "mine").mkdir()
+    (tmp_path / "src" / "mine" / "mine.go").write_text("package mine\n")
+    files = Solution.read(tmp_path).files
+    assert files.pop("go.mod") == b"module 6.5840\ngo 1.15"
+    names = ("raft/raft.go", "raft/config.go", "mine/mine.go")
+    assert files == {name: (tmp_path / "src" / name).read_bytes() for name in names}
+
+
+def test_wrong_folder_is_explained(tmp_path, capsys):
+    assert run(capsys, tmp_path / "absent") == (
+        2,
+        f"orbital-raft: {tmp_path}/absent is not a folder. Name the lab's folder, its src, or src/raft\n",
+    )
+    code, said = run(capsys, tmp_path)
+    assert code == 2
+    assert "no Go file has `func Make(` there, or in raft1, raft, src/raft1, src/raft" in said
+    code, said = run(capsys, lab(tmp_path, {"6.5840/labgob": "6.5840/mine"}))
+    assert code == 2
+    assert "needs the package mine" in said
+
+
+@pytest.mark.parametrize(
+    ("version", "expected"),
+    [
+        (None, "which is not a program. Install Go 1.25 or newer"),
+        ("go1.19.8", "is go1.19.8, which has no testing/synctest. Install Go 1.25 or newer"),
+        ("go1.99", "go1.99 is not supported, because its runtime/proc.go has changed"),
+    ],
+)
+def test_unusable_go_is_explained(tmp_path, capsys, monkeypatch, version, expected):
+    program = tmp_path / "go"
+    if version is not None:
+        program.write_text(f"#!/bin/sh\necho {version}\necho {tmp_path}\n")
+        program.chmod(0o755)
+    monkeypatch.setenv("ORBITAL_GO", str(program))
+    code, said = run(capsys, lab(tmp_path))
+    assert code == 2
+    assert expected in said
+
+
+@pytest.mark.parametrize("arguments", [[], ["--mit-6.5840", ".", "python3"]])
+def test_either_a_program_or_a_folder_is_needed(capsys, arguments):
+    assert main(["test", *arguments]) == 2
+    assert "name either a PROGRAM or --mit-6.5840 FOLDER" in capsys.readouterr().err

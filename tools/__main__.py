@@ -10,7 +10,7 @@ import sys
 from pathlib import Path
 from typing import Final
 
-from tools import browser, checks, lock, packages
+from tools import browser, checks, go, lock, packages
 from tools.environment import ROOT, Environment, executable, stop
 
 COMMANDS: Final = {
@@ -53,6 +53,7 @@ def main(arguments: list[str]) -> int:
             if "--quick" not in rest:
                 browser.need(environment, windowless=True)
                 packages.need_servers()
+                go.need()
             # Later options take precedence, so `-n 0` runs the tests serially.
             options = ("-n", "auto", "--dist", "worksteal", "--durations", "15")
             return start(environment.python, "-m", "pytest", *options, *rest)

@@ -82,6 +82,9 @@ def execute(args: argparse.Namespace) -> int:
     except (SelectionError, BuildError) as error:
         print_error(f"orbital-raft: {error}")
         return BAD_INPUT
+    if args.mit is not None:
+        # The lab has no membership changes.
+        stages = tuple(stage for stage in stages if stage.needs != "change") or stages
     crashes, stops = not args.no_crashes, not args.keep_going
     plan = Plan(program, stages, args.seed, args.schedules, args.workers, check=check, crashes=crashes, stops=stops)
     if args.replay is not None:

@@ -245,12 +245,12 @@ class HomeworkSession:
             if closed_at is not None and not state.collected_on_closing:
                 # If the due date came first and is still to be collected, the work is not late.
                 at = min(due, closed_at) if due is not None and not state.collected else closed_at
-                if not await self._hand_in_all(at):
+                if not await self._hand_in_all(at, closed_at):
                     return
                 await self.log.write("collected_on_closing")
             is_due = due is not None and not state.collected and self._clock() >= due
             # Rooms stay usable after closing, but that work does not count.
-            if is_due and (closed_at is not None or await self._hand_in_all(due)):
+            if is_due and (closed_at is not None or await self._hand_in_all(due, due)):
                 await self.log.write("collected")
             for member in list(state.uncollected_extensions):
                 await self._collect_extension(member)
@@ -266,14 +266,15 @@ class HomeworkSession:
             await self.hand_in(student, at)
         await self.log.write("extension_collected", member=member)
 
-    async def _hand_in_all(self, at: int | None) -> bool:
-        """Hand in for every student who has new work, and return whether all of it could be saved."""
+    async def _hand_in_all(self, at: int | None, until: int | None) -> bool:
+        """Hand in all new work, except under an extension beyond `until`, and return whether it could all be saved."""
         is_complete = True
         for student in list(self.state.students.values()):
-            has_more_time = at is not None and self.state.extensions.get(student.id, 0) > at
+            ends = self.state.extensions.get(student.id, 0)
+            has_more_time = until is not None and ends > until
             if (student.has_unsubmitted_work or student.missing) and not has_more_time:
                 try:
-                    await self.hand_in(student, at)
+                    await self.hand_in(student, at and max(at, ends))
                 except RequestError:
                     # If one room cannot be loaded now, the others are still collected.
                     is_complete = False

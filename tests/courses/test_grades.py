@@ -126,6 +126,22 @@ def test_removing_an_extension_collects_the_work_that_it_held_back(date, term):
         assert term.column()["Ada Lovelace"] == expected
 
 
+def test_work_is_collected_if_due_date_extension_and_closing_pass_during_an_outage(term):
+    homework = term.assign("homework", due=in_days(1), closes=in_days(3), late_per_day=50)
+    ada = term.join("Ada Lovelace")
+    term.do_homework(ada, homework, hand_in=False)
+    term.owner.ask("PUT", f"{term.of(homework, ada)}/extension", {"due": in_days(2)})
+    context = term.served.context
+
+    async def restart_later():
+        session = context.homework.find(homework["target"])
+        session._clock = context.courses.clock = lambda: in_days(4)
+        await context.courses.tick()
+
+    term.served.run(restart_later())
+    assert term.column()["Ada Lovelace"] == 2
+
+
 def test_work_that_was_handed_in_just_before_a_crash_is_graded_after_the_restart(term, serve, monkeypatch):
     homework = term.assign("homework")
     ada, ben = term.join("Ada Lovelace"), term.join("Ben Stone")

@@ -7,7 +7,7 @@ import { listenToDrops, pickFile } from "./input/files.js";
 import { createProgressSaver } from "./room/save_progress.js";
 import { landmark, openLab } from "./main.js";
 import { warnIfAssigned } from "./room/assigned.js";
-import { beginAnew, downloadUrl, fetchRules, reloadOnRoomChange, NoRoom, socketUrl, takeSeat } from "./room/session.js";
+import { beginAnew, downloadUrl, fetchRules, reloadOnRoomChange, NoRoom, seatIn, socketUrl, takeSeat } from "./room/session.js";
 import { listenToLanguage } from "./page/language.js";
 import { offerLanguage } from "./room/reopening.js";
 import { setRulesLoader } from "./raft/rulebook.js";
@@ -66,6 +66,8 @@ const roomOf = (seat, attending) => (lab, listeners) => {
 };
 
 async function start() {
+  // The editor opens the rooms for its frame.
+  if (document.body.dataset.inEditor && frameElement && !seatIn(location.hash)) return void frameElement.dispatchEvent(new Event("restart"));
   listenToLanguage();
   setRulesLoader(fetchRules);
   try {

@@ -16,12 +16,16 @@ export class LabFrame {
   /** What the room was made from, so that it is only replaced when that changes. @type {string|null} */
   source = null;
   #title;
+  #restart;
+  /** @type {Seat|null} */
+  #opened = null;
   /** @type {HTMLIFrameElement|null} */
   #frame = null;
   #openings = 0;
 
-  /** @param {string} title */
-  constructor(title) {
+  /** @param {string} title @param {() => unknown} restart called when the author starts over inside the lab */
+  constructor(title, restart) {
+    this.#restart = restart;
     this.#title = title;
     new ResizeObserver(([{ contentRect: { width } }]) => this.node.style.setProperty("--scale", String(width > PHONE_WIDTH ? Math.min(1, width / LAB_WIDTH) : 1))).observe(this.node);
     for (const type of ["pointermove", "pointerdown"]) this.node.addEventListener(type, () => this.#frame?.removeAttribute("inert"));
@@ -46,9 +50,10 @@ export class LabFrame {
     if (own !== this.#openings) return releaseRoom(seat);
     this.#release();
     this.source = source;
+    this.#opened = seat;
     // A lab that is loading takes the focus, unless it is inert.
     const inert = document.activeElement?.matches("input, textarea, select");
-    const frame = this.#frame = el("iframe", { title: this.#title, inert, src: at(`${coursePath}/lab#${new URLSearchParams({ room: seat.room, key: seat.key })}`) });
+    const frame = this.#frame = el("iframe", { title: this.#title, inert, on: { restart: this.#restart }, src: at(`${coursePath}/lab#${new URLSearchParams({ room: seat.room, key: seat.key })}`) });
     frame.addEventListener("load", () => frame.contentDocument?.addEventListener("click", keepInLab));
     this.node.replaceChildren(frame);
   }
@@ -60,7 +65,8 @@ export class LabFrame {
   }
 
   #release() {
-    const { seat } = this;
+    const seat = this.seat ?? this.#opened;
+    this.#opened = null;
     if (seat) releaseRoom(seat);
   }
 }

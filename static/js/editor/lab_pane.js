@@ -27,8 +27,10 @@ export class LabPane {
   #onRecorded;
   /** @type {Draft|null} */
   #draft;
-  #play = new LabFrame(words.play);
-  #preview = new LabFrame(words.preview);
+  /** @type {() => Promise<void>} */
+  #startOver = reporting(() => this.#isPlaying ? this.#openPlay(this.#draft?.setup ?? "") : this.#openPreview());
+  #play = new LabFrame(words.play, this.#startOver);
+  #preview = new LabFrame(words.preview, this.#startOver);
   #isPlaying;
   /** The script of the draft's run, from the latest review. */
   #script = "";
@@ -47,7 +49,7 @@ export class LabPane {
     this.#isPlaying = this.#draft !== null && !this.#hasButtons;
     const scenarios = Object.keys("files" in content ? content.files : {}).sort().flatMap((name) => /^\d+-(.+)\/scenario\.md$/.exec(name)?.[1] ?? []);
     this.#scenario = select(scenarios.map((id) => [id, id]), undefined, { "aria-label": words.scenario, on: { change: reporting(() => this.#openPreview()) } });
-    const startOver = button(words.startOver, reporting(() => this.#isPlaying ? this.#openPlay(this.#draft?.setup ?? "") : this.#openPreview()));
+    const startOver = button(words.startOver, this.#startOver);
     const bar = el("div", { class: "editor-tools" }, this.#draft ? el("div", { class: "seg" }, ...this.#modes) : this.#scenario, this.#hint, startOver, this.#use);
     this.node.append(bar, this.#play.node, this.#preview.node);
     this.#draw();

@@ -2,6 +2,7 @@
 
 import { at } from "../../page/base.js";
 import { el } from "../../page/elements.js";
+import { goneOn } from "../../words/en.js";
 import { words } from "../../words/en_panels.js";
 
 /** @import { Scenario } from "./lesson.js" */
@@ -16,6 +17,8 @@ const challengeUrl = (lesson, { id }) => at(`/challenge/${lesson}/${id}`);
  */
 export function afterLastStep(lesson, scenario) {
   const { challenge, next } = scenario;
+  // A preview in the editor has no pages after it.
+  if (document.body.dataset.inEditor) return { label: goneOn.anew, href: location.pathname };
   if (challenge) return { label: words.lesson.challenge, href: challengeUrl(lesson, scenario) };
   if (!next || next.lesson) return { label: words.lesson.recap, href: at(`/recap/${lesson}`) };
   return { label: words.lesson.nextScenario, href: at(`/lab?${new URLSearchParams({ lesson, scenario: next.id })}`), title: next.title };

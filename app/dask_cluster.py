@@ -16,13 +16,12 @@ import dask.config
 from distributed import Client, KilledWorker
 from distributed.comm.core import CommClosedError
 
-import app
 import raft_core
 from raft_core.sim import world
 
 TIMEOUT_S: Final = 30.0
 """The time to wait for the scheduler, and then for its first worker."""
-NOISY_LOGGERS: Final = ("distributed", "tornado.application")
+NOISY_LOGGERS: Final = ("distributed", "distributed.client", "tornado.application")
 """Loggers that print a traceback for errors that we report, and for tasks that finish while they are cancelled."""
 
 Requirement = Callable[[], str]
@@ -77,8 +76,7 @@ def connect(address: str, requirement: Requirement | None = None) -> Iterator[Cl
 def build() -> str:
     """Describe the installed code. The version number alone would not tell two commits apart."""
     digest = hashlib.sha256()
-    for package in (raft_core, app):
-        top = Path(package.__path__[0])
+    for top in (Path(raft_core.__path__[0]), Path(__file__).parent):
         for name in sorted(path.relative_to(top).as_posix() for path in top.rglob("*.py")):
             if not name.startswith("_data/"):
                 digest.update((top / name).read_bytes().replace(b"\r\n", b"\n"))

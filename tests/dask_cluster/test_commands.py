@@ -116,6 +116,20 @@ def test_a_program_at_a_relative_path_gets_the_same_report(cluster, sent, run, t
     assert len(sent) == 2
 
 
+def test_a_failure_on_a_worker_is_explained_as_a_local_one(cluster, sent, run, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr("app.own_raft.running.BATCH", 1)
+    # Without this, the second run would repeat the first run's failure locally.
+    monkeypatch.setattr("app.own_raft.earlier_failures.EarlierFailures.get", lambda *_: None)
+    Path("mine.py").write_text(RAFT.read_text().replace("def on_request_vote(", "def misspelt("))
+    options = ["--keep-going", "--only", "election", "--check", "schedules", "--schedules", "2"]
+    program = [sys.executable, "-S", "mine.py"]
+    local = run("test", *options, "--workers", "1", *program)
+    assert local[0] == 1
+    assert run("test", *options, *cluster, *program) == local
+    assert len(sent) == 2
+
+
 def test_a_worker_without_the_program_is_named(cluster, run, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     shutil.copy(RAFT, "mine.py")

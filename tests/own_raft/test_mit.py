@@ -122,8 +122,9 @@ class TestWithGo:
             assert processes.contradiction() == ""
         assert build(tmp_path / "src" / "raft1", on_compile=pytest.fail).command == built.command
 
-    def test_solution_of_2021_installs_snapshots_on_condition(self, tmp_path):
-        assert failures(build(lab(tmp_path, YEAR_2021)).command, "snapshots") == {}
+    def test_solution_of_2021_installs_snapshots_on_condition_and_may_sleep_with_its_lock(self, tmp_path):
+        sleeps = {"poll() {": "poll() {\n\ttime.Sleep(time.Millisecond)"}
+        assert failures(build(lab(tmp_path, YEAR_2021, sleeps)).command, "snapshots") == {}
 
     def test_solution_of_2020_that_forgets_its_vote_fails_and_replays(self, tmp_path, capsys):
         folder = lab(tmp_path, YEAR_2020, {"r.commit, r.applied =": "r.VotedFor = -1\n\tr.commit, r.applied ="})

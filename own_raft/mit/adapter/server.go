@@ -185,7 +185,8 @@ func (s *server) call(peer, method string, args any) ([]byte, bool) {
 // finish lets the solution's goroutines run, and returns the answer.
 func (s *server) finish(starts bool) object {
 	wasLeader := s.reported.values["role"] == "leader"
-	s.observe()
+	// A goroutine that sleeps with the lock held would otherwise block the server until its next timer.
+	runUntil(freeRunning, func() bool { s.observe(); return !s.state.isAsking })
 	if err := cmp.Or(s.deadlock(), s.report(starts)); err != nil {
 		return object{"error": err.Error()}
 	}

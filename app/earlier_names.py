@@ -152,7 +152,7 @@ RENAMED: Final[Mapping[str, Mapping[str, str]]] = {
     "keeping.notes": {"TURNED": "BRANCH_SELECTED", "WOKEN": "RESTORED"},
     "keeping.rebuild": {"Parted": "ReplayDiverged"},
     "live.checkpoint": {"opened": "load", "packed": "pack", "written": "serialize"},
-    "lti.course": {"Courses": "GradeSync", "LIST_AT_MOST_S": "MAX_LIST_AGE_S"},
+    "lti.course": {"Courses": "GradeSync"},
     "offline.tape": {
         "Strand": "BranchRecording",
         "Tape": "Recording",

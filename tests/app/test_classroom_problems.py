@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import asyncio
+import csv
+import io
 import json
 from collections import Counter
 from functools import cache
@@ -202,7 +204,9 @@ def test_demonstration_leaves_the_scenario_and_its_points_unchanged(serve, known
     def results():
         row = row_of(owner, ada)
         gradebook = owner.client.get(f"{owner.path}/gradebook").raise_for_status().text
-        return row["answers"], row["missed"], row["points"], owner.whole()["splits"], gradebook
+        # The posed problem gets a row of its own, which is no part of the scenario.
+        rows = [each for each in csv.DictReader(io.StringIO(gradebook)) if each["kind"] != "problem"]
+        return row["answers"], row["missed"], row["points"], owner.whole()["splits"], rows
 
     before, wanted = results(), {"type": "who-can-win", "level": 1}
     assert ada.refused("POST", f"{ada.path}/problems", wanted) == (403, "not_allowed")

@@ -180,7 +180,8 @@ def test_serve_responds_without_unix_modules(tmp_path) -> None:
 
 @pytest.mark.slow
 def test_all_modules_import_without_unix_modules() -> None:
-    imported = output_of(sys.executable, "-c", HIDE_UNIX + IMPORT_EVERYTHING).split()
+    # Dask also chooses by `sys.platform`.
+    imported = output_of(sys.executable, "-c", "import distributed" + HIDE_UNIX + IMPORT_EVERYTHING).split()
     assert {"app.cli.test_program", "app.own_raft.process", "app.grading.program_autograder"} <= set(imported)
 
 

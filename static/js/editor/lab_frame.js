@@ -73,5 +73,5 @@ export class LabFrame {
 
 /** Ignore links to other pages, which refuse to be framed. @param {MouseEvent} event */
 function keepInLab(event) {
-  if (/** @type {Element} */ (event.target).closest("a[href]:not([download], [target], [href^='#'], [href*='/api/'])")) event.preventDefault();
+  if (/** @type {Element} */ (event.target).closest(`a[href]:not([download], [target], [href^='#'], [href^='${at("/api/")}'])`)) event.preventDefault();
 }

@@ -51,6 +51,6 @@ function showMeButton(demonstration, showMe, error) {
 /** @param {Verdict} verdict */
 function scenarioLink({ scenario }) {
   if (!scenario) return null;
-  const href = at(scenario.path ?? `/lab?${new URLSearchParams({ lesson: scenario.lesson, scenario: scenario.id })}`);
+  const href = scenario.path ? at(scenario.path) : at(`/lab?${new URLSearchParams({ lesson: scenario.lesson, scenario: scenario.id })}`);
   return el("p", {}, el("a", { class: "verdict-review", href }, words.review(scenario.title)));
 }

@@ -96,9 +96,7 @@ class FastPath:
             return False
         if history.leading[server]:
             term = log.last_term if new == log.last_index else log.term_at(new)
-            if not term == history.leading[server] == machine.node.current_term or not self._is_on_majority(
-                world, new, term
-            ):
+            if term != machine.node.current_term or not self._is_on_majority(world, new, term):
                 return False
         if new > history.committed.last_index:
             history.extend(log, new, machine.node.current_term)

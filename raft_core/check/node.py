@@ -22,7 +22,6 @@ from raft_core.event import (
     WriteCompleted,
 )
 from raft_core.ids import SERVER_NAMES
-from raft_core.node import Node
 from raft_core.role import Leader
 from raft_core.sim.world import World
 
@@ -47,7 +46,7 @@ class CommitAndApply(Checker):
         return checker
 
     def copy(self, shared_history: SharedHistory, findings: Findings) -> "CommitAndApply":
-        twin = type(self)(shared_history, findings)
+        twin = CommitAndApply(shared_history, findings)
         twin.commit_index = self.commit_index[:]
         twin.last_applied = self.last_applied[:]
         return twin
@@ -74,15 +73,11 @@ class CommitAndApply(Checker):
         if event.new > log.last_index:
             says = Found.commit_index_beyond_log(server=name, commit=event.new, last=log.last_index)
             self.findings.report(world, "monotonic_commit", (server,), says)
-        if self.shared_history.leading[server] and log.term_at(event.new) != (term := self.term_led(node)):
+        if self.shared_history.leading[server] and log.term_at(event.new) != node.current_term:
             says = Found.committed_old_term_by_counting(
-                server=name, term=term, index=event.new, entry_term=log.term_at(event.new)
+                server=name, term=node.current_term, index=event.new, entry_term=log.term_at(event.new)
             )
             self.findings.report(world, "own_term_commit", (server,), says)
-
-    def term_led(self, leader: Node) -> int:
-        """Return a leader's term as of the current event. A later message of the same step may have changed it."""
-        return self.shared_history.leading[leader.id]
 
     def _on_truncated(self, world: World, event: EntriesTruncated) -> None:
         commit = self.commit_index[event.server]

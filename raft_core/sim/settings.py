@@ -7,7 +7,7 @@ from raft_core.ids import ServerId
 from raft_core.reaction import Options
 from raft_core.units import format_duration, format_percent, format_range, parse_duration, parse_percent, parse_range
 
-EDITION: Final = 3
+EDITION: Final = 2
 """The edition of the rules that new runs use. `raft_core.edition` has the rules of earlier editions."""
 
 Range: TypeAlias = tuple[int, int]

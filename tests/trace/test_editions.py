@@ -89,18 +89,7 @@ def test_an_earlier_edition_reproduces_a_corrected_bug():
 
 def test_an_earlier_edition_uses_its_own_variants(monkeypatch):
     then = VARIANTS["votes_twice"]
-    monkeypatch.setattr(edition, "EARLIER", {**EARLIER, 1: Edition(lambda rules: rules, {"forgets_vote": then})})
+    monkeypatch.setattr(edition, "EARLIER", {1: Edition(lambda rules: rules, {"forgets_vote": then})})
     assert rules_of(("forgets_vote",), 1).may_grant_vote is not RAFT.may_grant_vote
     assert rules_of(("forgets_vote",), 1).survives_restart is RAFT.survives_restart
     assert rules_of(("forgets_vote",)).survives_restart is not RAFT.survives_restart
-
-
-@pytest.mark.parametrize(("number", "found"), [(2, ["own_term_commit"]), (EDITION, [])])
-def test_a_leader_may_commit_and_be_deposed_in_one_step(number, found):
-    """Edition 2 took the term after the step for the leader's. Its traces list that finding, so it stays there."""
-    script = f"""cluster S1 S2 S3 network=manual timers=manual fsync=0us edition={number}
-        timeout S1; deliver S1>S2; deliver S2>S1; deliver S1>S2; timeout S2; deliver S2>S1 all
-        expect S1.commit = 1 and S1.term = 2"""
-    outcome = run(parse(script))
-    assert outcome.passed
-    assert [finding.property for finding in outcome.session.checks(outcome.branch).findings] == found

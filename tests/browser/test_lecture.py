@@ -200,13 +200,16 @@ def test_a_lecture_and_its_homework(page: Page, new_context: NewContext, server:
 
 
 def test_the_guide_names_the_buttons_used_in_the_lecture() -> None:
-    guide = (Path(__file__).parents[2] / "docs" / "first-lecture.md").read_text(encoding="utf-8")
+    guide, courses = (
+        (Path(__file__).parents[2] / "docs" / name).read_text(encoding="utf-8")
+        for name in ("first-lecture.md", "courses.md")
+    )
+    assert "**Set homework**" in courses
     for pressed in (
         "Close the vote",
         "Reveal to class",
         "Ask a question",
         "Hand over control",
         "Grades",
-        "Set homework",
     ):
         assert re.search(rf"\*\*{pressed}\*\*", guide), pressed

@@ -3,6 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
+from tests.app.waiting import wait_until
 from tests.browser.conftest import Server
 from tests.browser.lab import Lab
 from tests.lessons.samples import write_lesson
@@ -28,7 +29,7 @@ Name two leaders.
 
 ::: design cure
 ask: not S3.up
-then: run 1s
+then: set timers=auto; run 1s
 stands: S3.up
 within: 5s
 answer: restart
@@ -96,7 +97,15 @@ def test_neither_a_finding_nor_the_conclusion_comes_before_the_question(design, 
     lab.lesson.get_by_role("button", name="Choose this design").click()
     expect(lab.lesson).to_contain_text("Your design is in force")
     expect(conclusion).to_be_hidden()
-    lab.time.get_by_role("button", name="Play", exact=True).click()
+    # Two leaders break several properties, and each new finding pauses the run.
+    play = lab.time.get_by_role("button", name="Play", exact=True)
+    for _ in range(10):
+        expect(conclusion.filter(visible=True).or_(play).first).to_be_visible()
+        if conclusion.is_visible():
+            break
+        before = lab.event()
+        play.click()
+        wait_until(lambda before=before: conclusion.is_visible() or lab.event() > before)
     expect(conclusion).to_be_visible()
 
 

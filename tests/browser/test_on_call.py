@@ -7,7 +7,7 @@ from tests.browser.practice import ProblemPage
 
 def test_the_metrics_respond_to_the_treatment(page, server):
     page.emulate_media(reduced_motion="reduce")
-    problem = ProblemPage(page, server.url, "on-call", level=3, seed=6)
+    problem = ProblemPage(page, server.url, "on-call", level=3, seed=7)
     [faulty] = problem.part.solution["servers"]
     lost = problem.picture.locator(f'[data-metric="{faulty}.lost_in_percent"]')
     expect(lost).to_have_text("100%")

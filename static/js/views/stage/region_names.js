@@ -18,6 +18,8 @@ const STEP = 4;
 /** The cost of a position on the region's edge, and of one outside it. Inside the region, the top left is preferred. */
 const ON_EDGE = 60;
 const OUTSIDE = 90;
+/** The corner that the key to the messages takes (`.msgkey`), unless the stage is snug. */
+const KEY = { left: 0, right: 210, top: 36, bottom: 72 };
 
 /** @param {Point} point @param {Point[]} outline */
 function isInside({ x, y }, outline) {
@@ -75,6 +77,7 @@ export function placeName({ outline, ids, width }, words, state, ring) {
   const [left, right, top, bottom] = [Math.min(...xs), Math.max(...xs), Math.min(...ys), Math.max(...ys)];
   const start = Math.max(EDGE, left - width - EDGE);
   const end = Math.min(ring.width - EDGE, right + EDGE + width) - width;
+  const taken = ring.size === "snug" ? words : [...words, KEY];
   /** @param {Point[]} marks */
   const search = (marks) => {
     let best = { cost: Infinity, x: left + INDENT, y: Math.max(ring.head + 10, top - EDGE) };
@@ -85,7 +88,7 @@ export function placeName({ outline, ids, width }, words, state, ring) {
         const box = labelBox({ x, y }, width);
         const cost = far + costOf(box, outline);
         if (cost >= best.cost || discs.some((disc) => touches(box, disc, disc.r))) continue;
-        if (words.some((each) => overlaps(box, each, OFF_WORDS)) || marks.some((mark) => touches(box, mark, OFF_MARK))) continue;
+        if (taken.some((each) => overlaps(box, each, OFF_WORDS)) || marks.some((mark) => touches(box, mark, OFF_MARK))) continue;
         best = { cost, x, y };
       }
     }

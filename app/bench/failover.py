@@ -55,7 +55,8 @@ def main() -> None:
         seat = _open_class(holder)
         for name, number in (("stopped", signal.SIGTERM), ("killed", signal.SIGKILL), ("paused", signal.SIGSTOP)):
             other = Server(stack, database)
-            _act(other, seat)
+            if not _act(other, seat):
+                sys.exit("orbital-raft: the class does not work before the failure")
             start = monotonic()
             holder.process.send_signal(number)
             if number == signal.SIGTERM:
@@ -83,7 +84,7 @@ def _open_class(server: Server) -> dict[str, str]:
 def _act(server: Server, seat: dict[str, str]) -> bool:
     """Connect to the room through a server, and return whether an action is accepted."""
     url = f"{server.url.replace('http', 'ws')}ws/rooms/{seat['room']}?key={seat['key']}"
-    action = {"type": "intervene", "request": 1, "directive": "run 10ms", "branch": "main"}
+    action = {"type": "intervene", "request": 1, "directive": "run 10ms", "branch": "main", "position": None}
     with (
         suppress(WebSocketException, OSError),
         connect(url, subprotocols=[Subprotocol(PROTOCOL)], open_timeout=TIMEOUT_S, max_size=None, proxy=None) as socket,

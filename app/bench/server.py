@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 import subprocess
 import sys
 import tempfile
@@ -42,12 +43,13 @@ class Server:
 
 
 @contextmanager
-def server(*options: str) -> Iterator[Server]:
-    """Run a server for the duration of the block."""
+def server(*options: str, checkout: Path | None = None) -> Iterator[Server]:
+    """Run a server for the duration of the block. `checkout` is a folder with the source code to run."""
     with tempfile.TemporaryDirectory() as folder:
         program = Path(sys.executable).with_name("orbital-raft")
         settings = ("--port", "0", "--no-open", "--data-dir", folder, "--log-level", "warning", *options)
-        running = subprocess.Popen([program, "serve", *settings], stdout=subprocess.PIPE, text=True)
+        environment = None if checkout is None else {**os.environ, "PYTHONPATH": str(checkout)}
+        running = subprocess.Popen([program, "serve", *settings], stdout=subprocess.PIPE, text=True, env=environment)
         try:
             said, key = (running.stdout.readline() if running.stdout is not None else "" for _ in range(2))
             yield Server(int(said.split()[4].rstrip("/").rsplit(":", 1)[1]), key.split()[4], Path(folder))

@@ -10,7 +10,10 @@ import pytest
 
 from app.bench import against
 from app.bench.against import HERE, NoRevisionError, check_out
+from app.bench.load.against import compare
+from app.bench.load.measures import Options
 from app.bench.measurer import Measurer
+from app.bench.server import server
 from app.bench.workloads import WORKLOADS
 from app.cli import main
 
@@ -51,3 +54,20 @@ def test_unknown_revision_is_rejected(revision: str, tmp_path: Path) -> None:
 def test_benchmark_modes_are_mutually_exclusive(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["bench", "--against", "HEAD", "--grading", "3"]) == 2
     assert "--against goes with neither --grading nor --program" in capsys.readouterr().err
+
+
+@pytest.mark.slow
+@needs_git
+def test_cost_of_a_room_is_compared_with_a_revision() -> None:
+    then, _, _, now, _, _, ratio = compare("HEAD", Options(sandboxes=5, seconds=2), rounds=1)
+    assert now.name == "now, 5 sandboxes: processor per room-second"
+    assert ratio.measured == pytest.approx(then.measured / now.measured)
+
+
+def test_server_runs_the_code_of_the_given_checkout(tmp_path: Path) -> None:
+    (tmp_path / "app").mkdir()
+    (tmp_path / "app" / "__init__.py").touch()
+    lines = "Orbital Raft is at http://127.0.0.1:1/\nThe instructor key is earlier"
+    (tmp_path / "app" / "cli.py").write_text(f"def main(): print({lines!r})", encoding="utf-8")
+    with server(checkout=tmp_path) as running:
+        assert running.instructor_key == "earlier"

@@ -3,11 +3,16 @@
 from __future__ import annotations
 
 import argparse
+from typing import Final
 
+from app.bench.against import NoRevisionError
 from app.bench.command import parse_arguments, print_measurements
-from app.bench.load.measures import MEASURES, Options
+from app.bench.load.against import compare
+from app.bench.load.measures import MEASURES, SANDBOX_EVERY_S, Options
 from app.bench.server import server
 from app.bench.table import Row
+
+ROUNDS: Final = 3
 
 
 def main() -> None:
@@ -19,19 +24,26 @@ def main() -> None:
     parser.add_argument("--sandboxes", type=int, default=options.sandboxes, help=f"rooms ({options.sandboxes})")
     parser.add_argument("--students", type=int, default=options.students, help=f"that arrive ({options.students})")
     parser.add_argument("--seconds", type=float, default=options.seconds, help=f"for each ({options.seconds:.0f})")
+    parser.add_argument("--against", metavar="REVISION", help="instead, compare the sandboxes with a git revision")
+    parser.add_argument("--rounds", type=int, default=ROUNDS, help=f"of the comparison ({ROUNDS})")
     chosen = parse_arguments(parser, MEASURES)
     if min(chosen.viewers, chosen.sandboxes, chosen.students, chosen.seconds) < 1:
         parser.error("it takes at least one viewer, one sandbox, one student and one second")
     options = Options(chosen.viewers, chosen.sandboxes, chosen.students, chosen.seconds)
-    most = str(options.viewers + options.sandboxes + 10)
-    connections = str(3 * (options.viewers + options.sandboxes + 10))
-    limits = ("--max-viewers", most, "--max-rooms", most, "--max-openings", most, "--max-members", most)
 
     def measure(name: str) -> list[Row]:
-        with server(*limits, "--max-connections", connections, "--stall-seconds", "2") as running:
+        with server(*options.limits) as running:
             return MEASURES[name](running, options)
 
-    print_measurements(chosen.measure, measure)
+    if chosen.against is None:
+        print_measurements(chosen.measure, measure)
+        return
+    if chosen.rounds < 1 or chosen.seconds < SANDBOX_EVERY_S:
+        parser.error(f"a comparison takes at least one round of {SANDBOX_EVERY_S:.0f} seconds")
+    try:
+        print_measurements(["sandboxes"], lambda _: compare(chosen.against, options, chosen.rounds))
+    except NoRevisionError as error:
+        parser.error(f"cannot check out {chosen.against!r}: {error}")
 
 
 if __name__ == "__main__":

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import itertools
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from functools import partial
@@ -40,6 +40,13 @@ class Options:
     sandboxes: int = 100
     students: int = 30
     seconds: float = 20.0
+
+    @property
+    def limits(self) -> tuple[str, ...]:
+        """The server options that admit this load."""
+        most = self.viewers + self.sandboxes + 10
+        names = ("--max-viewers", "--max-rooms", "--max-openings", "--max-members")
+        return (*(f"{name}={most}" for name in names), f"--max-connections={3 * most}", "--stall-seconds=2")
 
 
 class Presenter:
@@ -122,12 +129,16 @@ class Sandboxes:
             for place, presenter in enumerate(self._presenters):
                 yield began + turn * SANDBOX_EVERY_S + place * shift_s, presenter.act
 
-    def rows(self) -> list[Row]:
-        """Return the results."""
+    def finish(self) -> list[float]:
+        """Pause the rooms, and return the sorted latencies of all actions in milliseconds."""
         for presenter in self._presenters:
             presenter.viewer.line.send(type="pause")
         self._crowd.run(monotonic() + 1)
-        waits = sorted(wait for presenter in self._presenters for wait in presenter.waits_ms([presenter.viewer]))
+        return sorted(wait for presenter in self._presenters for wait in presenter.waits_ms([presenter.viewer]))
+
+    def rows(self) -> list[Row]:
+        """Return the results."""
+        waits = self.finish()
         return [*_waits(self._name, waits, 100), _missed([presenter.viewer for presenter in self._presenters], True)]
 
 
@@ -175,14 +186,20 @@ def measure(server: Server, options: Options, *loads: type[Session | Sandboxes |
     """Run the loads on the server concurrently."""
     crowd = Crowd()
     running = [load(server, crowd, options) for load in loads]
-    crowd.run(monotonic() + 1)
-    cost = Cost(server)
-    began = monotonic()
-    crowd.run(began + options.seconds, sorted((act for load in running for act in load.acts(began)), key=itemgetter(0)))
-    cost.stop()
+    cost = run(server, crowd, options, running)
     rows = [*(row for load in running for row in load.rows()), *cost.rows()]
     crowd.close()
     return rows
+
+
+def run(server: Server, crowd: Crowd, options: Options, loads: Sequence[Session | Sandboxes | Following]) -> Cost:
+    """Perform the actions of the loads, and return the server's resource usage during that time."""
+    crowd.run(monotonic() + 1)
+    cost = Cost(server)
+    began = monotonic()
+    crowd.run(began + options.seconds, sorted((act for load in loads for act in load.acts(began)), key=itemgetter(0)))
+    cost.stop()
+    return cost
 
 
 class Cost:
@@ -202,21 +219,34 @@ class Cost:
         self._memory_mb = now.get("process_resident_memory_bytes", 0) / 1e6
         self._spent = {name: value - self._before.get(name, 0) for name, value in now.items()}
 
+    def rate(self, metric: str) -> float:
+        """Return the increase of a metric per second."""
+        return self._spent[metric] / self._passed_s
+
+    @property
+    def clock_lag_ms(self) -> float:
+        """The mean delay of the rooms' ticks."""
+        ticks = max(1, self._spent["orbital_tick_lag_seconds_count"])
+        return 1000 * self._spent["orbital_tick_lag_seconds_sum"] / ticks
+
+    def ticks_within(self, seconds: float) -> float:
+        """Return the share of ticks with at most this delay, which must be a bucket of the server's histogram."""
+        ticks = max(1, self._spent["orbital_tick_lag_seconds_count"])
+        return self._spent[f'orbital_tick_lag_seconds_bucket{{le="{seconds}"}}'] / ticks
+
     def rows(self) -> list[Row]:
         """Return the results."""
-        spent = self._spent
+        spent, late_ms = self._spent, self.clock_lag_ms
         frames, cpu_s = spent["orbital_frames_sent_total"], spent["process_cpu_seconds_total"]
         turns = spent.get("orbital_loop_lag_seconds_count", 0)
         lag_ms = 1000 * spent.get("orbital_loop_lag_seconds_sum", 0) / turns if turns else 0
-        ticks = max(1, spent["orbital_tick_lag_seconds_count"])
-        late_ms = 1000 * spent["orbital_tick_lag_seconds_sum"] / ticks
-        smooth = spent['orbital_tick_lag_seconds_bucket{le="0.06"}'] / ticks
+        smooth = self.ticks_within(0.06)
         stalled = spent["orbital_stalled_viewers_total"]
         return [
             Row("  the server: processor, of one core", "{:.0f} %", 100 * cpu_s / self._passed_s),
             Row("  the server: processor for a frame to a viewer", "{:.0f} us", 1e6 * cpu_s / max(1, frames)),
             Row("  the server: memory of the server", "{:.0f} MB", self._memory_mb),
-            Row("  the server: steps a second", "{:.0f}", spent["orbital_steps_total"] / self._passed_s),
+            Row("  the server: steps a second", "{:.0f}", self.rate("orbital_steps_total")),
             Row("  the server: lag of the clocks, mean", "{:.0f} ms", late_ms, remark=f"{smooth:.0%} within 60 ms"),
             Row(
                 "  the server: lag of the event loop, mean",
@@ -230,8 +260,8 @@ class Cost:
 def _waits(name: str, waits: list[float], bound: float) -> list[Row]:
     if not waits:
         return [Row(f"{name}: nothing was seen", "{:.0f}", 1, 0)]
-    remark = f"p50 {_quantile(waits, 0.5):.0f} ms, p99 {_quantile(waits, 0.99):.0f} ms, {len(waits):,} waits"
-    return [Row(f"{name}: act to frame, p95", "{:.0f} ms", _quantile(waits, 0.95), bound, remark)]
+    remark = f"p50 {quantile(waits, 0.5):.0f} ms, p99 {quantile(waits, 0.99):.0f} ms, {len(waits):,} waits"
+    return [Row(f"{name}: act to frame, p95", "{:.0f} ms", quantile(waits, 0.95), bound, remark)]
 
 
 def _missed(viewers: list[Viewer], is_level: bool) -> Row:
@@ -245,7 +275,8 @@ def _missed(viewers: list[Viewer], is_level: bool) -> Row:
     return Row("  steps that a viewer did not get", "{:.0f}", missed, 0, remark)
 
 
-def _quantile(ordered: list[float], part: float) -> float:
+def quantile(ordered: list[float], part: float) -> float:
+    """Return a quantile of sorted values."""
     return ordered[min(len(ordered) - 1, int(part * len(ordered)))]
 
 

@@ -105,6 +105,9 @@ class ClockedRoom(Protocol):
     def publish_time(self) -> None:
         """Report the current simulated time to the journal and the viewers."""
 
+    def end_tick(self) -> None:
+        """Report the result of a completed tick to the journal and the viewers."""
+
     def next_due_us(self) -> int | None:
         """Return the simulated time of the next step."""
 
@@ -291,7 +294,7 @@ class PlaybackClock:
             return
         if moment is not None and self.playing and self._take_moment():
             self.hold("in_vain" if moment.is_missed(room.session, room.branch) else None)
-        room.publish_time()
+        room.end_tick()
         if self.playing:
             self._tick_in(self._wait_s())
 

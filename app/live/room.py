@@ -310,6 +310,14 @@ class Room:
         self.log.mark_soon(self.branch, at_once=not self.clock.playing)
         self._send_news()
 
+    def end_tick(self) -> None:
+        """Do what `publish_time` does, but write to idle viewers directly, because a tick leaves nothing half done."""
+        self.log.mark_soon(self.branch, at_once=not self.clock.playing)
+        stream = self.broadcast.active
+        if stream.has_news() and stream.flush():
+            for viewer in self.viewers:
+                viewer.send_now()
+
     def _send_news(self) -> None:
         stream = self.broadcast.active
         if stream.has_news() and stream.flush():

@@ -66,6 +66,9 @@ class Viewer:
         self._has_room = asyncio.Event()
         self._has_room.set()
         self._is_over = False
+        # The fast path of `run`, set only while it waits for new frames, and a frame that this path did not accept.
+        self._idle_write: Write | None = None
+        self._unsent: Outgoing | None = None
 
     @property
     def is_over(self) -> bool:
@@ -74,6 +77,23 @@ class Viewer:
 
     def wake(self) -> None:
         """Wake the send loop to check for new frames."""
+        self._wake.set()
+
+    def send_now(self) -> None:
+        """Send new frames at once if the send loop is idle, which is cheaper than waking it. Otherwise wake it.
+
+        Call this only after a change is complete, because the order of the frames depends on what is pending.
+        """
+        write = self._idle_write
+        if write is not None and not self._wake.is_set():
+            for _ in range(YIELD_EVERY):
+                outgoing = self._next()
+                if outgoing is None:
+                    return
+                if not write(outgoing.text):
+                    self._unsent = outgoing
+                    break
+                self._count(outgoing)
         self._wake.set()
 
     def reply(self, frame: ServerFrame | str, *, last: bool = False) -> None:
@@ -104,7 +124,11 @@ class Viewer:
         """
         sent = 0
         while True:
-            await self._wake.wait()
+            self._idle_write = write
+            try:
+                await self._wake.wait()
+            finally:
+                self._idle_write = None
             self._wake.clear()
             while (outgoing := self._next()) is not None:
                 if write is None or not write(outgoing.text):
@@ -126,6 +150,9 @@ class Viewer:
             raise Stalled from None
 
     def _next(self) -> Outgoing | None:
+        if self._unsent is not None:
+            outgoing, self._unsent = self._unsent, None
+            return outgoing
         if self._replies:
             return self._pop(self._replies)
         if self._is_over:

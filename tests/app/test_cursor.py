@@ -235,3 +235,44 @@ def test_stalled_viewer_is_dropped_without_blocking_others(make_settings: MakeSe
         assert room.metrics.stalled._value.get() == 1
 
     timed(story())
+
+
+@pytest.mark.parametrize("refuses_every", [2, 1_000])
+def test_ticks_write_directly_and_a_full_buffer_loses_no_frame(make_settings: MakeSettings, refuses_every: int) -> None:
+    async def story() -> None:
+        room = room_of(make_settings(), "cluster S1 S2 S3 S4 S5 seed=7")
+        teacher = room.enter("control")
+        got: list[str] = []
+        # For each attempt, the task that made it. Ticks run outside any task.
+        writers: list[object] = []
+        arrived = asyncio.Event()
+
+        def receive(text: str) -> None:
+            got.append(text)
+            arrived.set()
+
+        def write(text: str) -> bool:
+            writers.append(asyncio.current_task())
+            if len(writers) % refuses_every == 0:
+                return False
+            receive(text)
+            return True
+
+        async def send(text: str) -> None:
+            await asyncio.sleep(0.01)
+            receive(text)
+
+        sending = asyncio.create_task(teacher.run(send, write))
+        await ask(room, teacher, type="play", speed=1)
+        while writers.count(None) < 6:
+            arrived.clear()
+            await arrived.wait()
+        await ask(room, teacher, type="pause")
+        while not any(frame["type"] == "pace" and not frame["playing"] for frame in map(json.loads, got)):
+            arrived.clear()
+            await arrived.wait()
+        teacher.end()
+        await sending
+        assert steps_of([json.loads(text) for text in got]) == list(range(1, room.branch.last_position + 1))
+
+    timed(story())

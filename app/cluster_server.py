@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import signal
 import socket
 import sys
+import threading
 from functools import partial
 from urllib.parse import urlsplit
 
@@ -25,7 +27,7 @@ from app.settings import Settings
 class ClusterServer(server.LabServer):
     """A server that has joined the cluster. `peer_listener` is its socket for the other servers."""
 
-    def __init__(self, settings: Settings, number: int = 0) -> None:
+    def __init__(self, settings: Settings, number: int = 0, is_stopped: threading.Event | None = None) -> None:
         """Join as process `number` of this machine. Raises JournalError, OSError or ValueError."""
         database = Database(settings.database)
         peer = urlsplit(f"//{settings.peer_address}")
@@ -38,6 +40,11 @@ class ClusterServer(server.LabServer):
             self.member = Member(settings, database, f"[{host}]:{port}" if ":" in host else f"{host}:{port}")
             on_error.pop_all()
         super().__init__(server.configure_for(ClusterApplication(self.member, port), settings))
+        self._is_stopped = is_stopped or threading.Event()
+
+    async def on_tick(self, counter: int) -> bool:
+        """Return whether to shut down, which may have been requested while the server was starting."""
+        return await super().on_tick(counter) or self._is_stopped.is_set()
 
     @property
     def context(self) -> Context:
@@ -72,8 +79,11 @@ def _serve_process(settings: Settings, listener: socket.socket, number: int) -> 
     start_logging(settings.log_level)
     tune_garbage_collector()
     server.allow_many_connections()
+    # Until uvicorn handles it, SIGTERM would end a server that has joined, and the others would wait for its lease.
+    is_stopped = threading.Event()
+    signal.signal(signal.SIGTERM, lambda *_: is_stopped.set())
     try:
-        running = ClusterServer(settings, number)
+        running = ClusterServer(settings, number, is_stopped)
     except (JournalError, OSError, ValueError) as error:
         sys.stderr.write(f"orbital-raft: {error}\n")
         return 2

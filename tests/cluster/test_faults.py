@@ -204,7 +204,7 @@ def test_nothing_confirmed_is_lost_or_repeated_in_faults_and_restarts(tmp_path):
 
         # A rolling restart.
         for server in school.servers:
-            assert server.stop(signal.SIGTERM) in (0, -signal.SIGTERM)
+            assert server.stop(signal.SIGTERM) == 0
             school.wait_for_progress()
             server.start()
             school.wait_until_ready()

@@ -10,14 +10,19 @@ from typing import Final
 
 import orjson
 
+from app.classroom import session as class_session
+from app.courses import storage
+from app.homework import session as homework_session
 from app.journal.store import Encoded
+from app.lti import connection
+from app.persistence import notes
 from app.roster.resource_link import ResourceLink
 
-ROOM: Final = "room:"
-CLASS: Final = "class:"
-HOMEWORK: Final = "homework:"
-COURSE: Final = "course:"
-CONNECTION: Final = "lti:"
+ROOM: Final = notes.PREFIX
+CLASS: Final = class_session.PREFIX
+HOMEWORK: Final = homework_session.PREFIX
+COURSE: Final = storage.PREFIX
+CONNECTION: Final = connection.PREFIX
 """The prefix of the stream that connects a course to a learning platform, followed by the course's ID."""
 LTI_CONTEXT: Final = "lti-context:"
 """The prefix of a course on a learning platform. It has no stream, and is the root of all that launches create."""

@@ -10,7 +10,7 @@ from raft_core.check.finding import NEEDS, PROPERTIES, is_known
 from raft_core.sim.world import World
 
 STATE: Final = ("term", "role", "candidate", "vote", "log", "commit", "election", "heartbeat")
-"""What a program can reveal: its reported state, and the two timers that scripts fire by name."""
+"""The features that a program can expose: its reported state, and the two timers that scripts fire by name."""
 REASONS: Final = {
     "term": 'the program does not report its "term"',
     "role": 'the program does not report its "role"',

@@ -18,7 +18,7 @@ def in_current_folder(program: Program) -> Program:
 
 @dataclass(slots=True, frozen=True)
 class ProgramFiles:
-    """What a worker needs to run a command: the folder, the executable, and the digests of the files that it names."""
+    """A command's requirements on a worker: the folder, the executable, and the digests of the files it names."""
 
     folder: Path
     executable: str

@@ -25,7 +25,7 @@ from app.roster.state import RosterState
 from app.roster.tokens import INSTRUCTOR_COOKIE, cookie_of, read_cookie, set_cookie
 
 KEY_HOLDER: Final = Staff("", "Instructor key", "owner", joined=True)
-"""Whoever has the server's instructor key is an owner of every course."""
+"""The staff member that represents the instructor key, which grants ownership of every course."""
 
 P = TypeVar("P", Staff, Student)
 

@@ -94,7 +94,8 @@ class Kind(ABC):
     def version(self, course: Course, assignment: Assignment, student: str) -> str | None:
         """Return a text that changes whenever a student's submitted work does, or None if there is none.
 
-        It must be the same after a restart, and fast, because it is called for every student.
+        It must change with the write that stores the work, or else with every restart. It must be fast, because it is
+        called for every student.
         """
 
     @abstractmethod

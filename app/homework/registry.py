@@ -105,6 +105,7 @@ class HomeworkRegistry(Registry[HomeworkSession]):
     async def _tidy(self, session: HomeworkSession) -> None:
         """Collect work that is due, and delete homework that has expired."""
         await session.collect()
+        session.announce_unsubmitted_points()
         if not session.state.course and self._clock() >= self.expires_at(session):
             await self.forget(session, expired=True)
 

@@ -12,7 +12,7 @@ from typing import Any, Final
 from app.errors import RequestError
 from app.homework.inbox import Inbox, Recording
 from app.homework.state import DAY_S, HomeworkState, Student
-from app.journal import Journal
+from app.journal import Journal, Record
 from app.lessons import Catalogue, Lesson
 from app.lessons.history import LessonHistory
 from app.lessons.revision import LAST_UNNAMED_EDITION
@@ -66,7 +66,7 @@ class HomeworkSession:
         self.state = state
         self.log = EventLog(state, journal, clock, PREFIX)
         self.inbox = Inbox(state.id, journal)
-        self.attempts = AttemptStore(journal, f"{PREFIX}{state.id}")
+        self.attempts = AttemptStore(journal, f"{PREFIX}{state.id}", self._save_answer)
         self.is_deleted = False
         self._rooms = rooms
         self._signer = signer
@@ -78,6 +78,7 @@ class HomeworkSession:
         self._locks: dict[str, asyncio.Lock] = {}
         self._collecting = asyncio.Lock()
         self._loaded_at = int(clock())
+        self._has_announced = False
 
     def now(self) -> int:
         """Return the current Unix time."""
@@ -174,7 +175,9 @@ class HomeworkSession:
             # The clock can earn points after a hand-in, without any action of the student.
             self.log.note("acted", member=student.id)
         if points > (before or 0):
-            self._tell(student)
+            if student.has_unsubmitted_work and not student.has_unsubmitted_points:
+                self.log.note("earned", member=student.id)
+            self.announce(student)
 
     def whose(self, room: str, branch: Branch) -> tuple[str, int | None]:
         """Return the identity of the room's student. No part of the run is a presenter's work."""
@@ -190,7 +193,7 @@ class HomeworkSession:
     async def hand_in(self, student: Student, at: int | None = None) -> None:
         """Submit all of a student's work so far. Raises RequestError if it cannot be saved."""
         await self.submit_silently(student, at)
-        self._tell(student)
+        self.announce(student)
 
     async def submit_silently(self, student: Student, at: int | None = None) -> None:
         """Submit a student's work without notifying the listeners."""
@@ -201,6 +204,7 @@ class HomeworkSession:
             await self.log.write("handed_in", member=student.id, time=at, missing=missing)
             if any(self._points[room] > before for room, before in points.items()):
                 self.log.note("acted", member=student.id)
+                self.log.note("earned", member=student.id)
 
     async def hand_in_files(self, student: Student, texts: Sequence[str]) -> None:
         """Submit uploaded recordings."""
@@ -212,15 +216,21 @@ class HomeworkSession:
             files = [Recording(f"file-{student.files + at}", text, now, True) for at, text in enumerate(texts, 1)]
             await self.inbox.add(student.id, files)
             await self.log.write("handed_in", member=student.id, files=len(files))
-        self._tell(student)
+        self.announce(student)
 
-    async def note_answer(self, student: Student) -> None:
-        """Record that a student has answered a generated problem, and notify the listeners."""
-        async with self.lock_of(student):
-            if student.id not in self.state.students or self.is_deleted:
-                return
-            await self.log.write("answered_problem", member=student.id)
-        self._tell(student)
+    async def _save_answer(self, member: str, records: Sequence[Record]) -> None:
+        """Store an answer to a generated problem, atomically with the record that makes its grade outdated."""
+        if self.is_deleted:
+            raise RequestError("unknown_homework", Errors.no_such_homework(), where="homework", status=404)
+        await self.log.commit(*records, self.log.record("answered_problem", member=member))
+
+    def announce_unsubmitted_points(self) -> None:
+        """Notify the listeners, once after a restart, of points that the last process may not have handled."""
+        if not self._has_announced:
+            self._has_announced = True
+            for student in self.state.students.values():
+                if student.has_unsubmitted_points:
+                    self.announce(student)
 
     async def change(self, changes: Mapping[str, Any], *, closed_at: int | None = None) -> None:
         """Change the settings. If that closes the homework, collect the students' work, dated `closed_at` or now."""
@@ -232,7 +242,7 @@ class HomeworkSession:
         if not changes.keys().isdisjoint(GRADING_SETTINGS):
             for student in self.state.students.values():
                 if student.handed_in is not None:
-                    self._tell(student)
+                    self.announce(student)
 
     async def collect(self) -> None:
         """Collect work that was not handed in, once at the due date and once when the homework is closed.
@@ -349,7 +359,8 @@ class HomeworkSession:
                     await self._rooms.forget(self._rooms.find(name))
                 self._rooms.detach(name)
 
-    def _tell(self, student: Student) -> None:
+    def announce(self, student: Student) -> None:
+        """Notify the listeners that a student's score may have changed."""
         for listener in self._listeners:
             listener(self, student)
 

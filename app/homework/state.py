@@ -85,6 +85,8 @@ class Student:
     trace_score: TraceScore | None = None
     acted_at: int = 0
     """The time of the student's last action in a room, accurate to a day."""
+    has_unsubmitted_points: bool = False
+    """Whether the student has earned points in a room since the last submission."""
 
     @property
     def has_work(self) -> bool:
@@ -272,6 +274,9 @@ class HomeworkState(RosterState):
         student = self.students[data["member"]]
         student.has_unsubmitted_work, student.acted_at = True, data["at"]
 
+    def _on_earned(self, data: Mapping[str, Any]) -> None:
+        self.students[data["member"]].has_unsubmitted_points = True
+
     def _on_answered_problem(self, data: Mapping[str, Any]) -> None:
         student = self.students[data["member"]]
         student.problem_answers += 1
@@ -293,7 +298,8 @@ class HomeworkState(RosterState):
         if data.get("files"):
             student.files += data["files"]
         else:
-            student.has_unsubmitted_work, student.missing = False, tuple(data.get("missing", ()))
+            student.has_unsubmitted_work = student.has_unsubmitted_points = False
+            student.missing = tuple(data.get("missing", ()))
 
     def _on_forgotten(self, data: Mapping[str, Any]) -> None:
         super()._on_forgotten(data)

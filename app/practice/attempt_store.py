@@ -9,7 +9,7 @@ from __future__ import annotations
 import asyncio
 import secrets
 from collections import defaultdict
-from collections.abc import Awaitable, Iterable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, field
 from typing import Final
 
@@ -22,6 +22,9 @@ from raft_core.practice import ProblemKey
 
 OUTCOMES: Final = "outcomes:"
 ATTEMPTS: Final = "attempts:"
+
+SaveAnswer = Callable[[str, Sequence[Record]], Awaitable[None]]
+"""A function that writes the records of a student's answer, in one transaction with its own. Raises RequestError."""
 
 
 @dataclass(slots=True)
@@ -48,9 +51,10 @@ class AttemptStore:
     RequestError if the journal fails.
     """
 
-    def __init__(self, journal: Journal, scope: str) -> None:
+    def __init__(self, journal: Journal, scope: str, save_answer: SaveAnswer | None = None) -> None:
         self.scope = scope
         self._journal = journal
+        self._save_answer = save_answer or self._save
         self._prefix = f"{OUTCOMES}{scope}:"
         self._attempts_prefix = f"{ATTEMPTS}{scope}:"
         self._cache: dict[str, _Work] = {}
@@ -99,7 +103,8 @@ class AttemptStore:
         """Create a student's salt, unless it exists."""
         async with self.lock(student):
             if not self.salt(student):
-                await self._write(student, Record(self._prefix + student, "began", {"salt": secrets.token_hex(8)}))
+                record = Record(self._prefix + student, "began", {"salt": secrets.token_hex(8)})
+                await self._write(self._save, student, record)
 
     async def add(self, student: str, exercise: str, number: int, attempt: Attempt) -> None:
         """Store an attempt, and wait until it is durable."""
@@ -108,6 +113,7 @@ class AttemptStore:
         )
         place = {"exercise": exercise, "number": number}
         await self._write(
+            self._save_answer,
             student,
             Record(self._prefix + student, "outcome", place | {"outcome": asdict(outcome)}),
             Record(self._attempts_prefix + student, "attempt", place | {"attempt": attempt.to_json()}),
@@ -124,11 +130,14 @@ class AttemptStore:
         """Delete the attempts of all students."""
         await asyncio.gather(*map(self.forget, self.students()))
 
-    async def _write(self, student: str, record: Record, *others: Record) -> None:
+    async def _save(self, _student: str, records: Sequence[Record]) -> None:
+        await _saving(self._journal.write(*records))
+
+    async def _write(self, save: SaveAnswer, student: str, record: Record, *others: Record) -> None:
         work = self._load(student)
 
         async def write() -> None:
-            await _saving(self._journal.write(record, *others))
+            await save(student, (record, *others))
             work.apply(record)
 
         # The journal commits a queued record even if the request is cancelled, so the cache must get it too.

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Final
 
@@ -43,7 +43,7 @@ class AssignedProblems:
     title: str
     due: int | None
     home: str
-    on_answer: Callable[[], Awaitable[None]]
+    on_answer: Callable[[], None]
     scenarios: Mapping[str, str] = field(default_factory=dict)
 
     def document(self) -> ProblemSetProgress:
@@ -106,7 +106,7 @@ def graded_problems_router(
         assigned = admit(request)
         found, answers = assigned.problems.find(exercise), [Answer(each.digest, each.response) for each in body.answers]
         verdict = await graded.answer(assigned.problems, found, number, answers, assigned.now_s)
-        await assigned.on_answer()
+        assigned.on_answer()
         verdict = verdict and with_review(request, assigned, found.type, verdict)
         return respond(request, {"verdict": verdict, "progress": assigned.document()})
 

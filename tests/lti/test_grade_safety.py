@@ -8,6 +8,7 @@ import httpx
 import pytest
 
 from app.cli import main
+from app.lti import auto_submit
 from raft_core import ENGINE_VERSION
 from tests.app.homework import work
 from tests.app.line import NO_CERTIFICATES
@@ -87,6 +88,21 @@ def test_a_restart_sends_unsent_scores_but_a_restored_copy_does_not(served, serv
     restored.stop()
     school.register(serve(data_dir=data_dir).http)
     wait_until(lambda: school.scores)
+
+
+def test_points_that_were_not_handed_in_before_a_restart_arrive(served, serve, school, monkeypatch):
+    launch(served, school, "okafor", "week-3")
+    with monkeypatch.context() as patch:
+        patch.setattr(auto_submit, "DELAY_S", 3_600)
+        open_room(served, launch(served, school, "ben", "week-3"))
+        work(open_room(served, launch(served, school, "ada", "week-3")))
+        served.stop()
+    restarted = serve()
+    school.register(restarted.http)
+    wait_until(lambda: school.scores)
+    assert [each["userId"] for each in school.scores] == ["ada"]
+    (homework,) = restarted.context.homework.all
+    assert [each.submissions for each in homework.state.students.values()] == [0, 1]
 
 
 def test_students_cannot_restart_a_deleted_assignment_that_has_sent_scores(served, school):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import secrets
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from typing import Final
 
@@ -50,6 +51,7 @@ class LectureKind(HostedKind[ClassSession]):
     def __init__(self, services: Services) -> None:
         super().__init__(services)
         self._last_seen: dict[str, object] = {}
+        self._process = secrets.token_hex(4)
 
     @property
     def registry(self) -> Classes:
@@ -83,7 +85,9 @@ class LectureKind(HostedKind[ClassSession]):
             if member.account.startswith(STAFF_ACCOUNT) and member.account not in accounts:
                 await session.log.write("role", member=member.id, role="presenter")
                 await actions.remove(session, member.id)
-        seen = (self._progress(session), session.seen_at, len(state.roster.members), self.is_busy(course, assignment))
+        votes = sum(len(poll.votes) for each in state.rounds for poll in each.polls.values())
+        is_busy = self.is_busy(course, assignment)
+        seen = (self._progress(session), votes, session.seen_at, len(state.roster.members), is_busy)
         if self._last_seen.get(state.id) != seen:
             self._last_seen[state.id] = seen
             self.services.work_arrived(course, assignment, None)
@@ -110,18 +114,24 @@ class LectureKind(HostedKind[ClassSession]):
         return any(each.presents and session.subscribers.count(each.id) for each in session.state.members.values())
 
     def version(self, course: Course, assignment: Assignment, student: str) -> str | None:
-        """Return the progress of the class and of the student's members. Everybody who came is graded."""
+        """Return the progress of the class and of the student's members. Everybody who came is graded.
+
+        The class learns of work in a private room only after the room has stored it, and a crash can come in between.
+        So a class that has not ended is graded again after a restart.
+        """
         session = self.session(assignment)
         members = self.groups(session, assignment, [student]).get(student) if session is not None else None
         if session is None or not members:
             return None
         state = session.state
         version = f"{members} {sorted(state.weights.items())} {self._progress(session)}"
+        polls = [poll for each in state.rounds for poll in each.polls.values()]
+        votes = [poll.votes[member] for poll in polls for member in members if member in poll.votes]
         if state.ended:
-            return version
-        votes = sum(member in poll.votes for each in state.rounds for poll in each.polls.values() for member in members)
+            # An answer that was being saved at the end counts. Later work in a private room does not.
+            return f"{version} {sum(not vote.alone for vote in votes)}"
         standings = [standing for member in members if (standing := state.members[member].standing) is not None]
-        return f"{version} {votes} {[(each.goal_points, len(each.answers)) for each in standings]}"
+        return f"{version} {len(votes)} {[(each.goal_points, len(each.answers)) for each in standings]} {self._process}"
 
     def has_started(self, course: Course, assignment: Assignment, student: str) -> bool:
         """Return whether the student has joined the class."""

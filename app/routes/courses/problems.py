@@ -44,7 +44,7 @@ def problem_sets_router(context: Context) -> APIRouter:
         if not isinstance(kind, ProblemSetKind):
             raise RequestError("unknown_exercise", GradedErrors.unknown_exercise(), where="assignment", status=404)
 
-        async def on_answer() -> None:
+        def on_answer() -> None:
             courses.work_arrived(course, assignment, student.id)
 
         problems, due = kind.problem_set(course, assignment, student.id, now), assignment.due_for(student.id)

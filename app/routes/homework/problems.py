@@ -28,7 +28,7 @@ def homework_problems_router(context: Context) -> APIRouter:
             state.title,
             state.due_for(student),
             f"/homework#{format_code(state.code)}",
-            partial(homework.note_answer, student),
+            partial(homework.announce, student),
             {name: f"/lab?{urlencode({'homework': state.id, 'scenario': name})}" for name in state.scenarios},
         )
 

@@ -11,6 +11,7 @@ from app.classroom.session import FROZEN, ClassSession
 from app.classroom.snapshot import snapshot_of
 from app.classroom.state import Member
 from app.errors import RequestError
+from app.journal import Record
 from app.languages import Words
 from app.live.commands import check_position
 from app.live.room import Room
@@ -133,7 +134,8 @@ async def set_role(session: ClassSession, identity: str, role: Role) -> None:
     if member.role == "owner":
         raise RequestError("not_allowed", Errors.owner_role_is_fixed(), where="member", status=409)
     async with session.lock:
-        await session.log.write("role", member=identity, role=role)
+        change = session.log.record("role", member=identity, role=role)
+        await _change_member(session, change, is_presenter_leaving=member.presents and role not in PRESENTING)
         if session.state.control == identity:
             await session.log.write("handed", member=None)
     _update_viewers(session)
@@ -149,7 +151,8 @@ async def remove(
         raise RequestError("not_allowed", Errors.owner_stays(), where="member", status=409)
     rooms = list(session.all_rooms())
     async with session.lock:
-        await session.log.write("removed", member=identity)
+        removal = session.log.record("removed", member=identity)
+        await _change_member(session, removal, is_presenter_leaving=member.presents)
     for room in rooms:
         for viewer in room.viewers:
             if viewer.member == identity:
@@ -197,6 +200,16 @@ def member_of(session: ClassSession, identity: str, *, may_be_removed: bool = Fa
     if member is None:
         raise RequestError("unknown_member", Errors.no_such_member(), where="member", status=404)
     return member
+
+
+async def _change_member(session: ClassSession, change: Record, *, is_presenter_leaving: bool) -> None:
+    """Write a member's new role or their removal. A presenter who leaves loses the keys to private rooms."""
+    if is_presenter_leaving:
+        # This record names no member, so that it stays if theirs are erased.
+        await session.log.commit(change, session.log.record("presenter_left"))
+        session.disconnect_watchers()
+    else:
+        await session.log.commit(change)
 
 
 def _update_viewers(session: ClassSession) -> None:

@@ -183,15 +183,12 @@ class Classes(Registry[ClassSession]):
     def ticket(self, session: ClassSession, identity: str) -> str:
         """Return a single-use ticket that is valid for `TICKET_S`. Raises RequestError for an unknown member."""
         member = actions.member_of(session, identity)
-        expires = int(self._clock()) + TICKET_S
-        return seal(
-            Capability(f"ticket {session.state.id}", member.id, secrets.token_urlsafe(6), expires), self._signer
-        )
+        return self._issue("ticket", session, member.id, secrets.token_urlsafe(6), TICKET_S)
 
     def come_back(self, session: ClassSession, ticket: str, address: str) -> Joined:
         """Redeem a ticket and return its member. Raises RequestError if it is used, forged or expired."""
         self.throttle.check(address)
-        capability = unseal(ticket, f"ticket {session.state.id}", self._signer, self._clock())
+        capability = self._verify("ticket", session, ticket, self._clock())
         member = session.member(capability.member) if capability is not None else None
         if capability is None or member is None or ticket in self._used_tickets:
             self.throttle.count(address)
@@ -220,7 +217,8 @@ class Classes(Registry[ClassSession]):
         return capability is not None and capability.member == self.instructor.mark
 
     def _new_session(self, identity: str) -> ClassSession:
-        return ClassSession(ClassState(identity), self._rooms, self._signer, self.settings, self._journal, self._clock)
+        state = ClassState(identity)
+        return ClassSession(state, self._rooms, self._signer, self.settings, self._journal, self._clock, self.stamp_of)
 
     def _is_complete(self, session: ClassSession) -> bool:
         return bool(session.state.rounds) and session.state.presenter is not None

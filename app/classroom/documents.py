@@ -219,7 +219,7 @@ def row(snapshot: ClassSnapshot, member: Member) -> Row:
         joined=member.joined,
         last_act=member.last_act,
         needs=looks(state, member, where, sum(given.right is False for given in answers.values()), live.clock()),
-        seat=live.seat(presenter, own_id) if own_id is not None and presenter is not None else None,
+        seat=live.stamped_seat(presenter, own_id, snapshot.watch_stamp) if own_id and presenter else None,
         earlier=earlier is not None,
         hand=member.hand,
         missed={

@@ -13,6 +13,7 @@ from app.errors import RequestError
 from app.live.room import Room
 from app.live.rooms import Rooms
 from app.live.viewer import Role
+from app.roster.sign_out import StampOf, no_stamp
 from app.roster.tokens import seat_key
 from app.security import Signer
 from app.settings import Settings
@@ -23,7 +24,13 @@ class LiveClass:
     """A class's members and their access to its rooms. `view` is the presenter's current view."""
 
     def __init__(
-        self, state: ClassState, rooms: Rooms, signer: Signer, settings: Settings, clock: Callable[[], float] = time
+        self,
+        state: ClassState,
+        rooms: Rooms,
+        signer: Signer,
+        settings: Settings,
+        clock: Callable[[], float] = time,
+        stamp_of: StampOf = no_stamp,
     ) -> None:
         self.state = state
         self.rooms = rooms
@@ -37,7 +44,8 @@ class LiveClass:
         self.refused: set[str] = set()
         """The members who were refused a room in this scenario, and have not entered one of their own since."""
         self._signer = signer
-        self._seats: dict[tuple[str, str], Seat] = {}
+        self._stamp_of = stamp_of
+        self._seats: dict[tuple[str, str, str], Seat] = {}
 
     def member(self, identity: str | None) -> Member | None:
         """Return the member with this ID, or None if they are unknown or were removed."""
@@ -60,16 +68,40 @@ class LiveClass:
 
     def seat(self, member: Member, room: str) -> Seat:
         """Return a room's ID with the member's key to it."""
+        return self.stamped_seat(member, room, self.stamp(room, member.id))
+
+    def stamped_seat(self, member: Member, room: str, stamp: str) -> Seat:
+        """Return a seat for a stamp that the caller has computed."""
         # Cached, because the dashboard needs every member's seat four times a second.
-        if (member.id, room) not in self._seats:
-            self._seats[member.id, room] = Seat(room=room, key=seat_key(self.state.id, room, member.id, self._signer))
-        return self._seats[member.id, room]
+        if (place := (member.id, room, stamp)) not in self._seats:
+            self._seats[place] = Seat(room=room, key=seat_key(self.state.id, room, member.id, self._signer, stamp))
+        return self._seats[place]
+
+    def stamp(self, room: str, member: str) -> str:
+        """Return the stamp of a member's key to a room."""
+        creator = self.state.presenter
+        if creator is not None and member == creator.id and not self.is_shared(room):
+            return self.watch_stamp()
+        return self._stamp_of(self.state, member)
+
+    def watch_stamp(self) -> str:
+        """Return the stamp of the keys with which the dashboard opens private rooms.
+
+        All presenters get the keys of the class's creator, so these change whenever a presenter loses access.
+        """
+        state = self.state
+        stamps = [self._stamp_of(state, each.id) for each in state.present_members if each.presents]
+        return " ".join(filter(None, [str(state.former_presenters or ""), *stamps]))
+
+    def is_shared(self, room: str) -> bool:
+        """Return whether a room is one that the class follows, or followed earlier."""
+        return any(room == each.room or room in each.demonstration_rooms for each in self.state.rounds)
 
     def role_in(self, room: str, member: Member) -> Role | None:
         """Return a member's current role in a room, or None if they may not enter it."""
         if any(private.room == room for private in member.rooms):
             return "control"
-        if any(room == each.room or room in each.demonstration_rooms for each in self.state.rounds):
+        if self.is_shared(room):
             has_it = member.presents or (self.state.control == member.id and room == self.state.round.shown_room)
             return "control" if has_it else "watch"
         return "watch" if member.presents else None

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
+from functools import partial
 from time import time
 from typing import Final
 
@@ -20,11 +21,13 @@ from app.live.room import Admitted, Room
 from app.live.rooms import ROOMS_LIMIT, Lecture, Rooms
 from app.live.viewer import Role, Viewer
 from app.roster.event_log import EventLog
+from app.roster.sign_out import SignOutTexts, StampOf, expel, no_stamp
 from app.roster.tokens import member_of
 from app.security import Signer
 from app.settings import Settings
 from app.texts import Errors, Legal
 from app.wire.browser import Answer, AnyBrowserFrame, Resume
+from app.wire.classroom import ClassOver
 from app.wire.server import Accepted, Question, ServerFrame
 from raft_core.sim.timeline import Branch
 
@@ -46,8 +49,9 @@ class ClassSession(LiveClass, Lecture):
         settings: Settings,
         journal: Journal,
         clock: Callable[[], float] = time,
+        stamp_of: StampOf = no_stamp,
     ) -> None:
-        super().__init__(state, rooms, signer, settings, clock)
+        super().__init__(state, rooms, signer, settings, clock, stamp_of)
         self.log = EventLog(state, journal, clock, PREFIX)
         self.subscribers = Subscribers(self, self.log)
         self.lock = asyncio.Lock()
@@ -119,11 +123,28 @@ class ClassSession(LiveClass, Lecture):
             for question in room.guide.asked(room.branch):
                 self.asked(room, room.guide.question(room.branch, question))
 
+    def disconnect(self, member: str) -> None:
+        """Close the connections of a member whose stamp has changed."""
+        says = SignOutTexts.signed_out()
+        for room in self.all_rooms():
+            expel(room, member, says)
+        self.subscribers.end(ClassOver(code="removed", says=says), member)
+        if self.state.members[member].presents:
+            self.disconnect_watchers()
+
+    def disconnect_watchers(self) -> None:
+        """Close the presenters' connections to private rooms after `watch_stamp` has changed, and send new keys."""
+        creator = self.state.presenter
+        for room in self.all_rooms():
+            if creator is not None and not self.is_shared(room.id):
+                expel(room, creator.id, SignOutTexts.presenter_left())
+        self.subscribers.mark_all_changed()
+
     # The RoomOwner interface
 
     def admit(self, room: str, key: str) -> Admitted | None:
         """Return the member who owns a key, with their current role, or None if they may not enter."""
-        member = self.member(member_of(key, self.state.id, room, self._signer))
+        member = self.member(member_of(key, self.state.id, room, self._signer, partial(self.stamp, room)))
         role = self.role_in(room, member) if member is not None else None
         return Admitted(member.id, role) if member is not None and role is not None else None
 

@@ -32,6 +32,7 @@ class ClassSnapshot:
     blank: list[Cell]
     round: Round
     standings: Mapping[str, Standing]
+    watch_stamp: str = ""
 
 
 def earlier_scene(live: LiveClass, number: int, scenario: Scenario | None) -> ClassSnapshot:
@@ -50,6 +51,7 @@ def earlier_scene(live: LiveClass, number: int, scenario: Scenario | None) -> Cl
         [Cell(state="open", part=0.0, time_us=None) for _ in (scenario.goals if scenario is not None else ())],
         each,
         each.standings,
+        live.watch_stamp(),
     )
 
 
@@ -80,6 +82,7 @@ def snapshot_of(live: LiveClass) -> ClassSnapshot:
         [Cell(state="open", part=0.0, time_us=None) for _ in (goals.goals if goals is not None else ())],
         state.round,
         {member.id: member.standing for member in state.members.values() if member.standing is not None},
+        live.watch_stamp(),
     )
 
 

@@ -177,6 +177,8 @@ class ClassState(RosterState):
         self.follow_me = True
         self.control: str | None = None
         self.members: dict[str, Member] = {}
+        self.former_presenters = 0
+        """The number of times that a presenter was demoted or removed."""
         self.rounds: list[Round] = []
         self.durations: dict[int, list[int]] = {}
         """By step, the seconds that members needed for it in this round."""
@@ -262,6 +264,9 @@ class ClassState(RosterState):
         self.roster.forget(data["member"])
         if self.control == data["member"]:
             self.control = None
+
+    def _on_presenter_left(self, _: Mapping[str, Any]) -> None:
+        self.former_presenters += 1
 
     def _on_explored(self, data: Mapping[str, Any]) -> None:
         member, index = self.members[data["member"]], self._round_of(data.get("of"))

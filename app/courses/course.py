@@ -84,6 +84,8 @@ class Course(Fold):
         self.students: dict[str, Student] = {}
         self.assignments: dict[str, Assignment] = {}
         self.history: list[Change] = []
+        self.on_sign_out: Callable[[Staff | Student], None] = lambda _person: None
+        """Called when somebody's link and cookies become invalid."""
         self._ends_set_at = 0
         self._roster = Roster()
         self._is_roster_current = True
@@ -198,10 +200,12 @@ class Course(Fold):
     def _on_reinvited(self, data: Mapping[str, Any]) -> None:
         staff = self.staff[data["staff"]]
         staff.generation, staff.joined = staff.generation + 1, False
+        self.on_sign_out(staff)
         self._remember(data, "staff_invited", after={"name": staff.name, "role": staff.role})
 
     def _on_revoked(self, data: Mapping[str, Any]) -> None:
         staff = self.staff.pop(data["staff"])
+        self.on_sign_out(staff)
         self._remember(data, "staff_revoked", before={"name": staff.name, "role": staff.role})
 
     # Students
@@ -226,7 +230,10 @@ class Course(Fold):
         """Add a student, or update the given fields of an existing one."""
         values = {**fields, "person": Person(**fields["person"])}
         student = self.students.setdefault(values["id"], Student(values["id"], values["person"]))
+        was_dropped = student.dropped
         _update(student, values)
+        if student.dropped and not was_dropped:
+            self.on_sign_out(student)
         if student.account:
             self._accounts[student.account] = student
         self._is_roster_current = False
@@ -242,6 +249,7 @@ class Course(Fold):
     def _on_released(self, data: Mapping[str, Any]) -> None:
         student = self.students[data["student"]]
         student.generation, student.joined = student.generation + 1, False
+        self.on_sign_out(student)
         self._remember(data, "student_released")
 
     def _on_work_deleted(self, data: Mapping[str, Any]) -> None:

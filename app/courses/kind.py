@@ -9,7 +9,7 @@ from typing import ClassVar
 
 from app.classroom.classes import Classes
 from app.courses.assignment import Assignment
-from app.courses.course import Course
+from app.courses.course import Course, Staff, Student
 from app.courses.material import MaterialStore
 from app.homework.registry import HomeworkRegistry
 from app.journal import Journal
@@ -145,6 +145,9 @@ class Kind(ABC):
 
     async def sync(self, course: Course, assignment: Assignment) -> None:  # noqa: B027 - optional
         """Act on the assignment's settings and dates. It is called after each change and every few seconds."""
+
+    def disconnect(self, assignment: Assignment, person: Staff | Student) -> None:  # noqa: B027 - optional
+        """Close the connections of somebody who was signed out of the course."""
 
     def load(self, course: Course) -> None:  # noqa: B027 - optional
         """Prepare for a course that was created or loaded."""

@@ -7,12 +7,13 @@ import logging
 import secrets
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass
+from functools import partial
 from time import time
 from typing import Any, Final, cast
 
 from app.classroom.classes import Classes
 from app.courses.assignment import Assignment
-from app.courses.course import Course, Student
+from app.courses.course import Course, Staff, Student
 from app.courses.enrolment import check_identifiable
 from app.courses.gradebook import FinalGrade, Gradebook, Listener
 from app.courses.grades import GradeStore
@@ -224,7 +225,12 @@ class Courses:
             await self.tick()
             await asyncio.sleep(TICK_S)
 
+    def _disconnect(self, course: Course, person: Staff | Student) -> None:
+        for assignment in course.assignments.values():
+            self.kinds[assignment.kind].disconnect(assignment, person)
+
     def _add(self, course: Course) -> None:
+        course.on_sign_out = partial(self._disconnect, course)
         for kind in self.kinds.values():
             kind.load(course)
         gradebook = Gradebook(course, self.kinds, self._journal, self.now, self.listeners)

@@ -164,7 +164,7 @@ class HomeworkRegistry(Registry[HomeworkSession]):
     def _new_session(self, identity: str) -> HomeworkSession:
         state = HomeworkState(identity)
         return HomeworkSession(
-            state, self._rooms, self._signer, self._journal, self._clock, self._history, self.listeners
+            state, self._rooms, self._signer, self._journal, self._clock, self._history, self.listeners, self.stamp_of
         )
 
     def _is_complete(self, session: HomeworkSession) -> bool:

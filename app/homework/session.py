@@ -7,6 +7,7 @@ import secrets
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 from typing import Any, Final
 
 from app.errors import RequestError
@@ -24,6 +25,7 @@ from app.live.rooms import Rooms
 from app.live.viewer import Viewer
 from app.practice.attempt_store import AttemptStore
 from app.roster.event_log import EventLog
+from app.roster.sign_out import SignOutTexts, StampOf, expel, no_stamp
 from app.roster.tokens import member_of, seat_key
 from app.security import Signer
 from app.texts import Errors, Legal
@@ -61,6 +63,7 @@ class HomeworkSession:
         clock: Callable[[], float],
         history: LessonHistory,
         listeners: Sequence[Listener] = (),
+        stamp_of: StampOf = no_stamp,
     ) -> None:
         """Create a session. `listeners` are called when a student's score may have changed."""
         self.state = state
@@ -70,6 +73,7 @@ class HomeworkSession:
         self.is_deleted = False
         self._rooms = rooms
         self._signer = signer
+        self._stamp_of = partial(stamp_of, state)
         self._clock = clock
         self._history = history
         self.lock = asyncio.Lock()
@@ -115,7 +119,7 @@ class HomeworkSession:
 
     def seat(self, student: Student, room: str) -> Seat:
         """Return a room's ID with the student's key to it."""
-        return Seat(room=room, key=seat_key(self.state.id, room, student.id, self._signer))
+        return Seat(room=room, key=seat_key(self.state.id, room, student.id, self._signer, self._stamp_of(student.id)))
 
     async def seat_of(
         self, student: Student, scenario: str, anew: bool, open_room: Callable[[], Awaitable[Room]]
@@ -137,12 +141,18 @@ class HomeworkSession:
             await self.log.write("began", member=student.id, scenario=scenario, room=room.id)
         return self.seat(student, room.id)
 
+    def disconnect(self, member: str) -> None:
+        """Close the connections of a student whose stamp has changed."""
+        for _, room in self.state.students[member].rooms:
+            if self._rooms.is_awake(room):
+                expel(self._rooms.find(room), member, SignOutTexts.signed_out())
+
     # The RoomOwner interface
 
     def admit(self, room: str, key: str) -> Admitted | None:
         """Admit the room's student with full control, or return None for any other key."""
         owner = self.state.room_owners.get(room)
-        if owner is None or member_of(key, self.state.id, room, self._signer) != owner[0].id:
+        if owner is None or member_of(key, self.state.id, room, self._signer, self._stamp_of) != owner[0].id:
             return None
         return Admitted(owner[0].id, "control")
 

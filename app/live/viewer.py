@@ -55,6 +55,7 @@ class Viewer:
     ) -> None:
         self.role: Role = role
         self.member: str | None = None
+        self.is_expelled = False
         self.words = words
         self.cursor = Cursor(broadcast, settings.lag_frames)
         self.rate = Rate(settings.max_rate)
@@ -111,6 +112,12 @@ class Viewer:
         """Make `run` return once the pending replies are sent."""
         self._is_over = True
         self._wake.set()
+
+    def expel(self, error: Error) -> None:
+        """End the connection because its key was revoked. Frames that still arrive on it are ignored."""
+        self.is_expelled = True
+        self.reply(error)
+        self.end()
 
     async def has_room(self) -> None:
         """Wait until the reply queue has space for another reply."""

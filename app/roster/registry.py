@@ -18,6 +18,7 @@ from app.roster.event_log import EventLog
 from app.roster.login_throttle import LoginThrottle
 from app.roster.names import new_code, read_code
 from app.roster.retention import Retention
+from app.roster.sign_out import StampOf, no_stamp
 from app.roster.state import RosterState
 from app.roster.tokens import Capability, seal, unseal
 from app.security import Signer
@@ -33,6 +34,9 @@ class Session(RoomOwner, Protocol):
     @property
     def state(self) -> RosterState:
         """The state computed from the log."""
+
+    def disconnect(self, member: str) -> None:
+        """Close the connections of a member whose stamp has changed."""
 
 
 S = TypeVar("S", bound=Session)
@@ -54,6 +58,8 @@ class Registry(ABC, Generic[S]):
         self.throttle = LoginThrottle()
         self.is_code_taken: Callable[[str, str], bool] = lambda _kind, _code: False
         """Whether another server has given out a code."""
+        self.stamp_of: StampOf = no_stamp
+        """The source of members' stamps. Set it before any session is created."""
         self._rooms = rooms
         self._signer = signer
         self._journal = journal
@@ -122,13 +128,24 @@ class Registry(ABC, Generic[S]):
 
     def _seal(self, session: S, member: str, role: str, seconds: int) -> tuple[str, int]:
         """Return a member's token and its lifetime in seconds."""
-        capability = Capability(f"{self.KIND} {session.state.id}", member, role, int(self._clock()) + seconds)
-        return seal(capability, self._signer), seconds
+        return self._issue(self.KIND, session, member, role, seconds), seconds
 
     def _unseal(self, session: S, token: str, now: float) -> str:
         """Return the member ID in a token, or "" if the token is invalid or has expired by `now`."""
-        capability = unseal(token, f"{self.KIND} {session.state.id}", self._signer, now)
+        capability = self._verify(self.KIND, session, token, now)
         return capability.member if capability is not None else ""
+
+    def _issue(self, purpose: str, session: S, member: str, role: str, seconds: int) -> str:
+        """Return a token for one purpose in a session. The member's stamp follows the role, after a space."""
+        stamped = f"{role} {self.stamp_of(session.state, member)}".rstrip()
+        expires = int(self._clock()) + seconds
+        return seal(Capability(f"{purpose} {session.state.id}", member, stamped, expires), self._signer)
+
+    def _verify(self, purpose: str, session: S, token: str, now: float) -> Capability | None:
+        """Decode a token. Return None if it is forged or expired, or if its member was signed out since."""
+        found = unseal(token, f"{purpose} {session.state.id}", self._signer, now)
+        is_current = found is not None and found.role.partition(" ")[2] == self.stamp_of(session.state, found.member)
+        return found if is_current else None
 
     def _accepts_code(self, session: S) -> bool:
         return True

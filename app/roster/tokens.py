@@ -5,6 +5,7 @@ from __future__ import annotations
 import binascii
 import json
 from base64 import urlsafe_b64decode, urlsafe_b64encode
+from collections.abc import Callable
 from dataclasses import asdict, dataclass
 from typing import Final
 
@@ -51,15 +52,18 @@ def unseal(token: str, scope: str, signer: Signer, now: float) -> Capability | N
     return capability if capability.scope == scope and capability.expires > now else None
 
 
-def seat_key(state: str, room: str, member: str, signer: Signer) -> str:
-    """Return a member's key to a room. `state` is the ID of the class or homework."""
-    return f"{member}.{signer.sign(SEAT + json.dumps([state, room, member]).encode())[:48]}"
+def seat_key(state: str, room: str, member: str, signer: Signer, stamp: str = "") -> str:
+    """Return a member's key to a room. `state` is the ID of the class or homework; `sign_out` describes stamps."""
+    signed = [state, room, member, stamp] if stamp else [state, room, member]
+    return f"{member}.{signer.sign(SEAT + json.dumps(signed).encode())[:48]}"
 
 
-def member_of(key: str, state: str, room: str, signer: Signer) -> str | None:
+def member_of(
+    key: str, state: str, room: str, signer: Signer, stamp_of: Callable[[str], str] = lambda _member: ""
+) -> str | None:
     """Return the ID of the member who owns a room key, or None if the key is invalid."""
     member = key.rpartition(".")[0]
-    return member if member and same_token(key, seat_key(state, room, member, signer)) else None
+    return member if member and same_token(key, seat_key(state, room, member, signer, stamp_of(member))) else None
 
 
 def cookie_of(state: str) -> str:

@@ -100,6 +100,8 @@ async def _serve(websocket: WebSocket, room: Room, viewer: Viewer, settings: Set
     with contextlib.suppress(WebSocketDisconnect):
         if room.is_over:
             await websocket.close(ROOM_OVER)
+        elif viewer.is_expelled:
+            await websocket.close(BAD_KEY)
         elif viewer.is_over:
             await websocket.close(RESTARTS, "The server restarts.")
 
@@ -126,6 +128,8 @@ async def _read(websocket: WebSocket, room: Room, viewer: Viewer, settings: Sett
     while not room.is_over:
         await viewer.has_room()
         text = await received(websocket)
+        if viewer.is_expelled:
+            continue
         request: int | None = None
         try:
             frame = read_frame(text, settings.max_frame_bytes)

@@ -43,7 +43,6 @@ class HomeworkKind(HostedKind[HomeworkSession]):
 
     def __init__(self, services: Services) -> None:
         super().__init__(services)
-        self._courses: dict[str, Course] = {}
         services.homework.listeners.append(self._on_work)
 
     @property
@@ -85,14 +84,6 @@ class HomeworkKind(HostedKind[HomeworkSession]):
         changes = {name: value for name, value in self._settings(assignment).items() if value != getattr(state, name)}
         if changes:
             await homework.change(changes, closed_at=assignment.closes)
-
-    def load(self, course: Course) -> None:
-        """Start to listen for the work of a course's students."""
-        self._courses[course.id] = course
-
-    def unload(self, course: Course) -> None:
-        """Stop listening."""
-        self._courses.pop(course.id, None)
 
     def version(self, course: Course, assignment: Assignment, student: str) -> str | None:
         """Return the numbers of hand-ins and answers, and the settings that the homework has been given so far."""

@@ -8,10 +8,11 @@ from dataclasses import replace
 from typing import Generic, TypeVar
 
 from app.courses.assignment import Assignment
-from app.courses.course import Course
-from app.courses.kind import Kind
+from app.courses.course import Course, Staff, Student
+from app.courses.kind import Kind, Services
 from app.grading.people import Person
 from app.roster.registry import Registry, Session
+from app.roster.state import RosterState
 
 S = TypeVar("S", bound=Session)
 
@@ -24,10 +25,29 @@ class HostedKind(Kind, Generic[S]):
 
     has_reports = True
 
+    def __init__(self, services: Services) -> None:
+        super().__init__(services)
+        self._courses: dict[str, Course] = {}
+        self.registry.stamp_of = self._stamp_of
+
     @property
     @abstractmethod
     def registry(self) -> Registry[S]:
         """The server's classes or homework."""
+
+    def load(self, course: Course) -> None:
+        """Remember a course, which its sessions know only by ID."""
+        self._courses[course.id] = course
+
+    def unload(self, course: Course) -> None:
+        """Forget a course."""
+        self._courses.pop(course.id, None)
+
+    def disconnect(self, assignment: Assignment, person: Staff | Student) -> None:
+        """Close the connections of a student's members."""
+        if isinstance(person, Student) and (session := self.session(assignment)) is not None:
+            for member in self.members(session, assignment, person.id):
+                session.disconnect(member)
 
     def session(self, assignment: Assignment) -> S | None:
         """Return the assignment's class or homework, if it has one."""
@@ -42,11 +62,7 @@ class HostedKind(Kind, Generic[S]):
 
     def student_of(self, course: Course, session: Session, assignment: Assignment, member: str) -> str | None:
         """Return the ID of the student who is a member, or None for anybody else."""
-        known = session.state.roster.members.get(member)
-        if known is not None and known.account in course.students:
-            return known.account
-        moved = assignment.members.items()
-        return next((student for student, members in moved if member in members and student in course.students), None)
+        return _student_of(course, session.state, assignment, member)
 
     def groups(self, session: S, assignment: Assignment, students: Iterable[str]) -> dict[str, list[str]]:
         """Return the graded members of each student who has any."""
@@ -67,3 +83,28 @@ class HostedKind(Kind, Generic[S]):
         state, last_day = session.state, course.last_day
         if (state.course, state.course_ends) != (course.id, last_day):
             await session.log.write("adopted", course=course.id, ends=last_day)
+
+    def stamp(self, course: Course, assignment: Assignment, state: RosterState, member: str) -> str:
+        """Return a member's stamp, which changes when their student's name is freed or they drop the course."""
+        student = course.students.get(_student_of(course, state, assignment, member) or "")
+        if student is None:
+            return ""
+        return "dropped" if student.dropped else str(student.generation or "")
+
+    def _stamp_of(self, state: RosterState, member: str) -> str:
+        if not state.course:
+            return ""
+        course = self._courses.get(state.course)
+        assignment = course.assignment_of(state.id) if course is not None else None
+        if course is None or assignment is None:
+            # Without its course, a session cannot tell which keys were revoked.
+            return "unknown"
+        return self.stamp(course, assignment, state, member)
+
+
+def _student_of(course: Course, state: RosterState, assignment: Assignment, member: str) -> str | None:
+    known = state.roster.members.get(member)
+    if known is not None and known.account in course.students:
+        return known.account
+    moved = assignment.members.items()
+    return next((student for student, members in moved if member in members and student in course.students), None)

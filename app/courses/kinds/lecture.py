@@ -12,7 +12,7 @@ from app.classroom.forgetting import forget_member
 from app.classroom.session import ClassSession
 from app.classroom.state import Member
 from app.courses.assignment import Assignment
-from app.courses.course import Course, Staff
+from app.courses.course import Course, Staff, Student
 from app.courses.kind import Marks, Services
 from app.courses.kinds.hosted import HostedKind
 from app.courses.kinds.replayed import marks_by_student, only_report
@@ -23,6 +23,7 @@ from app.grading.formats.dashboard import MARKS, REPORTS, Graded, GradeRequest
 from app.grading.people import Person
 from app.grading.weights import LECTURE_WEIGHTS
 from app.live.room import Room
+from app.roster.state import RosterState
 from app.texts import Errors
 from app.wire.courses import AssignmentState, CourseRequest
 
@@ -80,9 +81,8 @@ class LectureKind(HostedKind[ClassSession]):
         state = session.state
         if (state.title, state.weights) != (assignment.title, assignment.weights):
             await actions.switch(session, title=assignment.title, weights=assignment.weights)
-        accounts = {_account(staff) for staff in course.staff.values()}
         for member in state.present_members:
-            if member.account.startswith(STAFF_ACCOUNT) and member.account not in accounts:
+            if _is_revoked(course, member.account):
                 await session.log.write("role", member=member.id, role="presenter")
                 await actions.remove(session, member.id)
         votes = sum(len(poll.votes) for each in state.rounds for poll in each.polls.values())
@@ -94,8 +94,24 @@ class LectureKind(HostedKind[ClassSession]):
 
     def unload(self, course: Course) -> None:
         """Forget when the course's classes were last checked."""
+        super().unload(course)
         for assignment in course.assignments.values():
             self._last_seen.pop(assignment.target, None)
+
+    def stamp(self, course: Course, assignment: Assignment, state: RosterState, member: str) -> str:
+        """Return a member's stamp. That of staff changes when they are revoked, even before `sync` removes them."""
+        known = state.roster.members.get(member)
+        if known is not None and _is_revoked(course, known.account):
+            return "revoked"
+        return super().stamp(course, assignment, state, member)
+
+    def disconnect(self, assignment: Assignment, person: Staff | Student) -> None:
+        """Close the connections of a student or a staff member."""
+        super().disconnect(assignment, person)
+        if isinstance(person, Staff) and (session := self.session(assignment)) is not None:
+            for member in session.state.present_members:
+                if member.account.startswith(f"{STAFF_ACCOUNT}{person.id} "):
+                    session.disconnect(member.id)
 
     def state(self, course: Course, assignment: Assignment, student: str | None, now: float) -> AssignmentState:
         """Return the state of the class, which does not depend on dates."""
@@ -230,3 +246,7 @@ class LectureKind(HostedKind[ClassSession]):
 
 def _account(staff: Staff) -> str:
     return f"{STAFF_ACCOUNT}{staff.id} {staff.generation}"
+
+
+def _is_revoked(course: Course, account: str) -> bool:
+    return account.startswith(STAFF_ACCOUNT) and account not in map(_account, course.staff.values())

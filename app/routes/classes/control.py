@@ -48,6 +48,7 @@ def class_router(context: Context, classes: Classes) -> APIRouter:
         """Return the member's view of the class, the same as the WebSocket's first frame."""
         session, member = auth.member(request, identity, may_be_over=True)
         await session.woken(session.state.round.room)
+        auth.check_still_member(request, identity)
         document = documents.class_document(snapshot_of(session), member)
         return JSONResponse(document.model_dump(mode="json"), headers=NO_STORE)
 
@@ -59,6 +60,7 @@ def class_router(context: Context, classes: Classes) -> APIRouter:
         seat, is_new = await actions.explore(
             session, member, context.words(request), anew=body.anew, branch=body.branch, position=body.position
         )
+        auth.check_still_member(request, identity)
         return JSONResponse({"seat": seat.model_dump()}, 201 if is_new else 200)
 
     @router.post("/return")
@@ -67,6 +69,7 @@ def class_router(context: Context, classes: Classes) -> APIRouter:
         await auth.body(request, EmptyRequest)
         session, member = auth.member(request, identity)
         await session.room()
+        auth.check_still_member(request, identity)
         return JSONResponse({"seat": session.seat(member, session.state.round.shown_room).model_dump()})
 
     @router.post("/leave")
@@ -167,6 +170,7 @@ def presenting_router(context: Context, classes: Classes) -> APIRouter:
         session, member = auth.member(request, identity, *PRESENTING)
         room = await new_room(context, request, body, session.state.course)
         await actions.move(session, room, *lesson_ids(room))
+        auth.check_still_member(request, identity)
         return JSONResponse({"seat": session.seat(member, room.id).model_dump()})
 
     @router.post("/call")

@@ -100,6 +100,7 @@ def demonstrations_router(context: Context, classes: Classes) -> APIRouter:
         title, caption = str(words(found["title"])), str(words(found["caption"]))
         shown = Demonstration(room=room.id, title=title, caption=caption, start=found["start"])
         await demonstrations.start(session, room, shown, found["tab"])
+        auth.check_still_member(request, identity)
         return JSONResponse({"seat": session.seat(member, room.id).model_dump()}, 201)
 
     @router.delete("/demonstration")

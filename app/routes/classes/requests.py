@@ -153,6 +153,10 @@ class ClassAuth(Auth):
             check_role(member, *roles)
         return session, member
 
+    def check_still_member(self, request: Request, identity: str) -> None:
+        """Authorize a request again before it gets a room key, in case its client was signed out while it waited."""
+        self.member(request, identity, may_be_over=True)
+
     def session(self, request: Request, identity: str, *roles: Role, may_be_over: bool = False) -> ClassSession:
         """Return the class, after checking that the requesting member has one of `roles`."""
         return self.member(request, identity, *roles, may_be_over=may_be_over)[0]

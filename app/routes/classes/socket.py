@@ -52,8 +52,10 @@ def class_socket_router(context: Context, classes: Classes) -> APIRouter:
             return
         await websocket.accept(subprotocol=PROTOCOL)
         try:
-            session, member = _admit(classes, CourseAccess(context), websocket, identity)
+            session, _ = _admit(classes, CourseAccess(context), websocket, identity)
             await session.woken(session.state.round.room)
+            # The client may have been signed out while the room was loaded.
+            session, member = _admit(classes, CourseAccess(context), websocket, identity)
         except RequestError as error:
             codes = {"unknown_class": UNKNOWN_ROOM, "not_a_member": BAD_KEY, "class_over": ROOM_OVER}
             spoken = error.spoken(context.words(websocket))
@@ -108,7 +110,7 @@ async def _read(websocket: WebSocket, session: ClassSession, watcher: Watcher, c
 
 def show(session: ClassSession, watcher: Watcher, text: str | bytes) -> None:
     """Broadcast a member's view to the class. Raises RequestError for an invalid frame or missing permission."""
-    member = session.member(watcher.member)
+    member = session.member(watcher.member) if not watcher.is_over else None
     if member is None or not (member.presents or session.state.control == member.id):
         raise RequestError("not_allowed", Errors.only_leaders_show(), where="type", status=403)
     try:

@@ -164,6 +164,8 @@ def work_router(context: Context) -> APIRouter:
             )
 
         seat = await homework.seat_of(student, body.scenario, body.anew, new_room)
+        # A client that was signed out while it waited must not get the new key.
+        auth.student(request, identity)
         return JSONResponse({"seat": seat.model_dump()}, headers=NO_STORE)
 
     @router.post("/hand-in")

@@ -252,6 +252,10 @@ async function start() {
   draw();
   const line = new ClassSocket(id, {
     frame: (frame) => {
+      if (frame.type === "over" && frame.code === "removed") {
+        known = null;
+        return showError(words.notYours, frame.says, [at("/classroom"), words.openOne], [at("/join"), words.joinOne]);
+      }
       const before = known;
       known = applyFrame(known, frame);
       if (known) announceNewMembers(before, known);

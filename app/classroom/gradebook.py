@@ -21,7 +21,7 @@ from app.classroom.asked import (
 from app.classroom.session import ClassSession
 from app.classroom.state import PosedProblem, Round
 from app.grading.assignment import Assignment
-from app.grading.formats.dashboard import REPORTS, Graded, GradeRequest, assignment_for, with_empty_sheets, write
+from app.grading.formats.dashboard import REPORT, Graded, GradeRequest, assignment_for, with_empty_sheets, write
 from app.grading.judge import Grader
 from app.grading.naming import Naming
 from app.grading.owners import owners_of
@@ -152,12 +152,12 @@ def _lost(job: Job) -> Result:
 
 def graded(a_class: _Class, wanted: GradeRequest) -> Graded:
     """Replay all traces and format the grades. This is slow, so it runs in a worker process."""
-    book = _book(a_class, Grader(a_class.assigned, a_class.key, wanted.lesson, detailed=wanted.form == REPORTS))
-    return write(
-        with_empty_sheets(book, a_class.assigned, wanted.absent),
-        Naming(wanted.names, a_class.people, a_class.key),
-        wanted,
-    )
+    book = _book(a_class, Grader(a_class.assigned, a_class.key, wanted.lesson, detailed=wanted.is_detailed))
+    book = with_empty_sheets(book, a_class.assigned, wanted.absent)
+    if wanted.form == REPORT:
+        taught = list(a_class.assigned)
+        book = replace(book, sheets=tuple(sorted(book.sheets, key=lambda each: taught.index(each.assignment.lesson))))
+    return write(book, Naming(wanted.names, a_class.people, a_class.key), wanted)
 
 
 def _book(a_class: _Class, grader: Grader) -> Book:

@@ -12,7 +12,7 @@ from typing import Any, Final
 from app.errors import RequestError
 from app.grading.assignment import Assignment
 from app.grading.exercises import score_exercises
-from app.grading.formats.dashboard import REPORTS, Graded, GradeRequest, assignment_for, with_empty_sheets, write
+from app.grading.formats.dashboard import REPORT, Graded, GradeRequest, assignment_for, with_empty_sheets, write
 from app.grading.judge import Grader
 from app.grading.naming import PSEUDONYM, Naming
 from app.grading.people import Person, plain
@@ -67,9 +67,8 @@ async def grades(
 
 async def report(homework: HomeworkSession, signer: Signer, workers: Workers, student: Student) -> str:
     """Return a student's report as an HTML page."""
-    made = await grades(homework, signer, workers, GradeRequest(form=REPORTS, names=True), student)
-    with zipfile.ZipFile(io.BytesIO(made.content)) as archive:
-        return archive.read(archive.namelist()[0]).decode()
+    made = await grades(homework, signer, workers, GradeRequest(form=REPORT, names=True), student)
+    return made.content.decode()
 
 
 async def score_traces(homework: HomeworkSession, signer: Signer, workers: Workers, student: Student) -> TraceScore:
@@ -128,7 +127,7 @@ def problem_set(homework: HomeworkSession, assignment: Assignment, student: Stud
 
 def graded(job: _GradingJob, wanted: GradeRequest) -> Graded:
     """Replay all traces and format the grades. This is slow, so it runs in a worker process."""
-    book = with_empty_sheets(_book(job, detailed=wanted.form == REPORTS), job.assigned, wanted.absent)
+    book = with_empty_sheets(_book(job, detailed=wanted.is_detailed), job.assigned, wanted.absent)
     return write(book, Naming(wanted.names, job.people, job.key), wanted)
 
 

@@ -1,5 +1,7 @@
 """Grades are stored when work arrives, and follow extensions, corrections and changed settings."""
 
+import re
+
 import pytest
 
 from app.courses.kinds.homework import HomeworkKind
@@ -211,6 +213,13 @@ def test_questions_of_a_lecture_count_the_same_in_each_of_its_lessons(term, monk
     term.owner.ask("POST", f"{path}/end", {})
     grade = term.grade(ada, lecture)
     assert (grade["points"], [reason["possible"] for reason in grade["reasons"]]) == (6, [2, 2, 2, 2])
+
+    page = ada.client.get(f"{term.mine(lecture)}/report").text
+    text = " ".join(re.sub("<[^>]+>", "", page.partition("<main")[2]).split())
+    assert "Score 6 of 8" in text
+    assert re.search("The Raft algorithm ?6/6.*Start here ?0/2", text)
+    ids = re.findall(r' id="([^"]+)"', page)
+    assert len(ids) == len(set(ids))
 
 
 def test_deleted_work_leaves_the_entry_and_a_note(term):

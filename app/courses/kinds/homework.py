@@ -11,11 +11,11 @@ from app.courses.assignment import Assignment
 from app.courses.course import Course
 from app.courses.kind import Marks, Services
 from app.courses.kinds.hosted import HostedKind
-from app.courses.kinds.replayed import marks_by_student, only_report
+from app.courses.kinds.replayed import marks_by_student
 from app.courses.kinds.settings import check_unchanged, check_weights, find_lesson, read_options
 from app.courses.texts import CourseErrors
 from app.errors import RequestError
-from app.grading.formats.dashboard import MARKS, REPORTS, Graded, GradeRequest
+from app.grading.formats.dashboard import MARKS, REPORT, Graded, GradeRequest
 from app.grading.weights import HOMEWORK_WEIGHTS
 from app.homework import gradebook
 from app.homework.registry import HomeworkRegistry
@@ -115,7 +115,7 @@ class HomeworkKind(HostedKind[HomeworkSession]):
     async def report(self, course: Course, assignment: Assignment, student: str) -> str | None:
         """Replay a student's work, and return the report."""
         groups = self.groups(self.registry.find(assignment.target), assignment, [student])
-        return only_report(await self._replay(assignment, REPORTS, groups))
+        return (await self._replay(assignment, REPORT, groups)).content.decode() or None
 
     async def open(self, course: Course, assignment: Assignment, student: str) -> str:
         """Admit a student, and return the path of the homework's page."""

@@ -15,11 +15,11 @@ from app.courses.assignment import Assignment
 from app.courses.course import Course, Staff, Student
 from app.courses.kind import Marks, Services
 from app.courses.kinds.hosted import HostedKind
-from app.courses.kinds.replayed import marks_by_student, only_report
+from app.courses.kinds.replayed import marks_by_student
 from app.courses.kinds.settings import check_unchanged, check_weights, find_lesson, read_options
 from app.courses.texts import CourseErrors
 from app.errors import RequestError
-from app.grading.formats.dashboard import MARKS, REPORTS, Graded, GradeRequest
+from app.grading.formats.dashboard import MARKS, REPORT, Graded, GradeRequest
 from app.grading.people import Person
 from app.grading.weights import LECTURE_WEIGHTS
 from app.live.room import Room
@@ -167,10 +167,11 @@ class LectureKind(HostedKind[ClassSession]):
         return marks_by_student(graded, names, assignment.weights.get("total"))
 
     async def report(self, course: Course, assignment: Assignment, student: str) -> str | None:
-        """Replay a student's work, and return the report."""
+        """Replay a student's work, and return one report for all lessons of the lecture."""
         session = self.registry.find(assignment.target)
         groups = self.groups(session, assignment, [student])
-        return only_report(await self._replay(session, GradeRequest(REPORTS, names=True), groups))
+        wanted = GradeRequest(REPORT, names=True, points={"total": None}, total=assignment.weights.get("total"))
+        return (await self._replay(session, wanted, groups)).content.decode() or None
 
     async def open(self, course: Course, assignment: Assignment, student: str) -> str:
         """Admit a student, and return the path of the lab."""

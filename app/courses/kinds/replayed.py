@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import io
 import json
-import zipfile
 from collections.abc import Mapping, Sequence
 
 from app.courses.kind import AttemptResult, Marks
@@ -38,9 +36,3 @@ def combine_marks(sheets: Sequence[SheetMarks], total: float | None = None) -> M
         notes=[note for sheet in sheets for note in sheet["notes"]],
         attempts=[AttemptResult(*each) for sheet in sheets for each in sheet["attempts"]],
     )
-
-
-def only_report(graded: Graded) -> str | None:
-    """Return the page in an archive of one student's reports. For several lessons, return the first."""
-    with zipfile.ZipFile(io.BytesIO(graded.content)) as archive:
-        return next((archive.read(name).decode() for name in archive.namelist()), None)

@@ -30,6 +30,8 @@ from app.lessons import Lesson
 TOTALS: Final = "totals"
 TOTALS_CSV: Final = "totals-csv"
 REPORTS: Final = "reports"
+REPORT: Final = "report"
+"""The form for one student: a single page for all their lessons, or nothing if there is none."""
 MARKS: Final = "marks"
 
 
@@ -39,7 +41,8 @@ class GradeRequest:
 
     `points` overrides keys of the rubric. `lesson` is required if there are several. `gradebook` is a Canvas export to
     fill in. `language` is that of the problems and warnings; files are always in English. `title` names the
-    gradebook column. The `absent` students never took part, and are graded as 0.
+    gradebook column. The `absent` students never took part, and are graded as 0. In the form `REPORT`, all lessons
+    together are scaled to `total`.
     """
 
     form: str = "csv"
@@ -50,6 +53,12 @@ class GradeRequest:
     language: str = ENGLISH_TAG
     title: str | None = None
     absent: Mapping[str, Person] = field(default_factory=dict)
+    total: float | None = None
+
+    @property
+    def is_detailed(self) -> bool:
+        """Whether the form shows what happened in each run."""
+        return self.form in (REPORT, REPORTS)
 
 
 @dataclass(slots=True, frozen=True)
@@ -93,8 +102,25 @@ def write(book: Book, naming: Naming, wanted: GradeRequest) -> Graded:
         return Graded(_totals_csv(book, naming).encode())
     if wanted.form == REPORTS:
         return Graded(_zipped(files_of("html", book, naming)))
+    if wanted.form == REPORT:
+        return Graded(_report(book.sheets, naming, wanted).encode())
     exported = export(wanted.form, book, naming, wanted.title, wanted.gradebook)
     return Graded(exported.text.encode(), tuple(map(words, exported.notes)))
+
+
+def _report(sheets: Sequence[Sheet], naming: Naming, wanted: GradeRequest) -> str:
+    from app.grading.formats.report import combined_report_page
+
+    # A lesson in which the class was asked nothing has nothing to report.
+    sheets = [each for each in sheets if each.possible] or sheets[:1]
+    if wanted.total and (possible := sum(each.possible for each in sheets)):
+        sheets = [_scaled(each, wanted.total * each.possible / possible) for each in sheets]
+    return combined_report_page(sheets, wanted.title or "", naming) if sheets else ""
+
+
+def _scaled(sheet: Sheet, total: float) -> Sheet:
+    assignment = sheet.assignment
+    return replace(sheet, assignment=replace(assignment, rubric=replace(assignment.rubric, total=total)))
 
 
 @cache

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from base64 import b64encode
-from collections.abc import Mapping
-from dataclasses import dataclass
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from functools import cache
 from hashlib import sha256
@@ -64,23 +64,58 @@ class Part:
         return f"sha256 {digest[:4]} {digest[4:8]} … {digest[-4:]}"
 
 
+@dataclass(slots=True, frozen=True)
+class LessonSection:
+    """The part of a report for one sheet. Among several, each has a `label`, and a `prefix` for the IDs of elements."""
+
+    sheet: Sheet
+    parts: Sequence[Part]
+    missing: Sequence[Scenario]
+    label: str = ""
+    prefix: str = ""
+
+
 def report_page(sheet: Sheet, naming: Naming, replays: Mapping[str, str] | None = None, words: Words = ENGLISH) -> str:
     """Render a student's report. `replays` maps scenario IDs to the URLs of their replay pages."""
-    static = data_folder("static")
+    return _render([_section(sheet, replays or {})], sheet.assignment.title, naming, words)
+
+
+def combined_report_page(sheets: Sequence[Sheet], title: str, naming: Naming) -> str:
+    """Render one student's sheets of several lessons as one report, with the sum of their points."""
+    if len(sheets) == 1:
+        return report_page(sheets[0], naming)
+    lessons = [
+        replace(_section(sheet, {}), label=sheet.assignment.title, prefix=f"lesson{number}-")
+        for number, sheet in enumerate(sheets, 1)
+    ]
+    return _render(lessons, title, naming, ENGLISH)
+
+
+def _section(sheet: Sheet, replays: Mapping[str, str]) -> LessonSection:
     parts = [
-        _part(sheet, scenario, result, (replays or {}).get(scenario.id, ""))
+        _part(sheet, scenario, result, replays.get(scenario.id, ""))
         for scenario, result in sheet.scenarios
         if result is not None
     ]
-    name = naming.shown(sheet.student)
-    nonce = b64encode(sha256(f"{name} {sheet.score} {[part.result.digest for part in parts]}".encode()).digest()[:18])
+    return LessonSection(sheet, parts, [scenario for scenario, result in sheet.scenarios if result is None])
+
+
+def _render(lessons: Sequence[LessonSection], title: str, naming: Naming, words: Words) -> str:
+    static, sheets = data_folder("static"), [each.sheet for each in lessons]
+    name, score = naming.shown(sheets[0].student), sum(each.score for each in sheets)
+    digests = [part.result.digest for each in lessons for part in each.parts]
+    nonce = b64encode(sha256(f"{name} {score} {digests}".encode()).digest()[:18])
     return _templates().text(
         "report.html",
         words,
         name=name,
-        sheet=sheet,
-        parts=parts,
-        missing=[scenario for scenario, result in sheet.scenarios if result is None],
+        title=title,
+        lessons=lessons,
+        several=len(sheets) > 1 or len(sheets[0].scenarios) > 1 or bool(sheets[0].problems),
+        score=score,
+        possible=sum(each.possible for each in sheets),
+        created=max(each.created for each in sheets),
+        days_late=max(each.days_late for each in sheets),
         policy=POLICY.format(nonce=nonce.decode()),
         nonce=nonce.decode(),
         icon=b64encode((static / "icon.svg").read_bytes()).decode(),

@@ -32,6 +32,10 @@ def export_gradebook(courses: Courses, course: Course, wanted: wire.Export) -> E
         title = _distinct_title(wanted.columns.get(assignment.id, "").strip() or assignment.title, titles)
         columns.append(Column(title, gradebook.possible(assignment), points, comments))
         notes += _notes(assignment, grades, is_busy=courses.kinds[assignment.kind].is_busy(course, assignment))
+        notes += [
+            CourseNotes.same_run(title=assignment.title, names=", ".join(group))
+            for group in gradebook.same_runs(assignment)
+        ]
     notes += [
         Parts.attempts_deleted(name=course.label(student), count=len(student.deletions))
         for student in course.enrolled

@@ -93,6 +93,14 @@ class Gradebook:
             self._possible[assignment.id] = possible if possible is not None else max(stored, default=0)
         return self._possible[assignment.id]
 
+    def same_runs(self, assignment: Assignment) -> list[list[str]]:
+        """Return the names of the students who have identical runs, in groups. Nothing is replayed."""
+        course, found = self.course, dict[str, list[str]]()
+        for student, stored in self.store.of(assignment.id).items():
+            for run in stored.marks.timed_runs if student in course.students else ():
+                found.setdefault(run, []).append(course.label(course.students[student]))
+        return [list(names) for names in sorted({tuple(sorted(each)) for each in found.values() if len(each) > 1})]
+
     def refresh(self, assignment: Assignment, students: Iterable[str] | None = None) -> None:
         """Start grading those of the students, by default all, whose grades are outdated."""
         if students is None:

@@ -117,6 +117,7 @@ def _record(stream: str, student: str, grade: StoredGrade) -> Record:
         "days_late": marks.days_late,
         "self_reported": marks.self_reported,
         "attempts": [astuple(each) for each in marks.attempts],
+        "timed_runs": list(marks.timed_runs),
     }
     return Record(stream, "graded", data)
 
@@ -125,4 +126,6 @@ def _read(data: Mapping[str, Any]) -> StoredGrade:
     attempts = tuple(AttemptResult(*each) for each in data["attempts"])
     fields = (data[name] for name in ("points", "possible", "submitted_at", "days_late", "self_reported"))
     points, possible, submitted_at, days_late, self_reported = fields
-    return StoredGrade(data["basis"], Marks(points, possible, submitted_at, days_late, self_reported, (), (), attempts))
+    timed_runs = tuple(data.get("timed_runs", ()))
+    marks = Marks(points, possible, submitted_at, days_late, self_reported, attempts=attempts, timed_runs=timed_runs)
+    return StoredGrade(data["basis"], marks)

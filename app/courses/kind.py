@@ -35,7 +35,8 @@ class AttemptResult:
 class Marks:
     """A student's computed result. `points` include the late penalty, but no correction.
 
-    `notes` describe work that did not count in full. Texts are stored in English, like reports.
+    `notes` describe work that did not count in full. Texts are stored in English, like reports. Students who
+    share one of their `timed_runs` have handed in the same run.
     """
 
     points: float
@@ -46,6 +47,7 @@ class Marks:
     reasons: Sequence[Reason] = ()
     notes: Sequence[str] = ()
     attempts: Sequence[AttemptResult] = ()
+    timed_runs: Sequence[str] = ()
 
 
 @dataclass(slots=True, frozen=True)

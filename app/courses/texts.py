@@ -58,4 +58,5 @@ class CourseNotes(Texts):
 
     outdated = Text("{title}: the grades of {count:student|students} are not up to date yet")
     running = Text("{title} is still running, so its grades are not final")
+    same_run = Text("{title}: {names} handed in the same run, event for event")
     self_reported = Text("{title}: the scores of {count:student|students} are self-reported")

@@ -91,6 +91,12 @@ class Sheet:
         """The traces that are unreadable or failed verification."""
         return [result for result in self.results if result.status in ("not_verified", "unreadable")]
 
+    @property
+    def timed_runs(self) -> dict[str, Result]:
+        """The runs that another student could only match by copying, by a key that identical runs share."""
+        timed = (result for result in self.results if result.verified and result.timed_acts >= MIN_TIMED_ACTS)
+        return {f"{result.scenario} {result.digest}": result for result in timed}
+
 
 @dataclass(slots=True, frozen=True)
 class Book:
@@ -123,11 +129,10 @@ class Book:
     @property
     def twins(self) -> list[tuple[str, ...]]:
         """Groups of students with identical runs, including manually timed actions, which indicates copying."""
-        found: dict[tuple[str, str], dict[str, Result]] = {}
+        found: dict[str, dict[str, Result]] = {}
         for sheet in self.sheets:
-            for result in sheet.results:
-                if result.verified and result.timed_acts >= MIN_TIMED_ACTS:
-                    found.setdefault((result.digest, result.scenario), {})[sheet.student] = result
+            for key, result in sheet.timed_runs.items():
+                found.setdefault(key, {})[sheet.student] = result
         # A single file submitted by a group is not a copy.
         return sorted({tuple(runs) for runs in found.values() if len({id(run) for run in runs.values()}) > 1})
 

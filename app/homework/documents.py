@@ -93,6 +93,7 @@ def results_document(homework: HomeworkSession, catalogue: Catalogue, expires_at
         "unidentifiable": sum(not entry.value(state.asks) for entry in roster.listed) if not state.resource_link else 0,
         "deleted": len(state.deletions),
         "expires_at": expires_at,
+        "same_runs": [],
     }
 
 

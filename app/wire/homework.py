@@ -125,7 +125,7 @@ class Results(Task):
     """An assignment with all its students. `missing` has the names on the class list that have not started.
 
     `unidentifiable` counts the listed students who lack the ID or address that `asks` requires, and `deleted` the
-    attempts that students have deleted.
+    attempts that students have deleted. In a course, `same_runs` names the students who have identical runs.
     """
 
     shares: Shares | None
@@ -135,3 +135,4 @@ class Results(Task):
     unidentifiable: int
     deleted: int
     expires_at: float
+    same_runs: list[list[str]]

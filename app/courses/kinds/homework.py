@@ -26,6 +26,8 @@ from app.wire.courses import CourseRequest, Percent
 
 WEIGHTS: Final = ("problems", "goals", "questions", "participation", "total")
 DEFAULT_TOTAL: Final = 100
+MARKS_VERSION: Final = 2
+"""Increase this when the marks gain a field, so that stored grades are computed again."""
 
 
 class HomeworkOptions(CourseRequest):
@@ -93,7 +95,7 @@ class HomeworkKind(HostedKind[HomeworkSession]):
             return None
         state = homework.state
         work = [(each.id, each.submissions, each.problem_answers, state.due_for(each)) for each in members]
-        return f"{work} {state.late_per_day:g} {state.unsigned:g} {sorted(state.weights.items())}"
+        return f"{MARKS_VERSION} {work} {state.late_per_day:g} {state.unsigned:g} {sorted(state.weights.items())}"
 
     def has_started(self, course: Course, assignment: Assignment, student: str) -> bool:
         """Return whether the student has opened a scenario, answered a problem or uploaded a file."""

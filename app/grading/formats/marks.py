@@ -21,6 +21,7 @@ class SheetMarks(TypedDict):
     reasons: list[Reason]
     notes: list[str]
     attempts: list[tuple[str, int, bool, str | None, int]]
+    timed_runs: list[str]
 
 
 def sheet_marks(sheet: Sheet) -> SheetMarks:
@@ -47,6 +48,7 @@ def sheet_marks(sheet: Sheet) -> SheetMarks:
         ],
         "notes": list(dict.fromkeys(notes)),
         "attempts": [attempt for problem in sheet.problems for attempt in problem.attempts],
+        "timed_runs": list(sheet.timed_runs),
     }
 
 

@@ -17,10 +17,10 @@ from app.homework.documents import homework_document, results_document
 from app.homework.gradebook import assignments_of, grades, recordings_zip
 from app.homework.scores import ScoreUpdater
 from app.homework.session import HomeworkSession
-from app.homework.state import HomeworkState
 from app.lti.status import add_deliveries
 from app.roster.class_list import read_class_list
 from app.roster.names import read_title
+from app.routes.course_access import CourseAccess
 from app.routes.homework.requests import CreateHomeworkRequest, HomeworkAuth, UpdateHomeworkRequest
 from app.routes.qr_codes import qr_response
 from app.routes.requests import MAX_TABLE_BYTES, NO_STORE, EmptyRequest, QrCodeRequest
@@ -129,7 +129,7 @@ def results_router(context: Context) -> APIRouter:
         homework = registry.find(identity)
         state = homework.state
         assigned = assignments_of(homework, GradeRequest(points={"problems": 0}))
-        package = grade_package(assigned[state.lesson], context.signer.key, _roster(state))
+        package = grade_package(assigned[state.lesson], context.signer.key, _roster(context, homework))
         return _zip(package, f"homework-{state.code}-autograder")
 
     return router
@@ -200,6 +200,9 @@ def _assignment_changes(homework: HomeworkSession, changes: dict[str, Any]) -> d
 
 def _results(context: Context, homework: HomeworkSession, status: int = 200) -> JSONResponse:
     document = results_document(homework, homework.catalogue, context.homework.expires_at(homework))
+    if homework.state.course:
+        course, assignment = CourseAccess(context).assignment_of(homework.state)
+        document["same_runs"] = context.courses.gradebook(course).same_runs(assignment)
     if (linked := context.connections.find_link(homework.state.course, homework.state.id)) is not None:
         add_deliveries(document, context.courses, *linked)
     return JSONResponse(document, status, headers=NO_STORE)
@@ -220,14 +223,19 @@ def _scenarios(context: Context, body: CreateHomeworkRequest) -> list[str]:
     return [name for name in there if name in body.scenarios or not body.scenarios]
 
 
-def _roster(state: HomeworkState) -> dict[str, Person]:
-    """Index the class list by every identifier that a trace may use for a student."""
-    roster: dict[str, Person] = {}
-    for member, entry in state.roster.matching.entries.items():
-        roster[state.students[member].identity] = entry.person
-    for entry in state.roster.listed:
+def _roster(context: Context, homework: HomeworkSession) -> dict[str, Person]:
+    """Index the class list, or the course's roster, by every identifier that a trace may use for a student."""
+    state = homework.state
+    listed, entries = state.roster.listed, state.roster.matching.entries
+    if state.course:
+        course, assignment = CourseAccess(context).assignment_of(state)
+        members, listed = context.courses.homework.members, course.roster.listed
+        entries = {member: each for each in listed for member in members(homework, assignment, each.id)}
+    roster = {state.students[member].identity: entry.person for member, entry in entries.items()}
+    for entry in listed:
         person = entry.person
-        for name in (entry.value(state.asks), person.name, person.id, person.email, person.login):
+        # The label, because the bare name of namesakes could stand for either.
+        for name in (entry.label, person.id, person.email, person.login):
             if name:
                 roster.setdefault(name, person)
     return roster

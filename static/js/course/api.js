@@ -40,6 +40,9 @@ export async function withErrorNotice(lab, does) {
   }
 }
 
+/** Return whether this browser is signed in with the server's instructor key. */
+export const hasInstructorKey = async () => (await ask("GET", "/instructor")).known === true;
+
 /**
  * Send a JSON request and return the parsed response.
  * @param {"GET"|"POST"|"PUT"|"PATCH"|"DELETE"} method

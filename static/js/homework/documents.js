@@ -132,7 +132,7 @@
  * An assignment with all its students. `missing` has the names on the class list that have not started.
  *
  * `unidentifiable` counts the listed students who lack the ID or address that `asks` requires, and `deleted` the
- * attempts that students have deleted.
+ * attempts that students have deleted. In a course, `same_runs` names the students who have identical runs.
  * @typedef {object} Results
  * @property {string} homework
  * @property {string} code
@@ -155,6 +155,7 @@
  * @property {number} unidentifiable
  * @property {number} deleted
  * @property {number} expires_at
+ * @property {string[][]} same_runs
  */
 
 export {};

@@ -3,7 +3,7 @@
 /** @import { Results, Row, Shares } from "./documents.js" */
 
 import { at } from "../page/base.js";
-import { ask as askServer, ApiError } from "../course/api.js";
+import { ask as askServer, ApiError, hasInstructorKey } from "../course/api.js";
 import { showLink } from "../course/link_dialog.js";
 import { byId } from "../course/form.js";
 import { openGrades } from "../course/grades_dialog.js";
@@ -12,6 +12,7 @@ import { createConfirmButton } from "../course/confirm_button.js";
 import { courseUrl, linkToCourse } from "../course/way_back.js";
 import { el, icon, setText } from "../page/elements.js";
 import { createPopup } from "../page/popup.js";
+import { grading } from "../words/en_class.js";
 import { scoring } from "../words/en_graded.js";
 import { results as words, taking } from "../words/en_homework.js";
 import { openChange } from "./change.js";
@@ -23,6 +24,8 @@ const page = byId("homework");
 const id = decodeURIComponent(location.hash.slice(1));
 /** The route that draws QR codes. The staff of a course have their own, which needs no instructor key. */
 let qrPath = "/qr";
+/** The autograder contains the server's signing key, so a course's staff get it only with the instructor key. */
+let hasKey = false;
 const path = `/homework/${encodeURIComponent(id)}`;
 const trouble = el("div", { class: "trouble", role: "alert" });
 const say = (/** @type {string} */ says) => setText(byId("polite"), says);
@@ -175,15 +178,16 @@ function draw(known) {
   }));
   const handed = students.filter(({ handed_in }) => handed_in !== null).length;
   const traces = el("a", { class: "btn", href: at(`/api${path}/handed-in`), download: "", title: words.tracesSays }, icon("download"), words.traces);
+  const autograder = hasKey && !known.in_course && el("a", { class: "btn", href: at(`/api${path}/autograder`), download: "", title: words.autograderSays }, icon("download"), words.autograder);
   linkToCourse(known.course, true);
   // A course manages the settings, students and grades of its homework.
-  const ways = known.course ? el("div", { class: "cl-a" }, el("a", { class: "btn", href: `${courseUrl(known.course, true)}#gradebook` }, words.gradebook), traces) : el(
+  const ways = known.course ? el("div", { class: "cl-a" }, el("a", { class: "btn", href: `${courseUrl(known.course, true)}#gradebook` }, words.gradebook), traces, autograder) : el(
     "div",
     { class: "cl-a" },
     ...(known.in_course ? [] : [button(words.link, () => showCode(known), "btn primary")]),
     button(words.grades, () => void openGrades(path, known.has_problems)),
     traces,
-    ...(known.in_course ? [] : [el("a", { class: "btn", href: at(`/api${path}/autograder`), download: "", title: words.autograderSays }, icon("download"), words.autograder)]),
+    autograder,
     el("span", { class: "gap" }),
     button(words.change, () => openChange(known, change)),
     button(open ? words.close : words.reopen, () => void change({ open: !open })),
@@ -196,6 +200,7 @@ function draw(known) {
     ...(open ? [] : [el("p", { class: "strip" }, el("b", {}, words.closed), el("span", {}, words.closedSays))]),
     ...(waiting > 0 ? [el("p", { class: "strip" }, el("b", {}, words.waiting(waiting)), el("span", {}, words.waitingSays))] : []),
     ...(known.unidentifiable > 0 ? [el("p", { class: "strip" }, el("b", {}, words.unidentifiable(known.unidentifiable)), el("span", {}, words.unidentifiableSays[known.asks]))] : []),
+    ...known.same_runs.map((names) => el("p", { class: "strip" }, el("b", {}, grading.sameRun(names)), el("span", {}, words.sameRunSays))),
     ...refusalNotices(students),
     trouble,
     el("div", { class: "hw-t" }, find, place),
@@ -230,6 +235,7 @@ async function poll() {
 
 async function start() {
   try {
+    hasKey = await hasInstructorKey();
     await look();
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;

@@ -109,6 +109,8 @@ export const results = {
   due: t("Due"),
   late: t("Points lost for each day late, in percent"),
   unsigned: t("Value of a recording that this server did not sign, in percent"),
+  unsignedHint: t("Such as one that a student made on their own laptop. Nobody can tell whose it is."),
+  sameRunSays: t("At least two actions were timed by hand to the same microsecond. The points are not affected."),
   save: t("Save"),
   cancel: t("Cancel"),
   close: t("Close it"),

@@ -10,7 +10,7 @@ import { el } from "../../page/elements.js";
 import { assignments, common, editor as words } from "../../words/en_courses.js";
 import { button, confirmAction, createForm, field, fieldRow, fieldset, numberInput, textInput } from "../forms.js";
 import { api, say } from "../page.js";
-import { OPTION_FIELDS, choices, describeLesson, weightFields } from "./kind_fields.js";
+import { OPTION_FIELDS, choices, describeLesson, gradingOptions, weightFields } from "./kind_fields.js";
 import { backLink, viewHead } from "./view.js";
 
 /** @typedef {Pick<Assignment, "kind"|"title"|"opens"|"due"|"closes"|"late_per_day"|"weights"|"options"|"target">} Draft */
@@ -51,12 +51,13 @@ function assignmentForm(draft, id) {
   const options = target ? null : OPTION_FIELDS[kind](draft.options);
   const dates = kind === "lecture" ? null : dateFields(draft);
   const weights = weightFields(kind, draft.weights);
+  const grading = gradingOptions(kind, draft.options);
   return createForm({
-    fields: [field(words.title, title, words.titleHint), ...(options?.nodes ?? [el("p", { class: "muted" }, describeLesson(draft.options))]), dates?.node, fieldset(words.points, ...weights.nodes)],
+    fields: [field(words.title, title, words.titleHint), ...(options?.nodes ?? [el("p", { class: "muted" }, describeLesson(draft.options))]), dates?.node, fieldset(words.points, ...weights.nodes, ...grading.nodes)],
     submit: id === null ? words.create : common.save,
     buttons: [el("a", { class: "btn", href: "#assignments" }, common.cancel)],
     async onSubmit() {
-      const body = { title: title.value, ...dates?.values(), ...(options && { options: options.values() }) };
+      const body = { title: title.value, ...dates?.values(), options: { ...options?.values(), ...grading.values() } };
       const filled = Object.fromEntries(Object.entries(weights.values()).filter(([, value]) => value !== null));
       await (id === null ? api("POST", "/assignments", { ...body, kind, weights: filled }) : api("PATCH", `/assignments/${id}`, { ...body, weights: weights.values() }));
       say(common.saved);

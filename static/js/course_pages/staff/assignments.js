@@ -3,7 +3,7 @@
 /** @import { AssignmentSummary, Movable } from "../../course/documents.js" */
 /** @import { Context } from "./view.js" */
 
-import { ask, readText } from "../../course/api.js";
+import { hasInstructorKey, readText } from "../../course/api.js";
 import { shownDate, shownDay } from "../../course/dates.js";
 import { el, icon } from "../../page/elements.js";
 import { assignments as words, common } from "../../words/en_courses.js";
@@ -83,6 +83,3 @@ export async function assignmentsView(context) {
     el("section", { "aria-labelledby": "add-assignment" }, el("h3", { id: "add-assignment" }, words.add), el("ul", { class: "course-links kinds" }, ...kinds)),
   ];
 }
-
-/** Return whether this browser has the server's key, which stand-alone classes and homework belong to. */
-const hasInstructorKey = async () => (await ask("GET", "/instructor")).known === true;

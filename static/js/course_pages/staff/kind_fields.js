@@ -6,6 +6,7 @@
 import { FieldError } from "../../course/form.js";
 import { el, icon } from "../../page/elements.js";
 import { editor as words } from "../../words/en_courses.js";
+import { results } from "../../words/en_homework.js";
 import { button, checkbox, field, fieldRow, fieldset, numberIn, numberInput, select } from "../forms.js";
 import { main } from "../page.js";
 
@@ -19,7 +20,7 @@ import { main } from "../page.js";
  */
 
 /** @typedef {{nodes: Child[], values: () => Record<string, unknown>}} Fields */
-/** @typedef {{lesson?: string, scenario?: string, scenarios?: string[], exercises?: Exercise[], stages?: string[], source?: string}} Options */
+/** @typedef {{lesson?: string, scenario?: string, scenarios?: string[], exercises?: Exercise[], stages?: string[], source?: string, unsigned?: number}} Options */
 /** @typedef {{type: string, level: number, count?: number}} Exercise */
 
 export const choices = /** @type {Choices} */ (JSON.parse(main.dataset.choices ?? "{}"));
@@ -118,6 +119,13 @@ export const OPTION_FIELDS = {
   quiz: (options) => exerciseOptions(options, true),
   project: projectOptions,
 };
+
+/** Create the fields for options that can still change once there is work. @param {KindName} kind @param {Options} options @returns {Fields} */
+export function gradingOptions(kind, { unsigned = 0 }) {
+  if (kind !== "homework") return { nodes: [], values: () => ({}) };
+  const percent = numberInput(unsigned, { max: 100, required: true });
+  return { nodes: [field(results.unsigned, percent, results.unsignedHint)], values: () => ({ unsigned: percent.valueAsNumber }) };
+}
 
 /** Name the lesson and scenarios of a lecture or homework. @param {Options} options */
 export function describeLesson({ lesson: id, scenario = "", scenarios = [scenario] }) {

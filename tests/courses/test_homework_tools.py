@@ -32,7 +32,7 @@ def test_identical_runs_are_reported_only_if_they_were_timed_by_hand(term, serve
     for student in namesakes:
         hand_in_run(term, student, homework, TIMED_BY_HAND)
     expected, path = [["Wei Wang (S3)", "Wei Wang (S4)"]], f"/api/homework/{homework['target']}/results"
-    assert grades(term.owner, {"homework": homework["target"]})["same_runs"] == expected
+    assert list(map(sorted, grades(term.owner, {"homework": homework["target"]})["same_runs"])) == expected
     assert term.export("csv")[1] == ["Homework: Wei Wang (S3), Wei Wang (S4) handed in the same run, event for event"]
 
     # The report comes from the stored grades.

@@ -102,6 +102,13 @@ class Classes(Registry[ClassSession]):
         await forget_class(session)
         self._sessions.pop(session.state.id, None)
 
+    def unload(self, identity: str) -> None:
+        """Remove a class from memory, and stop its countdowns."""
+        if (session := self.get(identity)) is not None:
+            for question in session.state.round.polls:
+                session.countdowns.stop(question)
+        super().unload(identity)
+
     def expires_at(self, session: ClassSession) -> int:
         """Return when the class will be deleted, unless its members work in it again."""
         state = session.state

@@ -107,16 +107,20 @@ class Platforms:
     def all(self) -> tuple[Platform, ...]:
         """The current registrations. If the file has become invalid, the last valid ones."""
         if monotonic() - self._checked_at >= RELOAD_S:
-            try:
-                self._reload()
-            except ValueError:
-                self._checked_at = monotonic()
+            self.refresh()
         return self._all
 
     @property
     def origins(self) -> tuple[str, ...]:
         """The origins that may frame the lab's pages."""
         return tuple(dict.fromkeys([origin for platform in self.all for origin in platform.origins]))
+
+    def refresh(self) -> None:
+        """Read the file now, if it has changed and is valid."""
+        try:
+            self._reload()
+        except ValueError:
+            self._checked_at = monotonic()
 
     def find(self, platform_id: str) -> Platform | None:
         """Return the platform with this ID, or None."""

@@ -108,6 +108,12 @@ class Registry(ABC, Generic[S]):
                 for room in session.state.room_names:
                     self._rooms.attach(room, session)
 
+    def unload(self, identity: str) -> None:
+        """Remove a session from memory, if it is loaded. Its data stays in the journal."""
+        if (session := self._sessions.pop(identity, None)) is not None:
+            for room in session.state.room_names:
+                self._rooms.detach(room)
+
     async def tidy(self) -> None:
         """Run the scheduled work of every session. What fails is retried in the next round."""
         for session in self.sessions:

@@ -112,10 +112,10 @@ def opening_router(context: Context, classes: Classes) -> APIRouter:
             (homework.state.set, homework.state.title, homework.state.class_list) for homework in context.homework.all
         ]
         known: dict[str, dict[str, object]] = {}
-        for _, title, people in sorted(lists, key=lambda each: each[0], reverse=True):
+        for created, title, people in sorted(lists, key=lambda each: each[0], reverse=True):
             text = as_table(people)
             if text and len(known) < MAX_LISTS:
-                known.setdefault(text, {"title": title, "students": len(people), "text": text})
+                known.setdefault(text, {"title": title, "students": len(people), "text": text, "created": created})
         return JSONResponse(list(known.values()), headers=NO_STORE)
 
     @router.post("/api/classes/{identity}/owner")

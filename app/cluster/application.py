@@ -5,7 +5,9 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import logging
+import re
 from collections.abc import AsyncIterator, Coroutine
+from functools import partial
 from time import monotonic
 from typing import Any, Final, TypeVar
 
@@ -16,6 +18,7 @@ from starlette.types import Message, Receive, Scope, Send
 from starlette.websockets import WebSocket
 
 from app.cluster import routing
+from app.cluster.balancing import balance_forever
 from app.cluster.forwarding import MISDIRECTED, NoResponseError, NotHandledError, Peers, relay
 from app.cluster.leases import Server
 from app.cluster.member import Member
@@ -28,8 +31,8 @@ from app.routes.api import MAX_BODY_BYTES
 from app.texts import Errors
 
 RETRY_S: Final = 0.1
-RELEASE: Final = "/cluster/release"
-"""The path with which a server asks another to give up its leases. It exists only on the port for other servers."""
+HANDOVER: Final = re.compile(r"/cluster/handover/(now|if-quiet)/([0-9]+)/(.+)")
+"""The path with which a server asks for a resource's lease. It exists only on the port for other servers."""
 
 T = TypeVar("T")
 
@@ -65,7 +68,12 @@ class ClusterApplication:
     @contextlib.asynccontextmanager
     async def _run(self, _: object) -> AsyncIterator[None]:
         async with self.member.running(), contextlib.aclosing(self._peers):
-            yield
+            balancing = asyncio.create_task(balance_forever(self.member, partial(self._ask_for, only_if_quiet=True)))
+            try:
+                yield
+            finally:
+                balancing.cancel()
+                await asyncio.gather(balancing, return_exceptions=True)
 
     async def _serve_client(self, exchange: _Exchange) -> None:
         """Handle a client's request, and try again while its lease is changing hands."""
@@ -86,10 +94,10 @@ class ClusterApplication:
         if routing.is_listing(exchange.scope, self.member.settings.root_path):
             await exchange.respond(await self._gather(exchange))
             return
-        holder = await self._find_holder(exchange)
+        holder = await self._serve_if_held(exchange)
         if holder is None:
-            await self._serve_here(exchange)
-        elif exchange.scope["type"] == "http":
+            return
+        if exchange.scope["type"] == "http":
             body = await exchange.body()
             await exchange.respond(await self._while_alive(holder, self._peers.request(holder, exchange.scope, body)))
         else:
@@ -111,56 +119,64 @@ class ClusterApplication:
         exchange.scope, fence = accepted
         member = self.member
         try:
-            if fence != member.me.fence or await self._find_holder(exchange) is not None:
+            if fence != member.me.fence:
                 raise NotHandledError
-            if exchange.scope["path"] == RELEASE:
-                member.resign()
-                await exchange.respond(Response(status_code=204))
-                return
-            if routing.is_listing(exchange.scope, member.settings.root_path):
+            if wanted := HANDOVER.fullmatch(exchange.scope["path"]):
+                is_given = await member.hand_over(wanted[3], int(wanted[2]), only_if_quiet=wanted[1] != "now")
+                await exchange.respond(Response(status_code=204 if is_given else 409))
+            elif routing.is_listing(exchange.scope, member.settings.root_path):
                 await member.adopt_orphans(at_once=True)
-            await self._serve_here(exchange)
+                if member.handovers.is_running:
+                    raise NotHandledError
+                await member.application(exchange.scope, exchange.receive, exchange.send)
+            elif await self._serve_if_held(exchange) is not None:
+                raise NotHandledError
         except NotHandledError:
             await exchange.respond(Response(status_code=MISDIRECTED))
 
-    async def _find_holder(self, exchange: _Exchange) -> Server | None:
-        """Return the server that must handle a request, or None for this one."""
-        if routing.is_listing(exchange.scope, self.member.settings.root_path):
-            return None
-        path = routing.path_of(exchange.scope, self.member.settings.root_path)
-        body = await exchange.body() if routing.needs_body(exchange.scope, path) else b""
-        if imported := routing.IMPORTED.match(path):
-            return await self.member.find_server(int(imported[1]))
-        if path.startswith("/lti"):
-            await self.member.synchronize_files()
-        for name in routing.resources_of(path, body, self.member.context):
-            if (holder := await self.member.locate(name)) is not None:
-                return holder
-        return None
-
-    async def _serve_here(self, exchange: _Exchange) -> None:
+    async def _serve_if_held(self, exchange: _Exchange) -> Server | None:
+        """Handle a request and return None, or return the other server that must handle it."""
         member = self.member
         path = routing.path_of(exchange.scope, member.settings.root_path)
-        moved = (
-            routing.moved_resource(path, await exchange.body()) if routing.needs_body(exchange.scope, path) else None
-        )
-        if moved is not None:
-            await self._take_over(moved, exchange)
-        await member.application(exchange.scope, exchange.receive, exchange.send)
+        body = await exchange.body() if routing.needs_body(exchange.scope, path) else b""
+        if (imported := routing.IMPORTED.match(path)) and (holder := await member.find_server(int(imported[1]))):
+            return holder
         if path.startswith("/lti"):
             await member.synchronize_files()
+        names = routing.resources_of(path, body, member.context)
+        with contextlib.ExitStack() as stack:
+            stack.enter_context(member.handovers.using(names))
+            for name in names:
+                if (holder := await member.locate(name)) is not None:
+                    return holder
+            if (moved := routing.moved_resource(path, body)) is not None and self._is_instructor(exchange):
+                stack.enter_context(member.handovers.using([moved]))
+                await self._take_over(moved)
+            send = partial(self._send_after_files, exchange) if path.startswith("/lti") else exchange.send
+            await member.application(exchange.scope, exchange.receive, send)
+        return None
 
-    async def _take_over(self, name: str, exchange: _Exchange) -> None:
+    async def _send_after_files(self, exchange: _Exchange, message: Message) -> None:
+        """Store a new registration before the response, because the platform's next request may go to any server."""
+        if message["type"] == "http.response.start":
+            await self.member.synchronize_files()
+        await exchange.send(message)
+
+    def _is_instructor(self, exchange: _Exchange) -> bool:
+        return self.member.context.classes.is_instructor(read_cookie(HTTPConnection(exchange.scope), INSTRUCTOR_COOKIE))
+
+    async def _take_over(self, name: str) -> None:
         """Take the lease on a class or homework that the instructor moves into a course of this server."""
-        if not self.member.context.classes.is_instructor(
-            read_cookie(HTTPConnection(exchange.scope), INSTRUCTOR_COOKIE)
-        ):
-            return
-        holder = await self.member.locate(name)
-        if holder is not None:
-            release = {**exchange.scope, "path": RELEASE, "raw_path": RELEASE.encode(), "headers": []}
-            await self._while_alive(holder, self._peers.request(holder, release, b""))
+        if (holder := await self.member.locate(name)) is not None:
+            # Nothing has been moved yet, so the request can start again whatever the outcome.
+            with contextlib.suppress(NoResponseError):
+                await self._ask_for(holder, name, only_if_quiet=False)
             raise NotHandledError
+
+    async def _ask_for(self, holder: Server, name: str, *, only_if_quiet: bool) -> bool:
+        """Ask a server to hand a resource's tree to this one, and return whether it did."""
+        path = f"/cluster/handover/{'if-quiet' if only_if_quiet else 'now'}/{self.member.me.fence}/{name}"
+        return (await self._while_alive(holder, self._peers.post(holder, path))).status_code == 204
 
     async def _gather(self, exchange: _Exchange) -> Response:
         """Ask every server for its part of a list, and return the whole."""
@@ -174,7 +190,7 @@ class ClusterApplication:
             parts.append(part)
         if not parts:
             raise NotHandledError
-        return routing.merge_lists(parts)
+        return routing.merge_lists(routing.path_of(scope, self.member.settings.root_path), parts)
 
     async def _while_alive(self, server: Server, work: Coroutine[Any, Any, T]) -> T:
         """Return the result of `work`. Raises NoResponseError if the server's lease ends first, as it may be paused."""

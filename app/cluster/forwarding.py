@@ -12,6 +12,7 @@ import json
 from base64 import urlsafe_b64decode, urlsafe_b64encode
 from time import time
 from typing import Final
+from urllib.parse import quote
 
 import httpx
 from starlette.datastructures import Headers
@@ -104,6 +105,13 @@ class Peers:
             (name.lower(), value) for name, value in upstream.headers.raw if name.lower() not in HOP_BY_HOP
         ]
         return response
+
+    async def post(self, server: Server, path: str) -> Response:
+        """Send a request of this server's own, without a body. Raises NotHandledError or NoResponseError."""
+        target = {"path": path, "raw_path": quote(path).encode(), "query_string": b""}
+        return await self.request(
+            server, {"method": "POST", "scheme": "http", "client": None, "headers": [], **target}, b""
+        )
 
     async def open_socket(self, server: Server, scope: Scope) -> ClientConnection | Response:
         """Open a WebSocket to a server, or return the response that denies it. Raises NotHandledError."""

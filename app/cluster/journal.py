@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+import asyncio
 import contextlib
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import timedelta
 from time import time
@@ -21,6 +22,7 @@ BATCH: Final = "%s::text[], %s::text[], %s::bigint[], %s::text[], %b::bytea[], %
 """The placeholders for `Batch.arguments`."""
 APPEND: Final = f"SELECT orbital.append(%s, %s, %s, %s, {BATCH})"
 FENCED: Final = "This server has lost its lease."
+RELEASED: Final = "This server has handed the lease over."
 
 
 @dataclass(slots=True)
@@ -75,6 +77,8 @@ class PostgresJournal(BatchingJournal):
         self.held: set[str] = set()
         self.is_fenced = False
         """Whether this journal can never be written again. The server must then discard all its state."""
+        self._released: set[str] = set()
+        """The IDs of the resources that were handed over."""
         self._batches = 0
         self._is_in_doubt = False
         self._loading: Sequence[str] | None = None
@@ -100,6 +104,7 @@ class PostgresJournal(BatchingJournal):
         Raises JournalError if a read has failed in the block, because restoring skips what it cannot read.
         """
         self.held.update(streams)
+        self._released -= _ids(streams)
         self._loading, failed_before = streams, self._failed_reads
         try:
             yield
@@ -107,6 +112,19 @@ class PostgresJournal(BatchingJournal):
             self._loading = None
         if self._failed_reads > failed_before:
             raise JournalUnreachableError("The database failed during a takeover.")
+
+    def release(self, names: Collection[str]) -> None:
+        """Refuse further writes for resources, until they are loaded again. Queued writes are still committed.
+
+        This stops background work that is still running for a tree. It also covers the streams of grades, attempts
+        and submissions, whose names contain the ID of their course or homework.
+        """
+        self._released |= _ids([name for name in names if is_leased(name)])
+
+    def write_soon(self, *records: Record) -> None:
+        """Queue records for the next commit without waiting, unless their lease was handed over."""
+        if not self._is_released(record.stream for record in records):
+            super().write_soon(*records)
 
     def streams(self, prefix: str) -> list[str]:
         """Return the names of the streams with this prefix, oldest first."""
@@ -136,6 +154,16 @@ class PostgresJournal(BatchingJournal):
             self._writer.query("DELETE FROM orbital.server WHERE fence = %s", self.fence)
         self._writer.close()
         self._reader.close()
+
+    def _submit(self, records: tuple[Record, ...], dropped: str | None = None) -> asyncio.Future[None]:
+        if not self._is_released([dropped or "", *(record.stream for record in records)]):
+            return super()._submit(records, dropped)
+        refused: asyncio.Future[None] = asyncio.get_running_loop().create_future()
+        refused.set_exception(JournalError(RELEASED))
+        return refused
+
+    def _is_released(self, streams: Iterable[str]) -> bool:
+        return bool(self._released) and any(not self._released.isdisjoint(each.split(":")) for each in streams)
 
     def _query(self, statement: LiteralString, *parameters: str) -> Sequence[tuple[Any, ...]]:
         if any("\0" in each for each in parameters):
@@ -173,3 +201,7 @@ class PostgresJournal(BatchingJournal):
 
     def _has_periodic_work(self) -> bool:
         return True
+
+
+def _ids(streams: Iterable[str]) -> set[str]:
+    return {stream.partition(":")[2] for stream in streams}

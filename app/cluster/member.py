@@ -15,12 +15,15 @@ from starlette.types import Receive, Scope, Send
 
 from app.cluster.database import Database
 from app.cluster.forwarding import NotHandledError
+from app.cluster.handover import Handovers, unload
 from app.cluster.journal import PostgresJournal
 from app.cluster.leases import Leases, Server
-from app.cluster.resources import LTI_CONTEXT, code_name
+from app.cluster.resources import CLASS, HOMEWORK, LTI_CONTEXT, ROOM, code_name, ids_of
 from app.cluster.shared_files import SharedFiles
 from app.context import Context
 from app.journal import JournalError
+from app.live.saving.checkpoint_files import FOLDER as CHECKPOINTS
+from app.lti.upgrade import Upgrade
 from app.main import create_app, housekeeping, restore
 from app.monitoring.logging_json import LOGGER
 from app.routes.log_imports import SERVER_TAG
@@ -47,7 +50,7 @@ class Member:
         self.settings = settings
         self._address = address
         self._database = database
-        self._leases = Leases(database, settings.lease_seconds)
+        self.leases = Leases(database, settings.lease_seconds)
         self._files = SharedFiles(database, settings.data_dir)
         self._log = logging.getLogger(f"{LOGGER}.cluster")
         self._servers: list[Server] = []
@@ -85,30 +88,21 @@ class Member:
         Raises NotHandledError if the caller should try again, and JournalError if the database is unreachable.
         """
         self._check_lease()
-        journal, me = self._journal, self.me
-        if name in journal.held:
-            return None
-        try:
-            journal.check_reachable()
-            holder, streams = await asyncio.to_thread(self._leases.acquire, name, me)
-        except JournalError:
-            # No lease changes hands without the database, so the last known holder can still show the room.
-            if name not in self._holders:
-                raise
-            holder, streams = self._holders[name], []
+        with self.handovers.using([name]):
+            return None if name in self._journal.held else await self._acquire(name)
+
+    async def hand_over(self, name: str, fence: int, *, only_if_quiet: bool) -> bool:
+        """Give a resource's tree to the server with a fencing number, and return whether that happened."""
         self._check_lease()
-        if journal is not self._journal:
-            raise NotHandledError
-        if holder is None and name.startswith(LTI_CONTEXT):
-            # The first launches of a course arrive together, and only one server may create it.
-            holder = _assign(name, await self.refresh_servers())
-        if holder is not None and holder != me:
-            if len(self._holders) >= MAX_REMEMBERED:
-                self._holders.clear()
-            self._holders[name] = holder
-            return holder
-        self._load([stream for stream in streams if stream not in journal.held])
-        return None
+        journal = self._journal
+        journal.check_reachable()
+        try:
+            return await self.handovers.give(name, fence, only_if_quiet=only_if_quiet)
+        except JournalError:
+            # The transfer may still be on its way to the database, so this server must never load the tree again.
+            if journal is self._journal:
+                self.resign()
+            raise
 
     async def find_server(self, fence: int) -> Server | None:
         """Return the other live server that has a fencing number, or None."""
@@ -120,16 +114,26 @@ class Member:
         # Finding expired rooms takes a scan of all rooms, which no request should wait for.
         rooms_before = None if at_once else time() - self.settings.keep_days * DAY_S
         servers = await self.refresh_servers()
-        orphans = set(await asyncio.to_thread(self._leases.orphans, rooms_before))
+        orphans = set(await asyncio.to_thread(self.leases.orphans, rooms_before))
         if not at_once:
             orphans, self._orphans = orphans & self._orphans, orphans
         for name in sorted(orphans):
             if _assign(name, servers) == self.me:
                 await self.locate(name)
+        # A tree may have been handed to this server after it had stopped waiting for it.
+        for name in await asyncio.to_thread(self.leases.roots_of, self.me.fence):
+            await self.locate(name)
+
+    def delete_stale_checkpoints(self) -> None:
+        """Delete this server's checkpoints of the rooms that another server has deleted. This blocks."""
+        folder = self.settings.data_dir / CHECKPOINTS
+        if saved := [ROOM + file.name for file in folder.glob("*") if not file.suffix]:
+            for room in ids_of(ROOM, self.leases.missing(saved)):
+                (folder / room).unlink(missing_ok=True)
 
     async def refresh_servers(self) -> list[Server]:
         """End expired leases, and return the live servers."""
-        self._servers = await asyncio.to_thread(self._leases.servers)
+        self._servers = await asyncio.to_thread(self.leases.servers)
         self._servers_changed.set()
         self._servers_changed = asyncio.Event()
         return self._servers
@@ -146,6 +150,7 @@ class Member:
         """Exchange changed keys and registrations with the database, if it is reachable."""
         with contextlib.suppress(JournalError):
             await asyncio.to_thread(self._files.synchronize)
+        self.context.lti.platforms.refresh()
 
     @contextlib.asynccontextmanager
     async def running(self) -> AsyncIterator[None]:
@@ -168,9 +173,47 @@ class Member:
         if self._is_resigning or self._journal.is_fenced:
             raise NotHandledError
 
+    def _check_journal(self, journal: PostgresJournal) -> None:
+        """Raise NotHandledError if the lease has ended since `journal` was the current one."""
+        self._check_lease()
+        if journal is not self._journal:
+            raise NotHandledError
+
+    async def _acquire(self, name: str) -> Server | None:
+        journal, me = self._journal, self.me
+        try:
+            journal.check_reachable()
+            holder, streams = await asyncio.to_thread(self.leases.acquire, name, me)
+        except JournalError:
+            # No lease changes hands without the database, so the last known holder can still show the room.
+            if name not in self._holders:
+                raise
+            holder, streams = self._holders[name], []
+        self._check_journal(journal)
+        exists = holder is not None
+        if not exists and name.startswith(LTI_CONTEXT):
+            # The first launches of a course arrive together, and only one server may create it.
+            holder = _assign(name, await self.refresh_servers())
+        if holder is not None and holder != me:
+            if len(self._holders) >= MAX_REMEMBERED:
+                self._holders.clear()
+            self._holders[name] = holder
+            return holder
+        new = [stream for stream in streams if stream not in journal.held]
+        self._load(new)
+        if exists and name.startswith(LTI_CONTEXT):
+            journal.held.add(name)
+        if any(stream.startswith((CLASS, HOMEWORK)) for stream in new):
+            # A single server does this when it starts.
+            await Upgrade(self.context.courses, self.context.connections, self.context.lti.platforms).run()
+        self._check_journal(journal)
+        return None
+
     def _load(self, streams: list[str]) -> None:
         if not streams:
             return
+        # Background work may have loaded a room again after an earlier handover.
+        unload(self.context, streams)
         try:
             with self._journal.loading(streams):
                 restore(self.context)
@@ -199,9 +242,10 @@ class Member:
         self._journal, self._is_resigning = journals[0], False
         self._log.info("joined the cluster", extra={"fence": self._journal.fence, "pid": os.getpid()})
         context = self.context
-        context.lti.logins.share(self._leases.use_once)
+        self.handovers = Handovers(context, self._journal, self.leases)
+        context.lti.logins.share(self.leases.use_once)
         for registry in (context.classes, context.homework):
-            registry.is_code_taken = lambda kind, code: self._leases.exists(code_name(kind, code))
+            registry.is_code_taken = lambda kind, code: self.leases.exists(code_name(kind, code))
 
     async def _run_applications(self, started: asyncio.Event) -> None:
         """Run one application after another, each for as long as its lease lasts."""
@@ -230,6 +274,7 @@ class Member:
                 if monotonic() - adopted_at >= ADOPT_S:
                     adopted_at = monotonic()
                     await self.adopt_orphans()
+                    await asyncio.to_thread(self.delete_stale_checkpoints)
             except (JournalError, NotHandledError):
                 pass  # The journal reports an unreachable database.
             except OSError as error:

@@ -5,7 +5,7 @@ The links are computed from the records and stored in the same transaction, so t
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Final
 
 import orjson
@@ -32,6 +32,11 @@ TREES: Final = (CLASS, HOMEWORK, COURSE, LTI_CONTEXT)
 def is_leased(stream: str) -> bool:
     """Return whether only the holder of a stream's lease may list it. Other streams are found through these."""
     return stream.startswith((ROOM, CLASS, HOMEWORK, COURSE, CONNECTION))
+
+
+def ids_of(prefix: str, names: Iterable[str]) -> list[str]:
+    """Return the IDs of the resources of one kind."""
+    return [name.removeprefix(prefix) for name in names if name.startswith(prefix)]
 
 
 def code_name(kind: str, code: str) -> str:

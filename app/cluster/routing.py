@@ -13,6 +13,7 @@ from app.cluster.resources import CLASS, COURSE, HOMEWORK, ROOM, code_name, cont
 from app.context import Context
 from app.lti.routing import link_of_request
 from app.roster.names import read_code
+from app.routes.classes.join import MAX_LISTS
 
 PREFIXES: Final = {"rooms": ROOM, "classes": CLASS, "homework": HOMEWORK, "courses": COURSE}
 BY_ID: Final = re.compile(rf"/(?:api/|ws/)?({'|'.join(PREFIXES)})/([\w-]+)(?:/|$)", re.ASCII)
@@ -68,13 +69,18 @@ def moved_resource(path: str, body: bytes) -> str | None:
     return (CLASS if _field(body, "kind") == "lecture" else HOMEWORK) + target if target.isalnum() else None
 
 
-def merge_lists(parts: list[Response]) -> Response:
+def merge_lists(path: str, parts: list[Response]) -> Response:
     """Combine the servers' responses to a listing. If one is an error, return that."""
     if failed := [part for part in parts if part.status_code != 200]:
         return failed[0]
     documents = [json.loads(bytes(part.body)) for part in parts]
-    if isinstance(documents[0], list):
-        merged: Any = _merge(documents)
+    if path == "/api/lists":
+        newest: dict[str, dict[str, Any]] = {}
+        for item in _merge(documents):
+            newest.setdefault(item["text"], item)
+        merged: Any = list(newest.values())[:MAX_LISTS]
+    elif isinstance(documents[0], list):
+        merged = _merge(documents)
     else:
         merged = documents[0] | {"courses": _merge([each["courses"] for each in documents])}
     response = JSONResponse(merged)

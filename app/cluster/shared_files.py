@@ -19,6 +19,7 @@ from app.journal.copy import RESTORED_AT
 from app.journal.journal import FILE as JOURNAL
 from app.lti.platforms import FILE as PLATFORMS
 from app.lti.signing_keys import FILE as LTI_KEYS
+from app.lti.signing_keys import SigningKeys
 from app.security import KEY_FILE as SIGNING_KEY
 from app.security import Signer
 
@@ -50,6 +51,9 @@ class SharedFiles:
             connection.execute("SELECT pg_advisory_xact_lock(%s)", (SCHEMA_LOCK,))
             self.synchronize()
             Signer(self._folder)
+            # If each server generated this key on first use, a platform could cache one that is then replaced.
+            if not (self._folder / LTI_KEYS).exists():
+                SigningKeys(self._folder).rotate()
             fresh = Instructor(self._folder).fresh
             self.synchronize()
         return fresh

@@ -34,6 +34,12 @@ def create_keys(url, folder):
         return SharedFiles(database, folder).open()
 
 
+def through(who, server):
+    """Make a client use one server directly, with the same cookies."""
+    who.client.base_url = server.http
+    return who
+
+
 class Balanced(Served):
     """Two servers behind nginx. A test that looks inside gets the server that holds the most."""
 

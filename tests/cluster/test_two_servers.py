@@ -12,15 +12,10 @@ from tests.app.classmates import instructor, person, presenter
 from tests.app.homework import begin, enter, hand_in, set_homework, work
 from tests.app.line import NO_CERTIFICATES
 from tests.app.waiting import wait_until
+from tests.cluster.servers import through
 from tests.courses.term import Term
 
 pytestmark = [pytest.mark.slow, pytest.mark.two_servers]
-
-
-def through(who, server):
-    """Make a client use one server directly, with the same cookies."""
-    who.client.base_url = server.http
-    return who
 
 
 def test_lists_and_moves_span_both_servers(serve):

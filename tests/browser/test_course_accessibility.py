@@ -89,6 +89,8 @@ def test_no_violations_on_any_tab(page, term):
         found += [f"{state}: {violation}" for violation in violations_in_both_themes(page)]
         page.set_viewport_size(PHONE)
         found += [f"{state} on a phone: {violation}" for violation in violations_at_rest(page)]
+        if page.evaluate("document.documentElement.scrollWidth") > PHONE["width"]:
+            found.append(f"{state} is wider than a phone")
         page.set_viewport_size(desktop)
     assert found == []
     assert term.owner.ask("GET", term.path)["assignments"][0]["options"]["unsigned"] == 50

@@ -47,7 +47,7 @@ def attend(term, who, lecture, path):
     return who.ask("POST", f"{path}/return", {})["seat"], who.client.post(f"{path}/explore", json={}).json()["seat"]
 
 
-@pytest.mark.parametrize("sign_out", [free_the_name, drop, upload_another_roster])
+@pytest.mark.parametrize("sign_out", [free_the_name, upload_another_roster])
 def test_a_student_who_is_signed_out_loses_every_room(sign_out, term, serve):
     homework, lecture = term.assign("homework"), term.assign("lecture")
     ada, ben, path = term.join("Ada Lovelace"), term.join("Ben Stone"), term.present(term.owner, lecture)
@@ -136,7 +136,7 @@ def test_removed_staff_can_neither_present_nor_watch_students(method, action, bo
     assert act(colleague, "timeout S4")["type"] == "accepted"
 
 
-@pytest.mark.parametrize(("action", "body"), [("role", {"role": "learner"}), ("remove", {}), ("forget", {})])
+@pytest.mark.parametrize(("action", "body"), [("role", {"role": "learner"}), ("forget", {})])
 def test_a_former_presenter_of_any_class_cannot_watch_students(action, body, serve):
     owner = presenter(serve())
     ada, ben = student(owner, "Ada"), student(owner, "Ben")

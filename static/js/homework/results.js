@@ -178,7 +178,7 @@ function draw(known) {
   }));
   const handed = students.filter(({ handed_in }) => handed_in !== null).length;
   const traces = el("a", { class: "btn", href: at(`/api${path}/handed-in`), download: "", title: words.tracesSays }, icon("download"), words.traces);
-  const autograder = hasKey && !known.in_course && el("a", { class: "btn", href: at(`/api${path}/autograder`), download: "", title: words.autograderSays }, icon("download"), words.autograder);
+  const autograder = hasKey && !known.in_course && el("a", { class: "btn wide", href: at(`/api${path}/autograder`), download: "", title: words.autograderSays }, icon("download"), words.autograder);
   linkToCourse(known.course, true);
   // A course manages the settings, students and grades of its homework.
   const ways = known.course ? el("div", { class: "cl-a" }, el("a", { class: "btn", href: `${courseUrl(known.course, true)}#gradebook` }, words.gradebook), traces, autograder) : el(

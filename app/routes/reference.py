@@ -85,13 +85,11 @@ class Entry:
 def reference_router(context: Context) -> APIRouter:
     """Create the routes for the reference page and its schemas."""
     router = APIRouter()
-    tables = MarkdownIt("commonmark", {"html": False}).enable("table")
-    routes = Markup(tables.render((data_folder("templates") / "http.md").read_text(encoding="utf-8")))  # noqa: S704 - trusted
 
     @router.get("/reference")
     async def reference(request: Request) -> HTMLResponse:
         """Render the reference as a single page that works offline."""
-        return context.templates.page("reference.html", context.words(request), routes=routes, **_content())
+        return context.templates.page("reference.html", context.words(request), **_content())
 
     @router.get("/schema/frames.json")
     async def frames() -> JSONResponse:
@@ -126,7 +124,13 @@ def _content() -> dict[str, Any]:
             Row(key, kind.replace("|", ", "), format_setting(settings, key)) for key, kind in SETTING_KINDS.items()
         ],
         "http": HTTP,
+        "routes": _routes(),
     }
+
+
+def _routes() -> Markup:
+    tables = MarkdownIt("commonmark", {"html": False}).enable("table")
+    return Markup(tables.render((data_folder("templates") / "http.md").read_text(encoding="utf-8")))  # noqa: S704 - trusted
 
 
 def _frame(frame: type[BaseModel], schema: dict[str, Any]) -> Entry:

@@ -6,22 +6,17 @@ import logging
 import os
 import sys
 from collections.abc import Iterator
-from functools import cache
-from importlib import import_module
 from pathlib import Path
 
 import pytest
 
-from app import main, workers
-from app.assets.static_files import Files
-from app.lessons import library
+from app import workers
 from app.memory import tune_garbage_collector
 from app.monitoring.logging_json import JsonFormatter
 from app.own_raft import earlier_failures
-from tests import worker_pools
+from tests import scheduling, shared_setup, worker_pools
 from tests.servers import Postgres, not_installed
 from tools import browser
-from tools.environment import ROOT
 from tools.packages import SERVERS
 
 NO_CHROMIUM = "no Chromium that can be driven: name one with ORBITAL_CHROMIUM, or let `make test` get one"
@@ -31,35 +26,7 @@ MAX_WORKERS = 8
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 sys.dont_write_bytecode = False
 
-# Tests create hundreds of applications. Cache the translations and the built-in lessons, which take half a second.
-main.Languages = cache(main.Languages)
-# The package has a function of the same name.
-loading = import_module("app.lessons.load")
-read_lesson = loading.load_lesson
-remembered_lesson = cache(read_lesson)
-
-
-def load_lesson(folder: Path, above: Path) -> object:
-    """Load a lesson, from the cache unless a test may have written it."""
-    return (remembered_lesson if folder.is_relative_to(ROOT) else read_lesson)(folder, above)
-
-
-loading.load_lesson = library.load_lesson = load_lesson
-
-
-@cache
-def _cached_files(folder: Path, generated: frozenset[tuple[str, str]]) -> Files:
-    return Files(folder, dict(generated))
-
-
-def static_files(folder: Path, generated: dict[str, str]) -> Files:
-    """Share the built-in static files, and so their linked scripts, between applications."""
-    return (
-        _cached_files(folder, frozenset(generated.items())) if folder.is_relative_to(ROOT) else Files(folder, generated)
-    )
-
-
-main.Files = static_files
+shared_setup.install()
 workers.ProcessPoolExecutor = worker_pools.LentPool
 
 
@@ -95,6 +62,13 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
         metafunc.parametrize("servers", [1, pytest.param(2, marks=[pytest.mark.two_servers, pytest.mark.slow])])
 
 
+@pytest.hookimpl(trylast=True)
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    """Order the selected tests for parallel workers."""
+    if hasattr(config, "workerinput"):
+        items[:] = scheduling.arrange(items, config.workerinput["workercount"])
+
+
 def pytest_collection_finish() -> None:
     """Tune the garbage collector as the server does. By default it takes a tenth of a simulation's time."""
     tune_garbage_collector()
@@ -102,12 +76,12 @@ def pytest_collection_finish() -> None:
 
 @pytest.hookimpl(optionalhook=True)
 def pytest_xdist_auto_num_workers(config: pytest.Config) -> int:
-    """Use one more worker than there are processors, because many tests wait for subprocesses.
+    """Use two more workers than there are processors, because browser tests wait for two fifths of their time.
 
     With `--pdb`, run the tests in the main process.
     """
     processors = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
-    return 0 if config.option.usepdb else min(processors + 1, MAX_WORKERS)
+    return 0 if config.option.usepdb else min(processors + 2, MAX_WORKERS)
 
 
 @pytest.fixture(autouse=True)

@@ -3,14 +3,12 @@
 from __future__ import annotations
 
 import random
-import signal
 import socket
-import subprocess
-import sys
 import threading
 from collections.abc import Iterator
 from contextlib import closing, suppress
 from dataclasses import dataclass, field
+from itertools import cycle
 from pathlib import Path
 from time import monotonic, sleep
 from typing import Any, Final
@@ -23,6 +21,7 @@ from websockets.sync.client import connect
 from websockets.typing import Subprotocol
 
 from app.wire import PROTOCOL
+from tests import commands
 from tests.app.killed_class import PATIENCE_S, Class
 from tests.app.line import NO_CERTIFICATES, Line
 from tests.app.waiting import wait_until
@@ -51,7 +50,9 @@ class Server:
         self.folder = folder
         with closing(socket.create_server(("127.0.0.1", 0))) as free:
             self.port: int = free.getsockname()[1]
-        self.process: subprocess.Popen[bytes] | None = None
+        self.process = None
+        # Forked processes share a hash seed, and every restart should change it.
+        self._new_interpreter = cycle((False, True))
 
     @property
     def http(self) -> str:
@@ -70,10 +71,7 @@ class Server:
             "--no-open",
         ]
         with (self.folder / "log").open("ab") as log:
-            program = Path(sys.executable).with_name("orbital-raft")
-            self.process = subprocess.Popen(
-                [program, "serve", *options], stdin=subprocess.DEVNULL, stdout=log, stderr=log
-            )
+            self.process = commands.start(["serve", *options], log, log, new_interpreter=next(self._new_interpreter))
         until = monotonic() + PATIENCE_S
         while monotonic() < until:
             with suppress(httpx.TransportError):
@@ -85,7 +83,7 @@ class Server:
     def kill(self) -> None:
         """Kill the server with SIGKILL."""
         if self.process is not None:
-            self.process.send_signal(signal.SIGKILL)
+            self.process.kill()
             self.process.wait(timeout=120)
             self.process = None
 

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import functools
+import os
 import subprocess
-import sys
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -14,6 +14,7 @@ from urllib.parse import urlsplit
 import pytest
 from playwright.sync_api import Browser, BrowserContext, Page, expect, sync_playwright
 
+from tests import commands
 from tests.lessons.samples import KINDS
 
 TIMEOUT_MS = 60_000
@@ -41,29 +42,26 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 
 class Server:
-    """An `orbital-raft serve` process on a free loopback port."""
+    """An `orbital-raft serve` process on a free loopback port.
 
-    def __init__(self, folder: Path, *options: str | Path) -> None:
-        program = Path(sys.executable).with_name("orbital-raft")
+    It is forked, unless it needs a `new_interpreter`. A restart does, so that its hash seed differs.
+    """
+
+    def __init__(self, folder: Path, *options: str | Path, new_interpreter: bool = False) -> None:
         self.data = folder / "data"
-        self.journal = (folder / "journal").open("w", encoding="utf-8")
-        self.process = subprocess.Popen(
-            [program, "serve", "--port", "0", "--no-open", "--data-dir", self.data, *options],
-            stdin=subprocess.DEVNULL,
-            stdout=subprocess.PIPE,
-            stderr=self.journal,
-            text=True,
-        )
-        assert self.process.stdout is not None
-        said = self.process.stdout.readline()
+        arguments = ["serve", "--port", "0", "--no-open", "--data-dir", self.data, *options]
+        reading, writing = os.pipe()
+        self._output = os.fdopen(reading, encoding="utf-8")
+        with os.fdopen(writing, "wb") as output, (folder / "journal").open("wb") as journal:
+            self.process = commands.start(arguments, output, journal, new_interpreter=new_interpreter)
+        said = self._output.readline()
         assert " is at http://" in said, f"the server said {said!r} and {(folder / 'journal').read_text()}"
         self.url = said.split()[4].rstrip("/")
 
     @functools.cached_property
     def instructor_key(self) -> str:
         """The instructor key, which the server prints on its first start."""
-        assert self.process.stdout is not None
-        said = self.process.stdout.readline()
+        said = self._output.readline()
         assert said.startswith("The instructor key is "), f"the server said {said!r}"
         return said.split()[4]
 
@@ -75,9 +73,7 @@ class Server:
         except subprocess.TimeoutExpired:
             self.process.kill()
             self.process.wait(timeout=10)
-        if self.process.stdout is not None:
-            self.process.stdout.close()
-        self.journal.close()
+        self._output.close()
 
 
 class Restarted:
@@ -93,7 +89,7 @@ class Restarted:
         self.running.stop()
 
     def start(self) -> None:
-        self.running = Server(self.folder, "--port", self.port)
+        self.running = Server(self.folder, "--port", self.port, new_interpreter=True)
 
 
 @pytest.fixture

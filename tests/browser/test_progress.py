@@ -44,7 +44,7 @@ def test_a_lesson_resumes_after_a_server_restart(page: Page, tmp_path: Path, wat
     # Requests that are in flight when the server stops would log errors.
     page.goto(first.url, wait_until="networkidle")
     first.stop()
-    second = Server(tmp_path, "--port", str(urlsplit(first.url).port))
+    second = Server(tmp_path, "--port", str(urlsplit(first.url).port), new_interpreter=True)
     try:
         page.goto(second.url)
         page.get_by_role("link", name="Resume “Leader election”").click()

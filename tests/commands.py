@@ -1,0 +1,78 @@
+"""`orbital-raft` as a process that starts in a tenth of the usual time, by forking one that has loaded everything."""
+
+import multiprocessing
+import os
+import subprocess
+import sys
+from multiprocessing.reduction import DupFd
+from pathlib import Path
+
+from app.cli import main
+
+CAN_FORK = "forkserver" in multiprocessing.get_all_start_methods()
+
+
+def start(arguments, stdout, stderr, *, new_interpreter=False):
+    """Start `orbital-raft` with its output in open files, and return the process.
+
+    All forked processes have the same hash seed and imported modules. Use a `new_interpreter` where that matters.
+    """
+    arguments = [str(each) for each in arguments]
+    if CAN_FORK and not new_interpreter:
+        return Forked(arguments, stdout, stderr)
+    program = Path(sys.executable).with_name("orbital-raft")
+    return subprocess.Popen([program, *arguments], stdin=subprocess.DEVNULL, stdout=stdout, stderr=stderr)
+
+
+class Forked:
+    """A forked process, with the methods of `subprocess.Popen` that end it."""
+
+    def __init__(self, arguments, stdout, stderr):
+        context = multiprocessing.get_context("forkserver")
+        context.set_forkserver_preload(["tests.preload"])
+        given = arguments, dict(os.environ), _Inherited(stdout), _Inherited(stderr)
+        # A daemon is terminated when the tests end, even if a failed test has left it running.
+        self._process = context.Process(target=_run, args=given, daemon=True)
+        self._process.start()
+
+    def terminate(self):
+        self._process.terminate()
+
+    def kill(self):
+        self._process.kill()
+
+    def wait(self, timeout):
+        self._process.join(timeout)
+        if self._process.exitcode is None:
+            raise subprocess.TimeoutExpired("orbital-raft", timeout)
+        return self._process.exitcode
+
+
+class _Inherited:
+    """An open file that becomes a file descriptor of the child process when it is unpickled there."""
+
+    def __init__(self, file):
+        self._file = file
+
+    def __reduce__(self):
+        return _detach, (DupFd(self._file.fileno()),)
+
+
+def _detach(duplicate):
+    return duplicate.detach()
+
+
+def _run(arguments, variables, stdout, stderr):
+    # A daemon may not start the server's worker processes.
+    multiprocessing.current_process().daemon = False
+    os.environ.clear()
+    os.environ.update(variables)
+    sys.stdout, sys.stderr = _redirect(1, stdout), _redirect(2, stderr)
+    sys.exit(main(arguments))
+
+
+def _redirect(standard, descriptor):
+    """Make a file descriptor one of the standard ones, and return a line-buffered stream for it."""
+    os.dup2(descriptor, standard)
+    os.close(descriptor)
+    return os.fdopen(standard, "w", buffering=1, encoding="utf-8", closefd=False)

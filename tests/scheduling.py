@@ -1,0 +1,31 @@
+"""The order of the tests for xdist's `worksteal` scheduler.
+
+The scheduler gives each worker an equal slice of the list, and a worker that runs out takes tests from the end of
+another's slice. In the order of the folders, all workers would finish with browser tests, which often wait for the
+page and so leave processors idle.
+"""
+
+
+def arrange(items, workers):
+    """Return the tests in an order that runs browser tests beside the others, and short tests last.
+
+    Half of the workers begin with the browser tests, and the others with the files that contain slow tests.
+    """
+    browser = [item for item in items if item.get_closest_marker("browser")]
+    others = [item for item in items if not item.get_closest_marker("browser")]
+    slow_files = {item.path for item in others if item.get_closest_marker("slow")}
+    slow = [item for item in others if item.path in slow_files]
+    fast = [item for item in others if item.path not in slow_files]
+    with_browser = max(1, workers // 2)
+    beginnings = [*_split(browser, with_browser), *_split(slow, max(1, workers - with_browser))]
+    ordered = []
+    for number, beginning in enumerate(beginnings, 1):
+        ordered += beginning
+        missing = max(0, len(items) * number // len(beginnings) - len(ordered))
+        ordered += fast[:missing]
+        del fast[:missing]
+    return ordered
+
+
+def _split(items, count):
+    return [items[len(items) * part // count : len(items) * (part + 1) // count] for part in range(count)]

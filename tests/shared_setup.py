@@ -1,0 +1,78 @@
+"""Caches for the parts of `create_app` that are the same every time, because tests create hundreds of applications."""
+
+from functools import cache, partial, wraps
+from importlib import import_module
+from inspect import isfunction
+
+from fastapi import routing
+from fastapi.dependencies import utils
+from jinja2 import BytecodeCache
+
+from app import languages, main, templates
+from app.lessons import library
+from tools.environment import ROOT
+
+
+def install():
+    """Make all applications of this process share their translations, lessons, static files and compiled code."""
+    languages._parse_catalog = cache(languages._parse_catalog)
+    main.Files = _cached(main.Files, _static_files_key)
+    # The package has a function of the same name.
+    loading = import_module("app.lessons.load")
+    loading.load_lesson = library.load_lesson = _cached(loading.load_lesson, _lesson_key)
+    templates.Environment = partial(templates.Environment, bytecode_cache=_CompiledTemplates())
+    # FastAPI analyses the signature of each endpoint, and builds a validator for each parameter and response.
+    utils.get_typed_signature = _cached(utils.get_typed_signature, _endpoint_key)
+    routing.get_typed_return_annotation = _cached(routing.get_typed_return_annotation, _endpoint_key)
+    utils.analyze_param = _cached(utils.analyze_param, _parameter_key)
+    routing.create_model_field = cache(routing.create_model_field)
+
+
+def _cached(function, key_of):
+    """Cache a function's results by the key of its arguments, unless that key is None."""
+    results = {}
+
+    @wraps(function)
+    def cached(*arguments, **keywords):
+        key = key_of(*arguments, **keywords)
+        if key is None:
+            return function(*arguments, **keywords)
+        if key not in results:
+            results[key] = function(*arguments, **keywords)
+        return results[key]
+
+    return cached
+
+
+def _static_files_key(folder, generated):
+    return (folder, frozenset(generated.items())) if folder.is_relative_to(ROOT) else None
+
+
+def _lesson_key(folder, above):
+    """Return None for a lesson that a test may have written."""
+    return (folder, above) if folder.is_relative_to(ROOT) else None
+
+
+def _endpoint_key(endpoint):
+    """Identify an endpoint by its signature, because every application creates its own closure."""
+    if not isfunction(endpoint) or hasattr(endpoint, "__wrapped__"):
+        return None
+    signature = endpoint.__annotations__, endpoint.__defaults__, endpoint.__kwdefaults__
+    return endpoint.__module__, endpoint.__code__, repr(signature)
+
+
+def _parameter_key(*, param_name, annotation, value, path_param_names):
+    return param_name, annotation, repr(value), frozenset(path_param_names)
+
+
+class _CompiledTemplates(BytecodeCache):
+    """Jinja's compiled templates, in memory, by name and source."""
+
+    def __init__(self):
+        self._code = {}
+
+    def load_bytecode(self, bucket):
+        bucket.code = self._code.get((bucket.key, bucket.checksum))
+
+    def dump_bytecode(self, bucket):
+        self._code[bucket.key, bucket.checksum] = bucket.code

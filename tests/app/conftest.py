@@ -17,7 +17,7 @@ from app.server import LabServer, configure, listen
 from app.settings import Settings
 from tests.app.browser import Browser
 from tests.app.line import Served
-from tests.cluster.servers import two_servers
+from tests.cluster.servers import Installations, wants_two_servers
 
 MakeSettings = Callable[..., Settings]
 Serve = Callable[..., Served]
@@ -51,11 +51,10 @@ def client(app: FastAPI) -> Browser:
 @pytest.fixture
 def serve(make_settings: MakeSettings, request: pytest.FixtureRequest) -> Iterator[Serve]:
     """Return a function that starts a server on a free loopback port. Servers stop after the test."""
-    is_marked = request.node.get_closest_marker("two_servers") is not None
-    if request.config.option.two_servers or is_marked:
+    if wants_two_servers(request):
         with ExitStack() as stack:
-            url = request.getfixturevalue("database")
-            yield lambda **values: stack.enter_context(two_servers(make_settings(database=url, **values)))
+            installations = Installations(request.getfixturevalue("postgres"), stack)
+            yield lambda **values: installations.start(make_settings(**values))
         return
     running: list[Served] = []
 

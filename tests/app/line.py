@@ -9,6 +9,7 @@ import threading
 from collections.abc import Callable, Coroutine
 from contextlib import ExitStack
 from dataclasses import dataclass, field
+from pathlib import Path
 from time import monotonic
 from typing import Any, Final, TypeVar
 
@@ -107,6 +108,15 @@ class Served:
     def contexts(self) -> list[Context]:
         """The services of every server behind this address."""
         return [self.context]
+
+    @property
+    def servers(self) -> list[Served]:
+        """Every server behind this address."""
+        return [self]
+
+    def data_folder(self) -> Path:
+        """Return a folder with the server's journal and keys, for commands that read one."""
+        return self.context.settings.data_dir
 
     def room(self, identity: str) -> Room:
         """Return a loaded room."""

@@ -119,6 +119,7 @@ def test_invalid_class_request_is_rejected(serve: Serve, wish: dict[str, object]
     assert len(who.served.context.rooms) == 0
 
 
+@pytest.mark.one_server(reason="`max_classes` counts per process")
 def test_number_of_open_classes_is_limited(serve: Serve) -> None:
     owner = presenter(serve(max_classes=1))
     wish = {"title": "Another", "name": "Ada"}
@@ -214,6 +215,7 @@ def test_ended_and_unknown_classes_are_indistinguishable(serve: Serve) -> None:
     assert len({answer.text for answer in answers}) == 1
 
 
+@pytest.mark.one_server(reason="wrong codes are counted per process")
 def test_code_guessing_is_throttled_even_for_the_correct_code(serve: Serve) -> None:
     owner = presenter(serve())
     owner.served.context.classes.throttle = LoginThrottle(lambda: 0.0)

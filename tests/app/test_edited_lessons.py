@@ -64,9 +64,7 @@ def totals(teacher, path):
 
 
 def restart(served, serve, lessons, teacher):
-    served.lines.close()
-    served.server.should_exit = True
-    served.thread.join(timeout=120)
+    served.stop()
     again = serve(lessons_dir=lessons, replace_course=True)
     same = person(again)
     same.client.cookies = teacher.client.cookies
@@ -108,7 +106,8 @@ def explorer(teacher):
 
 def test_grade_finds_the_revision_in_the_data_folder(serve, lessons, tmp_path, capsys) -> None:
     trace = tmp_path / "ada.trace.jsonl"
-    trace.write_text(recorded(serve(lessons_dir=lessons, replace_course=True)), encoding="utf-8")
+    served = serve(lessons_dir=lessons, replace_course=True)
+    trace.write_text(recorded(served), encoding="utf-8")
     change_seed(lessons)
 
     def graded(*options):
@@ -117,7 +116,7 @@ def test_grade_finds_the_revision_in_the_data_folder(serve, lessons, tmp_path, c
         (sheet,) = json.loads(capsys.readouterr().out)["students"]
         return sheet["score"], sheet["scenarios"][0]["trace"]["reason"]
 
-    data = "--data-dir", str(tmp_path / "data")
+    data = "--data-dir", str(served.data_folder())
     assert graded(*data) == (2, "")
     for score, reason in (graded(), graded(*data, "--lesson", LESSON, "--revision", "current")):
         assert score == 0

@@ -220,12 +220,15 @@ def test_work_is_deleted_with_its_student(serve: Serve) -> None:
     work(enter(ada, homework))
     hand_in(ada, homework)
     path = f"/api/homework/{homework['homework']}"
-    kept = served.context.settings.data_dir
-    assert any(b"Ada Lovelace" in file.read_bytes() for file in kept.glob("journal.sqlite*"))
+
+    def is_stored() -> bool:
+        return any(b"Ada Lovelace" in file.read_bytes() for file in served.data_folder().glob("journal.sqlite*"))
+
+    assert is_stored()
     ada.ask("POST", f"{path}/forget", {})
     assert ada.refused("GET", path) == (401, "not_a_student")
     assert teacher.ask("GET", f"{path}/results")["students"] == []
-    assert all(b"Ada Lovelace" not in file.read_bytes() for file in kept.glob("journal.sqlite*"))
+    assert not is_stored()
     teacher.ask("DELETE", path)
     assert teacher.ask("GET", "/api/homework") == []
 

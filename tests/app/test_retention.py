@@ -22,12 +22,17 @@ SHIPPED = Path(__file__).parents[2] / "docs" / "operating" / "orbital-raft.toml"
 
 def tidy_at(served, monkeypatch, now):
     """Run everything that deletes old work, as the server would at another time."""
-    context = served.context
     monkeypatch.setattr(room_store, "time", lambda: now)
-    for owner in (context.classes, context.homework, *context.homework.all):
-        monkeypatch.setattr(owner, "_clock", lambda: now)
-    for tidy in (context.rooms.delete_expired, context.classes.tidy, context.homework.tidy):
-        served.run(tidy())
+    for server in served.servers:
+        context = server.context
+        for owner in (context.classes, context.homework, *context.homework.all):
+            monkeypatch.setattr(owner, "_clock", lambda: now)
+        for tidy in (context.rooms.delete_expired, context.classes.tidy, context.homework.tidy):
+            server.run(tidy())
+
+
+def has_room(served, room):
+    return any(context.rooms.has(room) for context in served.contexts)
 
 
 def open_class(teacher):
@@ -62,38 +67,41 @@ def test_graded_work_is_deleted_on_the_date_shown_and_not_before(serve, monkeypa
     assert homework_ends == homework["expires_at"] == homework["due"] + 366 * DAY_S
     assert teacher.ask("GET", f"/api/classes/{identity}/retention") == {"expires_at": class_ends}
     assert teacher.ask("POST", f"/api/classes/{identity}/grades", {"form": "totals"})["expires_at"] == class_ends
-    session, rooms = served.context.classes.find(identity), served.context.rooms
+    (session,) = [each for context in served.contexts for each in context.classes.sessions]
+    (assigned,) = [each for context in served.contexts for each in context.homework.all]
 
     tidy_at(served, monkeypatch, class_ends - 1)
-    assert not rooms.has(sandbox)
-    assert rooms.has(session.state.round.room)
+    assert not has_room(served, sandbox)
+    assert has_room(served, session.state.round.room)
     # An old class does not count towards the limit of open classes.
     assert session.state.ended
     tidy_at(served, monkeypatch, class_ends)
-    assert served.context.classes.sessions == []
+    assert not any(context.classes.sessions for context in served.contexts)
 
     tidy_at(served, monkeypatch, homework_ends - 1)
     assert person(served).ask("POST", f"/api/homework/{homework['homework']}/back", {"token": token})["you"] == "Ada"
     teacher.ask("POST", "/api/instructor", {"key": served.context.classes.instructor.fresh})
     assert scores(teacher, homework) == {"Ada": 2}
-    assert all(rooms.has(room) for room in served.context.homework.all[0].state.room_names)
+    assert all(has_room(served, room) for room in assigned.state.room_names)
     tidy_at(served, monkeypatch, homework_ends)
-    assert served.context.journal.streams("") == served.context.journal.streams("lesson:"), "only lessons are left"
+    for context in served.contexts:
+        assert context.journal.streams("") == context.journal.streams("lesson:"), "only lessons are left"
 
 
 @pytest.fixture
 def old_backup(serve, tmp_path):
     """Return a backup with a long-expired room and homework, along with the homework, room ID and instructor key."""
     served = serve()
-    served.context.homework._clock = lambda: time.time() - 900 * DAY_S
-    served.context.homework.expires_at = lambda _: 2**40
+    for context in served.contexts:
+        context.homework._clock = lambda: time.time() - 900 * DAY_S
+        context.homework.expires_at = lambda _: 2**40
     room = served.open_room()["room"]
     homework = set_homework(instructor(served), due=None)
     ada = begin(served, homework, "Ada")
     work(enter(ada, homework))
     hand_in(ada, homework)
     backup = tmp_path / "backup"
-    assert main(["backup", str(backup), "--data-dir", str(served.context.settings.data_dir)]) == 0
+    assert main(["backup", str(backup), "--data-dir", str(served.data_folder())]) == 0
     served.stop()
     with closing(sqlite3.connect(backup / "journal.sqlite")) as journal, journal:
         journal.execute("UPDATE record SET written = written - ?", (900 * DAY_S,))
@@ -118,15 +126,19 @@ def test_a_backup_opens_with_its_old_work_and_stays_unchanged(serve, old_backup,
         served = serve(data_dir=started[0].data_dir)
     teacher = person(served)
     assert teacher.client.get("/healthz").status_code == 200
+    for server in served.servers:
+        # Several servers load a room only for a request, even for one with a wrong key.
+        teacher.client.get(f"{server.http}/api/rooms/{room}?key=")
     tidy_at(served, monkeypatch, time.time() + 30 * DAY_S)
     teacher.ask("POST", "/api/instructor", {"key": key})
     assert scores(teacher, homework) == {"Ada": 2}
-    assert served.context.rooms.has(room)
+    assert has_room(served, room)
     teacher.ask("DELETE", f"/api/homework/{homework['homework']}")
     served.stop()
     assert contents(backup) == before
 
 
+@pytest.mark.one_server(reason="only a SQLite journal is repaired")
 def test_a_damaged_backup_is_repaired_only_in_the_copy(serve, tmp_path):
     backup = tmp_path / "backup"
     backup.mkdir()

@@ -10,13 +10,16 @@ from contextlib import ExitStack, closing, contextmanager
 from pathlib import Path
 
 import httpx
+import pytest
 
 from app.cluster.database import Database
 from app.cluster.journal import PostgresJournal
 from app.cluster.shared_files import SharedFiles
+from app.cluster.transfer import export_folder, import_folder
 from app.cluster_server import ClusterServer
+from app.journal.journal import FILE as JOURNAL
 from app.server import listen
-from tests.app.line import PATIENCE_S, Served
+from tests.app.line import NO_CERTIFICATES, PATIENCE_S, Served
 from tests.app.waiting import wait_until
 from tests.servers import free_port, nginx
 
@@ -44,7 +47,9 @@ class Balanced(Served):
     """Two servers behind nginx. A test that looks inside gets the server that holds the most."""
 
     def __init__(self, port, servers):
-        self.port, self.servers, self.lines = port, servers, ExitStack()
+        self.port, self._servers, self.lines = port, servers, ExitStack()
+
+    servers = property(lambda self: self._servers)
 
     @property
     def holder(self):
@@ -57,6 +62,14 @@ class Balanced(Served):
     def room(self, identity):
         (rooms,) = [each.server.context.rooms for each in self.servers if each.server.context.rooms.is_awake(identity)]
         return rooms.find(identity)
+
+    def data_folder(self):
+        """Export the database, as an operator does for commands that read a data folder."""
+        settings = self.context.settings
+        folder = settings.data_dir.with_name(f"export-{secrets.token_hex(4)}")
+        with closing(Database(settings.database)) as database:
+            export_folder(database, folder)
+        return folder
 
     def restart(self, number):
         """Stop one server, and start another on its port."""
@@ -96,6 +109,38 @@ def two_servers(settings):
         stack.callback(balanced.stop)
         balanced.port = stack.enter_context(nginx(folder / "nginx", [each.port for each in servers]))
         yield balanced
+
+
+def wants_two_servers(request):
+    """Return whether a test runs on two servers. Skip it if it should, but is marked `one_server`."""
+    if not request.config.option.two_servers and request.node.get_closest_marker("two_servers") is None:
+        return False
+    if (marker := request.node.get_closest_marker("one_server")) is not None:
+        pytest.skip(f"one server only: {marker.kwargs['reason']}")
+    return True
+
+
+class Installations:
+    """Starts two servers in place of one. Each data folder becomes a database, so a restart finds its data."""
+
+    def __init__(self, postgres, stack):
+        self._postgres, self._stack, self._databases = postgres, stack, {}
+
+    def start(self, settings):
+        folder = settings.data_dir
+        has_data = folder in self._databases or (folder / JOURNAL).exists()
+        if folder not in self._databases:
+            self._databases[folder] = self._postgres.create_database()
+            if has_data:
+                with closing(Database(self._databases[folder])) as database:
+                    import_folder(folder, database)
+        served = self._stack.enter_context(
+            two_servers(settings.model_copy(update={"database": self._databases[folder]}))
+        )
+        if has_data:
+            # One server loads everything when it starts. Several do so for a listing, or else on first use.
+            httpx.get(f"{served.http}/api/courses", timeout=PATIENCE_S, verify=NO_CERTIFICATES).raise_for_status()
+        return served
 
 
 class ServerProcess:

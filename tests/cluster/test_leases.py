@@ -10,6 +10,7 @@ from app.cluster.leases import Leases, Server
 from app.cluster.shared_files import SharedFiles
 from app.journal import JournalError, Record
 from app.journal.record import JournalUnreachableError
+from app.lti.signing_keys import SigningKeys
 from tests.app.waiting import wait_until
 from tests.app.watching import timed
 from tests.cluster.servers import postgres_journal
@@ -130,6 +131,8 @@ def test_nonce_is_used_once(db):
 def test_keys_and_registrations_are_shared(db, tmp_path):
     first, second = (SharedFiles(db, tmp_path / name) for name in "ab")
     assert (bool(first.open()), second.open()) == (True, None)
+    # A platform keeps the first key set that it gets, from whichever server.
+    assert SigningKeys(tmp_path / "a").key_set() == SigningKeys(tmp_path / "b").key_set()
     key = (tmp_path / "a" / "signing.key").read_bytes()
     (tmp_path / "b" / "lti-platforms.toml").write_text("# changed")
     (tmp_path / "b" / "signing.key").write_bytes(b"x" * 32)

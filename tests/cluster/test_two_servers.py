@@ -1,14 +1,17 @@
 """Two servers behind nginx, without sticky sessions, behave like one.
 
-`pytest --two-servers` runs any other test that uses the `serve` fixture in this way. Those that are marked
+`pytest --two-servers` runs the tests of lectures, homework, courses and LTI in this way. Those that are marked
 `on_two_servers` run in both ways by default.
 """
+
+import time
 
 import httpx
 import pytest
 
 from app.cluster.forwarding import HEADER
-from tests.app.classmates import instructor, person, presenter
+from app.live.saving.checkpoint_files import CheckpointFiles
+from tests.app.classmates import forget_room, instructor, person, presenter
 from tests.app.homework import begin, enter, hand_in, set_homework, work
 from tests.app.line import NO_CERTIFICATES
 from tests.app.waiting import wait_until
@@ -85,3 +88,26 @@ def test_imported_log_opens_through_either_server(serve):
     upload = {"content": '{"node":"n1","term":1}', "headers": {"content-type": "application/x-ndjson"}}
     page = client.post("/api/imports", **upload).json()["page"]
     assert [client.get(server.http + page).status_code for server in served.servers] == [200, 200]
+
+
+def test_class_lists_of_both_servers_are_merged_like_those_of_one(serve, monkeypatch):
+    monkeypatch.setattr("app.cluster.routing.MAX_LISTS", 2)
+    served = serve()
+    admin = instructor(served)
+    for age, (title, names) in enumerate([("Newest", "Ada"), ("Again", "Ada"), ("Older", "Ben"), ("Oldest", "Cy")]):
+        server = served.servers[(age + 1) % 2]
+        server.context.homework._clock = lambda age=age: time.time() - 60 * age
+        set_homework(through(admin, server), title=title, students=f"Name\n{names}\n")
+    assert [each["title"] for each in admin.ask("GET", "/api/lists")] == ["Newest", "Older"]
+
+
+def test_checkpoint_is_deleted_after_another_server_deletes_its_room(serve):
+    served = serve()
+    first, second = served.servers
+    kept, deleted = (second.open_room()["room"] for _ in range(2))
+    files = CheckpointFiles(first.context.settings.data_dir, first.context.signer)
+    for room in (kept, deleted):
+        files.write(room, b"from an earlier lease")
+    forget_room(second, deleted)
+    first.server.member.delete_stale_checkpoints()
+    assert [files.read(room) is not None for room in (kept, deleted)] == [True, False]

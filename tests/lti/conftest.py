@@ -7,13 +7,15 @@ from collections.abc import Iterator
 import pytest
 from fastapi import FastAPI
 
+from app.context import Context
 from app.lti import auto_submit, grade_sync
 from app.lti.key_sets import KeySets
 from app.lti.login import Logins
 from app.main import create_app
 from app.settings import Settings
 from tests.app.conftest import make_settings, serve  # noqa: F401 - fixtures
-from tests.lti.launches import LAB, Browser
+from tests.cluster.servers import wants_two_servers
+from tests.lti.launches import LAB, Browser, Lab, ProxiedLab
 from tests.lti.school import School
 from tests.lti.students import ELECTION
 
@@ -34,21 +36,28 @@ def shared(tmp_path_factory: pytest.TempPathFactory) -> Iterator[FastAPI]:
 
 
 @pytest.fixture
-def lab(school: School, shared: FastAPI) -> FastAPI:
-    """Reset the shared application and register the test platform with it."""
-    context = shared.state.context
+def lab(school: School, serve, request: pytest.FixtureRequest) -> Lab:  # noqa: F811
+    """Return the shared application or two new servers, with the test platform registered."""
+    if wants_two_servers(request):
+        found: Lab = ProxiedLab(serve(trusted_proxies=("127.0.0.1",)))
+    else:
+        found = Lab(request.getfixturevalue("shared"))
+        reset(found.context)
+    found.register(school.register(LAB))
+    return found
+
+
+def reset(context: Context) -> None:
     context.homework._sessions.clear()
     context.classes._sessions.clear()
     for course in context.courses.all:
         context.courses.unload(course.id)
     context.lti.key_sets = KeySets()
     context.lti.logins = Logins(context.lti.platforms, context.signer)
-    context.lti.platforms.write([school.register(LAB)])
-    return shared
 
 
 @pytest.fixture
-def browser(lab: FastAPI, school: School) -> Browser:
+def browser(lab: Lab, school: School) -> Browser:
     """Add a scenario link to the course and return a client without cookies."""
     school.link("week-3", "Week 3", dict(ELECTION))
     return Browser(lab, school)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import re
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Coroutine
 from dataclasses import dataclass, field
 from html import unescape
 from typing import Any
@@ -15,19 +15,76 @@ import httpx
 from fastapi import FastAPI
 from lti1p3platform.registration import Registration
 
+from app.context import Context
 from app.courses.assignment import Assignment
 from app.courses.course import Course
+from app.lti.platforms import Platform
+from tests.app.line import NO_CERTIFICATES, Served
 from tests.lti.school import CLAIM, School, new_key
 
 LAB = "https://lab.example"
 Claims = dict[str, Any]
 
 
+class Lab:
+    """An application at `LAB` that is called in process."""
+
+    def __init__(self, app: FastAPI) -> None:
+        self._app = app
+
+    @property
+    def contexts(self) -> list[Context]:
+        """The services of every server."""
+        return [self.context]
+
+    @property
+    def context(self) -> Context:
+        """The services of the server that has the course."""
+        return self._app.state.context
+
+    def transport(self) -> httpx.AsyncBaseTransport:
+        return httpx.ASGITransport(self._app, raise_app_exceptions=False)
+
+    def run(self, work: Coroutine[Any, Any, None]) -> None:
+        """Run a coroutine of the services in `context`."""
+        asyncio.run(work)
+
+    def register(self, *platforms: Platform) -> None:
+        """Replace the registrations."""
+        for context in self.contexts:
+            context.lti.platforms.write(platforms)
+
+
+class ProxiedLab(Lab):
+    """Running servers at `LAB`, which get the headers of a proxy that terminates TLS."""
+
+    def __init__(self, served: Served) -> None:
+        self._served = served
+
+    contexts = property(lambda self: self._served.contexts)
+    context = property(lambda self: self._served.context)
+
+    def transport(self) -> httpx.AsyncBaseTransport:
+        return httpx.MockTransport(self._forward)
+
+    def run(self, work: Coroutine[Any, Any, None]) -> None:
+        self._served.run(work)
+
+    def _forward(self, request: httpx.Request) -> httpx.Response:
+        url = request.url.copy_with(scheme="http", host="127.0.0.1", port=self._served.port)
+        headers = [*request.headers.multi_items(), ("X-Forwarded-Proto", "https")]
+        with httpx.HTTPTransport(verify=NO_CERTIFICATES) as transport:
+            response = transport.handle_request(
+                httpx.Request(request.method, url, headers=headers, content=request.content)
+            )
+            return httpx.Response(response.status_code, headers=response.headers, content=b"".join(response.iter_raw()))
+
+
 @dataclass
 class Browser:
-    """An in-process HTTP client that keeps cookies."""
+    """An HTTP client that keeps cookies."""
 
-    app: FastAPI
+    lab: Lab
     school: School
     cookies: httpx.Cookies = field(default_factory=httpx.Cookies)
 
@@ -35,8 +92,7 @@ class Browser:
         """Send a request to the lab."""
 
         async def send() -> httpx.Response:
-            transport = httpx.ASGITransport(self.app, raise_app_exceptions=False)
-            async with httpx.AsyncClient(transport=transport, base_url=LAB, cookies=self.cookies) as client:
+            async with httpx.AsyncClient(transport=self.lab.transport(), base_url=LAB, cookies=self.cookies) as client:
                 response = await client.request(method, url, **options)
                 self.cookies = client.cookies
                 return response
@@ -46,9 +102,9 @@ class Browser:
     @property
     def course(self) -> Course:
         """The newest course of the platform's context."""
-        connections = self.app.state.context.connections.all
+        connections = self.lab.context.connections.all
         (found,) = [each for each in connections if each.context == self.school.context]
-        return self.app.state.context.courses.find(found.id)
+        return self.lab.context.courses.find(found.id)
 
     @property
     def assignment(self) -> Assignment:

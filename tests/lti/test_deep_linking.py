@@ -5,10 +5,9 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from fastapi import FastAPI
 
 from raft_core.practice import TYPES
-from tests.lti.launches import LAB, Browser, code_of, hidden_field
+from tests.lti.launches import LAB, Browser, Lab, code_of, hidden_field
 from tests.lti.school import CHOOSE, School
 from tests.lti.students import ELECTION
 
@@ -30,7 +29,7 @@ def choose(browser: Browser, **fields: str) -> dict[str, Any]:
     return found
 
 
-def test_homework_with_a_due_date_becomes_a_graded_link(lab: FastAPI, school: School) -> None:
+def test_homework_with_a_due_date_becomes_a_graded_link(lab: Lab, school: School) -> None:
     browser = Browser(lab, school)
     item = choose(browser, chosen="the-raft-algorithm/an-election", due=str(DUE), title="Week 3", late_per_day="10")
     custom = dict(item["custom"])
@@ -103,7 +102,8 @@ def test_unknown_problems_cannot_be_linked(exercises, lab, school) -> None:
     assert code_of(browser.request("POST", "/lti/choose", data=fields)) == (422, "nothing_chosen")
 
 
-def test_a_teacher_selects_the_content_of_an_empty_link(lab: FastAPI, school: School) -> None:
+@pytest.mark.on_two_servers
+def test_a_teacher_selects_the_content_of_an_empty_link(lab: Lab, school: School) -> None:
     school.link("empty", "Empty", {})
     student, teacher = Browser(lab, school), Browser(lab, school)
     assert code_of(student.launch("ada", "empty")) == (404, "nothing_chosen")
@@ -117,7 +117,7 @@ def test_a_teacher_selects_the_content_of_an_empty_link(lab: FastAPI, school: Sc
     assert student.launch("ada", "empty").headers["location"].endswith("&scenario=an-election")
 
 
-def test_deep_linking_requires_a_teacher_and_the_platforms_return_url(lab: FastAPI, school: School) -> None:
+def test_deep_linking_requires_a_teacher_and_the_platforms_return_url(lab: Lab, school: School) -> None:
     browser = Browser(lab, school)
     assert code_of(browser.launch("ada", CHOOSE)) == (403, "teachers_only")
     elsewhere = browser.launch(

@@ -79,14 +79,13 @@ def test_a_restart_sends_unsent_scores_but_a_restored_copy_does_not(served, serv
     school.is_down = False
     # The journal counts whole seconds.
     wait_for_next_second()
-    data_dir = served.context.settings.data_dir
-    assert main(["restore", str(data_dir), str(tmp_path / "appeal")]) == 0
+    assert main(["restore", str(served.data_folder()), str(tmp_path / "appeal")]) == 0
     restored = serve(data_dir=tmp_path / "appeal")
     (link,) = restored.context.connections.all[0].links.values()
     wait_until(lambda: [each.refusal for each in list(link.deliveries.values())] == ["restored"])
     assert school.scores == []
     restored.stop()
-    school.register(serve(data_dir=data_dir).http)
+    school.register(serve().http)
     wait_until(lambda: school.scores)
 
 

@@ -12,13 +12,12 @@ from urllib.parse import parse_qsl, urlencode, urlsplit
 import httpx
 import jwt
 import pytest
-from fastapi import FastAPI
 
 from app.lti.key_sets import KeySets
 from app.lti.routing import link_of_request
 from app.lti.signing_keys import SigningKeys
 from tests.app.line import NO_CERTIFICATES
-from tests.lti.launches import LAB, Browser, Claims, code_of, token
+from tests.lti.launches import LAB, Browser, Claims, Lab, code_of, token
 from tests.lti.school import CLAIM, School
 
 
@@ -58,10 +57,10 @@ FORGED: dict[str, tuple[str, Any]] = {
 
 
 @pytest.mark.parametrize("case", FORGED)
-def test_launch_with_invalid_claims_is_rejected(case: str, browser: Browser, lab: FastAPI) -> None:
+def test_launch_with_invalid_claims_is_rejected(case: str, browser: Browser, lab: Lab) -> None:
     code, change = FORGED[case]
     assert code_of(browser.launch("ada", "week-3", change)) == (403, code)
-    assert lab.state.context.courses.all == []
+    assert lab.context.courses.all == []
 
 
 def test_small_clock_skew_is_tolerated(browser: Browser) -> None:
@@ -70,6 +69,7 @@ def test_small_clock_skew_is_tolerated(browser: Browser) -> None:
     assert browser.launch("ada", "week-3", put(iat=now - 330, exp=now - 30, aud=["the-lab"])).status_code == 303
 
 
+@pytest.mark.on_two_servers
 def test_replayed_launch_is_rejected(browser: Browser, school: School) -> None:
     query = browser.start_login("ada", "week-3")
     cookies = dict(browser.cookies)
@@ -79,20 +79,20 @@ def test_replayed_launch_is_rejected(browser: Browser, school: School) -> None:
     assert code_of(browser.post_token(query["state"], signed)) == (403, "launched_before")
 
 
-def test_launch_must_finish_in_the_browser_that_started_it(browser: Browser, lab: FastAPI, school: School) -> None:
+def test_launch_must_finish_in_the_browser_that_started_it(browser: Browser, lab: Lab, school: School) -> None:
     query = browser.start_login("ada", "week-3")
     victim = Browser(lab, school)
     response = victim.finish(query)
     assert code_of(response) == (403, "other_browser")
-    assert lab.state.context.courses.all == []
+    assert lab.context.courses.all == []
 
 
-def test_forged_or_expired_state_is_rejected(browser: Browser, lab: FastAPI) -> None:
+def test_forged_or_expired_state_is_rejected(browser: Browser, lab: Lab) -> None:
     query = browser.start_login("ada", "week-3")
     assert code_of(browser.finish({**query, "state": query["state"][:-1] + "x"})) == (403, "bad_state")
     assert code_of(browser.finish({**query, "state": ""})) == (403, "bad_state")
-    logins = lab.state.context.lti.logins
-    logins._clock = lambda: time.time() + 601
+    for context in lab.contexts:
+        context.lti.logins._clock = lambda: time.time() + 601
     assert code_of(browser.finish(query)) == (403, "login_expired")
 
 
@@ -166,18 +166,19 @@ def test_cookies_are_partitioned_for_use_in_frames(browser: Browser, school: Sch
         assert {"secure", "samesite=none", "partitioned", "httponly"} <= set(cookie.lower().split("; "))
 
 
-def test_only_registered_platforms_may_frame_the_lab(browser: Browser, lab: FastAPI, school: School) -> None:
+def test_only_registered_platforms_may_frame_the_lab(browser: Browser, lab: Lab, school: School) -> None:
     headers = browser.request("GET", "/").headers
     assert headers["content-security-policy"].endswith(f"; frame-ancestors {school.url}")
     assert "x-frame-options" not in headers
-    lab.state.context.lti.platforms.write([])
+    lab.register()
     headers = browser.request("GET", "/").headers
     assert headers["content-security-policy"].endswith("; frame-ancestors 'none'")
     assert headers["x-frame-options"] == "DENY"
 
 
+@pytest.mark.on_two_servers
 def test_launch_falls_back_to_platform_storage_if_cookies_are_blocked(
-    browser: Browser, lab: FastAPI, school: School
+    browser: Browser, lab: Lab, school: School
 ) -> None:
     school.storage_target = "post_message_forwarding"
     page = browser.request("GET", school.login_url("ada", "week-3")).text
@@ -218,8 +219,8 @@ def test_a_frame_tests_its_cookies_before_the_login_hint_is_spent(browser: Brows
         assert [client.get(authentication).status_code for _ in range(2)] == [200, 400]
 
 
-def test_a_launch_names_its_course_before_it_is_verified(browser: Browser, lab: FastAPI, school: School) -> None:
-    context, query = lab.state.context, browser.start_login("ada", "week-3")
+def test_a_launch_names_its_course_before_it_is_verified(browser: Browser, lab: Lab, school: School) -> None:
+    context, query = lab.context, browser.start_login("ada", "week-3")
 
     def link_of(id_token: str) -> Any:
         body = urlencode({"state": query["state"], "id_token": id_token}).encode()

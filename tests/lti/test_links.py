@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 import time
 from datetime import UTC, datetime
 
@@ -24,7 +23,7 @@ def teacher(browser, lab, school):
 
 @pytest.fixture
 def other_scenario(lab):
-    return lab.state.context.catalogue.lesson(ELECTION["lesson"]).scenarios[-1].id
+    return lab.context.catalogue.lesson(ELECTION["lesson"]).scenarios[-1].id
 
 
 def status(teacher):
@@ -91,7 +90,7 @@ def test_a_due_date_is_parsed_or_reported(typed, expected, teacher, school):
 def test_a_copied_link_drops_last_terms_date(browser, teacher, school):
     teacher.launch("okafor", "week-3")
     original = teacher.course
-    key = teacher.app.state.context.connections.get(original.id).resource_link().course_id
+    key = teacher.lab.context.connections.get(original.id).resource_link().course_id
     school.context = "next-year"
     custom = {**ELECTION, "due": str(NOW - 300 * DAY_S), "late_per_day": "10", "course_key": key}
     school.link("copy", "Week 3", custom, maximum=100)
@@ -170,7 +169,7 @@ def test_a_teacher_starts_a_lecture_and_students_join_it(browser, teacher, lab, 
     assert dashboard == f"/class#{target}"
     for device in (browser, Browser(lab, school)):
         assert device.launch("ada", "live").headers["location"] == f"/lab?class={target}"
-    assert [each.name for each in lab.state.context.classes.find(target).state.students] == ["Ada Lovelace"]
+    assert [each.name for each in lab.context.classes.find(target).state.students] == ["Ada Lovelace"]
 
     assert teacher.request("POST", f"/api/classes/{target}/end", json={}).status_code == 200
     assert teacher.launch("okafor", "live").headers["location"] == f"/courses/{teacher.course.id}"
@@ -188,13 +187,12 @@ def test_an_ungraded_lecture_link_can_be_used_again(teacher, school):
 
 
 def test_an_expired_link_creates_no_course(browser, teacher, lab, monkeypatch):
-    context = lab.state.context
     browser.launch("ada", "week-3")
-    course = browser.course
+    context, course = lab.context, browser.course
     expires_at = context.courses.expires_at(course)
     with monkeypatch.context() as patch:
         patch.setattr(context.courses, "clock", lambda: expires_at)
-        asyncio.run(context.courses.tick())
+        lab.run(context.courses.tick())
     student, staff = browser.launch("ada", "week-3"), teacher.launch("okafor", "week-3")
     assert code_of(student) == code_of(staff) == (410, "homework_deleted")
     assert "ask your instructor" in student.text
@@ -204,8 +202,8 @@ def test_an_expired_link_creates_no_course(browser, teacher, lab, monkeypatch):
 
 
 def test_a_course_does_not_expire_while_students_use_it(browser, lab, monkeypatch):
-    courses = lab.state.context.courses
     browser.launch("ada", "week-3")
+    courses = lab.context.courses
     expires_at = courses.expires_at(browser.course)
     monkeypatch.setattr(courses, "clock", lambda: expires_at - DAY_S)
     browser.launch("ada", "week-3")
@@ -216,6 +214,6 @@ def test_a_link_whose_homework_an_earlier_version_deleted_creates_none(lab, scho
     school.link("older", "Week 3", {**ELECTION, "due": str(NOW - 61 * DAY_S)})
     for user in ("ada", "okafor"):
         assert code_of(Browser(lab, school).launch(user, "older")) == (410, "homework_deleted")
-    assert lab.state.context.courses.all == []
+    assert lab.context.courses.all == []
     school.links["older"].custom["due"] = str(NOW - DAY_S)
     assert Browser(lab, school).launch("ada", "older").status_code == 303

@@ -9,15 +9,14 @@ from pathlib import Path
 from urllib.parse import quote
 
 import pytest
-from fastapi import FastAPI
 
 from app.cli import main
 from app.lti.client import PlatformError, send_request
 from app.lti.platforms import Platforms
 from app.lti.registration import read_invitation
 from app.security import Signer
-from tests.lti.launches import LAB, Browser, code_of
-from tests.lti.school import School
+from tests.lti.launches import LAB, Browser, Lab, code_of
+from tests.lti.school import CHOOSE, School
 
 MOODLE = ("add", "moodle", "https://moodle.school.example/", "--client-id", "abc")
 
@@ -72,11 +71,10 @@ def test_requests_go_only_to_registered_platform_urls(school: School) -> None:
     assert school.requests == []
 
 
-def test_invited_platform_registers_dynamically(
-    lab: FastAPI, school: School, capsys: pytest.CaptureFixture[str]
-) -> None:
-    platforms = lab.state.context.lti.platforms
-    platforms.write([])
+@pytest.mark.on_two_servers
+def test_invited_platform_registers_dynamically(lab: Lab, school: School, capsys: pytest.CaptureFixture[str]) -> None:
+    platforms = lab.context.lti.platforms
+    lab.register()
     assert lti(platforms.path.parent, "invite", "other", school.url, LAB) == 0
     invitation = capsys.readouterr().out.strip()
     query = f"?openid_configuration={quote(school.url)}/openid-configuration&registration_token=once"
@@ -93,6 +91,9 @@ def test_invited_platform_registers_dynamically(
     response = browser.request("GET", invitation + query)
     assert response.status_code == 200
     assert school.url in response.headers["content-security-policy"]
+    # The platform's next request may go to any server.
+    for _ in lab.contexts:
+        assert browser.start_login("okafor", CHOOSE)
     (platform,) = platforms.all
     assert (platform.issuer, platform.client_id, platform.deployments) == (school.url, "the-lab", ("7",))
     assert school.tool_configuration["initiate_login_uri"] == f"{LAB}/lti/login"

@@ -54,7 +54,7 @@ def test_a_subject_is_one_roster_entry_on_all_links_and_devices(browser, lab, sc
 
 def test_a_course_and_its_links_survive_a_restart(browser, lab):
     browser.launch("ada", "week-3")
-    context, course = lab.state.context, browser.course
+    context, course = lab.context, browser.course
     before = context.connections.get(course.id)
     context.courses.unload(course.id)
     context.courses.load(course.id)
@@ -78,7 +78,7 @@ def test_only_the_platform_identifies_students(browser, lab, school):
     stranger, path = Browser(lab, school), f"/api/courses/{browser.course.id}"
     assert stranger.api("GET", "/welcome")["names"] == []
     assert stranger.request("POST", f"{path}/me", json={"identity": "Ben Stone", "sure": True}).status_code == 403
-    code = lab.state.context.homework.find(browser.assignment.target).state.code
+    code = lab.context.homework.find(browser.assignment.target).state.code
     assert stranger.request("POST", "/api/homework/begin", json={"code": code, "identity": "Ben"}).status_code == 403
 
 

@@ -64,7 +64,7 @@ def store_linked_work(served, school):
 def test_linked_homework_of_an_earlier_version_moves_into_a_course(served, serve, school):
     report = store_linked_work(served, school)
     served.stop()
-    upgraded = serve(data_dir=served.context.settings.data_dir)
+    upgraded = serve()
     school.register(upgraded.http)
     school.links["week-3"].url = f"{upgraded.http}/lti/launch"
     wait_until(lambda: [each for each in upgraded.context.connections.all if each.is_upgraded])

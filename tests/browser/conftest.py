@@ -6,16 +6,20 @@ import functools
 import os
 import subprocess
 from collections.abc import Callable, Iterable, Iterator
+from contextlib import ExitStack
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
 
+import httpx
 import pytest
 from playwright.sync_api import Browser, BrowserContext, Page, expect, sync_playwright
 
 from tests import commands
+from tests.app.line import NO_CERTIFICATES
 from tests.lessons.samples import KINDS
+from tests.servers import nginx
 
 TIMEOUT_MS = 60_000
 """Default timeout: about ten times the longest wait on a busy machine."""
@@ -76,6 +80,46 @@ class Server:
         self._output.close()
 
 
+class TwoServers:
+    """Two `Server` processes on one database behind nginx, for `--two-servers`."""
+
+    def __init__(self, folder: Path, database: str, *options: str | Path) -> None:
+        self._folders, self._options = [folder / "a", folder / "b"], ("--database", database, *options)
+        for each in self._folders:
+            each.mkdir()
+        self.servers = [Server(each, *self._options) for each in self._folders]
+        self._ports = [urlsplit(server.url).port for server in self.servers]
+        self._stack = ExitStack()
+        self.url = f"http://127.0.0.1:{self._stack.enter_context(nginx(folder / 'nginx', self._ports))}"
+        self.data, self.instructor_key, self.running = self.servers[0].data, self.servers[0].instructor_key, self
+        self._wait_until_ready()
+
+    def kill(self) -> None:
+        for server in self.servers:
+            server.process.kill()
+            server.stop()
+
+    def start(self) -> None:
+        places = zip(self._folders, self._ports, strict=True)
+        self.servers = [Server(folder, *self._options, "--port", str(port)) for folder, port in places]
+
+    def stop(self) -> None:
+        for server in self.servers:
+            server.stop()
+        self._stack.close()
+
+    def _wait_until_ready(self) -> None:
+        for server in self.servers:
+            httpx.get(f"{server.url}/readyz", timeout=TIMEOUT_MS / 1000, verify=NO_CERTIFICATES).raise_for_status()
+
+
+def start_server(request: pytest.FixtureRequest, folder: Path, *options: str | Path) -> Server | TwoServers:
+    """Start one server, or two with `--two-servers`."""
+    if request.config.option.two_servers:
+        return TwoServers(folder, request.getfixturevalue("postgres").create_database(), *options)
+    return Server(folder, *options)
+
+
 class Restarted:
     """A server that can be killed and restarted with the same port and data."""
 
@@ -93,37 +137,39 @@ class Restarted:
 
 
 @pytest.fixture
-def restarted(chromium: Path, tmp_path: Path) -> Iterator[Restarted]:
+def restarted(chromium: Path, tmp_path: Path, request: pytest.FixtureRequest) -> Iterator[Restarted]:
     """Start a server that the test can kill and restart."""
     assert chromium.exists()
-    server = Restarted(tmp_path)
+    server = start_server(request, tmp_path) if request.config.option.two_servers else Restarted(tmp_path)
     yield server
     server.running.stop()
 
 
 @pytest.fixture(scope="session")
-def server(chromium: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
+def server(
+    chromium: Path, tmp_path_factory: pytest.TempPathFactory, request: pytest.FixtureRequest
+) -> Iterator[Server]:
     """Start the shared server. Like all server fixtures, it is skipped without Chromium."""
     assert chromium.exists()
-    running = Server(tmp_path_factory.mktemp("server"))
+    running = start_server(request, tmp_path_factory.mktemp("server"))
     yield running
     running.stop()
 
 
 @pytest.fixture
-def own_server(chromium: Path, tmp_path: Path) -> Iterator[Server]:
+def own_server(chromium: Path, tmp_path: Path, request: pytest.FixtureRequest) -> Iterator[Server]:
     """Start a server that the test may stop."""
     assert chromium.exists()
-    running = Server(tmp_path)
+    running = start_server(request, tmp_path)
     yield running
     running.stop()
 
 
 @pytest.fixture(scope="session")
-def kinds(chromium: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
+def kinds(chromium: Path, tmp_path_factory: pytest.TempPathFactory, request: pytest.FixtureRequest) -> Iterator[Server]:
     """Start a server with one small scenario for each kind of question."""
     assert chromium.exists()
-    running = Server(tmp_path_factory.mktemp("kinds"), "--lessons-dir", KINDS, "--replace-course")
+    running = start_server(request, tmp_path_factory.mktemp("kinds"), "--lessons-dir", KINDS, "--replace-course")
     yield running
     running.stop()
 

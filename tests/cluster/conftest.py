@@ -13,10 +13,20 @@ SUITES = (
     "tests/app/test_lecture_",
     "tests/app/test_retention",
     "tests/app/test_roster",
+    "tests/browser/test_class",
+    "tests/browser/test_course",
+    "tests/browser/test_deletion_date",
+    "tests/browser/test_editor",
+    "tests/browser/test_graded_problems",
+    "tests/browser/test_lecture",
+    "tests/browser/test_lti",
+    "tests/browser/test_wrong_name",
     "tests/courses/",
     "tests/lti/",
 )
 """The tests of lectures, homework, courses, their material, and LTI."""
+SERVERS = {"serve", "server", "own_server", "restarted", "kinds"}
+"""The fixtures that start a server."""
 
 
 def pytest_collection_modifyitems(config, items):
@@ -25,7 +35,7 @@ def pytest_collection_modifyitems(config, items):
         return
     kept, others = [], []
     for item in items:
-        is_wanted = item.nodeid.startswith(SUITES) and "serve" in item.fixturenames
+        is_wanted = item.nodeid.startswith(SUITES) and not SERVERS.isdisjoint(item.fixturenames)
         (kept if is_wanted and item.get_closest_marker("two_servers") is None else others).append(item)
     config.hook.pytest_deselected(items=others)
     items[:] = kept

@@ -41,6 +41,18 @@ class DeltaWriter:
         self._fields = {server.id: server_fields(server, world) for server in world.members()}
         self._flights = _flying(world)
 
+    def move_to(self, world: World) -> None:
+        """Continue from another world of the same run. For a nearby world, this is cheaper than a new writer."""
+        before, self.world = self.world, world
+        fields: dict[int, Document] = {}
+        for new in world.members():
+            old, known = before.servers[new.id], self._fields.get(new.id)
+            if old is None or known is None or before.rules is not world.rules or before.settings is not world.settings:
+                fields[new.id] = server_fields(new, world)
+            else:
+                fields[new.id] = known if old is new else known | _changed_fields(old, new, known, world)
+        self._fields, self._flights = fields, _flying(world)
+
     def delta(self, after: World, found: list[Finding], linearizable: str | None) -> Document:
         """Return the changes from the previous world to `after`. `linearizable=None` means unchanged."""
         before, self.world = self.world, after
@@ -83,10 +95,7 @@ class DeltaWriter:
                 self._fields[new.id] = server_fields(new, after)
                 changes[SERVER_NAMES[new.id]] = server_document(new, after)
                 continue
-            if same_rules and _only_replicates(old, new, after) and known["lease_until_us"] is None:
-                fields = _replication_fields(old, new, known, after.rules)
-            else:
-                fields = server_fields(new, after)
+            fields = _changed_fields(old, new, known, after) if same_rules else server_fields(new, after)
             change: Document = {}
             for key, value in fields.items():
                 if value != known[key]:
@@ -113,6 +122,13 @@ class DeltaWriter:
 def _flying(world: World) -> set[Flight]:
     flying: set[Any] = {happening[3] for happening in world.queue if happening[1] == MESSAGE}
     return flying.union(world.held) if world.held else flying
+
+
+def _changed_fields(old: Server, new: Server, known: Document, world: World) -> Document:
+    """Return at least those fields of a server that differ from `known`, the fields of `old` under the same rules."""
+    if _only_replicates(old, new, world) and known["lease_until_us"] is None:
+        return _replication_fields(old, new, known, world.rules)
+    return server_fields(new, world)
 
 
 def _only_replicates(old: Server, new: Server, world: World) -> bool:

@@ -1,5 +1,6 @@
 """Applying the deltas reproduces the server's state."""
 
+import random
 from typing import Any
 
 import pytest
@@ -50,6 +51,21 @@ def test_deltas_add_up_to_every_state(seed: int) -> None:
         world = session.timeline.world(branch, position)
         state = added(state, writer.delta(world, [], None))
         assert state == state_document(world, [], "yes"), f"position {position}"
+
+
+@pytest.mark.parametrize("seed", range(1, 6))
+def test_a_writer_continues_from_any_world_of_the_run(seed: int) -> None:
+    session, chance = chaotic_session(seed), random.Random(seed)  # noqa: S311 - a repeatable test
+    branch = session.main
+    writer = DeltaWriter(session.timeline.world(branch, 0))
+    for _ in range(100):
+        near = writer.world.position + chance.randint(-12, 12) if chance.random() < 0.8 else chance.randrange(10_000)
+        first = near % (branch.last_position - 8)
+        worlds, _ = session.timeline.stretch(branch, first, first + 8)
+        writer.move_to(worlds[0])
+        fresh = DeltaWriter(worlds[0])
+        for world in worlds[1:]:
+            assert writer.delta(world, [], None) == fresh.delta(world, [], None), f"position {world.position}"
 
 
 def test_a_step_with_few_changes_has_a_small_delta() -> None:

@@ -10,6 +10,7 @@ import os
 import socket
 import sys
 import webbrowser
+from collections.abc import Sequence
 from typing import cast
 
 import segno
@@ -57,15 +58,15 @@ class Connection(WebSocketsSansIOProtocol):
         if self.close_sent:
             self.handshake_complete = True
 
-    def write(self, text: str) -> bool:
-        """Write a text frame directly to the transport, or return False if it is closed or full.
+    def write(self, texts: Sequence[str]) -> bool:
+        """Write text frames directly to the transport in one call, or return False if it is closed or full.
 
-        The encoded frame is shared by all connections that are sent the same text.
+        An encoded frame is shared by all connections that are sent the same text.
         """
         is_open = self.handshake_complete and not (self.close_sent or self.disconnected or self.transport.is_closing())
         if not is_open or not self.writable.is_set():
             return False
-        self.transport.write(framed(text))
+        self.transport.write(b"".join(map(framed, texts)))
         return True
 
     async def run_asgi(self) -> None:

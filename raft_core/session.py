@@ -69,6 +69,11 @@ class Session:
                 return done
         return self._advance(branch, until_us)
 
+    def append(self, branch: Branch, world: World, step: Step) -> None:
+        """Append and check the step that `advance` would take next. The caller took it on `world`, a copy."""
+        self.timeline.append(branch, world, step)
+        self._fold(branch, step)
+
     def next_due_us(self, branch: Branch) -> int:
         """Return the time of the next event or scheduled intervention, or NEVER."""
         planned = self._agendas[branch.id].next

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import lru_cache
 from typing import Final
 
-Write = Callable[[str], bool]
-"""A function that sends a text without waiting. It returns False if the send buffer is full or the client is gone."""
+Write = Callable[[Sequence[str]], bool]
+"""A function that sends texts without waiting. It returns False if the send buffer is full or the client is gone."""
 
 DIRECT: Final = "orbital.write"
 """The ASGI scope extension that provides a `Write`. Without it, texts are sent through ASGI."""

@@ -52,9 +52,17 @@ class Progress:
         self._position = 0
         self.is_over = False
 
+    def copy(self) -> Progress:
+        """Return a copy with its own answers, which can observe further steps without affecting any branch."""
+        answers = self.answers
+        return self._fork(self._position, Answers(answers.open, answers.given.copy(), answers.asked.copy()))
+
     def fork(self, position: int) -> Progress:
         """Return the progress of a new branch that starts after `position`."""
-        twin = Progress(self.scenario, self.answers)
+        return self._fork(position, self.answers)
+
+    def _fork(self, position: int, answers: Answers) -> Progress:
+        twin = Progress(self.scenario, answers)
         known = bisect_right(self._history, position, key=lambda entry: entry[0])
         twin._history = self._history[:known]
         if known:

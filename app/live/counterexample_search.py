@@ -135,7 +135,7 @@ class CounterexampleSearch:
         if found is None:
             return
         script = parse(found.script, "found")
-        room.clock.hold()
+        room.clock.pause()
         async with room.writing():
             new_branch = fork(room, room.session.main, 0, says=None)
             new_branch.name = find(self.variant).title[:MAX_NAME_LENGTH]

@@ -15,6 +15,8 @@ from dataclasses import dataclass
 from time import monotonic
 from typing import Final, Protocol, TypeVar
 
+from orjson import Fragment
+
 from app.errors import RequestError
 from app.languages import ENGLISH, Words
 from app.lessons import Lesson, Question
@@ -158,7 +160,15 @@ class Room:
         """The active branch."""
         return self.broadcast.active.branch
 
-    def enter(self, role: Role, words: Words = ENGLISH, life: str = "", member: str | None = None) -> Viewer:
+    def enter(
+        self,
+        role: Role,
+        words: Words = ENGLISH,
+        life: str = "",
+        member: str | None = None,
+        *,
+        reads_forecasts: bool = False,
+    ) -> Viewer:
         """Add a viewer. Raises RequestError if the room is full or has ended.
 
         `life` is the name of the generation that a reconnecting browser last saw.
@@ -167,10 +177,13 @@ class Room:
             raise RequestError("room_over", Errors.room_over())
         if len(self.viewers) >= self.settings.max_viewers:
             raise RequestError("room_full", Errors.room_full(), legal=Legal.most_viewers(self.settings.max_viewers))
-        viewer = Viewer(role, self.broadcast, self.metrics, self.settings, words)
+        self.clock.confirm_forecast()
+        viewer = Viewer(role, self.broadcast, self.metrics, self.settings, words, reads_forecasts=reads_forecasts)
         viewer.member = member
         viewer.reply(self.welcome(role, words, life))
         self.viewers.add(viewer)
+        if not reads_forecasts and self.broadcast.forecast is not None:
+            self.clock.look_again()
         self.metrics.viewers.inc()
         self._count_viewers()
         return viewer
@@ -242,6 +255,9 @@ class Room:
             if self.is_over:
                 raise RequestError("room_over", Errors.room_over())
             try:
+                if self.clock.forecaster.interrupt():
+                    # The end of the forecast usually goes out with the writer's frames, but the disk may be slow.
+                    self.clock.metronome.call_later(0, self.announce)
                 # Publish the steps of an unfinished tick first, because the writer may switch branches.
                 self._send_news()
                 yield
@@ -312,20 +328,23 @@ class Room:
 
     def end_tick(self) -> None:
         """Do what `publish_time` does, but write to idle viewers directly, because a tick leaves nothing half done."""
-        self.log.mark_soon(self.branch, at_once=not self.clock.playing)
+        # A forecast's first tick may follow a goal, which must not wait for the next one to be saved.
+        is_new = self.broadcast.forecast is not None and self.broadcast.forecast.version == 1
+        self.log.mark_soon(self.branch, at_once=is_new or not self.clock.playing)
         stream = self.broadcast.active
-        if stream.has_news() and stream.flush():
-            for viewer in self.viewers:
-                viewer.send_now()
+        if stream.has_news():
+            stream.flush()
+        for viewer in self.viewers:
+            viewer.send_now()
 
     def _send_news(self) -> None:
         stream = self.broadcast.active
         if stream.has_news() and stream.flush():
             self.announce()
 
-    def take(self, step: Step) -> bool:
+    def take(self, step: Step, encoded: Fragment | None = None) -> bool:
         """Process the active branch's newest step, and return whether playback must pause."""
-        self.broadcast.add(step)
+        self.broadcast.add(step, encoded)
         self.steps_taken += 1
         self.metrics.steps.inc()
         # A violation does not interrupt playback that has a stopping point from the lesson.
@@ -369,9 +388,14 @@ class Room:
                 self.owner.asked(self, frame)
             self.announce()
 
+    @property
+    def steps_left(self) -> int:
+        """The number of steps until the room reaches its limit."""
+        return self.settings.max_steps - self.steps_taken
+
     def check_steps(self) -> None:
         """Pause playback and raise RequestError if the room has reached its step limit."""
-        if self.steps_taken >= self.settings.max_steps:
+        if self.steps_left <= 0:
             self.clock.hold("limit")
             says = Errors.steps_limit(f"{self.steps_taken:,}")
             raise RequestError("steps_limit", says, legal=Legal.most_steps_of_room(f"{self.settings.max_steps:,}"))
@@ -404,7 +428,7 @@ class Room:
 
     def disconnect_viewers(self) -> None:
         """Pause playback and close all connections for a shutdown. Browsers reconnect after the restart."""
-        self.clock.hold()
+        self.clock.pause()
         self.rest()
         for viewer in self.viewers:
             viewer.end()

@@ -20,7 +20,9 @@ Role = Literal["control", "watch"]
 
 BURST_SECONDS: Final = 2
 MAX_REPLIES: Final = 64
-YIELD_EVERY: Final = 16
+MAX_BATCH_FRAMES: Final = 16
+MAX_BATCH_LENGTH: Final = 64 * 1024
+"""The limits on the frames that are written to the socket together. Each write costs as much as a simulation step."""
 
 
 class Stalled(Exception):  # noqa: N818 - a slow client is not a server error
@@ -51,13 +53,20 @@ class Viewer:
     """A client's cursor in the broadcast, its queue of replies, and the loop that sends both."""
 
     def __init__(
-        self, role: Role, broadcast: Broadcast, metrics: Metrics, settings: Settings, words: Words = ENGLISH
+        self,
+        role: Role,
+        broadcast: Broadcast,
+        metrics: Metrics,
+        settings: Settings,
+        words: Words = ENGLISH,
+        *,
+        reads_forecasts: bool = False,
     ) -> None:
         self.role: Role = role
         self.member: str | None = None
         self.is_expelled = False
         self.words = words
-        self.cursor = Cursor(broadcast, settings.lag_frames)
+        self.cursor = Cursor(broadcast, settings.lag_frames, reads_forecasts=reads_forecasts)
         self.rate = Rate(settings.max_rate)
         self._metrics = metrics
         self._stall_seconds = settings.stall_seconds
@@ -67,9 +76,9 @@ class Viewer:
         self._has_room = asyncio.Event()
         self._has_room.set()
         self._is_over = False
-        # The fast path of `run`, set only while it waits for new frames, and a frame that this path did not accept.
+        # The fast path of `run`, set only while it waits for new frames, and frames that this path did not accept.
         self._idle_write: Write | None = None
-        self._unsent: Outgoing | None = None
+        self._unsent: list[Outgoing] = []
 
     @property
     def is_over(self) -> bool:
@@ -86,16 +95,13 @@ class Viewer:
         Call this only after a change is complete, because the order of the frames depends on what is pending.
         """
         write = self._idle_write
-        if write is not None and not self._wake.is_set():
-            for _ in range(YIELD_EVERY):
-                outgoing = self._next()
-                if outgoing is None:
-                    return
-                if not write(outgoing.text):
-                    self._unsent = outgoing
-                    break
-                self._count(outgoing)
-        self._wake.set()
+        if write is None or self._wake.is_set():
+            self._wake.set()
+        elif batch := self._next_batch():
+            if not self._write(write, batch):
+                self._unsent = batch
+            if self._unsent or _is_full(batch):
+                self._wake.set()
 
     def reply(self, frame: ServerFrame | str, *, last: bool = False) -> None:
         """Send a frame to this viewer alone: ahead of the broadcast, or with `last` once the viewer has caught up."""
@@ -126,10 +132,9 @@ class Viewer:
     async def run(self, send: Callable[[str], Awaitable[None]], write: Write | None = None) -> None:
         """Send frames until `end` is called. Raises Stalled if the client does not accept a frame in time.
 
-        `write` is an optional non-blocking fast path that returns whether it sent the frame. It avoids setting a
+        `write` is an optional non-blocking fast path that returns whether it sent the frames. It avoids setting a
         timeout, which costs as much as the rest of a send.
         """
-        sent = 0
         while True:
             self._idle_write = write
             try:
@@ -137,12 +142,12 @@ class Viewer:
             finally:
                 self._idle_write = None
             self._wake.clear()
-            while (outgoing := self._next()) is not None:
-                if write is None or not write(outgoing.text):
-                    await self._send(send, outgoing.text)
-                self._count(outgoing)
-                sent += 1
-                if sent % YIELD_EVERY == 0:
+            while batch := self._next_batch():
+                if write is None or not self._write(write, batch):
+                    for outgoing in batch:
+                        await self._send(send, outgoing.text)
+                        self._count(outgoing)
+                if _is_full(batch):
                     # Sending does not yield while the buffer has space, so a long catch-up would block the loop.
                     await asyncio.sleep(0)
             if self._is_over:
@@ -156,14 +161,24 @@ class Viewer:
             self._metrics.stalled.inc()
             raise Stalled from None
 
+    def _write(self, write: Write, batch: list[Outgoing]) -> bool:
+        if not write([outgoing.text for outgoing in batch]):
+            return False
+        for outgoing in batch:
+            self._count(outgoing)
+        return True
+
+    def _next_batch(self) -> list[Outgoing]:
+        batch, self._unsent = self._unsent, []
+        while not _is_full(batch) and (outgoing := self._next()) is not None:
+            batch.append(outgoing)
+        return batch
+
     def _next(self) -> Outgoing | None:
-        if self._unsent is not None:
-            outgoing, self._unsent = self._unsent, None
-            return outgoing
         if self._replies:
             return self._pop(self._replies)
         if self._is_over:
-            return None
+            return self.cursor.end_forecast()
         return self.cursor.next() or (self._pop(self._last_replies) if self._last_replies else None)
 
     def _pop(self, queue: deque[str]) -> Outgoing:
@@ -180,3 +195,7 @@ class Viewer:
             metrics.frame_lag.observe(monotonic() - outgoing.made_at)
         if outgoing.is_skip:
             metrics.keyframe_skips.inc()
+
+
+def _is_full(batch: list[Outgoing]) -> bool:
+    return len(batch) >= MAX_BATCH_FRAMES or sum([len(outgoing.text) for outgoing in batch]) >= MAX_BATCH_LENGTH

@@ -145,6 +145,15 @@ class Timeline:
             return None
         return self._extend(branch, edge, happen)
 
+    def append(self, branch: Branch, world: World, step: Step) -> None:
+        """Append the branch's next step, which was taken on a copy of its newest world. `world` is that copy."""
+        branch.steps.append(step)
+        branch.last_position = step.position
+        branch.worlds[step.position] = world
+        branch.now_us = max(branch.now_us, step.time_us)
+        if step.position % self._keep == 0:
+            self._thin(branch)
+
     def next_due_us(self, branch: Branch) -> int:
         """Return the time at which the next step is due, or NEVER."""
         # `next_us` reschedules alarms. Call it on a copy, so that a run does not depend on how often it is queried.
@@ -315,12 +324,7 @@ class Timeline:
     def _extend(self, branch: Branch, edge: World, proceed: Callable[[World], Step]) -> Step:
         world = edge.copy()
         step = proceed(world)
-        branch.steps.append(step)
-        branch.last_position = step.position
-        branch.worlds[step.position] = world
-        branch.now_us = max(branch.now_us, step.time_us)
-        if step.position % self._keep == 0:
-            self._thin(branch)
+        self.append(branch, world, step)
         return step
 
     def _thin(self, branch: Branch) -> None:

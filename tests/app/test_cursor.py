@@ -251,11 +251,12 @@ def test_ticks_write_directly_and_a_full_buffer_loses_no_frame(make_settings: Ma
             got.append(text)
             arrived.set()
 
-        def write(text: str) -> bool:
+        def write(texts: list[str]) -> bool:
             writers.append(asyncio.current_task())
             if len(writers) % refuses_every == 0:
                 return False
-            receive(text)
+            for text in texts:
+                receive(text)
             return True
 
         async def send(text: str) -> None:

@@ -5,49 +5,14 @@ from __future__ import annotations
 import re
 
 import pytest
-from playwright.sync_api import Page, WebSocketRoute, expect
+from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import TIMEOUT_MS, Server
+from tests.browser.conftest import Server
 from tests.browser.lab import Lab
+from tests.browser.network import Network
 
 STORM = "/lab?lesson=why-consensus-is-hard&scenario=the-november-storm"
 ELECTION = "/lab?lesson=the-raft-algorithm&scenario=an-election"
-
-
-class Network:
-    """The page's websockets, with a switch that holds back the frames from the server."""
-
-    def __init__(self, page: Page) -> None:
-        self.held: list[str | bytes] | None = None
-        page.route_web_socket("**/ws/rooms/**", self._connect)
-
-    def _connect(self, socket: WebSocketRoute) -> None:
-        self.socket = socket
-        socket.connect_to_server().on_message(self._forward)
-
-    def _forward(self, frame: str | bytes) -> None:
-        if self.held is None:
-            self.socket.send(frame)
-        else:
-            self.held.append(frame)
-
-    def hold(self) -> None:
-        self.held = []
-
-    def wait_for(self, page: Page, text: str, start: int = 0) -> str:
-        """Return the first held frame from `start` on that contains `text`."""
-        for _ in range(TIMEOUT_MS // 50):
-            for frame in self.held[start:]:
-                if text in str(frame):
-                    return str(frame)
-            page.wait_for_timeout(50)
-        raise AssertionError(f"no frame contains {text}")
-
-    def release(self) -> None:
-        # More frames may arrive while these are sent.
-        while self.held:
-            self.socket.send(self.held.pop(0))
-        self.held = None
 
 
 @pytest.fixture

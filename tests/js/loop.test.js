@@ -3,40 +3,7 @@
 import assert from "node:assert/strict";
 import { Loop } from "../../static/js/state/loop.js";
 import { Playhead } from "../../static/js/state/playhead.js";
-
-/** A fake clock that provides animation frames and timers. */
-class Clock {
-  now_ms = 0;
-  /** @type {{at_ms: number, id: number, does: (now_ms: number) => void}[]} */
-  #due = [];
-  #ids = 0;
-
-  constructor() {
-    const later = (/** @type {(now_ms: number) => void} */ does, /** @type {number} */ at_ms) => {
-      this.#due.push({ at_ms, id: ++this.#ids, does });
-      return this.#ids;
-    };
-    Object.assign(globalThis, {
-      requestAnimationFrame: (/** @type {any} */ does) => later(does, (Math.floor(this.now_ms / 16) + 1) * 16),
-      setTimeout: (/** @type {any} */ does, /** @type {number} */ in_ms) => later(() => does(), this.now_ms + in_ms),
-      clearTimeout: (/** @type {number} */ gone) => this.#due = this.#due.filter(({ id }) => id !== gone),
-    });
-    performance.now = () => this.now_ms;
-  }
-
-  /** @param {number} until_ms */
-  run(until_ms) {
-    for (;;) {
-      this.#due.sort((a, b) => a.at_ms - b.at_ms);
-      const [next] = this.#due;
-      if (!next || next.at_ms > until_ms) break;
-      this.#due.shift();
-      this.now_ms = next.at_ms;
-      next.does(this.now_ms);
-    }
-    this.now_ms = until_ms;
-  }
-}
+import { Clock } from "./fixtures/clock.js";
 
 /** Create a lab in which time advances without any events. @param {any} [state] */
 function quietLab(state = null) {

@@ -4,6 +4,7 @@
 /** @import { Connection } from "../view_types.js" */
 
 import { KNOWN, NUMBERED } from "../frames.js";
+import { ForecastPlayer } from "./forecast.js";
 
 const PROTOCOL = "orbital-raft.v1";
 const RETRY_S = [1, 2, 4, 8, 15];
@@ -34,6 +35,7 @@ export class Socket {
   #timer;
   /** @type {Map<number, BrowserFrame>} */
   #asked = new Map();
+  #forecast = new ForecastPlayer((frame) => this.listeners.frame(frame));
 
   /**
    * @param {() => string} url called for each attempt, because the URL contains the position to resume from
@@ -58,6 +60,8 @@ export class Socket {
   #receive(text) {
     const frame = /** @type {ServerFrame} */ (JSON.parse(text));
     if (!KNOWN.has(frame.type)) throw new TypeError(`a frame of unknown type: ${text.slice(0, 80)}`);
+    if (frame.type === "forecast") return this.#forecast.extend(frame);
+    if (frame.type === "forecast_end") return this.#forecast.end(frame);
     if (frame.type === "welcome") {
       this.#tries = 0;
       this.#restarting = false;
@@ -70,6 +74,7 @@ export class Socket {
   /** @param {number} code */
   #closed(code) {
     this.#socket = null;
+    this.#forecast.abandon();
     for (const [request, frame] of this.#asked) this.listeners.lost?.({ request, frame });
     this.#asked.clear();
     if (FINAL.has(code)) {

@@ -153,21 +153,25 @@ export class Store {
    * @param {Record<string, number>} kept
    */
   cut(kept) {
-    for (const [id, history] of this.#histories) {
+    for (const id of this.#histories.keys()) {
       const last = kept[id];
-      if (last === undefined) {
-        this.#histories.delete(id);
-        continue;
-      }
-      for (const known of [history.steps, history.checkpoints, history.recent]) {
-        for (const position of known.keys()) if (position > last) known.delete(position);
-      }
-      if (history.tip < last) continue;
-      history.tip = last;
       // The server's next frame provides the current time.
-      history.time_us = this.timeOf(id, last) ?? 0;
+      if (last !== undefined) this.truncate(id, last, this.timeOf(id, last) ?? 0);
+      else this.#histories.delete(id);
     }
-    for (const history of this.#histories.values()) history.inOrder = null;
+  }
+
+  /**
+   * Drop a branch's steps after a position, and set its time back if it had reached that position.
+   * @param {string} branch @param {number} last @param {number} time_us
+   */
+  truncate(branch, last, time_us) {
+    const history = this.#history(branch);
+    for (const known of [history.steps, history.checkpoints, history.recent]) {
+      for (const position of known.keys()) if (position > last) known.delete(position);
+    }
+    if (history.tip >= last) Object.assign(history, { tip: last, time_us, quiet_us: 0 });
+    for (const each of this.#histories.values()) each.inOrder = null;
   }
 
   /** @param {string} id @returns {History} */

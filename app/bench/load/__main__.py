@@ -8,7 +8,7 @@ from typing import Final
 from app.bench.against import NoRevisionError
 from app.bench.command import parse_arguments, print_measurements
 from app.bench.load.against import compare
-from app.bench.load.measures import MEASURES, SANDBOX_EVERY_S, Options
+from app.bench.load.measures import MEASURES, SANDBOX_EVERY_S, SESSION_EVERY_S, Options
 from app.bench.server import server
 from app.bench.table import Row
 
@@ -24,12 +24,16 @@ def main() -> None:
     parser.add_argument("--sandboxes", type=int, default=options.sandboxes, help=f"rooms ({options.sandboxes})")
     parser.add_argument("--students", type=int, default=options.students, help=f"that arrive ({options.students})")
     parser.add_argument("--seconds", type=float, default=options.seconds, help=f"for each ({options.seconds:.0f})")
+    every = f"seconds between a room's actions ({SANDBOX_EVERY_S:g} in sandboxes, otherwise {SESSION_EVERY_S:g})"
+    parser.add_argument("--every", type=float, help=every)
     parser.add_argument("--against", metavar="REVISION", help="instead, compare the sandboxes with a git revision")
     parser.add_argument("--rounds", type=int, default=ROUNDS, help=f"of the comparison ({ROUNDS})")
     chosen = parse_arguments(parser, MEASURES)
     if min(chosen.viewers, chosen.sandboxes, chosen.students, chosen.seconds) < 1:
         parser.error("it takes at least one viewer, one sandbox, one student and one second")
-    options = Options(chosen.viewers, chosen.sandboxes, chosen.students, chosen.seconds)
+    if chosen.every is not None and not 0 < chosen.every <= chosen.seconds:
+        parser.error("--every must be more than 0 and at most --seconds")
+    options = Options(chosen.viewers, chosen.sandboxes, chosen.students, chosen.seconds, chosen.every)
 
     def measure(name: str) -> list[Row]:
         with server(*options.limits) as running:

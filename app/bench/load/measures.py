@@ -8,6 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from functools import partial
 from operator import itemgetter
+from random import Random
 from time import monotonic
 from typing import Final, TypeAlias
 
@@ -23,6 +24,8 @@ CLUSTER: Final = "cluster S1 S2 S3 S4 S5 seed={seed} timing=classroom\nrun until
 ACTS: Final = ("cut S1-S2", "client c1 put x {n}", "heal S1-S2", "client c2 get x", "pause S3", "resume S3")
 SESSION_EVERY_S: Final = 0.25
 SANDBOX_EVERY_S: Final = 2.0
+START_S: Final = 2.0
+"""The time over which the sandboxes start to play. Starting at once would make their clocks tick at once too."""
 STALL_BUFFER: Final = 4_096
 STALL_ASKS: Final = 1_000
 ANSWERING: Final = 30
@@ -40,6 +43,8 @@ class Options:
     sandboxes: int = 100
     students: int = 30
     seconds: float = 20.0
+    every_s: float | None = None
+    """The mean time between two actions in a room, if it is not the load's default."""
 
     @property
     def limits(self) -> tuple[str, ...]:
@@ -89,6 +94,7 @@ class Session:
         self._name = f"{options.viewers} viewers of one session"
         self._crowd = crowd
         self._seconds = options.seconds
+        self._every_s = options.every_s or SESSION_EVERY_S
         seat = server.open_room(CLUSTER.format(seed=7))
         self._presenter = Presenter(crowd.join(server.port, seat, "control"))
         followers = [crowd.join(server.port, seat) for _ in range(options.viewers - 1)]
@@ -98,8 +104,8 @@ class Session:
 
     def acts(self, began: float) -> Iterator[Act]:
         """Yield the scheduled actions."""
-        for turn in range(int(self._seconds / SESSION_EVERY_S)):
-            yield began + turn * SESSION_EVERY_S, self._presenter.act
+        for turn in range(int(self._seconds / self._every_s)):
+            yield began + turn * self._every_s, self._presenter.act
 
     def rows(self) -> list[Row]:
         """Return the results."""
@@ -117,17 +123,24 @@ class Sandboxes:
         self._name = f"{options.sandboxes} sandboxes at 1x"
         self._crowd = crowd
         self._seconds = options.seconds
+        self._every_s = options.every_s or SANDBOX_EVERY_S
         seats = [server.open_room(CLUSTER.format(seed=seed)) for seed in range(1, options.sandboxes + 1)]
         viewers = [crowd.join(server.port, seat, "control") for seat in seats]
         # Start playback only now, because no socket is read while rooms are being opened.
-        self._presenters = [Presenter(viewer) for viewer in viewers]
+        self._presenters: list[Presenter] = []
+        for viewer in viewers:
+            self._presenters.append(Presenter(viewer))
+            crowd.run(monotonic() + START_S / len(viewers))
 
     def acts(self, began: float) -> Iterator[Act]:
-        """Yield the scheduled actions, for one room after another."""
-        shift_s = SANDBOX_EVERY_S / len(self._presenters)
-        for turn in range(int(self._seconds / SANDBOX_EVERY_S)):
-            for place, presenter in enumerate(self._presenters):
-                yield began + turn * SANDBOX_EVERY_S + place * shift_s, presenter.act
+        """Yield one action for each room and interval.
+
+        Its time within the interval is random, because a fixed rhythm could match the server's ticks.
+        """
+        chance = Random(0)  # noqa: S311 - every run gets the same times
+        for turn in range(int(self._seconds / self._every_s)):
+            for presenter in self._presenters:
+                yield began + (turn + chance.random()) * self._every_s, presenter.act
 
     def finish(self) -> list[float]:
         """Pause the rooms, and return the sorted latencies of all actions in milliseconds."""
@@ -150,6 +163,7 @@ class Following:
         self._crowd = crowd
         self._members = options.viewers
         self._seconds = options.seconds
+        self._every_s = options.every_s or SESSION_EVERY_S
         self._lecture = Lecture(server, crowd, options.viewers)
         self._presenter = Presenter(self._lecture.presenter)
         self._pool = ThreadPoolExecutor(ANSWERING)
@@ -157,8 +171,8 @@ class Following:
 
     def acts(self, began: float) -> Iterator[Act]:
         """Yield the scheduled actions."""
-        for turn in range(int(self._seconds / SESSION_EVERY_S)):
-            yield began + turn * SESSION_EVERY_S, self._presenter.act
+        for turn in range(int(self._seconds / self._every_s)):
+            yield began + turn * self._every_s, self._presenter.act
         for number in range(self._members):
             yield began + number * self._seconds / self._members, partial(self._answer, number)
 

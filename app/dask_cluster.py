@@ -5,12 +5,14 @@ from __future__ import annotations
 import hashlib
 import logging
 import pickle
+import threading
 from collections.abc import Callable, Iterator
 from concurrent.futures import CancelledError, Executor, Future
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from functools import cache, partial
 from pathlib import Path
-from typing import Final, ParamSpec, TypeVar
+from time import monotonic
+from typing import Any, Final, ParamSpec, TypeVar
 
 import dask.config
 from distributed import Client, KilledWorker
@@ -20,7 +22,8 @@ import raft_core
 from raft_core.sim import world
 
 TIMEOUT_S: Final = 30.0
-"""The time to wait for the scheduler, and then for its first worker."""
+"""The time to wait for the scheduler, and for a worker whenever it has none."""
+POLL_S: Final = 1.0
 NOISY_LOGGERS: Final = ("distributed", "distributed.client", "tornado.application")
 """Loggers that print a traceback for errors that we report, and for tasks that finish while they are cancelled."""
 
@@ -39,6 +42,10 @@ class ClusterExecutor(Executor):
 
     def __init__(self, client: Client, requirement: Requirement | None) -> None:
         self.workers: int = sum(client.nthreads().values())
+        self.has_lost_workers = False
+        """Whether tasks were cancelled because no worker was left."""
+        self._client = client
+        self._pending: set[Future[Any]] = set()
         self._executor: Executor = client.get_executor(pure=False)
         self._expected = build(), pickle.dumps(requirement)
 
@@ -46,7 +53,23 @@ class ClusterExecutor(Executor):
         """Schedule a call on a worker."""
         # Dask would search the arguments for its own objects, and rebuild the containers and dataclasses among them.
         call = pickle.dumps(partial(fn, *args, **kwargs))
-        return self._executor.submit(_run, *self._expected, call)  # type: ignore[arg-type]
+        future: Future[T] = self._executor.submit(_run, *self._expected, call)  # type: ignore[arg-type]
+        self._pending.add(future)
+        future.add_done_callback(self._pending.discard)
+        return future
+
+    def watch_workers(self, is_stopped: threading.Event) -> None:
+        """Cancel the tasks when there has been no worker for `TIMEOUT_S`, because Dask would wait forever."""
+        seen_at = monotonic()
+        # Without the scheduler, Dask cancels the tasks itself.
+        with suppress(Exception):
+            while not is_stopped.wait(POLL_S):
+                if self._client.nthreads():
+                    seen_at = monotonic()
+                elif monotonic() - seen_at >= TIMEOUT_S:
+                    for future in self._pending.copy():
+                        self.has_lost_workers = True
+                        future.cancel()
 
 
 @contextmanager
@@ -58,17 +81,25 @@ def connect(address: str, requirement: Requirement | None = None) -> Iterator[Cl
             client = Client(address, timeout=TIMEOUT_S, set_as_default=False)
         except (OSError, TypeError, ValueError) as error:
             raise ClusterError(f"cannot reach a Dask scheduler at {address}: {error.__cause__ or error}") from None
+        executor, is_stopped = None, threading.Event()
         # Closing the client cancels its remaining tasks.
         try:
             _check_cluster(client, requirement)
-            yield ClusterExecutor(client, requirement)
+            executor = ClusterExecutor(client, requirement)
+            threading.Thread(target=executor.watch_workers, args=(is_stopped,), daemon=True).start()
+            yield executor
         except KilledWorker:
             raise ClusterError("one task ended several workers in a row; their logs say why") from None
         except Exception as error:
+            if isinstance(error, CancelledError) and executor is not None and executor.has_lost_workers:
+                raise ClusterError(
+                    f"all workers have gone, and none came back in {TIMEOUT_S:g} seconds; their logs say why"
+                ) from None
             if isinstance(error, CancelledError | CommClosedError) or client.status != "running":
                 raise ClusterError(f"lost the connection to the scheduler at {address}") from None
             raise
         finally:
+            is_stopped.set()
             client.close()
 
 

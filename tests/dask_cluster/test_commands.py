@@ -11,6 +11,7 @@ from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
+from distributed import LocalCluster
 
 from app import dask_cluster
 from app.cli import main
@@ -157,6 +158,33 @@ def test_each_task_checks_its_worker_again(cluster, tmp_path):
         (tmp_path / "mine.py").unlink()
         with pytest.raises(dask_cluster.ClusterError, match="a worker has no file"):
             executor.submit(max, 1, 2).result()
+
+
+@pytest.mark.parametrize("is_replaced", [False, True])
+def test_a_command_waits_only_a_while_for_a_worker_after_the_last_has_died(is_replaced, run, monkeypatch, tmp_path):
+    command = ["explore", "--schedules", "55", "--steps", "5"]
+    monkeypatch.setattr(dask_cluster, "POLL_S", 0.02)
+    local = {"host": "127.0.0.1", "dashboard_address": None, "local_directory": str(tmp_path)}
+    with LocalCluster(n_workers=1, threads_per_worker=1, processes=False, protocol="tcp", **local) as own:
+        submit = dask_cluster.ClusterExecutor.submit
+
+        def lose_worker(self, *call):
+            monkeypatch.setattr(dask_cluster.ClusterExecutor, "submit", submit)
+            if not is_replaced:
+                monkeypatch.setattr(dask_cluster, "TIMEOUT_S", 0.2)
+            own.scale(0)
+            wait_until(lambda: not own.workers and not own.scheduler.workers)
+            future = submit(self, *call)
+            own.scale(int(is_replaced))
+            return future
+
+        monkeypatch.setattr(dask_cluster.ClusterExecutor, "submit", lose_worker)
+        result = run(*command, "--cluster", own.scheduler_address)
+    if is_replaced:
+        assert result[:2] == run(*command, "--workers", "1")[:2]
+    else:
+        assert result[0] == 2
+        assert "--cluster: all workers have gone, and none came back in 0.2 seconds" in result[2]
 
 
 def test_an_unreachable_scheduler_is_bad_input(run, monkeypatch):

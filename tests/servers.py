@@ -67,6 +67,7 @@ class Postgres:
         self._programs = require("pg_ctl").parent
         self._folder = folder
         self.port = free_port()
+        self._spare = []
         # PostgreSQL refuses to run as root.
         self._user = "nobody" if os.geteuid() == 0 else None
         if self._user is not None:
@@ -98,6 +99,15 @@ class Postgres:
         with psycopg.connect(f"{url}/postgres", autocommit=True) as connection:
             connection.execute(f"CREATE DATABASE {name}")
         return f"{url}/{name}"
+
+    @contextmanager
+    def lend_database(self):
+        """Yield the URL of an empty database that is used again afterwards, because each new one takes 8 MB."""
+        url = self._spare.pop() if self._spare else self.create_database()
+        yield url
+        with psycopg.connect(url, autocommit=True) as connection:
+            connection.execute("DROP SCHEMA IF EXISTS orbital CASCADE")
+        self._spare.append(url)
 
     def _run(self, program, *arguments):
         command = [self._programs / program, "--pgdata=data", *arguments]

@@ -147,7 +147,7 @@ def test_a_trace_opens_in_the_lab_with_its_revision(serve, lessons) -> None:
     trace = recorded(served)
     change_goal(lessons)
     served, who = restart(served, serve, lessons, person(served))
-    room = served.context.rooms.find(who.ask("POST", "/api/rooms", {"trace": trace, "resume": True}, 201)["room"])
+    room = served.room(who.ask("POST", "/api/rooms", {"trace": trace, "resume": True}, 201)["room"])
     assert room.guide.goals(room.branch).points == 2
 
 

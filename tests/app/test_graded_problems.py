@@ -70,6 +70,7 @@ def test_problems_are_personal_and_cannot_be_rolled_again(serve, keys):
     assert str(key.seed) not in json.dumps([shown, reply, ada.show(CHALLENGE), ada.who.ask("GET", homework.path)])
 
 
+@pytest.mark.on_two_servers
 def test_only_the_first_answer_counts(serve, keys):
     homework = Homework(serve(), keys)
     ada = homework.student("Ada")

@@ -130,7 +130,7 @@ class Installations:
         folder = settings.data_dir
         has_data = folder in self._databases or (folder / JOURNAL).exists()
         if folder not in self._databases:
-            self._databases[folder] = self._postgres.create_database()
+            self._databases[folder] = self._stack.enter_context(self._postgres.lend_database())
             if has_data:
                 with closing(Database(self._databases[folder])) as database:
                     import_folder(folder, database)

@@ -32,15 +32,20 @@ def test_lists_and_moves_span_both_servers(serve):
     student = begin(served, far, "Ada Lovelace")
     work(enter(student, far))
     hand_in(student, far)
+    lecture = presenter(served).course
 
     for server in served.servers:
         through(admin, server)
         assert {each["title"] for each in admin.ask("GET", "/api/homework")} == {"Near", "Far"}
         assert [each["id"] for each in admin.ask("GET", "/api/courses")["courses"]] == [term.id]
+        assert [each["class"] for each in admin.ask("GET", "/api/classes")] == [lecture["class"]]
         assert {each["target"] for each in admin.ask("GET", f"{term.path}/movable")} == {
             near["homework"],
             far["homework"],
+            lecture["class"],
         }
+        assert admin.ask("POST", "/api/classes/look", {"code": lecture["code"]})["class"] == lecture["class"]
+        assert admin.ask("POST", "/api/homework/look", {"code": far["code"]})["title"] == "Far"
     assert student.refused("GET", "/api/homework") == (403, "instructor_only")
 
     admin.ask("POST", f"{term.path}/moves", {"kind": "homework", "target": far["homework"]}, 201)

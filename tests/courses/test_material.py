@@ -25,6 +25,7 @@ def assign(term, lesson, kind="homework"):
     return term.assign(kind, options={"lesson": lesson["id"]}, weights={"total": 10})
 
 
+@pytest.mark.on_two_servers
 def test_handed_in_work_keeps_its_revision_after_an_edit_and_a_restart(serve):
     term, content = Term.create(serve()), draft()
     content["title"] = content["steps"][0]["question"]["prompt"] = "=1+1 <script>x</script>"

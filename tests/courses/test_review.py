@@ -25,6 +25,7 @@ def test_staff_replay_what_was_handed_in(serve):
     assert ben.refused("GET", f"{path}/runs/1") == (403, "staff_only")
 
 
+@pytest.mark.on_two_servers
 def test_staff_see_the_answers_of_an_open_quiz_but_no_unanswered_problem(serve, monkeypatch):
     keys, term = spy_on_keys(monkeypatch), Term.create(serve())
     quiz = assign(term, "quiz", {"exercises": [{**WHO_CAN_WIN, "count": 3}]})

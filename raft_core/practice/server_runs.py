@@ -25,7 +25,7 @@ MAX_TERM: Final = 9
 MAX_ENTRIES: Final = 6
 
 _TURNS: Final = (5, 6, 7)
-_SIZES: Final = ((3, 5, 5, 5), (3, 3, 5), (3, 5, 5))
+_SIZES: Final = ((3, 5, 5, 5), (3, 3, 5), (3, 5, 5, 5, 5))
 _DIVERGENT_PERCENT: Final = (55, 30, 0)
 _RESTART_TURNS: Final = ((None,), (2, 3, 4, 5, 6, 6), (7, None, None))
 """For each level, the turns from which the player may crash. One of them is drawn."""
@@ -176,7 +176,9 @@ class _Run:
             self._deliver([(other, self.player) for other in self.others])
             self._write()
             self._repair()
-        elif len(self.others) > 2 and stage != "outvoted" and self.random.happens(70):
+            if LOWERS_MATCH_INDEX in self.wanted:
+                self._reorder_acknowledgements()
+        elif len(self.others) > 2 and stage != "outvoted" and self.random.happens(95):
             # A head start leaves turns for leading.
             self._talk()
             link = f"{server_name(self.random.pick(self.others))}>{self.name} RequestVoteReply"
@@ -191,6 +193,18 @@ class _Run:
                 replies = [flight.message for flight in self.run.world.flights_on(other, self.player)]
                 if replies and isinstance(replies[0], AppendEntriesReply) and not replies[0].success:
                     self.run.deliver(other, self.player)
+
+    def _reorder_acknowledgements(self) -> None:
+        """Deliver a follower's last acknowledgement before an earlier one, which rarely happens by chance."""
+        follower = self.random.pick(self.others)
+        # A leader sends one request at a time until a follower has accepted one.
+        self._deliver([(self.player, follower), (follower, self.player)])
+        self._heartbeat()
+        self._write()
+        self._deliver([(self.player, follower)])
+        replies = self.run.world.flights_on(follower, self.player)
+        if replies and self._overtakes(replies[-1].message):
+            self.run.do(f"deliver {server_name(follower)}>{self.name} AppendEntriesReply newest")
 
     def _find_offer(self) -> _Offer | None:
         """Run the other servers until an input is instructive enough, and return the best one."""
@@ -399,4 +413,7 @@ def _character(before: ServerState, cause: Input, outcome: Outcome) -> tuple[obj
         return (cause,)
     changed = [name for name, value in vars(before).items() if value != getattr(outcome.state, name)]
     decisions = [value for value in outcome.message.fields.values() if isinstance(value, bool)]
+    if isinstance(cause, AppendEntriesReply) and before.role == "leader" and cause.term == before.current_term:
+        # A refusal and a late acknowledgement both change nothing, and an entry of an earlier term commits nothing.
+        decisions += [cause.success, cause.success and before.log[cause.match_index - 1] == cause.term]
     return (cause.type_name, cause.term < before.current_term, *changed, *decisions)

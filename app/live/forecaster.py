@@ -90,7 +90,10 @@ class Forecaster:
         def matters(view: View, step: Step) -> bool:
             if step.position >= last_position or (holds is not None and holds(view)):
                 return True
-            return lesson is not None and bool(lesson.observe(view, step.position, step.time_us, step))
+            if lesson is None:
+                return False
+            changes = lesson.observe(view, step.position, step.time_us, step)
+            return bool(changes or changes.asked_again)
 
         forecast = room.broadcast.forecast = Forecast(room.session, room.broadcast.active, speed, matters, end_us)
         _extend(forecast, room.branch.now_us)

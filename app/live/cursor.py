@@ -105,7 +105,7 @@ class Cursor:
 
     def resume(self, stream: Stream, position: int) -> None:
         """Queue the steps after `position`. The viewer already has the earlier ones."""
-        if stream is self._stream:
+        if stream is self._broadcast.active:
             self._leave_forecast()
         # A request for another branch, as in the comparison view, must not drop frames of the active one.
         backlog = self._backlog if stream is self._broadcast.active else self._side_backlog

@@ -53,7 +53,6 @@ async def explore(
             says = Errors.own_rooms_limit(MAX_PRIVATE_ROOMS)
             raise RequestError("rooms_limit", says, legal=Legal.room_of_yours(), status=409)
         source = await session.room()
-        source.clock.confirm_forecast()
         here = source.broadcast.stream(branch).branch if branch is not None else source.branch
         if position is not None:
             check_position(here, position)

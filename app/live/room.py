@@ -191,6 +191,8 @@ class Room:
     def leave(self, viewer: Viewer) -> None:
         """Remove a viewer."""
         if viewer in self.viewers:
+            # A room without viewers may be unloaded before its next tick.
+            self.clock.confirm_forecast()
             self.viewers.remove(viewer)
             self.metrics.viewers.dec()
             self.seen_at = monotonic()

@@ -221,7 +221,6 @@ async def _parse_body(request: Request) -> OpenRoomRequest:
 
 def _branch(context: Context, room_id: str, key: str, branch: str | None) -> tuple[Room, Branch]:
     room, _ = context.rooms.admit(room_id, key)
-    room.clock.confirm_forecast()
     stream = room.broadcast.stream(branch) if branch is not None else room.broadcast.active
     return room, stream.branch
 

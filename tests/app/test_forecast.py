@@ -15,6 +15,7 @@ from app.journal import MemoryJournal
 from app.live.forecaster import FORECAST_AFTER_S, FORECAST_S, MARGIN_S
 from app.live.opening import OpenRoomRequest, open_room
 from app.live.playback_clock import Moment
+from app.live.room import Room
 from app.live.stream import Frame, Stream
 from app.monitoring.metrics import Metrics
 from app.wire.server import SERVER_UNION
@@ -24,6 +25,7 @@ from tests.app.persistence import again, image, rooms_of, store_of
 from tests.app.waiting import VirtualTimeLoop
 from tests.app.watching import ask, do, room_of
 from tests.course import course
+from tests.lessons.samples import SCENARIO, replaced, scenario_of
 
 CLUSTER = "cluster S1 S2 S3 S4 S5 seed=7 timing=classroom"
 FORECASTING_S = FORECAST_AFTER_S + 1
@@ -204,6 +206,25 @@ def test_a_viewer_who_joins_during_a_forecast_starts_at_the_present(run, make_se
     run(story())
 
 
+def test_a_slow_viewer_misses_no_step_if_it_resumes_a_branch_that_has_just_become_active(run, make_settings):
+    async def story():
+        browser = Browser(room_of(make_settings(), CLUSTER))
+        room = browser.room
+        other = (await browser.ask(type="fork", request=1, branch="main", position=0))["branch"]
+        await browser.ask(type="select_branch", branch="main")
+        await browser.play(10)
+        slow = Browser(room, "watch")
+        await asyncio.sleep(0.01)
+        slow.delay_s = 3
+        await asyncio.sleep(FORECAST_S)
+        await browser.ask(type="select_branch", branch=other)
+        await slow.ask(type="resume", branch=other, position=0)
+        await browser.do("run 5s")
+        await slow.finish()
+
+    run(story())
+
+
 def test_a_step_that_the_browser_has_played_can_be_explained(run, make_settings):
     async def story():
         browser = Browser(room_of(make_settings(), CLUSTER))
@@ -232,6 +253,25 @@ def test_a_forecast_ends_before_a_violation(run, make_settings):
         assert browser.forecast_steps()[-1]["position"] == room.branch.last_position - 1
         await browser.finish()
         assert browser.steps["main", room.branch.last_position]["delta"]["violations"]
+
+    run(story())
+
+
+def test_a_forecast_ends_before_a_question_is_asked_again_on_another_branch(run, make_settings, tmp_path):
+    async def story():
+        scenario = scenario_of(tmp_path, replaced(SCENARIO, "ask: start", "ask: max_term > 0"), CLUSTER + "\n")
+        room = Room(parse(CLUSTER).scenario, make_settings(), Metrics(), lesson=(course().lessons[0], scenario))
+        browser = Browser(room)
+        await browser.play(10)
+        asked_us = room.branch.now_us
+        await browser.ask(type="answer", request=1, question="what", choice="stands")
+        await browser.ask(type="fork", request=2, branch="main", position=0)
+        # The question is due after ten seconds, between two ticks.
+        await browser.play(1, speed=asked_us / 10_000_000)
+        browser.frames.clear()
+        await asyncio.sleep(9.1)
+        assert browser.of_type("forecast")
+        assert [frame["state"] for frame in browser.of_type("question")] == ["locked"]
 
     run(story())
 
@@ -315,6 +355,34 @@ def test_a_shutdown_keeps_what_browsers_have_played(run, make_settings):
         restored = await again(room, settings, journal)
         assert abs(restored.branch.now_us - 10_700_000) < 1_000
         assert browser.steps["main", restored.branch.last_position]
+
+    run(story())
+
+
+def test_a_room_that_is_unloaded_keeps_what_its_last_viewer_has_played(run, make_settings):
+    async def story():
+        settings, journal = make_settings(), MemoryJournal()
+        room, rooms = room_of(settings, CLUSTER), rooms_of(store_of(settings, journal))
+        await rooms.keep(room)
+        browser = Browser(room)
+        await browser.play(10.7)
+        room.leave(browser.viewer)
+        rooms.close(room, "evicted", "The server is full.")
+        assert abs((await again(room, settings, journal)).branch.now_us - 10_700_000) < 1_000
+
+    run(story())
+
+
+def test_a_room_that_is_fetched_for_a_hand_in_or_an_export_has_the_steps_on_the_screen(run, make_settings):
+    async def story():
+        room, rooms = room_of(make_settings(), CLUSTER), rooms_of(store_of(make_settings()))
+        await rooms.keep(room)
+        browser = Browser(room)
+        await browser.play(10.7)
+        await rooms.wake(room.id, room.control)
+        assert abs(room.branch.now_us - 10_700_000) < 1_000
+        await asyncio.sleep(0.01)
+        assert not browser.of_type("forecast_end")
 
     run(story())
 

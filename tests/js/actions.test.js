@@ -405,3 +405,12 @@ Deno.test("the end of a forecast leaves a viewer in the past where they are", ()
   receive({ type: "forecast_end", branch: "main", position: 7, time_us: steps[6].time_us });
   assert.deepEqual([playhead.position, playhead.live], [4, false]);
 });
+
+Deno.test("the end of a forecast takes back time that passed without a step", () => {
+  const { lab: { store, playhead }, receive, steps } = openTestLab();
+  const { position, time_us } = steps[steps.length - 1];
+  receive({ type: "steps", branch: "main", steps: [], time_us: time_us + 1_500_000 });
+  playhead.toEdge();
+  receive({ type: "forecast_end", branch: "main", position, time_us: time_us + 100_000 });
+  assert.deepEqual([store.edge("main"), playhead.time_us], [{ position, time_us: time_us + 100_000 }, time_us + 100_000]);
+});

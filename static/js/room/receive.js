@@ -94,14 +94,16 @@ function steps(lab, frame) {
 }
 
 /**
- * Take back steps that were played from a forecast and did not come true. There are some only if this frame was delayed.
+ * Take back the steps and the time that were played from a forecast and did not come true. There are some only if this frame was delayed.
  * @param {Lab} lab @param {Extract<ServerFrame, {type: "forecast_end"}>} frame
  */
 function endForecast({ store, playhead, uiState }, { branch, position, time_us }) {
-  if (store.edge(branch).position <= position) return;
+  const edge = store.edge(branch);
+  if (edge.position <= position && edge.time_us <= time_us) return;
   store.truncate(branch, position, time_us);
   uiState.seen = Math.min(uiState.seen, position);
-  if (playhead.branch === branch && Math.max(playhead.position, playhead.target) > position) playhead.toEdge();
+  const isBeyond = Math.max(playhead.position, playhead.target) > position || playhead.time_us > time_us;
+  if (playhead.branch === branch && isBeyond) playhead.toEdge();
 }
 
 /** @param {Lab} lab @param {Extract<ServerFrame, {type: "branches"}>} frame */

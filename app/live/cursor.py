@@ -32,7 +32,7 @@ class _FrameRange:
     end: int
 
 
-class _Sent(NamedTuple):
+class _SentForecast(NamedTuple):
     """The part of a forecast that a viewer has received."""
 
     forecast: Forecast
@@ -49,7 +49,7 @@ class Cursor:
 
     def __init__(self, broadcast: Broadcast, lag_frames: int, *, reads_forecasts: bool = False) -> None:
         self.reads_forecasts = reads_forecasts
-        self._ahead: _Sent | None = None
+        self._sent_forecast: _SentForecast | None = None
         self._forecast_end: str | None = None
         self._broadcast = broadcast
         self._lag_frames = lag_frames
@@ -65,7 +65,7 @@ class Cursor:
 
     def next(self) -> Outgoing | None:
         """Return the next frame to send, or None if the viewer is up to date."""
-        if self._ahead is not None and not _continues(self._ahead):
+        if self._sent_forecast is not None and not _continues(self._sent_forecast):
             self._leave_forecast()
         if self._forecast_end is not None:
             return self.end_forecast()
@@ -92,7 +92,7 @@ class Cursor:
 
     def _leave_forecast(self) -> None:
         """Go back to the stream, after the last step of the forecast that is both sent and confirmed."""
-        sent, self._ahead = self._ahead, None
+        sent, self._sent_forecast = self._sent_forecast, None
         if sent is not None and self._stream is not None:
             position, time_us = sent.forecast.confirmed
             position, self._sent_us = min(position, sent.position), min(time_us, sent.until_us)
@@ -100,7 +100,7 @@ class Cursor:
             self._index = self._stream.index_after(position)
 
     def _from_forecast(self, forecast: Forecast, after: int) -> Outgoing:
-        self._ahead = _Sent(forecast, forecast.version, forecast.last_position, forecast.until_us)
+        self._sent_forecast = _SentForecast(forecast, forecast.version, forecast.last_position, forecast.until_us)
         return Outgoing(forecast.frame(after))
 
     def resume(self, stream: Stream, position: int) -> None:
@@ -187,7 +187,7 @@ class Cursor:
         stream = self._stream
         if stream is None:
             return None
-        if (sent := self._ahead) is not None:
+        if (sent := self._sent_forecast) is not None:
             return self._from_forecast(sent.forecast, sent.position) if sent.version != sent.forecast.version else None
         behind = len(stream.frames) - self._index
         if behind > self._lag_frames and not self._is_catching_up:
@@ -218,7 +218,7 @@ class Cursor:
         return Outgoing(notice.text)
 
 
-def _continues(sent: _Sent) -> bool:
+def _continues(sent: _SentForecast) -> bool:
     """Return whether a forecast is still valid, and its viewer has not fallen behind the confirmed steps."""
     return sent.forecast.ended_at is None and sent.forecast.confirmed[0] <= sent.position
 

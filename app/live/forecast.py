@@ -29,11 +29,11 @@ MAX_STEPS: Final = 200
 SLICE_S: Final = 0.004
 """The time that one call of `extend` may compute."""
 
-Matters = Callable[[View, Step], bool]
-"""A function that receives each step in order, and returns whether viewers must not get it before its time."""
+StopCondition = Callable[[View, Step], bool]
+"""A function that receives each step in order, and returns whether the forecast must end before it."""
 
 
-class Expected(NamedTuple):
+class ForecastStep(NamedTuple):
     """An unconfirmed step, the world after it, and the step's encoded form."""
 
     step: Step
@@ -44,19 +44,19 @@ class Expected(NamedTuple):
 class Forecast:
     """The future of a branch, which is known up to the simulated time `until_us`.
 
-    It ends before a step that `matters`, has a finding, or is a scheduled intervention. `is_complete` is then true, and
-    the room takes that step in the usual way. `version` increases whenever viewers should get a new frame.
+    It ends before a step that satisfies `stop`, has a finding, or is a scheduled intervention. `is_complete` is then
+    true, and the room takes that step in the usual way. `version` increases whenever viewers should get a new frame.
     """
 
-    def __init__(self, session: Session, stream: Stream, speed: float, matters: Matters, end_us: int | None) -> None:
+    def __init__(self, session: Session, stream: Stream, speed: float, stop: StopCondition, end_us: int | None) -> None:
         """Start at the end of the stream's branch. The forecast ends before `end_us`, if that is given."""
         self._session = session
         self._stream = stream
         self._branch = branch = stream.branch
-        self._matters = matters
+        self._stop = stop
         self._world = session.world(branch)
         self._checks = session.checks(branch).copy()
-        self._expected: deque[Expected] = deque()
+        self._steps: deque[ForecastStep] = deque()
         ends_us = [end_us, *(planned.time_us for planned in session.planned(branch))]
         self._end_us = min((time_us for time_us in ends_us if time_us is not None), default=None)
         self._frame: tuple[tuple[int, int, int], str] | None = None
@@ -74,7 +74,7 @@ class Forecast:
 
     @property
     def confirmed(self) -> tuple[int, int]:
-        """The position and time up to which the forecast has come true."""
+        """The position and time up to which the room has confirmed the forecast."""
         return self.ended_at or (self._branch.last_position, self._branch.now_us)
 
     def extend(self, until_us: int) -> None:
@@ -91,42 +91,42 @@ class Forecast:
             if self._end_us is not None and known_us >= self._end_us - 1:
                 known_us, self.is_complete = self._end_us - 1, True
                 break
-            if known_us >= until_us or len(self._expected) >= MAX_STEPS or monotonic() > deadline:
+            if known_us >= until_us or len(self._steps) >= MAX_STEPS or monotonic() > deadline:
                 break
-            if not self._expect(world):
+            if not self._add_step(world):
                 self.is_complete = True
                 break
         self.until_us = max(self.until_us, known_us)
 
-    def _expect(self, world: World) -> bool:
+    def _add_step(self, world: World) -> bool:
         """Take the next step in `world`, and add it to the forecast. Return False if it cannot be sent early."""
         checks = self._checks
         verdict = checks.linearizable
         try:
             step = happen(world)
-            if checks.fold(world, step) or checks.linearizable != verdict or self._matters(View(world, checks), step):
+            if checks.fold(world, step) or checks.linearizable != verdict or self._stop(View(world, checks), step):
                 return False
             reading = checks.meter.latest if checks.meter is not None else None
             is_read = reading is not None and reading.position == step.position
             encoded = self._stream.encode_step(self._world, world, step, reading if is_read else None)
         except Exception:  # noqa: BLE001 - the room reports the error if it reaches this step
             return False
-        self._expected.append(Expected(step, world, encoded))
+        self._steps.append(ForecastStep(step, world, encoded))
         self._world = world
         return True
 
-    def confirm(self, until_us: int) -> Iterator[Expected]:
+    def confirm(self, until_us: int) -> Iterator[ForecastStep]:
         """Append the steps that are due by `until_us` to the branch, and yield them."""
-        expected = self._expected
-        while expected and expected[0].step.time_us <= until_us:
-            first = expected.popleft()
+        steps = self._steps
+        while steps and steps[0].step.time_us <= until_us:
+            first = steps.popleft()
             self._session.append(self._branch, first.world, first.step)
             yield first
 
     def discard(self) -> None:
         """Discard the unconfirmed steps."""
         self.ended_at, self.is_complete = self.confirmed, True
-        self._expected.clear()
+        self._steps.clear()
 
     def frame(self, after: int) -> str:
         """Return a frame with the steps after a position, which must not be before the confirmed one."""
@@ -140,7 +140,7 @@ class Forecast:
                 "time_us": time_us,
                 "speed": self.speed,
                 "until_us": self.until_us,
-                "steps": [expected.encoded for expected in islice(self._expected, after - position, None)],
+                "steps": [each.encoded for each in islice(self._steps, after - position, None)],
             }
             self._frame = key, orjson.dumps(frame).decode()
         return self._frame[1]

@@ -85,25 +85,25 @@ class Forecaster:
         room = self._room
         last_position = room.branch.last_position + room.steps_left
         progress = room.guide.progress(room.branch) if room.guide is not None else None
-        lesson = progress.copy() if progress is not None and not progress.is_over else None
+        progress = progress.copy() if progress is not None and not progress.is_over else None
 
-        def matters(view: View, step: Step) -> bool:
+        def stop(view: View, step: Step) -> bool:
             if step.position >= last_position or (holds is not None and holds(view)):
                 return True
-            if lesson is None:
+            if progress is None:
                 return False
-            changes = lesson.observe(view, step.position, step.time_us, step)
+            changes = progress.observe(view, step.position, step.time_us, step)
             return bool(changes or changes.asked_again)
 
-        forecast = room.broadcast.forecast = Forecast(room.session, room.broadcast.active, speed, matters, end_us)
+        forecast = room.broadcast.forecast = Forecast(room.session, room.broadcast.active, speed, stop, end_us)
         _extend(forecast, room.branch.now_us)
 
     def confirm(self, now_us: int) -> None:
         """Take the forecast's steps that are due."""
         room = self._room
         if room.broadcast.forecast is not None:
-            for expected in room.broadcast.forecast.confirm(now_us):
-                room.take(expected.step, expected.encoded)
+            for confirmed in room.broadcast.forecast.confirm(now_us):
+                room.take(confirmed.step, confirmed.encoded)
 
     def advance(self, now_us: int) -> None:
         """Confirm and extend the forecast, or end it if it cannot reach the present."""

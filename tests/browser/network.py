@@ -13,10 +13,10 @@ class Network:
     `seen` has every frame that the server sent.
     """
 
-    def __init__(self, page: Page) -> None:
+    def __init__(self, page: Page, url: str = "**/ws/rooms/**") -> None:
         self.held: list[str | bytes] | None = None
         self.seen: list[str | bytes] = []
-        page.route_web_socket("**/ws/rooms/**", self._connect)
+        page.route_web_socket(url, self._connect)
 
     def _connect(self, socket: WebSocketRoute) -> None:
         self.socket = socket

@@ -8,6 +8,7 @@ import subprocess
 import sys
 from pathlib import Path
 from typing import Any
+from urllib.parse import urljoin
 
 import pytest
 from playwright.sync_api import Page, expect
@@ -29,6 +30,7 @@ from tests.browser.classes import (
 )
 from tests.browser.conftest import LIMIT_S, NewContext, Restarted, Server, Watch
 from tests.browser.lab import DROPPED, Lab, verify
+from tests.browser.network import Network
 
 
 def grades_of(traces: Path, data: Path) -> list[dict[str, Any]]:
@@ -338,3 +340,17 @@ def test_a_class_is_joined_locked_and_ended(page: Page, new_context: NewContext,
     lab.goto(page.url.replace("/class#", "/lab?class="))
     lab.get_by_role("button", name="Dashboard").click()
     expect(lab.get_by_role("link", name="Gradebook")).to_be_visible()
+
+
+def test_a_late_echo_does_not_replace_the_presenters_newest_view(page: Page, server: Server) -> None:
+    open_class(page, server)
+    network = Network(page, "**/ws/classes/**")
+    lab = Lab(page).open(urljoin(page.url, page.get_by_role("link", name="Open the lab").get_attribute("href")))
+    network.wait_for(page, '"type":"class"', frames=network.seen)
+    network.hold()
+    page.keyboard.press("1")
+    network.wait_for(page, "server:S1")
+    page.keyboard.press("2")
+    lab.next_frame()
+    network.release()
+    network.wait_for(page, "server:S2", frames=network.seen)

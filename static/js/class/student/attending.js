@@ -49,6 +49,8 @@ export class Attending {
   /** Whether the user has acted since another member's view was last applied. */
   #hasActed = false;
   #sentView = "";
+  /** The view to send next. `known.view` may be the server's echo of an earlier one. @type {Looked|null} */
+  #newestView = null;
   /** @type {ReturnType<typeof setTimeout>|undefined} */
   #sendTimer;
   /** Whether the first keyframe has arrived. */
@@ -278,9 +280,10 @@ export class Attending {
     if (look === this.#sentView) return;
     this.#sentView = look;
     this.known = { ...this.known, view: looked };
+    this.#newestView = looked;
     this.#sendTimer ??= setTimeout(() => {
       this.#sendTimer = undefined;
-      if (this.#leads && this.known.view) this.line.show(this.known.view, this.seat.room);
+      if (this.#leads && this.#newestView) this.line.show(this.#newestView, this.seat.room);
     }, LOOK_EVERY_MS);
   }
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import functools
 import os
 import subprocess
+from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import ExitStack
 from dataclasses import dataclass, field
@@ -245,24 +246,26 @@ class Profile:
 
 
 @pytest.fixture(scope="package")
-def profiles(browser: Browser) -> dict[str, Profile]:
+def profiles(browser: Browser) -> dict[str, list[Profile]]:
     """Return the idle profiles, keyed by their options."""
     assert browser.is_connected()
-    return {}
+    return defaultdict(list)
 
 
 NewContext = Callable[..., BrowserContext]
 
 
 @pytest.fixture
-def new_context(browser: Browser, server: Server, profiles: dict[str, Profile], watch: Watch) -> Iterator[NewContext]:
+def new_context(
+    browser: Browser, server: Server, profiles: dict[str, list[Profile]], watch: Watch
+) -> Iterator[NewContext]:
     """Provide a factory for clean browser contexts, whose pages close after the test."""
     lent: list[tuple[str, Profile]] = []
 
     def make(width: int = 1440, height: int = 900, **options: Any) -> BrowserContext:
         options = {"viewport": {"width": width, "height": height}, "reduced_motion": "reduce", **options}
         kind = repr(sorted(options.items()))
-        profile = profiles.pop(kind, None) or Profile(browser, f"{server.url}/healthz", options)
+        profile = profiles[kind].pop() if profiles[kind] else Profile(browser, f"{server.url}/healthz", options)
         profile.context.on("page", watch.look_at)
         lent.append((kind, profile))
         return profile.context
@@ -270,11 +273,8 @@ def new_context(browser: Browser, server: Server, profiles: dict[str, Profile], 
     yield make
     for kind, profile in lent:
         profile.context.remove_listener("page", watch.look_at)
-        if kind in profiles:
-            profile.context.close()
-        else:
-            profile.forget(watch.ports)
-            profiles[kind] = profile
+        profile.forget(watch.ports)
+        profiles[kind].append(profile)
 
 
 @pytest.fixture

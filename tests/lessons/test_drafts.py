@@ -1,7 +1,10 @@
 """The editor's drafts: recording, problems, the files that are written, and archives."""
 
+import gc
 import io
+import time
 import zipfile
+from contextlib import suppress
 
 import pytest
 
@@ -167,6 +170,31 @@ def test_a_bad_archive_is_refused(content, says):
     assert says in reason
 
 
+@pytest.fixture
+def no_garbage_collection():
+    """Keep the time limit from interrupting a finalizer of earlier tests' garbage, which pytest would report."""
+    gc.disable()
+    yield
+    gc.enable()
+
+
+@pytest.mark.usefixtures("no_garbage_collection")
+def test_a_job_is_stopped_even_if_the_first_interruption_is_lost(monkeypatch):
+    def spin():
+        until = time.process_time() + 10
+        while time.process_time() < until:
+            pass
+
+    def job():
+        with suppress(BaseException):
+            spin()
+        spin()
+
+    monkeypatch.setattr(jobs, "MAX_PROCESSOR_S", 0.1)
+    assert "too long to simulate" in jobs.run_job(job)[1]
+
+
+@pytest.mark.usefixtures("no_garbage_collection")
 def test_an_endless_solution_is_stopped(monkeypatch):
     folder = archive.unpack(jobs.download(Draft.model_validate(draft()))[1])
     files = folder.files | {"01-scenario/solution.raft": "step 1000000\n" * 100}

@@ -1,0 +1,35 @@
+"""The order in which parallel workers get the tests."""
+
+from dataclasses import dataclass
+
+import pytest
+
+from tests.scheduling import arrange
+
+
+@dataclass(frozen=True)
+class Item:
+    path: str
+    number: int
+    marker: str
+
+    def get_closest_marker(self, name):
+        return name == self.marker or None
+
+
+def suite(**counts):
+    return [Item(f"test_{kind}.py", number, kind) for kind, count in counts.items() for number in range(count)]
+
+
+@pytest.mark.parametrize("workers", [1, 2, 3, 4, 8])
+@pytest.mark.parametrize("counts", [(0, 0, 0), (9, 0, 0), (0, 9, 0), (0, 0, 9), (5, 30, 2), (3, 7, 41)])
+def test_every_test_runs_once(workers, counts):
+    items = suite(**dict(zip(("browser", "slow", "fast"), counts, strict=True)))
+    ordered = arrange(items, workers)
+    assert len(ordered) == len(items)
+    assert set(ordered) == set(items)
+
+
+def test_workers_begin_with_browser_or_slow_tests_and_end_with_fast_ones():
+    kinds = "".join(item.marker[0] for item in arrange(suite(fast=10, browser=4, slow=6), 4))
+    assert [kinds[at : at + 5] for at in range(0, 20, 5)] == ["bbfff", "bbfff", "sssff", "sssff"]

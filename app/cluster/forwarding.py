@@ -29,7 +29,7 @@ from app.security import Signer
 HEADER: Final = b"orbital-peer"
 PURPOSE: Final = b"orbital peer\n"
 VALID_S: Final = 300
-"""How long a signed header is accepted. The servers' clocks may differ by almost as much."""
+"""The time for which a signed header is accepted. The servers' clocks may differ by almost as much."""
 CONNECT_S: Final = 2.0
 MISDIRECTED: Final = 421
 """The status with which a server refuses a request for a lease that it does not hold."""

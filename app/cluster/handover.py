@@ -15,6 +15,7 @@ from app.cluster.journal import PostgresJournal
 from app.cluster.leases import Leases
 from app.cluster.resources import CLASS, COURSE, HOMEWORK, ROOM, ids_of
 from app.context import Context
+from app.journal import JournalError
 from app.live.room import Room
 from app.monitoring.logging_json import LOGGER
 from app.texts import Errors
@@ -63,7 +64,10 @@ class Handovers:
         """
         async with self._lock:
             try:
-                names = await self._drain(name, only_if_quiet=only_if_quiet)
+                names: list[str] = []
+                # Until the tree is unloaded, a failure leaves it as it was.
+                with contextlib.suppress(JournalError):
+                    names = await self._drain(name, only_if_quiet=only_if_quiet)
                 if not names:
                     return False
                 unload(self._context, names)

@@ -167,6 +167,9 @@ class Member:
             self._is_resigning = self._is_stopping = True
             watching.cancel()
             await asyncio.gather(applications, watching, return_exceptions=True)
+            # The next start replaces the folder's files with those of the database.
+            with contextlib.suppress(OSError):
+                await self.synchronize_files()
             self._database.close()
 
     def _check_lease(self) -> None:

@@ -1,4 +1,4 @@
-"""Which resource a request is about. Nothing here grants access: the resource's holder checks the request in full."""
+"""Finding the resource of a request. Nothing here grants access: the resource's holder checks the request in full."""
 
 from __future__ import annotations
 

@@ -1,14 +1,16 @@
 """Leases move to a server with less load, without losing work or interrupting a lecture."""
 
-from contextlib import closing
+from contextlib import closing, suppress
 
 import pytest
 
 from app.cluster import balancing
 from app.cluster.balancing import QUIET_S, balance, trees_to_take
 from app.cluster.database import Database
+from app.cluster.forwarding import NotHandledError
 from app.cluster.leases import TreeLoad
 from app.errors import RequestError
+from app.journal import JournalUnreachableError
 from tests.app.classmates import act, ask_class, instructor, presenter, student, vote
 from tests.app.homework import enter, set_homework
 from tests.app.waiting import wait_until
@@ -171,3 +173,23 @@ def test_moving_homework_into_a_course_does_not_interrupt_another_lecture(served
     admin.ask("POST", f"{term.path}/moves", {"kind": "homework", "target": homework["homework"]}, 201)
     assert [len(context.homework.all) for context in served.contexts] == [1, 0]
     assert vote(line, "stands")["type"] == "accepted"
+
+
+@pytest.mark.slow
+@pytest.mark.two_servers
+@pytest.mark.parametrize(("failing", "keeps_leases"), [("tree", True), ("transfer", False)])
+def test_database_failure_ends_all_leases_only_if_the_transfer_is_in_doubt(failing, keeps_leases, served, monkeypatch):
+    first, second = served.servers
+    admin = through(instructor(served), first)
+    terms = [Term.create(served, admin) for _ in range(2)]
+    member, before = first.server.member, first.server.member.me
+
+    def fail(*_):
+        raise JournalUnreachableError("The connection broke.")
+
+    monkeypatch.setattr(member.leases, failing, fail)
+    pass_time(served)
+    with suppress(NotHandledError):
+        assert not take_one(second)
+    assert [term.owner.ask("GET", term.path)["id"] for term in terms] == [term.id for term in terms]
+    assert (member.me == before) == keeps_leases

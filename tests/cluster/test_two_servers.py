@@ -4,6 +4,7 @@
 `on_two_servers` run in both ways by default.
 """
 
+import asyncio
 import time
 
 import httpx
@@ -116,3 +117,11 @@ def test_checkpoint_is_deleted_after_another_server_deletes_its_room(serve):
     forget_room(second, deleted)
     first.server.member.delete_stale_checkpoints()
     assert [files.read(room) is not None for room in (kept, deleted)] == [True, False]
+
+
+def test_registration_that_is_written_just_before_a_shutdown_is_kept(serve, monkeypatch):
+    monkeypatch.setattr("app.cluster.member.Member._watch", lambda _: asyncio.sleep(0))
+    served = serve()
+    served.context.lti.platforms.path.write_text("# changed")
+    served.stop()
+    assert (served.data_folder() / "lti-platforms.toml").read_text() == "# changed"

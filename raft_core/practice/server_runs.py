@@ -11,7 +11,7 @@ from typing import Final
 
 from raft_core.explore.seeded_random import SeededRandom
 from raft_core.ids import ServerId, server_name
-from raft_core.messages import AppendEntries, AppendEntriesReply, RequestVote, RequestVoteReply
+from raft_core.messages import AppendEntries, AppendEntriesReply, Message, RequestVote, RequestVoteReply
 from raft_core.node import Node
 from raft_core.practice.histories import History, Logs, Terms, electable, log_end, random_histories, replay
 from raft_core.practice.misconceptions.durability import KEEPS_VOLATILE_STATE
@@ -262,7 +262,7 @@ class _Run:
             score += _WANTED
         return score + 5 * (right.state != before) + 2 * (right.state.commit_index > before.commit_index)
 
-    def _overtakes(self, cause: Input) -> bool:
+    def _overtakes(self, cause: Input | Message) -> bool:
         """Return whether an input is an acknowledgement that leaves one of fewer entries in flight."""
         if not isinstance(cause, AppendEntriesReply):
             return False

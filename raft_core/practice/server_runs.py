@@ -262,7 +262,7 @@ class _Run:
             score += _WANTED
         return score + 5 * (right.state != before) + 2 * (right.state.commit_index > before.commit_index)
 
-    def _overtakes(self, cause: Input | Message) -> bool:
+    def _overtakes(self, cause: Message | LocalEvent) -> bool:
         """Return whether an input is an acknowledgement that leaves one of fewer entries in flight."""
         if not isinstance(cause, AppendEntriesReply):
             return False

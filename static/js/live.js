@@ -4,6 +4,7 @@
 /** @import { Seat } from "./room/session.js" */
 
 import { listenToDrops, pickFile } from "./input/files.js";
+import { pauseWhileHidden } from "./room/hidden_tab.js";
 import { createProgressSaver } from "./room/save_progress.js";
 import { landmark, openLab } from "./main.js";
 import { warnIfAssigned } from "./room/assigned.js";
@@ -79,6 +80,7 @@ async function start() {
     demonstration?.begin(lab);
     attending?.begin(lab);
     listenToDrops(lab.send);
+    pauseWhileHidden(lab);
     // A class URL contains no room ID.
     if (!attending) reloadOnRoomChange(seat);
     if (!attending) warnIfAssigned(lab);

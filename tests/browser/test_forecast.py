@@ -1,4 +1,4 @@
-"""The lab plays a forecast like any other steps, and always ends up with the room's real run."""
+"""What saves the server work is invisible: the lab plays forecasts like other steps, and resumes a hidden run."""
 
 from __future__ import annotations
 
@@ -91,3 +91,20 @@ def test_a_connection_lost_during_a_forecast_resumes(forecasting: tuple[Lab, Net
     expect(lab.page.locator(".session")).not_to_have_attribute("data-state", "lost")
     lab.expect_time_to_pass(2)
     expect_same_after_reload(lab)
+
+
+def test_a_run_in_a_hidden_tab_pauses_and_continues(page: Page, server: Server) -> None:
+    show = """(hidden) => {
+      Object.defineProperty(document, "hidden", { value: hidden, configurable: true });
+      document.dispatchEvent(new Event("visibilitychange"));
+    }"""
+    # Headless pages are always visible, and the wait is shortened for this page alone.
+    page.add_init_script("const wait = setTimeout; window.setTimeout = (does, ms) => wait(does, ms === 30000 ? 1 : ms)")
+    lab = Lab(page).enter(server.url, CLUSTER)
+    lab.play.click()
+    lab.expect_time_to_pass(0.2)
+    page.evaluate(show, True)
+    lab.expect_paused()
+    page.evaluate(show, False)
+    lab.expect_time_to_pass(0.2)
+    expect(lab.notices.get_by_role("listitem")).to_have_count(0)

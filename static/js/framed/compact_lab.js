@@ -3,6 +3,7 @@
 import { openLab } from "../main.js";
 import { downloadUrl, fetchRules, socketUrl } from "../room/session.js";
 import { setRulesLoader } from "../raft/rulebook.js";
+import { pauseWhileHidden } from "../room/hidden_tab.js";
 import { Socket } from "../room/socket.js";
 
 /**
@@ -18,7 +19,7 @@ import { Socket } from "../room/socket.js";
  */
 export function openCompactLab(seat, views, adapt = (frame) => frame) {
   setRulesLoader(fetchRules);
-  return openLab((lab, listeners) => {
+  const opened = openLab((lab, listeners) => {
     const frame = (/** @type {ServerFrame} */ frame) => listeners.frame(adapt(frame));
     const socket = new Socket(() => socketUrl(seat, lab.resumeFrom, lab.uiState.life), { ...listeners, frame });
     return {
@@ -30,4 +31,6 @@ export function openCompactLab(seat, views, adapt = (frame) => frame) {
       pageActions: null,
     };
   }, null, views);
+  pauseWhileHidden(opened);
+  return opened;
 }

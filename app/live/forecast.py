@@ -56,6 +56,7 @@ class Forecast:
         self._stop = stop
         self._world = session.world(branch)
         self._checks = session.checks(branch).copy()
+        self._verdict = self._checks.linearizable
         self._steps: deque[ForecastStep] = deque()
         ends_us = [end_us, *(planned.time_us for planned in session.planned(branch))]
         self._end_us = min((time_us for time_us in ends_us if time_us is not None), default=None)
@@ -101,10 +102,11 @@ class Forecast:
     def _add_step(self, world: World) -> bool:
         """Take the next step in `world`, and add it to the forecast. Return False if it cannot be sent early."""
         checks = self._checks
-        verdict = checks.linearizable
         try:
             step = happen(world)
-            if checks.fold(world, step) or checks.linearizable != verdict or self._stop(View(world, checks), step):
+            if checks.fold(world, step) or checks.linearizable != self._verdict:
+                return False
+            if self._stop(View(world, checks), step):
                 return False
             reading = checks.meter.latest if checks.meter is not None else None
             is_read = reading is not None and reading.position == step.position

@@ -23,7 +23,7 @@ from app.lessons import Lesson, Question
 from app.lessons import Scenario as LessonScenario
 from app.live.broadcast import Broadcast
 from app.live.guide import Guide
-from app.live.playback_clock import Because, Ending, PlaybackClock
+from app.live.playback_clock import GATHER_S, Because, Ending, PlaybackClock
 from app.live.recording import header_of, script_of
 from app.live.viewer import Role, Viewer
 from app.monitoring.logging_json import LOGGER
@@ -259,7 +259,7 @@ class Room:
             try:
                 if self.clock.forecaster.interrupt():
                     # The end of the forecast usually goes out with the writer's frames, but the disk may be slow.
-                    self.clock.metronome.call_later(0, self.announce)
+                    self.clock.metronome.call_later(GATHER_S, self.announce)
                 # Publish the steps of an unfinished tick first, because the writer may switch branches.
                 self._send_news()
                 yield

@@ -334,7 +334,7 @@ def test_browsers_stop_playing_while_an_action_waits_for_the_disk(run, make_sett
         browser = Browser(room_of(make_settings(), CLUSTER))
         await browser.play(FORECASTING_S)
         async with browser.room.writing():
-            await asyncio.sleep(0.05)
+            await asyncio.sleep(0.1)
             assert browser.expected is None
 
     run(story())

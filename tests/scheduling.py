@@ -9,14 +9,14 @@ page and so leave processors idle.
 def arrange(items, workers):
     """Return the tests in an order that runs browser tests beside the others, and short tests last.
 
-    Half of the workers begin with the browser tests, and the others with the files that contain slow tests.
+    At least half of the workers begin with the browser tests, and the others with the files that contain slow tests.
     """
     browser = [item for item in items if item.get_closest_marker("browser")]
     others = [item for item in items if not item.get_closest_marker("browser")]
     slow_files = {item.path for item in others if item.get_closest_marker("slow")}
     slow = [item for item in others if item.path in slow_files]
     fast = [item for item in others if item.path not in slow_files]
-    with_browser = max(1, workers // 2)
+    with_browser = (workers + 1) // 2
     beginnings = [*_split(browser, with_browser), *_split(slow, max(1, workers - with_browser))]
     ordered = []
     for number, beginning in enumerate(beginnings, 1):

@@ -54,6 +54,8 @@ def main(arguments: list[str]) -> int:
                 browser.need(environment, windowless=True)
                 packages.need_servers()
                 go.need()
+            # Without cached bytecode, each worker would compile what pytest's main process has just compiled.
+            os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
             # Later options take precedence, so `-n 0` runs the tests serially.
             options = ("-n", "auto", "--dist", "worksteal", "--durations", "15")
             return start(environment.python, "-m", "pytest", *options, *rest)

@@ -17,7 +17,7 @@ from raft_core.session import Session
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch
 
-FORECAST_AFTER_S: Final = 3.0
+FORECAST_AFTER_S: Final = 5.0
 """The time that a room plays undisturbed before it forecasts. Actions come in bursts, and each discards a forecast."""
 FORECAST_S: Final = 2.0
 """The time between ticks while a room has a forecast. A crash loses at most this much playback."""

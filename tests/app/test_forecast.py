@@ -424,7 +424,7 @@ def test_any_mix_of_actions_delays_and_viewers_gives_one_run(run, make_settings,
         browser, others = Browser(room), [Browser(room, "watch")]
         await browser.play(0)
         for _ in range(15):
-            await asyncio.sleep(chance.uniform(0, 2.5 * FORECAST_AFTER_S))
+            await asyncio.sleep(chance.uniform(0, FORECAST_AFTER_S + 2 * FORECAST_S))
             await disturb(browser, others)
         for each in (browser, *others):
             await each.finish()

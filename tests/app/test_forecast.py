@@ -240,7 +240,9 @@ def test_a_step_that_the_browser_has_played_can_be_explained(run, make_settings)
     run(story())
 
 
-def test_a_forecast_ends_before_a_violation(run, make_settings):
+def test_a_forecast_ends_before_a_violation(run, make_settings, monkeypatch):
+    monkeypatch.setattr("app.live.forecaster.FORECAST_AFTER_S", 0)
+
     async def story():
         browser = Browser(
             room_of(make_settings(), "cluster S1 S2 S3 S4 seed=7 timing=classroom variant=half_is_enough")

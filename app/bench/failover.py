@@ -1,4 +1,4 @@
-"""How long a class waits when the server that holds it fails. Run it with the URL of an empty PostgreSQL database."""
+"""A benchmark of a class's downtime when its server fails. Run it with the URL of an empty PostgreSQL database."""
 
 from __future__ import annotations
 

@@ -37,7 +37,7 @@ class Staff:
 
 @dataclass(slots=True)
 class Student(Entry):
-    """A roster entry. It has `joined` once somebody has claimed it, and is not `listed` if they enrolled themselves.
+    """A roster entry. `joined` is true once a student has claimed it. `listed` is false after self-enrolment.
 
     `account` and `generation` are as for staff. `deletions` has the times at which their work was deleted.
     """
@@ -85,7 +85,7 @@ class Course(Fold):
         self.assignments: dict[str, Assignment] = {}
         self.history: list[Change] = []
         self.on_sign_out: Callable[[Staff | Student], None] = lambda _person: None
-        """Called when somebody's link and cookies become invalid."""
+        """Called when a user's link and cookies become invalid."""
         self._ends_set_at = 0
         self._roster = Roster()
         self._is_roster_current = True

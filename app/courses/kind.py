@@ -149,7 +149,7 @@ class Kind(ABC):
         """Act on the assignment's settings and dates. It is called after each change and every few seconds."""
 
     def disconnect(self, assignment: Assignment, person: Staff | Student) -> None:  # noqa: B027 - optional
-        """Close the connections of somebody who was signed out of the course."""
+        """Close the connections of a user who was signed out of the course."""
 
     def load(self, course: Course) -> None:  # noqa: B027 - optional
         """Prepare for a course that was created or loaded."""

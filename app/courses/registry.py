@@ -41,12 +41,12 @@ logger = logging.getLogger(f"{LOGGER}.courses")
 TICK_S: Final = 5.0
 """The interval at which the dates of assignments are checked."""
 WARNING_S: Final = 60 * DAY_S
-"""How long before its deletion the pages of a course warn of it."""
+"""The time before a course's deletion from which its pages show a warning."""
 
 
 @dataclass(slots=True, frozen=True)
 class Deletion:
-    """What is about to be deleted: one of the course's assignments or students, or else the whole course."""
+    """The target of a deletion: an assignment, a student, or the whole course."""
 
     course: Course
     assignment: Assignment | None = None

@@ -1,4 +1,4 @@
-"""What a program reveals and accepts, and the checks that are skipped for lack of it."""
+"""A program's capabilities, and the checks that are skipped if it lacks one."""
 
 from __future__ import annotations
 

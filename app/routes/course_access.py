@@ -1,4 +1,4 @@
-"""Who a client is in a course, and how the routes of its classes and homework defer to it."""
+"""Access control for courses, also used by the routes of their classes and homework."""
 
 from __future__ import annotations
 

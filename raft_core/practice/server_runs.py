@@ -250,7 +250,7 @@ class _Run:
         if self.level < 3:
             return score if repeats else score + 2 * (right.state != before) + 6 * (right.state.log != before.log)
         if before.role != "follower" and right.state.role == "follower":
-            # Stepping down ends the problem, unless the player can stand again.
+            # Stepping down ends the problem, unless the player can start another election.
             return score + _WANTED if self.turns_left == 1 or self.must_yield else -1
         if self.turns_left == 1 and before.role != "follower":
             return 0
@@ -279,7 +279,7 @@ class _Run:
 
     def _take_turn(self, offer: _Offer) -> None:
         run, cause = self.run, offer.cause
-        # The node of a fork stays as it is while the run goes on.
+        # Take the node from a fork, so that later steps do not change it.
         node = run.fork().node(self.player)
         right = react(node, cause)
         self.seen.append(_character(ServerState.of(node), cause, right))

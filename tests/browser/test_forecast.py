@@ -1,4 +1,4 @@
-"""What saves the server work is invisible: the lab plays forecasts like other steps, and resumes a hidden run."""
+"""The lab plays forecasts like other steps, and pauses and resumes a run in a hidden tab."""
 
 from __future__ import annotations
 

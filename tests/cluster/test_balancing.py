@@ -21,7 +21,7 @@ NOW = 1_000_000
 
 
 def settle(loads, busy=()):
-    """Let servers take trees until none wants to. `loads` has each server's trees; return them as they end up."""
+    """Balance until no tree moves, and return the result. `loads` has each server's trees."""
     trees = [
         TreeLoad(f"{fence} {at}", fence, load, NOW if load in busy else NOW - QUIET_S)
         for fence, each in enumerate(loads)

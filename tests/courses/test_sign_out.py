@@ -1,4 +1,4 @@
-"""Whoever loses their place in a course also loses its rooms: keys, open sockets, cookies and tickets."""
+"""Removing a user from a course revokes their room keys, open sockets, cookies and tickets."""
 
 import pytest
 

@@ -134,11 +134,11 @@ def test_a_button_cannot_smuggle_in_script(script):
 
 
 @pytest.mark.parametrize(("title", "name"), [('../../"a"\r\nB.exe', "01-a-b-exe.zip"), ("选举", "01-lesson.zip")])
-def test_the_file_name_has_only_plain_letters(title, name):
+def test_the_file_name_is_safe_ascii(title, name):
     assert jobs.download(Draft.model_validate(draft() | {"title": title}))[0] == name
 
 
-def test_an_option_that_is_true_from_the_start_is_said_to_mark_the_right_answer_wrong():
+def test_an_option_that_is_true_from_the_start_is_reported():
     folder = archive.unpack(jobs.download(Draft.model_validate(draft()))[1])
     path = "01-scenario/scenario.md"
     lines = [line for line in folder.files[path].split("\n") if not line.startswith(("after:", "wait:"))]

@@ -1,4 +1,4 @@
-"""What lectures and homework have in common: the work is done in a class or homework that the course has adopted."""
+"""The base class of assignments whose work is stored in a class or homework that the course has adopted."""
 
 from __future__ import annotations
 
@@ -61,7 +61,7 @@ class HostedKind(Kind, Generic[S]):
         return [*earlier, admitted.id] if admitted is not None else earlier
 
     def student_of(self, course: Course, session: Session, assignment: Assignment, member: str) -> str | None:
-        """Return the ID of the student who is a member, or None for anybody else."""
+        """Return a member's student ID, or None if the member is not a student of the course."""
         return _student_of(course, session.state, assignment, member)
 
     def groups(self, session: S, assignment: Assignment, students: Iterable[str]) -> dict[str, list[str]]:

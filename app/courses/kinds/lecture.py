@@ -34,7 +34,7 @@ IDLE_S: Final = 600
 
 
 class LectureOptions(CourseRequest):
-    """Where the lecture starts. Without a lesson, it starts in the sandbox."""
+    """The lecture's first scenario. Without a lesson, it starts in the sandbox."""
 
     lesson: str | None = None
     scenario: str | None = None
@@ -123,17 +123,17 @@ class LectureKind(HostedKind[ClassSession]):
         return self.state(course, assignment, student, now) == "closed"
 
     def is_busy(self, course: Course, assignment: Assignment) -> bool:
-        """Return whether somebody is presenting."""
+        """Return whether a presenter is connected."""
         session = self.session(assignment)
         if session is None or session.state.ended or self.services.clock() - session.seen_at >= IDLE_S:
             return False
         return any(each.presents and session.subscribers.count(each.id) for each in session.state.members.values())
 
     def version(self, course: Course, assignment: Assignment, student: str) -> str | None:
-        """Return the progress of the class and of the student's members. Everybody who came is graded.
+        """Return the progress of the class and of the student's members. All attendees are graded.
 
-        The class learns of work in a private room only after the room has stored it, and a crash can come in between.
-        So a class that has not ended is graded again after a restart.
+        A private room stores work before it notifies the class, and the server may crash in between. So a class that
+        has not ended is graded again after a restart.
         """
         session = self.session(assignment)
         members = self.groups(session, assignment, [student]).get(student) if session is not None else None

@@ -1,7 +1,6 @@
 // Text of the notices about a course's learning platform.
 
 import { list } from "./en.js";
-import { results } from "./en_homework.js";
 import { t } from "./translate.js";
 
 const MAX_NAMES = 8;
@@ -26,8 +25,20 @@ export const platform = {
     return t("“{title}”: not sent to the gradebook for {names}", { title, names: list(shown) });
   },
   refusals: /** @type {Record<string, string>} */ ({
-    ...results.refusals,
+    rejected: t(
+      "The platform rejects the score. The user may not be a student of the course, or the assignment may be closed or out of attempts.",
+    ),
+    forbidden: t("The platform does not let the lab write grades. Ask its administrator to allow that."),
+    no_column: t("The gradebook has no column for this link. Make the activity graded, and open it once."),
+    unknown_site: t(
+      "The gradebook is at an address that is not registered. Ask the operator of this server to add it.",
+    ),
+    higher_grade: t(
+      "The gradebook has a higher grade, which the lab does not replace. Clear it there to send this score.",
+    ),
+    restored: t("This work was restored from a backup, so the gradebook may have a newer grade."),
+    no_points: t("The work has no points, so the gradebook keeps the grade that it has."),
     edited_grade: t("The grade was changed by hand in the platform. Sending the score again replaces it."),
   }),
-  resend: results.resend,
+  resend: t("Send again"),
 };

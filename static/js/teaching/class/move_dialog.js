@@ -8,8 +8,10 @@ import { fetchSheet } from "../../page/load_stylesheet.js";
 import { el, setText } from "../../page/elements.js";
 import { moving as words } from "../../words/en_class.js";
 import { t } from "../../words/translate.js";
-import { ApiError, ask, ofClass } from "../shared/api.js";
+import { ask, ofClass } from "../shared/api.js";
 import { nextOf, offerOf, placeOf, valueOf } from "./scenarios.js";
+import { muted } from "../shared/parts.js";
+import { dialogField, showFormDialog } from "../shared/dialog.js";
 
 /** Describe how a move would affect the members and their work. @param {ClassDocument} known */
 function consequences({ head, splits }) {
@@ -43,7 +45,7 @@ function options(lessons, { lesson: here }) {
 }
 
 /** @param {ClassDocument} known @param {Offered[]} lessons */
-function createForm(known, lessons) {
+function createFields(known, lessons) {
   const pick = el(
     "select",
     { class: "input", id: "move-to", "aria-describedby": "move-says" },
@@ -61,27 +63,13 @@ function createForm(known, lessons) {
   pick.addEventListener("change", draw);
   draw();
   const list = el("ul", { "aria-label": t("What happens") }, ...consequences(known).map((says) => el("li", {}, says)));
-  const trouble = el("p", { class: "move-t", role: "alert" });
-  const go = el("button", { class: "btn primary", type: "submit" }, t("Take the class there"));
-  const stay = el("button", { class: "btn", type: "button" }, t("Stay here"));
-  const node = el(
-    "form",
-    {},
-    el("h2", { id: "move-h" }, t("Take the class to another scenario")),
-    el("p", { class: "muted" }, t("The class is at {title}.", { title: scenarioTitle(known.lesson) })),
-    el(
-      "div",
-      { class: "move-f" },
-      el("label", { for: "move-to" }, t("To")),
-      pick,
-      el("p", { id: "move-says", role: "status" }, facts, " ", summary),
-    ),
+  const fields = [
+    muted(t("The class is at {title}.", { title: scenarioTitle(known.lesson) })),
+    dialogField(t("To"), pick, el("p", { id: "move-says", role: "status" }, facts, " ", summary)),
     el("h3", {}, t("What happens")),
     list,
-    trouble,
-    el("div", { class: "ways" }, stay, go),
-  );
-  return { node, pick, trouble, go, stay };
+  ];
+  return { fields, pick };
 }
 
 /** Return a course's published material. A student who was made a presenter may not list it. @param {string|null|undefined} course */
@@ -103,28 +91,12 @@ export async function openMove(id, known) {
     fetchCourseLessons(known.head.course),
     fetchSheet("class_move"),
   ]);
-  if (document.querySelector(".movec")) return;
   const lessons = /** @type {Offered[]} */ ([...all, ...own]).filter(({ broken }) => !broken);
-  const { node, pick, trouble, go, stay } = createForm(known, lessons);
-  const dialog = el("dialog", { class: "movec", "aria-labelledby": "move-h" }, node);
-  stay.addEventListener("click", () => dialog.close());
-  dialog.addEventListener("close", () => dialog.remove());
-  // Keep the lab's shortcuts from firing.
-  dialog.addEventListener("keydown", (event) => event.stopPropagation());
-  node.addEventListener("submit", async (event) => {
-    event.preventDefault();
-    go.disabled = true;
-    trouble.replaceChildren();
-    try {
-      await ask("POST", ofClass(id, "/room"), placeOf(pick.value));
-      dialog.close();
-    } catch (error) {
-      if (!(error instanceof ApiError)) throw error;
-      trouble.replaceChildren(el("b", {}, error.message), " ", error.then);
-      go.disabled = false;
-    }
+  const { fields, pick } = createFields(known, lessons);
+  showFormDialog(t("Take the class to another scenario"), {
+    fields,
+    cancel: t("Stay here"),
+    submit: t("Take the class there"),
+    onSubmit: () => ask("POST", ofClass(id, "/room"), placeOf(pick.value)),
   });
-  document.body.append(dialog);
-  dialog.showModal();
-  pick.focus();
 }

@@ -5,6 +5,7 @@ import { dash as words } from "../../words/en_class.js";
 import { count } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { createCountdown } from "./countdown.js";
+import { button } from "../shared/parts.js";
 
 const LAST_CALL_S = 15;
 const COUNTDOWN_S = 60;
@@ -15,28 +16,14 @@ const COUNTDOWN_S = 60;
 export function createVote(close) {
   const counted = el("span", { class: "num" });
   const left = createCountdown();
-  const now = el(
-    "button",
-    { class: "btn primary", type: "button", on: { click: () => close(0) } },
-    t("Close the vote"),
-  );
-  const call = el("button", {
-    class: "btn",
-    type: "button",
+  const now = button(t("Close the vote"), () => close(0), { class: "btn primary" });
+  const call = button(t("Last call"), () => close(LAST_CALL_S), {
     title: t("The vote closes in {s} seconds", { s: count(LAST_CALL_S) }),
-    on: { click: () => close(LAST_CALL_S) },
-  }, t("Last call"));
-  const minute = el("button", {
-    class: "btn",
-    type: "button",
+  });
+  const minute = button(t("{s} s", { s: count(COUNTDOWN_S) }), () => close(COUNTDOWN_S), {
     title: t("Everyone sees how much time is left, then the vote closes"),
-    on: { click: () => close(COUNTDOWN_S) },
-  }, t("{s} s", { s: count(COUNTDOWN_S) }));
-  const keep = el(
-    "button",
-    { class: "btn ghost", type: "button", on: { click: () => close(null) } },
-    t("Keep it open"),
-  );
+  });
+  const keep = button(t("Keep it open"), () => close(null), { class: "btn ghost" });
   return {
     node: el(
       "div",

@@ -5,6 +5,8 @@
 import { listenToForm } from "../shared/form.js";
 import { el } from "../../page/elements.js";
 import { common as words } from "../../words/en_courses.js";
+import { button, muted } from "../shared/parts.js";
+import { showDialog } from "../shared/dialog.js";
 
 let lastId = 0;
 const createId = () => `field-${++lastId}`;
@@ -65,10 +67,6 @@ export function foldedFields(summary, open, ...children) {
   return node;
 }
 
-/** @param {string} label @param {() => unknown} click @param {Attributes} [attributes] */
-export const button = (label, click, attributes = {}) =>
-  el("button", { class: "btn", type: "button", on: { click }, ...attributes }, label);
-
 /**
  * @typedef {object} FormOptions
  * @property {Child[]} fields
@@ -101,11 +99,10 @@ export function createForm({ fields, submit, onSubmit, destructive = false, butt
  * @param {FormOptions & {onDone?: () => unknown}} options
  */
 export function openDialog(title, { fields, onSubmit, onDone, ...options }) {
-  const id = createId();
   const cancel = button(words.cancel, () => dialog.close(), { autofocus: options.destructive });
   const form = createForm({
     ...options,
-    fields: [el("h2", { id }, title), ...fields],
+    fields: [el("h2", {}, title), ...fields],
     buttons: [cancel],
     async onSubmit() {
       if (await onSubmit() === false) return;
@@ -113,13 +110,7 @@ export function openDialog(title, { fields, onSubmit, onDone, ...options }) {
       await onDone?.();
     },
   });
-  const dialog = el("dialog", {
-    class: "movec course-dialog",
-    "aria-labelledby": id,
-    on: { close: () => dialog.remove() },
-  }, form);
-  document.body.append(dialog);
-  dialog.showModal();
+  const dialog = showDialog("movec course-dialog", form);
   return dialog;
 }
 
@@ -130,4 +121,4 @@ export function openDialog(title, { fields, onSubmit, onDone, ...options }) {
  * @param {() => unknown} [onDone]
  */
 export const confirmAction = ({ title, text, submit }, onSubmit, onDone) =>
-  openDialog(title, { fields: [el("p", { class: "muted" }, text)], submit, destructive: true, onSubmit, onDone });
+  openDialog(title, { fields: [muted(text)], submit, destructive: true, onSubmit, onDone });

@@ -9,6 +9,7 @@ import { common, grade as words } from "../../words/en_courses.js";
 import { count } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { api, pageLink, reporting } from "./page.js";
+import { muted } from "../shared/parts.js";
 
 /**
  * @typedef {object} Extras
@@ -107,7 +108,7 @@ function explanation({ assignment }, path, { open, loadMore }) {
     "details",
     { open: open || expanded.has(path) },
     summary,
-    el("p", { class: "muted" }, describeWeights(assignment)),
+    muted(describeWeights(assignment)),
     content,
   );
   node.addEventListener(
@@ -198,7 +199,7 @@ export function gradeCard(grade, path, actions, extras = {}) {
   return el(
     "li",
     { class: "grade-card" },
-    el("div", { class: "course-title" }, el("h3", {}, title), el("p", { class: "muted" }, facts(grade))),
+    el("div", { class: "course-title" }, el("h3", {}, title), muted(facts(grade))),
     el(
       "div",
       { class: "course-actions" },

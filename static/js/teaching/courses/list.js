@@ -14,6 +14,7 @@ import { courseLinks } from "./course_links.js";
 import { createForm, field, textArea, textInput } from "./forms.js";
 import { keepRoster } from "./pasted_roster.js";
 import { scheduleFields } from "./schedule.js";
+import { muted } from "../shared/parts.js";
 
 const TERM_S = 120 * 86_400;
 
@@ -77,9 +78,7 @@ function keyForm() {
 async function show() {
   try {
     const { courses, may_create } = /** @type {CourseList} */ (await ask("GET", "/courses"));
-    const list = courses.length > 0 ? courseLinks(courses) : el(
-      "p",
-      { class: "muted" },
+    const list = courses.length > 0 ? courseLinks(courses) : muted(
       may_create
         ? t("This server has no courses yet.")
         : t("This browser is not in any course. Open the link that your instructor gave you, or your personal link."),

@@ -2,13 +2,14 @@
 
 /** @import { Child } from "../../page/elements.js" */
 
-import { ApiError, ask } from "../shared/api.js";
+import { ApiError, ask, onRejection } from "../shared/api.js";
 import { byId } from "../shared/form.js";
-import { showLink } from "../shared/link_dialog.js";
+import { showExplainedLink } from "../shared/link_dialog.js";
 import { isFramed } from "../shared/way_back.js";
 import { at } from "../../page/base.js";
 import { el } from "../../page/elements.js";
 import { common as words } from "../../words/en_courses.js";
+import { emptyPage } from "../shared/parts.js";
 
 const POLL_MS = 1_500;
 const MAX_POLL_MS = 15_000;
@@ -39,14 +40,7 @@ export function say(text) {
 }
 
 /** Wrap an action so that a rejected request is shown as a message. @param {() => Promise<unknown>} action */
-export const reporting = (action) => async () => {
-  try {
-    await action();
-  } catch (error) {
-    if (!(error instanceof ApiError)) throw error;
-    say(error.whole);
-  }
-};
+export const reporting = (action) => () => onRejection(action, (error) => say(error.whole));
 
 /** Go to the page that a route names. @param {string} path of a route that returns a `Destination` */
 export const follow = async (path) => location.assign(at((await api("POST", path)).path));
@@ -83,16 +77,6 @@ export function redraw(root, ...children) {
   if (target instanceof HTMLElement) target.focus({ preventScroll: true });
 }
 
-/** Create the content of a page that has nothing else to show. @param {string} title @param {string} text @param {...Child} links */
-export const emptyPage = (title, text, ...links) =>
-  el(
-    "div",
-    { class: "oops" },
-    el("h1", {}, title),
-    el("p", { class: "oops-t" }, text),
-    el("p", { class: "hero-a" }, ...links),
-  );
-
 /** Replace the page with a rejected request's message. @param {unknown} error */
 export function showError(error) {
   if (!(error instanceof ApiError)) throw error;
@@ -111,16 +95,8 @@ export const pageLink = (path, label, subject) =>
   }, label);
 
 /** Show a link with its QR code. @param {string} title @param {string} text @param {string} path */
-export function showPath(title, text, path) {
-  const link = location.origin + at(path);
-  showLink(
-    `${coursePath}/qr`,
-    title,
-    [el("p", { class: "link small" }, link), el("p", { class: "muted" }, text)],
-    link,
-    () => {},
-  );
-}
+export const showPath = (title, text, path) =>
+  showExplainedLink(`${coursePath}/qr`, title, text, location.origin + at(path));
 
 /** Sign in if the URL's fragment is a personal link. @param {string} name of the fragment's field */
 export async function signInFromLink(name) {

@@ -3,12 +3,13 @@
 /** @import { Draft, DraftButton, DraftStep, LessonFolder, Review } from "../shared/material_types.js" */
 /** @import { Editing } from "./fields.js" */
 
-import { button, confirmAction, fieldset, numberInput } from "../courses/forms.js";
+import { confirmAction, fieldset, numberInput } from "../courses/forms.js";
 import { el } from "../../page/elements.js";
 import { form as words } from "../../words/en_editor.js";
 import { t, tc } from "../../words/translate.js";
 import { addButton, checkedField, conditionField, problemsAt, removeButton, textField } from "./fields.js";
 import { questionFields, waitButton } from "./question_form.js";
+import { button } from "../shared/parts.js";
 
 // The limits of app/common/wire/material.py.
 const MAX_STEPS = 12;

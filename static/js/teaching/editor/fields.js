@@ -7,6 +7,7 @@ import { field, select, textArea, textInput } from "../courses/forms.js";
 import { el, icon } from "../../page/elements.js";
 import { form as words } from "../../words/en_editor.js";
 import { t } from "../../words/translate.js";
+import { button, iconButton } from "../shared/parts.js";
 
 const CUSTOM = "custom";
 
@@ -97,16 +98,10 @@ export function conditionField(editing, prefix, owner, label, offered, onChoice)
 }
 
 /** @param {string} label @param {() => void} click */
-export const removeButton = (label, click) =>
-  el(
-    "button",
-    { class: "btn ghost icon remove", type: "button", "aria-label": label, title: label, on: { click } },
-    icon("cross"),
-  );
+export const removeButton = (label, click) => iconButton("cross", label, click, { class: "btn ghost icon remove" });
 
 /** @param {string} label @param {() => void} click */
-export const addButton = (label, click) =>
-  el("button", { class: "btn add", type: "button", on: { click } }, icon("plus"), label);
+export const addButton = (label, click) => button([icon("plus"), label], click, { class: "btn add" });
 
 /** Show each problem at its field, or at the empty path if the form has no such field. @param {Element} root @param {FieldProblem[]} problems */
 export function showProblems(root, problems) {

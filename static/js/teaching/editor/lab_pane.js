@@ -4,7 +4,7 @@
 /** @import { Autosave } from "./autosave.js" */
 
 import { ApiError } from "../shared/api.js";
-import { button, confirmAction, select } from "../courses/forms.js";
+import { confirmAction, select } from "../courses/forms.js";
 import { api, reporting, say } from "../courses/page.js";
 import { at } from "../../page/base.js";
 import { el } from "../../page/elements.js";
@@ -14,6 +14,7 @@ import { lab as words } from "../../words/en_editor.js";
 import { t } from "../../words/translate.js";
 import { MAX_BUTTONS } from "./draft_form.js";
 import { LabFrame } from "./lab_frame.js";
+import { button } from "../shared/parts.js";
 
 /** @param {string} script */
 const openScript = (script) =>

@@ -4,7 +4,6 @@
 /** @import { Editing } from "./fields.js" */
 
 import { saveFile } from "../shared/api.js";
-import { button } from "../courses/forms.js";
 import { assignLinks, stateChip } from "../courses/material_state.js";
 import { api, coursePath, main, redraw, reporting, say, showError } from "../courses/page.js";
 import { backLink } from "../courses/staff/view.js";
@@ -16,6 +15,7 @@ import { Autosave } from "./autosave.js";
 import { draftFields, fileFields } from "./draft_form.js";
 import { focusFirstProblem, idOf, problemsAt, showProblems } from "./fields.js";
 import { LabPane } from "./lab_pane.js";
+import { button } from "../shared/parts.js";
 
 const path = `/material/${encodeURIComponent(main.dataset.material ?? "")}`;
 

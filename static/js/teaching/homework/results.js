@@ -3,15 +3,14 @@
 /** @import { Results, Row, Shares } from "./documents.js" */
 
 import { at } from "../../page/base.js";
-import { ApiError, ask as askServer, hasInstructorKey } from "../shared/api.js";
-import { showLink } from "../shared/link_dialog.js";
+import { ApiError, ask as askServer, hasInstructorKey, withErrorIn } from "../shared/api.js";
+import { showExplainedLink, showLink } from "../shared/link_dialog.js";
 import { byId } from "../shared/form.js";
 import { openGrades } from "../shared/grades_dialog.js";
 import { deletionNotice } from "../shared/retention.js";
 import { createConfirmButton } from "../shared/confirm_button.js";
 import { courseUrl, linkToCourse } from "../shared/way_back.js";
-import { el, icon, setText } from "../../page/elements.js";
-import { createPopup } from "../../page/popup.js";
+import { el, setText } from "../../page/elements.js";
 import { list } from "../../words/en.js";
 import { grading } from "../../words/en_class.js";
 import { scoring } from "../../words/en_graded.js";
@@ -20,14 +19,14 @@ import { count } from "../../words/numbers.js";
 import { t, tc } from "../../words/translate.js";
 import { openChange } from "./change.js";
 import { shownDate } from "../shared/dates.js";
+import { button, downloadLink, emptyPage, iconButton, muted, strip } from "../shared/parts.js";
+import { openMenu } from "../shared/member_menu.js";
 
 const LOOK_EVERY_MS = 10_000;
 const LOOK_WHILE_GRADING_MS = 2_000;
 const MAX_UNFOLDED_NAMES = 20;
 const page = byId("homework");
 const id = decodeURIComponent(location.hash.slice(1));
-/** The route that draws QR codes. The staff of a course have their own, which needs no instructor key. */
-let qrPath = "/qr";
 /** The autograder contains the server's signing key, so a course's staff get it only with the instructor key. */
 let hasKey = false;
 const path = `/homework/${encodeURIComponent(id)}`;
@@ -37,78 +36,38 @@ const say = (/** @type {string} */ says) => setText(byId("polite"), says);
 /** @param {"GET"|"POST"|"PATCH"|"DELETE"} method @param {string} more @param {Record<string, unknown>} [body] */
 const ask = (method, more, body) => askServer(method, path + more, body, taking.trouble);
 
-/** Run a function and show an error at the top of the page if the server rejects its request. @param {() => Promise<void>} does */
-async function tried(does) {
-  try {
-    await does();
-    trouble.replaceChildren();
-  } catch (error) {
-    if (!(error instanceof ApiError)) throw error;
-    trouble.replaceChildren(el("b", {}, error.message), error.then);
-  }
-}
+/** Run an action, and show a rejected request at the top of the page. @param {() => Promise<unknown>} action */
+const tried = (action) => withErrorIn(trouble, action);
 
 /** @param {Results} known */
 function showCode({ code }) {
   const link = `${location.origin}${at("/homework")}#${code}`;
-  showLink(qrPath, t("Open this link"), [el("p", { class: "link" }, link.replace(/^https?:\/\//, ""))], link, say);
+  showLink("/qr", t("Open this link"), [el("p", { class: "link" }, link.replace(/^https?:\/\//, ""))], link, say);
 }
 
-/** @param {Row} row @param {boolean} in_course */
-function actionsFor({ id: member, name }, in_course) {
-  const label = tc("results actions", "Actions for {name}", { name });
-  const button = el("button", {
-    class: "btn ghost icon",
-    type: "button",
-    "aria-label": label,
-    title: label,
-    "aria-haspopup": "menu",
-  }, icon("dots"));
-  const letIn = async () => {
+/** Create the menu for a student of stand-alone homework. @param {Row} row */
+function actionsFor({ id: member, name }) {
+  async function letIn() {
     const { token } = await ask("POST", `/members/${member}/link`, {});
     const link = `${location.origin}${at("/homework")}#back=${id}.${token}`;
-    showLink(
-      qrPath,
-      t("{name} continues with this link", { name }),
+    const text = t("It opens this student's work. Do not give it to anyone else.");
+    showExplainedLink("/qr", t("{name} continues with this link", { name }), text, link, say);
+  }
+  const forget = () => tried(() => ask("POST", `/members/${member}/forget`, {}).then(look));
+  const open = () =>
+    openMenu(more, name, [
+      ["link", tc("results letIn", "Let in on another device"), () => tried(letIn)],
       [
-        el("p", { class: "link small" }, link),
-        el("p", { class: "muted" }, t("It opens this student's work. Do not give it to anyone else.")),
+        "scissors",
+        tc("results forget", "Delete all their work"),
+        forget,
+        tc("results forgetSure", "Press again to delete it"),
       ],
-      link,
-      say,
-    );
-  };
-  button.addEventListener("click", () => {
-    const popup = createPopup(button, "memberm", page);
-    const item = (/** @type {string} */ sign, /** @type {string} */ says) =>
-      el("li", { role: "menuitem", tabindex: -1 }, icon(sign), el("span", {}, says));
-    const [link, forget] = [
-      item("link", tc("results letIn", "Let in on another device")),
-      item("scissors", tc("results forget", "Delete all their work")),
-    ];
-    link.addEventListener("click", () => {
-      popup.close();
-      void tried(letIn);
-    });
-    forget.addEventListener("click", () => {
-      const says = /** @type {Element} */ (forget.lastElementChild);
-      if (says.textContent === tc("results forget", "Delete all their work")) {
-        return void (says.textContent = tc("results forgetSure", "Press again to delete it"));
-      }
-      popup.close();
-      void tried(async () => {
-        await ask("POST", `/members/${member}/forget`, {});
-        await look();
-      });
-    });
-    popup.fill(
-      name,
-      el("p", { class: "menu-h" }, el("b", {}, name)),
-      el("ul", { role: "none" }, ...(in_course ? [] : [link]), forget),
-    );
-    popup.open();
+    ]);
+  const more = iconButton("dots", tc("results actions", "Actions for {name}", { name }), open, {
+    "aria-haspopup": "menu",
   });
-  return button;
+  return more;
 }
 
 /** Return whether a student has done more than open the homework's page. @param {Row} row */
@@ -118,7 +77,7 @@ const hasStarted = ({ handed_in, taken, points }) =>
 /** Name the students who have not started. A long list is folded. @param {string[]} names */
 function notStarted(names) {
   if (names.length <= MAX_UNFOLDED_NAMES) {
-    return el("p", { class: "muted" }, t("On the class list, and not started: {names}.", { names: list(names) }));
+    return muted(t("On the class list, and not started: {names}.", { names: list(names) }));
   }
   const summary = el("summary", {}, t("{n:student|students} on the class list have not started", { n: names.length }));
   return el("details", { class: "muted" }, summary, el("p", {}, list(names)));
@@ -158,7 +117,7 @@ function rowOf(row, { scenarios, listed, in_course, course, shares }) {
       says && el("span", { class: "small" }, ` · ${says}`),
     ),
     ...(in_course ? [gradebookCell(row)] : []),
-    el("td", { class: "act" }, !course && actionsFor(row, in_course)),
+    el("td", { class: "act" }, !course && actionsFor(row)),
   );
 }
 
@@ -219,25 +178,6 @@ function gradebookCell({ score }) {
   );
 }
 
-/** Return a notice for each reason why scores are not retried, with the students concerned. @param {Row[]} students */
-function refusalNotices(students) {
-  const resend = () => void tried(async () => draw(await ask("POST", "/scores", {})));
-  return Object.entries(words.refusals).flatMap(([refusal, reason]) => {
-    const names = students.filter(({ score }) => score?.refusal === refusal).map(({ name }) => name);
-    if (names.length === 0) return [];
-    const button = el("button", { class: "btn sm", type: "button", on: { click: resend } }, words.resend);
-    return [
-      el(
-        "p",
-        { class: "strip" },
-        el("b", {}, t("Not sent to the gradebook: {names}", { names: list(names) })),
-        el("span", {}, reason),
-        button,
-      ),
-    ];
-  });
-}
-
 const find = el("input", {
   class: "input find",
   type: "search",
@@ -268,7 +208,7 @@ function drawTable(known) {
     el(
       "span",
       {},
-      known.in_course || known.course ? t("Students open it from your course") : t("Give your students the link"),
+      known.course ? t("Students open it from your course") : t("Give your students the link"),
     ),
   );
   find.hidden = known.students.length + known.missing.length < 10;
@@ -279,9 +219,7 @@ function drawTable(known) {
       known.students.length > 0 ? table : nobody,
     ),
     missing.length > 0 ? notStarted(missing) : "",
-    known.deleted > 0
-      ? el("p", { class: "muted" }, t("Students have deleted {n:attempt|attempts}.", { n: known.deleted }))
-      : "",
+    known.deleted > 0 ? muted(t("Students have deleted {n:attempt|attempts}.", { n: known.deleted })) : "",
   );
 }
 
@@ -290,71 +228,44 @@ function draw(known) {
   const { title, lesson, due, open, students, missing } = known;
   document.title = `${title} | Orbital Raft`;
   isGrading = known.shares !== null && students.some(({ handed_in, points }) => handed_in !== null && points === null);
-  const button = (/** @type {string} */ says, /** @type {() => void} */ does, kind = "btn", title = "") =>
-    el("button", { class: kind, type: "button", title, on: { click: does } }, says);
-  const change = (/** @type {Record<string, unknown>} */ body) => tried(async () => draw(await ask("PATCH", "", body)));
+  const change = async (/** @type {Record<string, unknown>} */ body) => draw(await ask("PATCH", "", body));
   const erase = createConfirmButton(
     t("Delete the homework"),
     t("Click again to delete it with all work"),
-    () =>
-      void tried(async () => {
-        await ask("DELETE", "");
-        location.replace(at("/classroom"));
-      }),
+    () => tried(() => ask("DELETE", "").then(() => location.replace(at("/classroom")))),
   );
   const handed = students.filter(({ handed_in }) => handed_in !== null).length;
   const started = students.filter(hasStarted).length;
-  const traces = el(
-    "a",
-    {
-      class: "btn",
-      href: at(`/api${path}/handed-in`),
-      download: "",
-      title: t("Everything that was handed in, with names"),
-    },
-    icon("download"),
-    t("All recordings"),
-  );
+  const traces = downloadLink(t("All recordings"), at(`/api${path}/handed-in`), {
+    class: "btn",
+    title: t("Everything that was handed in, with names"),
+  });
   const autograder = hasKey && !known.in_course &&
-    el(
-      "a",
-      {
-        class: "btn wide",
-        href: at(`/api${path}/autograder`),
-        download: "",
-        title: t(
-          "Grades goals and questions, but not generated problems. Contains the server's key: keep it from students",
-        ),
-      },
-      icon("download"),
-      t("Autograder for Gradescope"),
-    );
+    downloadLink(t("Autograder for Gradescope"), at(`/api${path}/autograder`), {
+      class: "btn wide",
+      title: t(
+        "Grades goals and questions, but not generated problems. Contains the server's key: keep it from students",
+      ),
+    });
   linkToCourse(known.course, true);
   // A course manages the settings, students and grades of its homework.
   const ways = known.course
-    ? el(
-      "div",
-      { class: "cl-a" },
+    ? [
       el("a", { class: "btn", href: `${courseUrl(known.course, true)}#gradebook` }, t("Gradebook")),
       traces,
       autograder,
-    )
-    : el(
-      "div",
-      { class: "cl-a" },
-      ...(known.in_course ? [] : [button(t("Show the link"), () => showCode(known), "btn primary")]),
-      button(t("Grades"), () => void openGrades(path, known.has_problems)),
+    ]
+    : [
+      button(t("Show the link"), () => showCode(known), { class: "btn primary" }),
+      button(t("Grades"), () => openGrades(path, known.has_problems)),
       traces,
       autograder,
       el("span", { class: "gap" }),
       button(t("Change"), () => openChange(known, change)),
-      button(open ? t("Close it") : t("Open it again"), () => void change({ open: !open })),
+      button(open ? t("Close it") : t("Open it again"), () => tried(() => change({ open: !open }))),
       erase,
-    );
-  const waiting =
-    students.filter(({ score }) =>
-      score !== null && score.told_at === null && score.trouble !== "" && score.refusal === ""
-    ).length;
+    ];
+  const sameRun = t("At least two actions were timed by hand to the same microsecond. The points are not affected.");
   const facts = [
     due === null ? taking.noDate : taking.due(shownDate(due)),
     words.summary(handed, started, missing.length + students.length - started),
@@ -368,46 +279,18 @@ function draw(known) {
         {},
         el("span", { class: "eyebrow" }, lesson.title),
         el("h1", {}, title),
-        el("p", { class: "muted" }, `${facts.join(". ")}. ${deletionNotice(known.expires_at)}`),
+        muted(`${facts.join(". ")}. ${deletionNotice(known.expires_at)}`),
       ),
-      ways,
+      el("div", { class: "cl-a" }, ...ways),
     ),
-    ...(open
-      ? []
-      : [el("p", { class: "strip" }, el("b", {}, t("Closed")), el("span", {}, t("Nobody can start or hand in.")))]),
-    ...(waiting > 0
-      ? [
-        el(
-          "p",
-          { class: "strip" },
-          el("b", {}, t("{n:score|scores} did not arrive in the gradebook", { n: waiting })),
-          el("span", {}, t("The server tries again. Point at a score to see why.")),
-        ),
-      ]
-      : []),
-    ...(known.unidentifiable > 0
-      ? [
-        el(
-          "p",
-          { class: "strip" },
-          el("b", {}, t("The class list cannot identify {n:student|students}", { n: known.unidentifiable })),
-          el("span", {}, words.unidentifiableSays[known.asks]),
-        ),
-      ]
-      : []),
-    ...known.same_runs.map((names) =>
-      el(
-        "p",
-        { class: "strip" },
-        el("b", {}, grading.sameRun(names)),
-        el(
-          "span",
-          {},
-          t("At least two actions were timed by hand to the same microsecond. The points are not affected."),
-        ),
+    open ? "" : strip(t("Closed"), t("Nobody can start or hand in.")),
+    known.unidentifiable > 0
+      ? strip(
+        t("The class list cannot identify {n:student|students}", { n: known.unidentifiable }),
+        words.unidentifiableSays[known.asks],
       )
-    ),
-    ...refusalNotices(students),
+      : "",
+    ...known.same_runs.map((names) => strip(grading.sameRun(names), sameRun)),
     trouble,
     el("div", { class: "hw-t" }, find, place),
   );
@@ -419,7 +302,6 @@ let drawn = "";
 
 async function look() {
   const known = /** @type {Results} */ (await ask("GET", "/results"));
-  if (known.course) qrPath = `/courses/${known.course}/qr`;
   const now = JSON.stringify(known);
   // Do not redraw while a menu is open, because that would remove it.
   if (now !== drawn && !document.querySelector(".menu:not([hidden])")) {
@@ -430,15 +312,7 @@ async function look() {
 
 /** @param {string} title @param {string} says */
 const showError = (title, says) =>
-  page.replaceChildren(
-    el(
-      "div",
-      { class: "oops" },
-      el("h1", {}, title),
-      el("p", { class: "oops-t" }, says),
-      el("p", { class: "hero-a" }, el("a", { class: "btn primary", href: at("/courses") }, t("Teach"))),
-    ),
-  );
+  page.replaceChildren(emptyPage(title, says, el("a", { class: "btn primary", href: at("/courses") }, t("Teach"))));
 
 async function poll() {
   while (true) {

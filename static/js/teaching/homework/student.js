@@ -3,10 +3,9 @@
 /** @import { Own, Task } from "./documents.js" */
 
 import { at } from "../../page/base.js";
-import { ApiError, ask as askServer, readText } from "../shared/api.js";
-import { byId, FieldError, listenToForm } from "../shared/form.js";
+import { ApiError, ask as askServer, onRejection, readText, withErrorIn } from "../shared/api.js";
+import { byId, listenToForm } from "../shared/form.js";
 import { createConfirmButton } from "../shared/confirm_button.js";
-import { createIdentityField } from "../shared/identity_field.js";
 import { enterThroughCourse, linkToCourse } from "../shared/way_back.js";
 import { el } from "../../page/elements.js";
 import { drawExercise } from "../../practice/exercises.js";
@@ -17,21 +16,17 @@ import { count } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { shownDate } from "../shared/dates.js";
 import { drawWeights } from "./weights.js";
+import { button, emptyPage, hint, muted } from "../shared/parts.js";
+import { identityForm } from "../shared/identity_form.js";
 
 const BACK = "back=";
-const FIELD = {
-  name: {},
-  id: { autocomplete: "off", maxlength: 100 },
-  email: { type: "email", autocomplete: "email", maxlength: 100 },
-};
 const page = byId("homework");
 
 /** @param {"GET"|"POST"|"PUT"} method @param {string} path @param {Record<string, unknown>} [body] */
 const ask = (method, path, body) => askServer(method, `/homework${path}`, body, words.trouble);
 
 /** @param {string} title @param {string} says */
-const showError = (title, says) =>
-  page.replaceChildren(el("div", { class: "oops" }, el("h1", {}, title), el("p", { class: "oops-t" }, says)));
+const showError = (title, says) => page.replaceChildren(emptyPage(title, says));
 
 /** Create the page header and set the document title. @param {Task} task */
 function head({ title, lesson, due, open, late_per_day }) {
@@ -47,7 +42,7 @@ function head({ title, lesson, due, open, late_per_day }) {
     {},
     el("p", { class: "eyebrow" }, lesson.title),
     el("h1", {}, title),
-    el("p", { class: "muted" }, open ? facts.filter(Boolean).join(". ") : t("This homework is closed.")),
+    muted(open ? facts.filter(Boolean).join(". ") : t("This homework is closed.")),
   );
 }
 
@@ -56,60 +51,30 @@ function head({ title, lesson, due, open, late_per_day }) {
  * @param {Task & {names: string[], you: string|null}} task @param {string} code
  */
 function askWho(task, code) {
-  const who = createIdentityField({
-    label: words.asks[task.asks],
-    says: words.asksSays[task.asks],
-    names: task.names,
-    pick: words.pick,
-    notThere: words.notThere,
-    field: FIELD[task.asks],
+  const { asks, names, you } = task;
+  const form = identityForm({
+    asks,
+    names,
+    says: words.asksSays[asks],
+    submit: t("Begin"),
+    confirmation: (identity) => t("Press Begin again to continue as {identity}.", { identity }),
+    send(identity, isConfirmed, isPicked) {
+      // A student who declined all names in the picker needs no warning.
+      const body = { identity, sure: isConfirmed || (names.length > 0 && !isPicked) };
+      return you === null ? ask("POST", "/begin", { code, ...body }) : ask("PUT", `/${task.homework}/identity`, body);
+    },
+    onDone: showOwn,
   });
-  const trouble = el("div", { class: "trouble", role: "alert" });
-  const form = el(
-    "form",
-    { class: "cl-form", id: "begin", novalidate: true },
-    head(task),
-    who.node,
-    trouble,
-    el("button", { class: "btn primary big", type: "submit" }, t("Begin")),
-  );
-  if (task.you !== null) {
-    who.node.before(
-      el(
-        "p",
-        {},
-        t("The name {identity} becomes free again. Your work so far moves to the name that you choose.", {
-          identity: task.you,
-        }),
-      ),
-    );
-    form.append(el("button", { class: "btn", type: "button", on: { click: () => void start() } }, t("Cancel")));
+  form.id = "begin";
+  if (you !== null) {
+    const says = t("The name {identity} becomes free again. Your work so far moves to the name that you choose.", {
+      identity: you,
+    });
+    form.prepend(el("p", {}, says));
+    form.append(button(t("Cancel"), start));
   }
-  /** The unlisted identity that the student was warned about. Submitting it again confirms it. */
-  let sure = "";
+  form.prepend(head(task));
   page.replaceChildren(form);
-  listenToForm(form, t("Beginning"), { not_listed: "who", identity_taken: "who", bad_name: "who" }, async () => {
-    const identity = who.value();
-    if (!identity) throw new FieldError("who", words.noIdentity);
-    // A student who declined all names in the picker needs no warning.
-    const isSure = identity === sure || (task.names.length > 0 && !who.picked());
-    try {
-      const own = await who.answer(
-        task.you === null
-          ? ask("POST", "/begin", { code, identity, sure: isSure })
-          : ask("PUT", `/${task.homework}/identity`, { identity, sure: isSure }),
-      );
-      if (own) showOwn(own);
-    } catch (error) {
-      if (!(error instanceof ApiError) || error.code !== "not_listed") throw error;
-      sure = identity;
-      throw new ApiError(
-        error.code,
-        error.message,
-        `${error.then} ${t("Press Begin again to continue as {identity}.", { identity })}`,
-      );
-    }
-  });
 }
 
 /** @param {Own} own */
@@ -159,12 +124,12 @@ function handingIn(own) {
       " ",
     );
   const trouble = el("div", { class: "trouble", role: "alert" });
-  const button = el(
+  const submit = el(
     "button",
     { class: ahead ? "btn primary big" : "btn big", type: "submit" },
     handed_in === null ? words.handIn : t("Hand in again"),
   );
-  const hint = handed_in === null && due !== null
+  const advice = handed_in === null && due !== null
     ? t("Whatever you have done by the due date is handed in automatically.")
     : t("Everything you have done is handed in together. You can hand in again.");
   const form = el(
@@ -178,12 +143,12 @@ function handingIn(own) {
       files > 0 && t("{n:recording|recordings} handed in as a file.", { n: files }),
     ),
     handed_in !== null && score(own),
-    el("p", { class: "field-h" }, hint),
+    hint(advice),
     trouble,
-    button,
+    submit,
   );
   listenToForm(form, t("Handing in"), {}, async () => showOwn(await ask("POST", `/${homework}/hand-in`, {})));
-  button.disabled = !begun || !open;
+  submit.disabled = !begun || !open;
   return form;
 }
 
@@ -200,14 +165,11 @@ function otherWays({ homework, open, course }) {
   file.addEventListener("change", async () => {
     const chosen = file.files?.[0];
     if (!chosen) return;
-    trouble.replaceChildren();
-    try {
-      showOwn(await ask("POST", `/${homework}/files`, { text: await readText(chosen) }));
-    } catch (error) {
-      if (!(error instanceof ApiError)) throw error;
-      trouble.replaceChildren(el("b", {}, error.message), error.then);
-      file.value = "";
-    }
+    await withErrorIn(
+      trouble,
+      async () => showOwn(await ask("POST", `/${homework}/files`, { text: await readText(chosen) })),
+    );
+    file.value = "";
   });
   const copied = el("p", { class: "field-h", role: "status" });
   const copy = async () => {
@@ -221,19 +183,16 @@ function otherWays({ homework, open, course }) {
     );
   };
   const erasing = el("p", { class: "field-h", role: "status" }, t("Once you have begun, your instructor must agree."));
-  const erase = createConfirmButton(t("Delete my work"), t("Click again to delete everything"), async () => {
-    const answer = await ask("POST", `/${homework}/forget`, {}).catch((error) => {
-      if (!(error instanceof ApiError)) throw error;
-      erasing.textContent = error.whole;
-    });
-    if (!answer) return;
-    if (answer.requested) {
+  async function forget() {
+    if ((await ask("POST", `/${homework}/forget`, {})).requested) {
       erasing.textContent = t("You have asked your instructor to delete your work. It counts until they agree.");
       return;
     }
     forgetAssigned(homework);
     showError(words.erased, "");
-  });
+  }
+  const tryToForget = () => onRejection(forget, (error) => erasing.textContent = error.whole);
+  const erase = createConfirmButton(t("Delete my work"), t("Click again to delete everything"), tryToForget);
   return [
     el(
       "details",
@@ -260,7 +219,7 @@ function otherWays({ homework, open, course }) {
       { class: "hw-o" },
       el("summary", {}, words.elsewhere),
       el("p", {}, t("Your personal link opens your work anywhere. Keep it to yourself.")),
-      el("button", { class: "btn", type: "button", on: { click: () => void copy() } }, t("Copy my personal link")),
+      button(t("Copy my personal link"), copy),
       copied,
       erase,
       erasing,
@@ -269,20 +228,10 @@ function otherWays({ homework, open, course }) {
 }
 
 /** Create the line with the student's name, which they can correct until they hand in. @param {Own} own */
-function identityLine({ you, code, open, in_course, course, handed_in }) {
+function identityLine({ you, code, open, course, handed_in }) {
   const correct = () => ask("POST", "/look", { code }).then((task) => askWho(task, code), start);
-  const button = el(
-    "button",
-    { class: "btn sm", type: "button", on: { click: () => void correct() } },
-    t("This is not me"),
-  );
-  return el(
-    "p",
-    { class: "hw-you" },
-    words.you(you),
-    " ",
-    open && !in_course && !course && handed_in === null && button,
-  );
+  const notMe = open && !course && handed_in === null && button(t("This is not me"), correct, { class: "btn sm" });
+  return el("p", { class: "hw-you" }, words.you(you), " ", notMe);
 }
 
 /** @param {Own} own */

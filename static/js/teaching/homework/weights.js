@@ -3,6 +3,7 @@
 import { el } from "../../page/elements.js";
 import { scoring as words, shownPoints } from "../../words/en_graded.js";
 import { t } from "../../words/translate.js";
+import { hint } from "../shared/parts.js";
 
 const PARTS = /** @type {const} */ (["problems", "questions", "goals", "participation"]);
 
@@ -19,10 +20,6 @@ export function drawWeights(shares) {
     el("h2", { id: "weights-h" }, t("What counts")),
     el("dl", {}, ...parts, row(t("Total points"), shownPoints(shares.total))),
     shares.problems > 0 &&
-      el(
-        "p",
-        { class: "field-h" },
-        t("The first answer to a question counts. Answers to problems count at once, without handing in."),
-      ),
+      hint(t("The first answer to a question counts. Answers to problems count at once, without handing in.")),
   );
 }

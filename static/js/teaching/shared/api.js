@@ -26,18 +26,23 @@ export class ApiError extends Error {
   }
 }
 
-/**
- * Run a function and show a notice in the lab if the server rejects its request.
- * @param {{notify(notice: {says: string}): void}|null|undefined} lab
- * @param {() => Promise<void>} does
- */
-export async function withErrorNotice(lab, does) {
+/** Run an action, and pass a rejected request to `handle`. @param {() => Promise<unknown>} action @param {(error: ApiError) => unknown} handle */
+export async function onRejection(action, handle) {
   try {
-    await does();
+    await action();
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
-    lab?.notify({ says: error.whole });
+    handle(error);
   }
+}
+
+/** Run an action, and show a rejected request as a notice in the lab. @param {{notify(notice: {says: string}): void}|null|undefined} lab @param {() => Promise<unknown>} action */
+export const withErrorNotice = (lab, action) => onRejection(action, (error) => lab?.notify({ says: error.whole }));
+
+/** Run an action, and show a rejected request in an element, instead of the last one. @param {Element} place @param {() => Promise<unknown>} action */
+export function withErrorIn(place, action) {
+  place.replaceChildren();
+  return onRejection(action, (error) => place.replaceChildren(el("b", {}, error.message), error.then));
 }
 
 /** Return whether this browser is signed in with the server's instructor key. */

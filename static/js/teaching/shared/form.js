@@ -30,7 +30,7 @@ export class FieldError extends Error {
  */
 export function listenToForm(form, busy, fields, does) {
   const button = /** @type {HTMLButtonElement} */ (form.querySelector("button[type=submit]"));
-  const trouble = /** @type {HTMLElement} */ (form.querySelector(".trouble"));
+  const trouble = /** @type {HTMLElement} */ (form.querySelector(".trouble, .move-t"));
   const plain = button.textContent ?? "";
   const restore = () => {
     button.disabled = false;

@@ -6,9 +6,11 @@ import { el, setText } from "../../page/elements.js";
 import { grading as words } from "../../words/en_class.js";
 import { count } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
-import { ApiError, ask, readTable, saveFile } from "./api.js";
+import { ask, readTable, saveFile, withErrorIn } from "./api.js";
 import { createConfirmButton } from "./confirm_button.js";
 import { deletionNotice } from "./retention.js";
+import { button, muted } from "./parts.js";
+import { showDialog } from "./dialog.js";
 
 /** @typedef {{student: string, lesson: string, score: number, possible: number, id: string, listed: boolean, problems: string[]}} Total */
 /** @typedef {{id: string, title: string, possible: number}} Graded */
@@ -30,26 +32,18 @@ export function pointsOf(fields) {
 /** @param {Totals} totals @param {string} lesson */
 function table({ students, missing }, lesson) {
   const rows = students.filter((one) => one.lesson === lesson).sort((a, b) => a.student.localeCompare(b.student));
-  const cells = rows.map(({ student, id, score, possible }) =>
-    el(
-      "tr",
-      {},
-      el("th", { scope: "row", title: student }, student),
-      el("td", {}, id),
-      el("td", { class: "num" }, t("{score} of {possible}", { score: count(score), possible: count(possible) })),
-    )
-  );
-  for (const name of missing) {
-    cells.push(
-      el(
-        "tr",
-        {},
-        el("th", { scope: "row", title: name }, name),
-        el("td", {}),
-        el("td", { class: "num muted" }, t("did not take part")),
-      ),
-    );
-  }
+  const row = (/** @type {string} */ name, /** @type {string} */ id, /** @type {HTMLElement} */ points) =>
+    el("tr", {}, el("th", { scope: "row", title: name }, name), el("td", {}, id), points);
+  const cells = [
+    ...rows.map(({ student, id, score, possible }) =>
+      row(
+        student,
+        id,
+        el("td", { class: "num" }, t("{score} of {possible}", { score: count(score), possible: count(possible) })),
+      )
+    ),
+    ...missing.map((name) => row(name, "", el("td", { class: "num muted" }, t("did not take part")))),
+  ];
   const head = el("tr", {}, ...[t("Student"), t("ID"), t("Points")].map((title) => el("th", { scope: "col" }, title)));
   return el("table", {}, el("thead", {}, head), el("tbody", {}, ...cells));
 }
@@ -89,15 +83,17 @@ function field(name, label, placeholder = t("as in the lesson")) {
   return { input, node: el("div", {}, el("label", { for: `grade-${name}` }, label), input) };
 }
 
-/** @param {string} of the API path of the class or homework @param {boolean} hasProblems */
-function createForm(of, hasProblems) {
+/** Put a label beside a control, which must have an ID. @param {string} label @param {HTMLElement} control @param {...Node} more */
+const labelled = (label, control, ...more) =>
+  el("div", { class: "grade-f" }, el("label", { for: control.id }, label), control, ...more);
+
+/** Open the grades dialog. @param {string} of the API path of the class or homework @param {boolean} [hasProblems] */
+export async function openGrades(of, hasProblems = false) {
+  await Promise.all([fetchSheet("class_move"), fetchSheet("class_grades")]);
+  if (document.querySelector(".gradec")) return;
   const lesson = el("select", { class: "input", id: "grade-lesson" });
-  const lessons = el(
-    "div",
-    { class: "grade-f", hidden: true },
-    el("label", { for: "grade-lesson" }, t("Lesson")),
-    lesson,
-  );
+  const lessons = labelled(t("Lesson"), lesson);
+  lessons.hidden = true;
   const counting = [
     ...(hasProblems ? [{ name: "problems", ...field("problems", t("Generated problems, in percent"), "0") }] : []),
     ...COUNTING.map((name) => ({ name, ...field(name, words.counting[name]) })),
@@ -119,7 +115,7 @@ function createForm(of, hasProblems) {
   const listSays = el("p", { class: "muted", id: "grade-list-says" }, words.listSays);
   const people = el("div");
   const requests = el("div", { class: "grade-r" });
-  const keep = el("button", { class: "btn", type: "button" }, t("Save the list"));
+  const keep = button(t("Save the list"), () => busy(t("Saving the list."), saveList));
   const gradebook = el("input", { id: "grade-book", type: "file", accept: ".csv,text/csv" });
   const column = el("input", {
     class: "input",
@@ -135,11 +131,8 @@ function createForm(of, hasProblems) {
     t("Give 0 points to listed students who did not take part"),
   );
   const update = el("button", { class: "btn", type: "submit" }, t("Update"));
-  const close = el("button", { class: "btn", type: "button" }, t("Close"));
-  const files = PLATFORMS.map((form) => ({
-    form,
-    button: el("button", { class: "btn", type: "button" }, words.files[form]),
-  }));
+  const replaying = t("Replaying every run to grade it. This can take a minute.");
+  const files = PLATFORMS.map((form) => button(words.files[form], () => busy(replaying, () => download(form))));
   const details = el("a", {
     class: "btn",
     href: at(`/api${of}/gradebook?names=1`),
@@ -167,19 +160,12 @@ function createForm(of, hasProblems) {
 
   /** Disable the buttons during a request, because grading can be slow. @param {string} says @param {() => Promise<void>} does */
   async function busy(says, does) {
-    const buttons = [keep, update, ...files.map(({ button }) => button)];
-    for (const button of buttons) button.disabled = true;
-    trouble.replaceChildren();
+    const buttons = [keep, update, ...files];
+    for (const each of buttons) each.disabled = true;
     setText(status, says);
-    try {
-      await does();
-    } catch (error) {
-      if (!(error instanceof ApiError)) throw error;
-      setText(status, "");
-      trouble.replaceChildren(el("b", {}, error.message), " ", error.then);
-    } finally {
-      for (const button of buttons) button.disabled = false;
-    }
+    await withErrorIn(trouble, does);
+    if (status.textContent === says) setText(status, "");
+    for (const each of buttons) each.disabled = false;
   }
 
   /** @param {string[]} notes */
@@ -192,7 +178,7 @@ function createForm(of, hasProblems) {
     place.replaceChildren(
       known.students.length + known.missing.length > 0
         ? table(known, lesson.value)
-        : el("p", { class: "muted" }, t("There is nobody to grade yet.")),
+        : muted(t("There is nobody to grade yet.")),
     );
   };
 
@@ -221,12 +207,12 @@ function createForm(of, hasProblems) {
       {},
       el("b", {}, t("{name} asks you to delete all their work.", { name })),
       createConfirmButton(t("Approve"), t("Click again to delete it"), decide("POST", "forget")),
-      el("button", { class: "btn ghost", type: "button", on: { click: decide("DELETE", "request") } }, t("Decline")),
+      button(t("Decline"), decide("DELETE", "request"), { class: "btn ghost" }),
     );
   }
 
   const grade = () =>
-    busy(t("Replaying every run to grade it. This can take a minute."), async () => {
+    busy(replaying, async () => {
       await saveWeights();
       const isFirst = known === null;
       known = /** @type {Totals} */ (await ask("POST", `${of}/grades`, { form: "totals" }));
@@ -253,37 +239,33 @@ function createForm(of, hasProblems) {
       tell([...problems, ...known.notes, ...known.same_runs.map(words.sameRun)]);
     });
 
-  lesson.addEventListener("change", draw);
-  keep.addEventListener("click", () =>
-    busy(t("Saving the list."), async () => {
-      showList(await ask("PUT", `${of}/list`, { text: list.value }));
-      setText(status, t("The list is saved."));
-      await grade();
-    }));
-  for (const { form, button } of files) {
-    button.addEventListener(
-      "click",
-      () =>
-        busy(t("Replaying every run to grade it. This can take a minute."), async () => {
-          const book = form === "canvas-csv" ? gradebook.files?.[0] : undefined;
-          await saveWeights();
-          const file = await ask("POST", `${of}/grades`, {
-            form,
-            column: column.value,
-            missing: zeros.checked ? "zero" : "omit",
-            ...chosen(),
-            ...(book ? { gradebook: await readTable(book) } : {}),
-          });
-          saveFile(file);
-          setText(status, words.saved(file.name));
-          tell(file.notes);
-        }),
-    );
+  async function saveList() {
+    showList(await ask("PUT", `${of}/list`, { text: list.value }));
+    setText(status, t("The list is saved."));
+    await grade();
   }
+
+  /** @param {typeof PLATFORMS[number]} form */
+  async function download(form) {
+    const book = form === "canvas-csv" ? gradebook.files?.[0] : undefined;
+    await saveWeights();
+    const file = await ask("POST", `${of}/grades`, {
+      form,
+      column: column.value,
+      missing: zeros.checked ? "zero" : "omit",
+      ...chosen(),
+      ...(book ? { gradebook: await readTable(book) } : {}),
+    });
+    saveFile(file);
+    setText(status, words.saved(file.name));
+    tell(file.notes);
+  }
+
+  lesson.addEventListener("change", draw);
   const node = el(
     "form",
     {},
-    el("h2", { id: "grade-h" }, t("Grades")),
+    el("h2", {}, t("Grades")),
     lessons,
     requests,
     place,
@@ -315,33 +297,15 @@ function createForm(of, hasProblems) {
       keep,
     ),
     el("h3", {}, t("Save for")),
-    el(
-      "div",
-      { class: "grade-f" },
-      el("label", { for: "grade-column" }, t("Column in Canvas or Moodle")),
-      column,
-      zerosLabel,
-    ),
-    el("div", { class: "grade-s" }, ...files.map(({ button }) => button), isClass && details),
-    el("div", { class: "grade-f" }, el("label", { for: "grade-book" }, words.gradebook), gradebook),
-    el("div", { class: "ways" }, close),
+    labelled(t("Column in Canvas or Moodle"), column, zerosLabel),
+    el("div", { class: "grade-s" }, ...files, isClass && details),
+    labelled(words.gradebook, gradebook),
+    el("div", { class: "ways" }, button(t("Close"), () => dialog.close())),
   );
   node.addEventListener("submit", (event) => {
     event.preventDefault();
     grade();
   });
-  return { node, close, grade };
-}
-
-/** Open the grades dialog. @param {string} of the API path of the class or homework @param {boolean} [hasProblems] */
-export async function openGrades(of, hasProblems = false) {
-  await Promise.all([fetchSheet("class_move"), fetchSheet("class_grades")]);
-  if (document.querySelector(".gradec")) return;
-  const { node, close, grade } = createForm(of, hasProblems);
-  const dialog = el("dialog", { class: "movec gradec", "aria-labelledby": "grade-h" }, node);
-  close.addEventListener("click", () => dialog.close());
-  dialog.addEventListener("close", () => dialog.remove());
-  document.body.append(dialog);
-  dialog.showModal();
+  const dialog = showDialog("movec gradec", node);
   await grade();
 }

@@ -3,6 +3,8 @@
 import { el, svg } from "../../page/elements.js";
 import { t } from "../../words/translate.js";
 import { ask, ofClass } from "./api.js";
+import { button, muted } from "./parts.js";
+import { showDialog } from "./dialog.js";
 
 /** The width of a QR code's quiet zone, in modules. It must be light in both themes for scanners to work. */
 const QUIET = 4;
@@ -46,35 +48,16 @@ export function showLink(draws, title, body, link, say) {
       : t("This browser blocks copying. Select the link and copy it.");
     say(copied.textContent);
   };
-  const close = el("button", { class: "btn primary", type: "button", on: { click: () => dialog.close() } }, t("Close"));
-  const ways = el(
-    "div",
-    { class: "ways" },
-    el("button", { class: "btn", type: "button", on: { click: copy } }, t("Copy the link")),
-    close,
-  );
+  const close = button(t("Close"), () => dialog.close(), { class: "btn primary" });
+  const ways = el("div", { class: "ways" }, button(t("Copy the link"), copy), close);
   const local = LOCAL.test(location.hostname) &&
     el(
       "p",
       { class: "strip err" },
       el("span", {}, t("Only this computer can open this link. Start the lab with: orbital-raft serve --class")),
     );
-  const dialog = el(
-    "dialog",
-    { class: "codebig", "aria-labelledby": "code-h" },
-    el("h2", { id: "code-h" }, title),
-    ...body,
-    qrOf(draws, link),
-    local,
-    copied,
-    ways,
-  );
-  dialog.addEventListener("close", () => dialog.remove());
-  dialog.addEventListener("click", ({ target }) => {
-    if (target === dialog) dialog.close();
-  });
-  document.body.append(dialog);
-  dialog.showModal();
+  const dialog = showDialog("codebig", el("h2", {}, title), ...body, qrOf(draws, link), local, copied, ways);
+  dialog.addEventListener("click", ({ target }) => target === dialog && dialog.close());
   close.focus();
 }
 
@@ -91,22 +74,8 @@ export function showCode(id, code, link, say) {
 }
 
 /**
- * Show the link with which a member can rejoin on another device.
- * @param {string} id
- * @param {string} name
- * @param {string} link
- * @param {number} minutes
- * @param {(says: string) => void} say
+ * Show a long link, with a text that explains it.
+ * @param {string} draws @param {string} title @param {string} text @param {string} link @param {(says: string) => void} [say]
  */
-export function showTicket(id, name, link, minutes, say) {
-  showLink(
-    ofClass(id, "/qr"),
-    t("{name} comes back with this link", { name }),
-    [
-      el("p", { class: "link small" }, link),
-      el("p", { class: "muted" }, t("It works once, within {minutes} minutes.", { minutes })),
-    ],
-    link,
-    say,
-  );
-}
+export const showExplainedLink = (draws, title, text, link, say = () => {}) =>
+  showLink(draws, title, [el("p", { class: "link small" }, link), muted(text)], link, say);

@@ -4,7 +4,7 @@
 
 import { el, setText } from "../../page/elements.js";
 import { t } from "../../words/translate.js";
-import { ApiError, ask, ofClass } from "./api.js";
+import { ask, ofClass } from "./api.js";
 import { shownDay } from "./dates.js";
 
 /** Work in a class postpones its deletion, so an open dashboard asks again this often. */
@@ -21,14 +21,10 @@ export const deletionLabel = (expires_at) => t("kept until {date}", { date: show
 export function createDeletionNotice(root, id) {
   const node = root.appendChild(el("span", { class: "muted" }));
   let fetchedAt = -Infinity;
-  const refresh = async () => {
+  function refresh() {
     fetchedAt = Date.now();
-    try {
-      setText(node, deletionNotice((await ask("GET", ofClass(id, "/retention"))).expires_at));
-    } catch (error) {
-      // The dashboard reports a lost connection itself.
-      if (!(error instanceof ApiError)) throw error;
-    }
-  };
+    // The dashboard reports a lost connection itself.
+    ask("GET", ofClass(id, "/retention")).then(({ expires_at }) => setText(node, deletionNotice(expires_at)), () => {});
+  }
   return { update: () => void (Date.now() - fetchedAt > REFRESH_MS && refresh()) };
 }

@@ -2,6 +2,7 @@
 
 import { el, setHidden, setText } from "../../page/elements.js";
 import { t } from "../../words/translate.js";
+import { button } from "./parts.js";
 
 /** @typedef {{key: string, title: string, text: string, button?: {says: string, does: () => void}, more?: {says: string, does: () => void, on: boolean}}} Status */
 
@@ -10,8 +11,8 @@ export function createBar(top, label = t("Your place in the class")) {
   const title = el("b");
   const text = el("span");
   const link = el("a", { class: "btn sm ghost", hidden: true });
-  const button = el("button", { class: "btn sm", type: "button" });
-  const more = el("button", { class: "btn sm", type: "button", hidden: true });
+  const action = button("", () => shown?.button?.does(), { class: "btn sm" });
+  const more = button("", () => shown?.more?.does(), { class: "btn sm", hidden: true });
   const node = el(
     "div",
     { class: "klassbar", role: "group", "aria-label": label, hidden: true },
@@ -20,13 +21,11 @@ export function createBar(top, label = t("Your place in the class")) {
     text,
     link,
     more,
-    button,
+    action,
   );
   top.append(node);
   /** @type {Status|null} */
   let shown = null;
-  button.addEventListener("click", () => shown?.button?.does());
-  more.addEventListener("click", () => shown?.more?.does());
   return {
     /** @param {Status|null} standing @param {{href: string, says: string}|null} [way] @returns {boolean} whether the status changed */
     update(standing, way = null) {
@@ -43,8 +42,8 @@ export function createBar(top, label = t("Your place in the class")) {
       setHidden(more, !standing?.more);
       setText(more, standing?.more?.says ?? "");
       more.classList.toggle("primary", standing?.more?.on ?? false);
-      setHidden(button, !standing?.button);
-      setText(button, standing?.button?.says ?? "");
+      setHidden(action, !standing?.button);
+      setText(action, standing?.button?.says ?? "");
       return isNew;
     },
   };

@@ -6,6 +6,7 @@ import { el, icon, setProperty } from "../../../page/elements.js";
 import { dash as words } from "../../../words/en_class.js";
 import { t } from "../../../words/translate.js";
 import { openMemberMenu } from "./member_menu.js";
+import { iconButton } from "../../shared/parts.js";
 
 /** With more columns than this, headings are vertical and answers are shown as marks. */
 const ROOMY = 8;
@@ -122,14 +123,7 @@ class Row {
         openMemberMenu(/** @type {HTMLElement} */ (currentTarget), this.#shown, this.#dash, this.ask);
       }
     };
-    return el("button", {
-      class: "btn ghost icon",
-      type: "button",
-      "aria-label": label,
-      title: label,
-      "aria-haspopup": "menu",
-      on: { click: open },
-    }, icon("dots"));
+    return iconButton("dots", label, open, { "aria-haspopup": "menu" });
   }
 }
 

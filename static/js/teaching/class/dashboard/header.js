@@ -8,6 +8,7 @@ import { dash as words } from "../../../words/en_class.js";
 import { t } from "../../../words/translate.js";
 import { createConfirmButton } from "../../shared/confirm_button.js";
 import { isFramed } from "../../shared/way_back.js";
+import { button, downloadLink, strip, warning } from "../../shared/parts.js";
 
 /** @param {Dash} dash */
 function describeAudience({ students, follow }) {
@@ -20,11 +21,9 @@ function describeAudience({ students, follow }) {
 function createBroadcast(ask) {
   const title = el("b");
   const says = el("span");
-  const toggle = el(
-    "button",
-    { class: "switch", type: "button", role: "switch", "aria-label": t("Follow me") },
-    el("i"),
-  );
+  let on = false;
+  const look = { class: "switch", role: "switch", "aria-label": t("Follow me") };
+  const toggle = button(el("i"), () => ask({ type: "follow", on: !on }), look);
   const call = createConfirmButton(t("Bring back"), t("Click again to bring back"), () => ask({ type: "call" }));
   call.title = t("Brings back everyone who explores alone. Their runs are saved.");
   call.className = "btn sm";
@@ -35,8 +34,6 @@ function createBroadcast(ask) {
     call,
     toggle,
   );
-  let on = false;
-  toggle.addEventListener("click", () => ask({ type: "follow", on: !on }));
   return {
     node,
     /** @param {Dash} dash */
@@ -54,33 +51,10 @@ function createBroadcast(ask) {
 
 /** Create a banner for each unusual state of the class, such as frozen or locked. @param {Dash} dash @param {Ask} ask */
 function strips(dash, ask) {
-  const line = (
-    /** @type {string} */ title,
-    /** @type {string} */ says,
-    /** @type {string} */ undo,
-    /** @type {() => void} */ does,
-    fault = false,
-  ) =>
-    el(
-      "p",
-      { class: fault ? "strip err" : "strip" },
-      el("b", {}, title),
-      el("span", {}, says),
-      el("button", { class: "btn sm", type: "button", on: { click: does } }, undo),
-    );
-  const warning = (/** @type {string} */ title, /** @type {string} */ says) =>
-    el("p", { class: "strip err" }, el("b", {}, title), el("span", {}, says));
+  /** @param {string} label @param {Parameters<Ask>[0]} action */
+  const undo = (label, action) => button(label, () => ask(action), { class: "btn sm" });
   const holder = dash.students.find(({ control }) => control);
-  if (dash.over) {
-    return [
-      el(
-        "p",
-        { class: "strip" },
-        el("b", {}, t("The class is over")),
-        el("span", {}, t("You can still save the traces of the class.")),
-      ),
-    ];
-  }
+  if (dash.over) return [strip(t("The class is over"), t("You can still save the traces of the class."))];
   return [
     dash.line === "lost" && warning(t("Reconnecting"), t("This is the last known state. Retrying.")),
     dash.refused > 0 &&
@@ -94,25 +68,22 @@ function strips(dash, ask) {
       t("Students may be refused. Ask the server's operator to raise {settings}.", { settings: list(dash.lowLimits) }),
     ),
     dash.frozen &&
-    line(
+    strip(
       t("Frozen"),
       t("All runs are paused until you resume."),
-      t("Resume"),
-      () => ask({ type: "freeze", on: false }),
+      undo(t("Resume"), { type: "freeze", on: false }),
     ),
     dash.locked &&
-    line(
+    strip(
       t("Locked"),
       t("Nobody new can join. Members can come back."),
-      t("Unlock"),
-      () => ask({ type: "lock", on: false }),
+      undo(t("Unlock"), { type: "lock", on: false }),
     ),
     holder &&
-    line(
+    strip(
       t("{name} has control", { name: holder.name }),
       t("The class sees what they do. Take control back at any time."),
-      t("Take it back"),
-      () => ask({ type: "control", member: null }),
+      undo(t("Take it back"), { type: "control", member: null }),
     ),
   ].filter((one) => one !== false && one !== undefined);
 }
@@ -127,13 +98,12 @@ export function createHead(root, ask, { lab, projector: projectorUrl, traces }) 
   const group = el("span", { class: "eyebrow" });
   const title = el("h1");
   const broadcast = createBroadcast(ask);
-  const freeze = el(
-    "button",
-    { class: "btn", type: "button", title: t("Pauses all runs; nobody can act") },
-    icon("pause"),
-    t("Freeze"),
-  );
-  const lock = el("button", { class: "btn", type: "button", title: t("Nobody new can join") }, icon("lock"), t("Lock"));
+  const freeze = button([icon("pause"), t("Freeze")], () => ask({ type: "freeze", on: true }), {
+    title: t("Pauses all runs; nobody can act"),
+  });
+  const lock = button([icon("lock"), t("Lock")], () => ask({ type: "lock", on: true }), {
+    title: t("Nobody new can join"),
+  });
   const end = createConfirmButton(
     t("End the class"),
     t("Click again to end it for everybody"),
@@ -150,23 +120,14 @@ export function createHead(root, ask, { lab, projector: projectorUrl, traces }) 
     icon("play"),
     t("Open the lab"),
   );
-  const move = el(
-    "button",
-    {
-      class: "btn",
-      type: "button",
-      title: t("Take the class to another scenario or lesson"),
-      "aria-haspopup": "dialog",
-    },
-    icon("nexti"),
-    t("Next scenario"),
-  );
-  const grades = el("button", {
-    class: "btn",
-    type: "button",
+  const move = button([icon("nexti"), t("Next scenario")], () => ask({ type: "move" }), {
+    title: t("Take the class to another scenario or lesson"),
+    "aria-haspopup": "dialog",
+  });
+  const grades = button(t("Grades"), () => ask({ type: "grades" }), {
     title: t("Totals, files for Canvas and Moodle, reports, and the class list"),
     "aria-haspopup": "dialog",
-  }, t("Grades"));
+  });
   const projector = el(
     "a",
     { class: "btn", href: projectorUrl, target: "_blank" },
@@ -188,21 +149,12 @@ export function createHead(root, ask, { lab, projector: projectorUrl, traces }) 
     el(
       "div",
       { class: "cl-save" },
-      el(
-        "a",
-        { href: traces, download: "", title: t("Signed, with pseudonyms in place of names") },
-        icon("download"),
-        t("All traces"),
-      ),
-      el("a", { href: `${traces}?names=1`, download: "" }, icon("download"), t("Traces with names")),
+      downloadLink(t("All traces"), traces, { title: t("Signed, with pseudonyms in place of names") }),
+      downloadLink(t("Traces with names"), `${traces}?names=1`),
     ),
   );
   const lines = el("div", { role: "group" });
   root.append(el("header", { class: "cl-h" }, el("div", {}, group, title), broadcast.node, ways), lines);
-  move.addEventListener("click", () => ask({ type: "move" }));
-  grades.addEventListener("click", () => ask({ type: "grades" }));
-  freeze.addEventListener("click", () => ask({ type: "freeze", on: true }));
-  lock.addEventListener("click", () => ask({ type: "lock", on: true }));
   let drawn = "";
   return {
     update(dash) {

@@ -8,9 +8,9 @@ import { el } from "../../../page/elements.js";
 import { list } from "../../../words/en.js";
 import { dash as words, lecture, moving } from "../../../words/en_class.js";
 import { t } from "../../../words/translate.js";
-import { ApiError, ask, dashboardOf, labOf, ofClass } from "../../shared/api.js";
+import { ApiError, ask, dashboardOf, labOf, ofClass, withErrorIn } from "../../shared/api.js";
 import { setClock } from "../countdown.js";
-import { showCode, showTicket } from "../../shared/link_dialog.js";
+import { showCode, showExplainedLink } from "../../shared/link_dialog.js";
 import { dashOf } from "./model.js";
 import { openGrades } from "../../shared/grades_dialog.js";
 import { createGrid } from "./grid.js";
@@ -27,6 +27,7 @@ import { createDeletionNotice } from "../../shared/retention.js";
 import { courseUrl, linkToCourse } from "../../shared/way_back.js";
 import { applyFrame, presents, scenarioTitle } from "../document.js";
 import { createTools } from "./toolbar.js";
+import { button, emptyPage } from "../../shared/parts.js";
 
 const MEMBERS_GONE = new Set([4401, 4404]);
 const SAY_MS = 1500;
@@ -37,19 +38,13 @@ const LONGEST_WAIT_MS = 800;
 const page = /** @type {HTMLElement} */ (document.getElementById("class"));
 const id = decodeURIComponent(location.hash.slice(1));
 
-/** Replace the dashboard with an error message and links. @param {string} title @param {string} says @param {...[string, string]} ways */
-function showError(title, says, ...ways) {
-  const links = ways.map(([href, text], i) => el("a", { class: i === 0 ? "btn primary" : "btn", href }, text));
-  page.replaceChildren(
-    el(
-      "div",
-      { class: "oops" },
-      el("h1", {}, title),
-      el("p", { class: "oops-t" }, says),
-      el("p", { class: "hero-a" }, ...links),
-    ),
-  );
+/** Replace the dashboard with the reason why it cannot be shown. @param {string} title @param {string} says */
+function showError(title, says) {
+  const open = el("a", { class: "btn primary", href: at("/classroom") }, t("Open a class"));
+  page.replaceChildren(emptyPage(title, says, open, el("a", { class: "btn", href: at("/join") }, words.joinOne)));
 }
+
+const showGone = () => showError(t("There is no such class"), t("It may have ended, or been deleted."));
 
 /** Announce a message to screen readers. Messages that arrive close together are batched. */
 const say = (() => {
@@ -75,14 +70,9 @@ function createCode() {
   const code = el("span", { class: "code" });
   const many = el("b", { class: "num" });
   const open = () => last && showCode(id, last.code, last.link, say);
-  const button = el(
-    "button",
-    { class: "codeb", type: "button", on: { click: open } },
-    el("span", { class: "faint", "aria-hidden": "true" }, words.join),
-    code,
-    many,
-  );
-  const node = el("div", { class: "session" }, button);
+  const label = el("span", { class: "faint", "aria-hidden": "true" }, words.join);
+  const control = button([label, code, many], open, { class: "codeb" });
+  const node = el("div", { class: "session" }, control);
   place?.replaceWith(node);
   return {
     /** @param {Dash} dash */
@@ -91,7 +81,7 @@ function createCode() {
       node.hidden = dash.over;
       code.textContent = dash.code;
       many.textContent = String(dash.students.length);
-      button.setAttribute(
+      control.setAttribute(
         "aria-label",
         `${t("Show the code {code} large", { code: dash.code })}, ${
           t("{n:student|students} in the class", { n: dash.students.length })
@@ -117,7 +107,9 @@ async function runAction(action) {
     ticket: async () => {
       const { ticket, minutes } = await ask("POST", ofClass(id, `${member}/ticket`), {});
       const name = known?.rows?.find((row) => "member" in action && row.id === action.member)?.name ?? "";
-      showTicket(id, name, `${location.origin}${at("/join")}#ticket=${id}.${ticket}`, minutes, say);
+      const link = `${location.origin}${at("/join")}#ticket=${id}.${ticket}`;
+      const text = t("It works once, within {minutes} minutes.", { minutes });
+      showExplainedLink(ofClass(id, "/qr"), t("{name} comes back with this link", { name }), text, link, say);
     },
     forget: () => ask("POST", ofClass(id, `${member}/forget`), {}),
     call: async () => {
@@ -142,13 +134,7 @@ async function runAction(action) {
     },
   };
   const on = "on" in action ? action.on : true;
-  try {
-    await handlers[action.type]();
-    trouble.replaceChildren();
-  } catch (error) {
-    if (!(error instanceof ApiError)) throw error;
-    trouble.replaceChildren(el("b", {}, error.message), error.then);
-  }
+  await withErrorIn(trouble, async () => await handlers[action.type]());
 }
 
 const trouble = el("div", { class: "trouble", role: "alert" });
@@ -158,12 +144,10 @@ let earlier = null;
 
 /** @param {number|null} round */
 async function showRound(round) {
-  try {
-    earlier = round === null ? null : await ask("GET", ofClass(id, `/rounds/${round}`));
-  } catch (error) {
-    if (!(error instanceof ApiError)) throw error;
-    trouble.replaceChildren(el("b", {}, error.message), error.then);
-  }
+  await withErrorIn(
+    trouble,
+    async () => earlier = round === null ? null : await ask("GET", ofClass(id, `/rounds/${round}`)),
+  );
   draw();
 }
 
@@ -275,21 +259,11 @@ async function start() {
     known = await enter();
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
-    const isGone = error.status === 404 || error.status === 410;
-    if (isGone) {
-      showError(t("There is no such class"), t("It may have ended, or been deleted."), [
-        at("/classroom"),
-        t("Open a class"),
-      ], [at("/join"), words.joinOne]);
-    } else {
-      showError(
-        t("Someone else runs this class"),
-        t("Open it with the instructor key, or join it with its code."),
-        [at("/classroom"), t("Open a class")],
-        [at("/join"), words.joinOne],
-      );
-    }
-    return;
+    if (error.status === 404 || error.status === 410) return showGone();
+    return showError(
+      t("Someone else runs this class"),
+      t("Open it with the instructor key, or join it with its code."),
+    );
   }
   if (known && !presents(known)) return location.replace(labOf(id));
   setClock(known?.now_ms);
@@ -298,10 +272,7 @@ async function start() {
     frame: (frame) => {
       if (frame.type === "over" && frame.code === "removed") {
         known = null;
-        return showError(t("Someone else runs this class"), frame.says, [at("/classroom"), t("Open a class")], [
-          at("/join"),
-          words.joinOne,
-        ]);
+        return showError(t("Someone else runs this class"), frame.says);
       }
       const before = known;
       known = applyFrame(known, frame);
@@ -310,12 +281,7 @@ async function start() {
       draw();
     },
     line: (state, code) => {
-      if (MEMBERS_GONE.has(code)) {
-        return showError(t("There is no such class"), t("It may have ended, or been deleted."), [
-          at("/classroom"),
-          t("Open a class"),
-        ]);
-      }
+      if (MEMBERS_GONE.has(code)) return showGone();
       lineState = state === "lost" ? "lost" : "open";
       draw();
     },

@@ -7,6 +7,7 @@ import { el } from "../../../page/elements.js";
 import { dash as words, lecture } from "../../../words/en_class.js";
 import { t } from "../../../words/translate.js";
 import { createVote } from "../vote.js";
+import { button } from "../../shared/parts.js";
 
 /** @param {HTMLElement} root @param {Ask} ask @returns {DashView} */
 export function createPolls(root, ask) {
@@ -15,26 +16,18 @@ export function createPolls(root, ask) {
   const prompt = el("p", { class: "dist-p" });
   const picker = el("select", { class: "input", "aria-label": t("Question"), hidden: true });
   const bars = el("ul");
-  const reveal = el("button", { class: "btn primary", type: "button" }, words.reveal);
-  const hide = el("button", { class: "btn ghost", type: "button" });
+  const reveal = button(words.reveal, toggleResults, { class: "btn primary" });
+  const hide = button("", () => last && ask({ type: "hide_names", on: !last.hidden }), { class: "btn ghost" });
   const missed = el("p", { class: "faint" });
   const vote = createVote((seconds) => {
     const poll = shown();
     if (poll) ask({ type: "close", question: poll.id, seconds });
   });
-  const invent = el("button", {
-    class: "btn",
-    type: "button",
+  const invent = button(t("Ask a question"), () => ask({ type: "invent" }), {
     title: t("Ask the class something that is not in the lesson"),
     "aria-haspopup": "dialog",
-    on: { click: () => ask({ type: "invent" }) },
-  }, t("Ask a question"));
-  const pose = el("button", {
-    class: "btn",
-    type: "button",
-    "aria-haspopup": "dialog",
-    on: { click: () => ask({ type: "pose" }) },
-  }, lecture.pose);
+  });
+  const pose = button(lecture.pose, () => ask({ type: "pose" }), { "aria-haspopup": "dialog" });
   root.append(
     el("h2", {}, head, answered),
     prompt,
@@ -54,11 +47,11 @@ export function createPolls(root, ask) {
     picked = picker.value;
     if (last) view.update(last);
   });
-  reveal.addEventListener("click", () => {
+
+  function toggleResults() {
     const poll = shown();
     if (poll) ask({ type: "reveal", question: poll.id, on: !poll.revealed });
-  });
-  hide.addEventListener("click", () => last && ask({ type: "hide_names", on: !last.hidden }));
+  }
 
   /** @param {Poll|null} poll */
   function draw(poll) {

@@ -3,7 +3,7 @@
 import { el } from "../../../page/elements.js";
 import { doors as words } from "../../../words/en_class.js";
 import { t } from "../../../words/translate.js";
-import { ApiError, ask, labOf, ofClass } from "../../shared/api.js";
+import { ask, labOf, ofClass, onRejection, withErrorIn } from "../../shared/api.js";
 import { byId, FieldError, input, listenToForm } from "../../shared/form.js";
 import { createConfirmButton } from "../../shared/confirm_button.js";
 import { createIdentityField } from "../../shared/identity_field.js";
@@ -52,19 +52,13 @@ async function look() {
   offerNames(found.you ? [] : found.names);
   if (found.locked && !found.you) says.append(" ", t("It is locked. Nobody new can join."));
   if (!found.you) return;
-  const leave = async () => {
-    try {
-      const { requested } = await ask("POST", ofClass(found.class, "/forget"), {});
-      says.replaceChildren(
-        requested
-          ? t("You have asked your instructor to delete your work. It counts until they agree.")
-          : t("You have left the class. Your work in it is deleted."),
-      );
-    } catch (error) {
-      if (!(error instanceof ApiError)) throw error;
-      says.replaceChildren(error.whole);
-    }
-  };
+  async function forget() {
+    const { requested } = await ask("POST", ofClass(found.class, "/forget"), {});
+    says.textContent = requested
+      ? t("You have asked your instructor to delete your work. It counts until they agree.")
+      : t("You have left the class. Your work in it is deleted.");
+  }
+  const leave = () => onRejection(forget, (error) => says.textContent = error.whole);
   says.append(
     " ",
     t("You joined as {name}.", { name: found.you }),
@@ -86,15 +80,12 @@ async function join() {
 }
 
 /** Rejoin a class on another device. @param {string} ticket such as ID.TICKET */
-async function comeBack(ticket) {
+function comeBack(ticket) {
   const [id, secret] = [ticket.slice(0, ticket.indexOf(".")), ticket.slice(ticket.indexOf(".") + 1)];
-  try {
-    await ask("POST", ofClass(id, "/back"), { ticket: secret });
-    enter(id);
-  } catch (error) {
-    if (!(error instanceof ApiError)) throw error;
-    byId("trouble").replaceChildren(el("b", {}, error.message), error.then);
-  }
+  return withErrorIn(
+    byId("trouble"),
+    () => ask("POST", ofClass(id, "/back"), { ticket: secret }).then(() => enter(id)),
+  );
 }
 
 function begin() {

@@ -2,6 +2,7 @@
 
 import { el, icon, setProperty } from "../../../page/elements.js";
 import { t } from "../../../words/translate.js";
+import { button, muted } from "../../shared/parts.js";
 
 /**
  * A group of app/teaching/classroom/problems.py. `response` is its most frequent answer, and `demonstrations` are titles.
@@ -23,37 +24,27 @@ export function drawGroups(groups, selected, select, play) {
   /** @param {Group} group */
   function drawGroup(group) {
     const { name, title, count, verdict, demonstrations } = group;
-    const button = el(
-      "button",
-      {
-        class: "group-choice",
-        type: "button",
-        "aria-pressed": String(group === selected),
-        on: { click: () => select(group) },
-      },
+    const label = [
       icon(verdict.correct ? "check" : "cross"),
       el("span", {}, title),
       el("b", { class: "num" }, String(count)),
-    );
-    setProperty(button, "--share", String(total > 0 ? count / total : 0));
+    ];
+    const choice = button(label, () => select(group), {
+      class: "group-choice",
+      "aria-pressed": String(group === selected),
+    });
+    setProperty(choice, "--share", String(total > 0 ? count / total : 0));
     const buttons = play && group === selected
       ? demonstrations.map((says, number) =>
-        el(
-          "button",
-          { class: "btn", type: "button", "data-does": "play", on: { click: () => play(group, number) } },
-          icon("play"),
-          says,
-        )
+        button([icon("play"), says], () => play(group, number), { "data-does": "play" })
       )
       : [];
-    return el("li", { "data-group": name, "data-correct": String(verdict.correct) }, button, ...buttons);
+    return el("li", { "data-group": name, "data-correct": String(verdict.correct) }, choice, ...buttons);
   }
 
   return [
     el("ul", { "aria-label": t("The answers, grouped by misconception") }, ...groups.map(drawGroup)),
-    el(
-      "p",
-      { class: "muted" },
+    muted(
       selected.response
         ? t("The picture shows the most frequent answer of the selected group.")
         : t("Nobody gave the right answer. The picture shows it."),

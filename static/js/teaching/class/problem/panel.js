@@ -4,7 +4,7 @@
 /** @import { Group } from "./groups.js" */
 /** @import { Part, Response, Verdict } from "../../../practice/types.js" */
 
-import { ApiError, ask, ofClass } from "../../shared/api.js";
+import { ApiError, ask, ofClass, onRejection } from "../../shared/api.js";
 import { at } from "../../../page/base.js";
 import { el, setHidden, setText } from "../../../page/elements.js";
 import { fetchProblemSheets, fetchSheet } from "../../../page/load_stylesheet.js";
@@ -98,14 +98,7 @@ export function createProblemPanel(id, { isPrivate, onDraw, extra }) {
     if (isBusy) return;
     isBusy = true;
     error.replaceChildren();
-    try {
-      await action();
-    } catch (failure) {
-      if (!(failure instanceof ApiError)) throw failure;
-      error.textContent = failure.whole;
-    } finally {
-      isBusy = false;
-    }
+    await onRejection(action, (failure) => error.textContent = failure.whole).finally(() => isBusy = false);
   }
 
   /** @param {string} wanted the version to load. The result is dropped if a newer one is wanted by then. */

@@ -9,6 +9,7 @@ import { dash, inLab as words, lecture } from "../../../words/en_class.js";
 import { t, tc } from "../../../words/translate.js";
 import { dashboardOf } from "../../shared/api.js";
 import { initials } from "../initials.js";
+import { button } from "../../shared/parts.js";
 
 const OTHERS = 2;
 
@@ -22,12 +23,7 @@ export function createBadge(top, id, chooseProblem) {
   const inside = [polled, label, code, faces, count];
   const link = el("a", { class: "codeb", href: dashboardOf(id), title: words.dashboard });
   const node = el("div", { class: "session klass", role: "group", "aria-label": tc("inLab presence", "Class") });
-  const pose = el("button", {
-    class: "btn sm pose-problem",
-    type: "button",
-    "aria-haspopup": "dialog",
-    on: { click: chooseProblem },
-  }, lecture.pose);
+  const pose = button(lecture.pose, chooseProblem, { class: "btn sm pose-problem", "aria-haspopup": "dialog" });
   for (const each of [pose, node]) top.insertBefore(each, top.querySelector(".tools"));
   let drawn = "";
   return {

@@ -7,6 +7,7 @@ import { presents } from "../document.js";
 import { el } from "../../../page/elements.js";
 import { t } from "../../../words/translate.js";
 import { createVote } from "../vote.js";
+import { button } from "../../shared/parts.js";
 
 /**
  * @param {(question: string, choice: string) => void} answer
@@ -23,16 +24,10 @@ export function createCustomQuestion(answer, close) {
 
   /** Render the revealed results. @param {Split} split */
   const result = ({ question, prompt, bars, answered }) => {
-    const put = el("button", {
-      class: "btn sm",
-      type: "button",
-      on: {
-        click: () => {
-          away = question;
-          node.hidden = true;
-        },
-      },
-    }, t("Close"));
+    function dismiss() {
+      away = question;
+      node.hidden = true;
+    }
     return [
       el("h2", {}, prompt),
       el(
@@ -40,7 +35,7 @@ export function createCustomQuestion(answer, close) {
         { class: "dist" },
         ...bars.map(({ says, count }) => drawBar({ says, count, right: false }, answered, false)),
       ),
-      put,
+      button(t("Close"), dismiss, { class: "btn sm" }),
     ];
   };
 
@@ -56,13 +51,11 @@ export function createCustomQuestion(answer, close) {
       const look = JSON.stringify([asks, told, mine, teaches]);
       if (look !== drawn && asks) {
         const options = asks.options.map(({ id, says }) =>
-          el("button", {
+          button(says, () => answer(asks.question, id), {
             class: mine === id ? "btn primary" : "btn",
-            type: "button",
             disabled: teaches || mine !== null,
             "aria-pressed": String(mine === id),
-            on: { click: () => answer(asks.question, id) },
-          }, says)
+          })
         );
         node.replaceChildren(el("h2", {}, asks.prompt), el("div", { class: "quick-o" }, ...options), vote.node);
       } else if (look !== drawn && told) node.replaceChildren(...result(told));

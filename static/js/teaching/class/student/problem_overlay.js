@@ -6,6 +6,7 @@ import { el, setHidden } from "../../../page/elements.js";
 import { t, tc } from "../../../words/translate.js";
 import { presents } from "../document.js";
 import { createProblemPanel } from "../problem/panel.js";
+import { button } from "../../shared/parts.js";
 
 /** The text of a projected problem is at most this share of the window's height. */
 const MAX_TEXT_SHARE = 1 / 28;
@@ -24,23 +25,14 @@ function fits(body, withExplanation) {
 
 /** @param {string} id of the class */
 export function createProblemOverlay(id) {
-  const hide = el(
-    "button",
-    { class: "btn ghost", type: "button", on: { click: () => dialog.close() } },
-    tc("problem", "Hide"),
-  );
+  const hide = button(tc("problem", "Hide"), () => dialog.close(), { class: "btn ghost" });
   const panel = createProblemPanel(id, { isPrivate: false, onDraw: fit, extra: hide });
   const dialog = el("dialog", {
     class: "problem-overlay",
     "aria-labelledby": "class-problem-title",
     on: { close: offerReopening },
   }, panel.node);
-  const reopen = el("button", {
-    class: "btn primary problem-reopen",
-    type: "button",
-    hidden: true,
-    on: { click: open },
-  }, t("Show the problem"));
+  const reopen = button(t("Show the problem"), open, { class: "btn primary problem-reopen", hidden: true });
   addEventListener("resize", fit);
   /** The problem and whether it is revealed, or "" if there is none. A hidden overlay opens again when this changes. */
   let stage = "";

@@ -10,11 +10,12 @@ import { inAWeek } from "../../shared/dates.js";
 import { el } from "../../../page/elements.js";
 import { assignments, common, editor as words } from "../../../words/en_courses.js";
 import { t } from "../../../words/translate.js";
-import { button, confirmAction, createForm, field, fieldset, foldedFields, textInput } from "../forms.js";
+import { confirmAction, createForm, field, fieldset, foldedFields, textInput } from "../forms.js";
 import { api, say } from "../page.js";
 import { dateFields } from "./date_fields.js";
 import { choices, describeLesson, gradingOptions, lectureFields, OPTION_FIELDS, weightFields } from "./kind_fields.js";
 import { backLink, viewHead } from "./view.js";
+import { button, hint, muted } from "../../shared/parts.js";
 
 /** @typedef {Pick<Assignment, "kind"|"title"|"opens"|"due"|"closes"|"late_per_day"|"weights"|"options"|"target">} Draft */
 
@@ -68,10 +69,9 @@ function assignmentForm(draft, id) {
   const lecture = kind === "lecture" ? lectureFields(draft.options) : null;
   const form = createForm({
     fields: [
-      ...(options?.nodes ?? [el("p", { class: "muted" }, describeLesson(draft.options))]),
-      kind === "quiz" && el(
-        "p",
-        { class: "field-h" },
+      ...(options?.nodes ?? [muted(describeLesson(draft.options) ?? "")]),
+      kind === "quiz" &&
+      hint(
         t("Unless you supervise it, a quiz is open-book: students can look things up, and try a problem in the sandbox. Puzzles allow trial and error, because the lab says when the goal is reached."),
       ),
       dates?.dueField,

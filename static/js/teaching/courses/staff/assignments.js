@@ -9,10 +9,11 @@ import { el, icon } from "../../../page/elements.js";
 import { assignments as words, common } from "../../../words/en_courses.js";
 import { count } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
-import { button, field, openDialog, select } from "../forms.js";
+import { field, openDialog, select } from "../forms.js";
 import { api, follow, reporting, say } from "../page.js";
 import { byDate } from "../schedule.js";
 import { meter, viewHead } from "./view.js";
+import { button, emptyList, muted } from "../../shared/parts.js";
 
 /** @param {Context} context */
 async function moveIn({ refresh }) {
@@ -92,7 +93,7 @@ function assignmentRow(context, assignment) {
       "div",
       { class: "course-title" },
       el("h3", {}, title),
-      el("p", { class: "muted" }, facts.filter(Boolean).join(" · ")),
+      muted(facts.filter(Boolean).join(" · ")),
     ),
     el("span", { class: state === "open" ? "chip ok" : "chip" }, stateLabel),
     el("p", { class: "assignment-progress muted" }, meter(graded, students), counts.filter(Boolean).join(" · ")),
@@ -129,11 +130,7 @@ export async function assignmentsView(context) {
     viewHead(words.title, mayMove && button(t("Move in a class or homework"), reporting(() => moveIn(context)))),
     assignments.length > 0
       ? el("ul", { class: "card course-list" }, ...assignments.map((assignment) => assignmentRow(context, assignment)))
-      : el(
-        "p",
-        { class: "card course-empty" },
-        t("This course has no assignments yet. Add one below, then give your students the link."),
-      ),
+      : emptyList(t("This course has no assignments yet. Add one below, then give your students the link.")),
     el(
       "section",
       { "aria-labelledby": "add-assignment" },

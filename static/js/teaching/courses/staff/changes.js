@@ -7,9 +7,9 @@ import { shownDate } from "../../shared/dates.js";
 import { el } from "../../../page/elements.js";
 import { common, editor, gradebook, oneStudent, roster, settings, staff } from "../../../words/en_courses.js";
 import { t } from "../../../words/translate.js";
-import { button } from "../forms.js";
 import { api, reporting } from "../page.js";
 import { backLink, simpleTable, viewHead } from "./view.js";
+import { button, emptyList } from "../../shared/parts.js";
 
 /** @type {Record<string, string>} */
 const ACTIONS = {
@@ -136,7 +136,7 @@ export async function changesView({ args: [student] }) {
   return [
     student && backLink(`#students/${student}`, t("Back to the student")),
     viewHead(t("Record of changes")),
-    total > 0 ? table : el("p", { class: "card course-empty" }, t("Nothing has been changed.")),
+    total > 0 ? table : emptyList(t("Nothing has been changed.")),
     more,
   ];
 }

@@ -4,10 +4,10 @@
 
 import { dateIn, typedDate } from "../../shared/dates.js";
 import { FieldError } from "../../shared/form.js";
-import { el } from "../../../page/elements.js";
 import { editor as words } from "../../../words/en_courses.js";
 import { t } from "../../../words/translate.js";
 import { field, fieldRow, fieldset, numberInput, select, textInput } from "../forms.js";
+import { hint } from "../../shared/parts.js";
 
 const SUGGESTED_PENALTY = 10;
 
@@ -81,11 +81,7 @@ export function dateFields(dates) {
     fieldRow(field(words.dateLabels.opens, opens.input, t("If empty, it opens now.")), !isQuiz && ruleField),
     !isQuiz && fieldRow(penaltyField, closesField),
     dates.kind === "project" &&
-      el(
-        "p",
-        { class: "field-h" },
-        t("Scores from Gradescope are imported even if they are late, with the penalty if there is one."),
-      ),
+      hint(t("Scores from Gradescope are imported even if they are late, with the penalty if there is one.")),
   );
   for (const node of [dueField, more]) node.addEventListener("input", update);
   update();

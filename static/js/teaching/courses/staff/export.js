@@ -10,6 +10,7 @@ import { common } from "../../../words/en_courses.js";
 import { t } from "../../../words/translate.js";
 import { checkbox, field, fieldRow, numberIn, numberInput, openDialog, select, textInput } from "../forms.js";
 import { api, say } from "../page.js";
+import { hint } from "../../shared/parts.js";
 
 /** Create the controls that choose an assignment, and set its column's name and maximum. @param {AssignmentSummary} assignment */
 function columnControls({ id, title, possible, left_out }) {
@@ -38,9 +39,7 @@ export function openExport(assignments) {
     canvasFile,
     t("With this file, scores are scaled to the points of Canvas's columns. Without it, enter each column's maximum below."),
   );
-  const moodleHint = el(
-    "p",
-    { class: "field-h" },
+  const moodleHint = hint(
     t("Moodle does not scale what it imports. If a grade item has another maximum there, enter it below."),
   );
   const columns = assignments.map(columnControls);

@@ -7,12 +7,12 @@
 import { el } from "../../../page/elements.js";
 import { common, grade, gradebook as words } from "../../../words/en_courses.js";
 import { t } from "../../../words/translate.js";
-import { button } from "../forms.js";
 import { remarksOn } from "../grade_card.js";
 import { api, poll } from "../page.js";
 import { openExport } from "./export.js";
 import { initialState, studentTable } from "./student_table.js";
 import { viewHead } from "./view.js";
+import { button, emptyList } from "../../shared/parts.js";
 
 const state = initialState();
 
@@ -82,11 +82,7 @@ export async function gradebookView({ course }) {
   if (gradebook.students.length === 0) {
     return [
       viewHead(t("Gradebook")),
-      el(
-        "p",
-        { class: "card course-empty" },
-        t("There are no students yet. Upload a roster under Students, or give out the link."),
-      ),
+      emptyList(t("There are no students yet. Upload a roster under Students, or give out the link.")),
     ];
   }
   const table = studentTable({

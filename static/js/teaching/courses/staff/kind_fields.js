@@ -5,15 +5,16 @@
 /** @import { Child } from "../../../page/elements.js" */
 
 import { FieldError } from "../../shared/form.js";
-import { el, icon } from "../../../page/elements.js";
+import { el } from "../../../page/elements.js";
 import { list } from "../../../words/en.js";
 import { results } from "../../../words/en_homework.js";
 import { count } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
-import { button, checkbox, field, fieldRow, fieldset, numberIn, numberInput, select, textArea } from "../forms.js";
+import { checkbox, field, fieldRow, fieldset, numberIn, numberInput, select, textArea } from "../forms.js";
 import { SOURCES } from "../grade_card.js";
 import { main } from "../page.js";
 import { dateInput } from "./date_fields.js";
+import { button, hint, iconButton } from "../../shared/parts.js";
 
 /**
  * What the server offers for assignments.
@@ -137,12 +138,7 @@ function exerciseRow(exercise, hasCount, remove) {
   const summary = el("p", { class: "field-h" });
   const describe = () =>
     void (summary.textContent = choices.types[type.selectedIndex].levels[level.selectedIndex].summary);
-  const removeButton = el("button", {
-    class: "btn ghost icon",
-    type: "button",
-    "aria-label": t("Remove this type of problem"),
-    on: { click: remove },
-  }, icon("cross"));
+  const removeButton = iconButton("cross", t("Remove this type of problem"), remove);
   describe();
   return {
     node: el(
@@ -285,7 +281,7 @@ export function weightFields(kind, weights) {
     nodes: [
       fieldRow(...inputs.map(([name, input]) => field(WEIGHT_LABELS[name], input))),
       askedOnly?.node,
-      el("p", { class: "field-h" }, WEIGHT_HINTS[kind]),
+      hint(WEIGHT_HINTS[kind]),
     ],
     values: () => ({
       ...Object.fromEntries(inputs.map(([name, input]) => [name, numberIn(input)])),

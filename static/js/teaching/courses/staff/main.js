@@ -10,8 +10,7 @@ import { el } from "../../../page/elements.js";
 import { common, staffPage as words } from "../../../words/en_courses.js";
 import { count } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
-import { button } from "../forms.js";
-import { api, coursePath, emptyPage, main, poll, redraw, showError, showPath, signInFromLink } from "../page.js";
+import { api, coursePath, main, poll, redraw, showError, showPath, signInFromLink } from "../page.js";
 import { assignmentView } from "./assignment_form.js";
 import { assignmentsView } from "./assignments.js";
 import { changesView } from "./changes.js";
@@ -24,6 +23,7 @@ import { settingsView } from "./settings.js";
 import { staffView } from "./staff.js";
 import { studentView } from "./student.js";
 import { understandingView } from "./understanding.js";
+import { button, emptyPage, muted, warning } from "../../shared/parts.js";
 
 /** @type {Record<string, View>} */
 const VIEWS = {
@@ -64,19 +64,13 @@ function drawHeader(course, current) {
     el(
       "header",
       { class: "course-head" },
-      el("div", {}, el("h1", {}, title), el("p", { class: "muted" }, facts.join(" · "))),
+      el("div", {}, el("h1", {}, title), muted(facts.join(" · "))),
       !course.platform && button(t("Link for students"), showStudentLink),
     ),
     expires_soon &&
-      el(
-        "p",
-        { class: "strip err" },
-        el("b", {}, common.deletion(shownDay(expires_at))),
-        el(
-          "span",
-          {},
-          t("Export the gradebook now. An owner can postpone the deletion by moving the last day in Settings."),
-        ),
+      warning(
+        common.deletion(shownDay(expires_at)),
+        t("Export the gradebook now. An owner can postpone the deletion by moving the last day in Settings."),
       ),
     ...requestStrips(course, refresh),
     el("nav", { class: "course-tabs", "aria-label": t("Parts of the course") }, ...tabs),

@@ -9,10 +9,11 @@ import { el } from "../../../page/elements.js";
 import { common } from "../../../words/en_courses.js";
 import { material as words } from "../../../words/en_editor.js";
 import { t } from "../../../words/translate.js";
-import { button, confirmAction, field, openDialog } from "../forms.js";
+import { confirmAction, field, openDialog } from "../forms.js";
 import { assignLinks, stateChip } from "../material_state.js";
 import { api, coursePath, reporting } from "../page.js";
 import { viewHead } from "./view.js";
+import { button, emptyList, muted } from "../../shared/parts.js";
 
 /** @param {string} id */
 const editorUrl = (id) => at(`${coursePath}/material/${id}`);
@@ -45,7 +46,7 @@ function materialRow({ isOwner, refresh }, summary) {
       "div",
       { class: "course-title" },
       el("h3", {}, title, " ", stateChip(summary)),
-      el("p", { class: "muted" }, [t("Edited {date}", { date: shownDate(updated) }), by].filter(Boolean).join(" · ")),
+      muted([t("Edited {date}", { date: shownDate(updated) }), by].filter(Boolean).join(" · ")),
     ),
     el(
       "div",
@@ -71,10 +72,8 @@ export async function materialView(context) {
       { class: "view-lead" },
       t("Lessons that you write for this course. Students see one only after you assign it."),
     ),
-    all.length > 0 ? el("ul", { class: "card course-list" }, ...all.map((each) => materialRow(context, each))) : el(
-      "p",
-      { class: "card course-empty" },
-      t("Play a situation in the lab, add a few sentences and a question, and assign it."),
-    ),
+    all.length > 0
+      ? el("ul", { class: "card course-list" }, ...all.map((each) => materialRow(context, each)))
+      : emptyList(t("Play a situation in the lab, add a few sentences and a question, and assign it.")),
   ];
 }

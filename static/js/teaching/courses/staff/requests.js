@@ -4,8 +4,9 @@
 
 import { el } from "../../../page/elements.js";
 import { t } from "../../../words/translate.js";
-import { button, confirmAction } from "../forms.js";
+import { confirmAction } from "../forms.js";
 import { api, reporting } from "../page.js";
+import { button, muted } from "../../shared/parts.js";
 
 const MAX_SHOWN = 3;
 
@@ -49,6 +50,6 @@ export function requestStrips(course, refresh) {
   const more = waiting.length - MAX_SHOWN;
   return [
     ...waiting.slice(0, MAX_SHOWN).map((student) => requestStrip(course, student, refresh)),
-    more > 0 && el("p", { class: "muted" }, t("{n:more request is|more requests are} waiting.", { n: more })),
+    more > 0 && muted(t("{n:more request is|more requests are} waiting.", { n: more })),
   ];
 }

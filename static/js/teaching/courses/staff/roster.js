@@ -7,12 +7,13 @@
 import { el } from "../../../page/elements.js";
 import { common, gradebook, roster as words } from "../../../words/en_courses.js";
 import { t } from "../../../words/translate.js";
-import { button, field, fieldRow, openDialog, textInput } from "../forms.js";
+import { field, fieldRow, openDialog, textInput } from "../forms.js";
 import { api } from "../page.js";
 import { takeRoster } from "../pasted_roster.js";
 import { uploadRoster } from "./roster_upload.js";
 import { initialState, studentTable } from "./student_table.js";
 import { viewHead } from "./view.js";
+import { button, emptyList } from "../../shared/parts.js";
 
 const IDENTIFIERS = /** @type {const} */ (["sis_id", "login", "email"]);
 const state = initialState();
@@ -72,9 +73,7 @@ export async function rosterView(context) {
   if (students.length === 0) {
     return [
       head,
-      el(
-        "p",
-        { class: "card course-empty" },
+      emptyList(
         context.course.self_enrol
           ? t("The roster is empty. Students appear here when they join with the link.")
           : t("The roster is empty, so nobody can join yet."),

@@ -2,7 +2,7 @@
 
 /** @import { PreviewRow, RosterPreview } from "../../shared/documents.js" */
 
-import { ApiError, readTable } from "../../shared/api.js";
+import { onRejection, readTable } from "../../shared/api.js";
 import { el } from "../../../page/elements.js";
 import { common, roster as words } from "../../../words/en_courses.js";
 import { count } from "../../../words/numbers.js";
@@ -10,6 +10,7 @@ import { t } from "../../../words/translate.js";
 import { checkbox, field, fieldRow, fieldset, openDialog, select, textArea } from "../forms.js";
 import { api, redraw, say } from "../page.js";
 import { simpleTable } from "./view.js";
+import { hint } from "../../shared/parts.js";
 
 const MAX_ROWS_SHOWN = 300;
 const MAX_HEADER_LINE = 20;
@@ -111,7 +112,7 @@ function rowTable(rows, choices, choose) {
   return [
     simpleTable(t("Preview of the roster"), [t("Line"), t("Result"), ...keys.map((key) => VALUES[key])], nodes),
     rows.length > nodes.length &&
-    el("p", { class: "field-h" }, t("{n:more row is|more rows are} not shown.", { n: rows.length - nodes.length })),
+    hint(t("{n:more row is|more rows are} not shown.", { n: rows.length - nodes.length })),
   ];
 }
 
@@ -186,8 +187,7 @@ export function uploadRoster(onDone, pasted = "") {
 
   /** Show the error of an action that does not submit the form. @param {() => Promise<void>} action */
   const attempt = (action) =>
-    action().catch((error) => {
-      if (!(error instanceof ApiError)) throw error;
+    onRejection(action, (error) => {
       reset();
       trouble?.replaceChildren(el("b", {}, error.message), error.then);
     });

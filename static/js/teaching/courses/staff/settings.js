@@ -8,9 +8,10 @@ import { el } from "../../../page/elements.js";
 import { common, settings as words } from "../../../words/en_courses.js";
 import { t } from "../../../words/translate.js";
 import { courseFields } from "../course_fields.js";
-import { button, checkbox, confirmAction, createForm } from "../forms.js";
+import { checkbox, confirmAction, createForm } from "../forms.js";
 import { api, say } from "../page.js";
 import { viewHead } from "./view.js";
+import { button, muted } from "../../shared/parts.js";
 
 /** @param {Context} context */
 export function settingsView({ course, isOwner, refresh }) {
@@ -34,18 +35,14 @@ export function settingsView({ course, isOwner, refresh }) {
       "section",
       { class: "course-foot", "aria-labelledby": "next-term" },
       el("h3", { id: "next-term" }, t("Teach it again")),
-      el(
-        "p",
-        { class: "muted" },
-        t("A copy has the assignments with new dates, and your material. It has no students, staff or grades."),
-      ),
+      muted(t("A copy has the assignments with new dates, and your material. It has no students, staff or grades.")),
       el("a", { class: "btn", href: at(`/courses#copy=${course.id}`) }, t("Copy for a new term")),
     ),
     el(
       "section",
       { class: "course-foot", "aria-labelledby": "retention" },
       el("h3", { id: "retention" }, common.deletion(shownDay(course.expires_at))),
-      el("p", { class: "muted" }, t("The date follows from the course's last day. Export the gradebook before then.")),
+      muted(t("The date follows from the course's last day. Export the gradebook before then.")),
       isOwner && button(t("Delete the course now"), deleteCourse),
     ),
   ];

@@ -6,9 +6,10 @@
 import { el } from "../../../page/elements.js";
 import { common, staff as words } from "../../../words/en_courses.js";
 import { t } from "../../../words/translate.js";
-import { button, confirmAction, field, openDialog, select, textInput } from "../forms.js";
+import { confirmAction, field, openDialog, select, textInput } from "../forms.js";
 import { api, reporting, showPath } from "../page.js";
 import { viewHead } from "./view.js";
+import { button, muted } from "../../shared/parts.js";
 
 /** @param {Invitation} invitation */
 const showInvitation = ({ staff, path }) =>
@@ -72,7 +73,7 @@ export function staffView(context) {
     return el(
       "li",
       { class: "staff-row" },
-      el("div", { class: "course-title" }, el("h3", {}, member.name), el("p", { class: "muted" }, facts)),
+      el("div", { class: "course-title" }, el("h3", {}, member.name), muted(facts)),
       el("div", { class: "course-actions" }, ...actions(context, member)),
     );
   });

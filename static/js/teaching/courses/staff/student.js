@@ -9,22 +9,13 @@ import { dateIn, inAWeek, shownDate, typedDate } from "../../shared/dates.js";
 import { el } from "../../../page/elements.js";
 import { common, oneStudent as words, roster, staffPage } from "../../../words/en_courses.js";
 import { t } from "../../../words/translate.js";
-import {
-  button,
-  checkbox,
-  confirmAction,
-  field,
-  numberIn,
-  numberInput,
-  openDialog,
-  textArea,
-  textInput,
-} from "../forms.js";
+import { checkbox, confirmAction, field, numberIn, numberInput, openDialog, textArea, textInput } from "../forms.js";
 import { gradeCard } from "../grade_card.js";
 import { api, reporting, say, showPath } from "../page.js";
 import { standingOf, studentFields } from "./roster.js";
 import { backLink, viewHead } from "./view.js";
 import { workOf } from "./work.js";
+import { button, warning } from "../../shared/parts.js";
 
 /** @param {Grade} grade @param {string} path @param {() => void} onDone */
 function extend({ assignment, extension, due }, path, onDone) {
@@ -156,11 +147,9 @@ export async function studentView(context) {
     el("p", { class: "view-lead" }, facts.filter(Boolean).join(" · ")),
     grades.length > 0 && totals(page),
     ...student.deletions.map((time) =>
-      el(
-        "p",
-        { class: "strip err" },
-        el("b", {}, t("This student's work was deleted on {date}.", { date: shownDate(time) })),
-        el("span", {}, t("They may have seen the right answers before their present attempt.")),
+      warning(
+        t("This student's work was deleted on {date}.", { date: shownDate(time) }),
+        t("They may have seen the right answers before their present attempt."),
       )
     ),
     grades.length > 0 &&

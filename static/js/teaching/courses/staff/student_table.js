@@ -6,9 +6,10 @@
 import { el } from "../../../page/elements.js";
 import { count } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
-import { button, select, textInput } from "../forms.js";
+import { select, textInput } from "../forms.js";
 import { redraw } from "../page.js";
 import { scrollBox } from "./view.js";
+import { button } from "../../shared/parts.js";
 
 const PAGE_SIZE = 100;
 
@@ -86,12 +87,8 @@ export function studentTable({ label, rows, columns: own, filters, state, footer
   function heading({ title, subtitle, numeric }, index) {
     const isSorted = index === state.column;
     const click = () => update({ column: index, descending: isSorted && !state.descending, page: 0 });
-    const sort = el(
-      "button",
-      { type: "button", id: `sort-${index}`, title, on: { click } },
-      el("span", {}, title),
-      subtitle && el("small", {}, subtitle),
-    );
+    const label = [el("span", {}, title), subtitle && el("small", {}, subtitle)];
+    const sort = button(label, click, { class: null, id: `sort-${index}`, title });
     return el("th", {
       scope: "col",
       class: numeric && "numeric",

@@ -6,10 +6,10 @@ import { at } from "../../../page/base.js";
 import { el } from "../../../page/elements.js";
 import { count } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
-import { button } from "../forms.js";
 import { api, reporting } from "../page.js";
 import { showAnswer } from "./answer.js";
 import { meter, viewHead } from "./view.js";
+import { button, emptyList, muted } from "../../shared/parts.js";
 
 /** @param {number} correct @param {number} all */
 const shareRight = (correct, all) =>
@@ -46,9 +46,7 @@ function outcomeRow({ title, students, mastered, attempts, correct, levels, behi
     {},
     el("h4", {}, title),
     students > 0 && meter(mastered, students),
-    el(
-      "p",
-      { class: "muted" },
+    muted(
       students > 0
         ? `${t("{n} of {all} mastered what they tried", { n: count(mastered), all: count(students) })} · ${
           shareRight(correct, attempts)
@@ -95,7 +93,7 @@ function misconceptionRow({ name, title, feedback, students, attempts, example, 
         t("{students:student|students}, {answers:answer|answers}", { students, answers: attempts }),
       ),
     ),
-    el("p", { class: "muted" }, feedback),
+    muted(feedback),
     example && exampleOf(example),
     studentList(t("Who answered like this"), shown_by),
   );
@@ -106,9 +104,7 @@ export async function understandingView() {
   if (students === 0) {
     return [
       viewHead(t("What the class has not understood")),
-      el(
-        "p",
-        { class: "card course-empty" },
+      emptyList(
         t("Nobody has answered a graded problem yet. Lectures, homework, practice sets and quizzes fill this page."),
       ),
     ];
@@ -120,7 +116,7 @@ export async function understandingView() {
       el("h3", {}, title),
       rows.length > 0
         ? el("ul", { class: "card course-list" }, ...rows)
-        : el("p", { class: "card course-empty" }, t("No answer so far follows a known misconception.")),
+        : emptyList(t("No answer so far follows a known misconception.")),
     );
   return [
     viewHead(t("What the class has not understood")),

@@ -3,11 +3,12 @@
 /** @import { AnsweredExercise, RunSummary, Work } from "../../shared/documents.js" */
 
 import { shownDate } from "../../shared/dates.js";
-import { el, icon } from "../../../page/elements.js";
+import { el } from "../../../page/elements.js";
 import { oneStudent as words } from "../../../words/en_courses.js";
 import { t } from "../../../words/translate.js";
 import { api, pageLink, reporting } from "../page.js";
 import { showAnswer } from "./answer.js";
+import { iconButton } from "../../shared/parts.js";
 
 /** @param {string} path @param {RunSummary} run @param {number} number */
 function runRow(path, { title, source, at }, number) {
@@ -33,14 +34,8 @@ function exerciseRow(path, { id, title, level, results }) {
       if (button.ariaPressed === "true") await showAnswer(place, part, results);
     });
     const label = words.attempt(index + 1, Boolean(isRight));
-    const button = el("button", {
-      class: `btn icon ${isRight ? "right" : "wrong"}`,
-      type: "button",
-      title: label,
-      "aria-label": label,
-      "aria-pressed": "false",
-      on: { click },
-    }, icon(isRight ? "check" : "cross"));
+    const look = { class: `btn icon ${isRight ? "right" : "wrong"}`, "aria-pressed": "false" };
+    const button = iconButton(isRight ? "check" : "cross", label, click, look);
     return button;
   });
   return el(

@@ -5,8 +5,9 @@
 import { el } from "../../../page/elements.js";
 import { taking } from "../../../words/en_homework.js";
 import { t } from "../../../words/translate.js";
-import { button, confirmAction } from "../forms.js";
+import { confirmAction } from "../forms.js";
 import { api, reporting, say, showPath } from "../page.js";
+import { button } from "../../shared/parts.js";
 
 /** Undo a wrong choice of name. If the server finds work under it, offer to ask the staff. @param {string} name @param {boolean} hasWork @param {() => Promise<void>} reload */
 function giveUpName(name, hasWork, reload) {

@@ -8,20 +8,19 @@ import { at } from "../../../page/base.js";
 import { el } from "../../../page/elements.js";
 import { common, student as words } from "../../../words/en_courses.js";
 import { t, tc } from "../../../words/translate.js";
-import { button, field, openDialog } from "../forms.js";
+import { field, openDialog } from "../forms.js";
 import { gradeCard, isUnfinished } from "../grade_card.js";
 import { api, coursePath, follow, main, poll, redraw, reporting, say, showError, signInFromLink } from "../page.js";
 import { accountButtons, identityLine } from "./account.js";
 import { identifyForm } from "./identify.js";
+import { button, emptyList, muted, warning } from "../../shared/parts.js";
 
 /** @param {Grade} grade @param {string} path */
 function uploadReport({ assignment }, path) {
   const file = el("input", { type: "file", accept: ".json,application/json", required: true });
   openDialog(assignment.title, {
     fields: [
-      el(
-        "p",
-        { class: "muted" },
+      muted(
         t("Test your program on your own computer, and upload the report. Your instructor sees the score as self-reported."),
       ),
       el("code", { class: "course-command" }, words.uploadCommand),
@@ -104,14 +103,9 @@ async function showGrades() {
         ),
     ),
     course.expires_soon &&
-      el(
-        "p",
-        { class: "strip err" },
-        el("b", {}, common.deletion(shownDay(course.expires_at))),
-        el("span", {}, t("Save the reports that you want to keep.")),
-      ),
+      warning(common.deletion(shownDay(course.expires_at)), t("Save the reports that you want to keep.")),
     grades.length === 0 &&
-      el("p", { class: "card course-empty" }, t("There are no assignments yet. They will appear on this page.")),
+      emptyList(t("There are no assignments yet. They will appear on this page.")),
     section(t("Open now"), inPhase("open").sort((a, b) => urgency(a) - urgency(b))),
     section(t("Coming up"), inPhase("scheduled")),
     section(tc("assignments", "Finished"), inPhase("closed").reverse()),

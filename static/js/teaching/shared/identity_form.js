@@ -1,0 +1,47 @@
+// The form in which a student says who they are, in a course or in stand-alone homework.
+
+import { el } from "../../page/elements.js";
+import { taking } from "../../words/en_homework.js";
+import { ApiError } from "./api.js";
+import { FieldError, listenToForm } from "./form.js";
+import { createIdentityField } from "./identity_field.js";
+
+const ATTRIBUTES = {
+  name: {},
+  id: { autocomplete: "off", maxlength: 100 },
+  email: { type: "email", autocomplete: "email", maxlength: 100 },
+};
+const REFUSALS = ["not_listed", "not_on_roster", "identity_taken", "identity_reserved", "bad_name"];
+
+/**
+ * @typedef {object} Options
+ * @property {keyof ATTRIBUTES} asks
+ * @property {string[]} names the unclaimed names on the roster
+ * @property {string} says
+ * @property {string} submit
+ * @property {(identity: string) => string} confirmation how to continue under an identity that is not on the roster
+ * @property {(identity: string, isConfirmed: boolean, isPicked: boolean) => Promise<any>} send
+ * @property {(response: any) => unknown} onDone
+ */
+
+/** @param {Options} options */
+export function identityForm({ asks, names, says, submit, confirmation, send, onDone }) {
+  const { pick, notThere } = taking;
+  const who = createIdentityField({ label: taking.asks[asks], says, names, pick, notThere, field: ATTRIBUTES[asks] });
+  const trouble = el("div", { class: "trouble", role: "alert" });
+  const button = el("button", { class: "btn primary big", type: "submit" }, submit);
+  const form = el("form", { class: "cl-form", novalidate: true }, who.node, trouble, button);
+  /** The unlisted identity that the student was warned about. Submitting it again confirms it. */
+  let warned = "";
+  listenToForm(form, "", Object.fromEntries(REFUSALS.map((code) => [code, "who"])), async () => {
+    const identity = who.value();
+    if (!identity) throw new FieldError("who", taking.noIdentity);
+    const response = await who.answer(send(identity, identity === warned, who.picked())).catch((error) => {
+      if (error.code !== "not_listed") throw error;
+      warned = identity;
+      throw new ApiError(error.code, error.message, `${error.then} ${confirmation(identity)}`);
+    });
+    if (response) await onDone(response);
+  });
+  return form;
+}

@@ -151,7 +151,7 @@ def build_context(settings: Settings, open_journal: OpenJournal | None = None) -
     practice = Practice()
     courses = Courses(settings, classes, homework, practice, library, journal, signer, workers)
     tool, connections = Tool(settings, signer), Connections(courses, journal)
-    homework.listeners.append(AutoSubmitter(homework, connections).on_progress)
+    homework.listeners.append(AutoSubmitter(courses, connections).on_progress)
     pages = Templates(templates, languages, settings.root_path, lambda: files.address)
     context = Context(
         settings,

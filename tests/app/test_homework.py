@@ -248,7 +248,7 @@ def test_closing_collects_work_and_later_work_does_not_count(serve: Serve) -> No
         act(line, f"crash {server}")
     teacher.ask("PATCH", path, {"due": int(time.time()) + 1})
     (session,) = served.context.homework.all
-    while not session.state.collected:
+    while session.state.collected_due is None:
         served.run(served.context.homework.tidy())
     assert scores(teacher, homework) == {"Ada": 2}
     teacher.ask("PATCH", path, {"open": True})

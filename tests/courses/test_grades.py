@@ -149,7 +149,7 @@ def test_work_that_was_handed_in_just_before_a_crash_is_graded_after_the_restart
     ada, ben = term.join("Ada Lovelace"), term.join("Ben Stone")
     term.do_homework(ada, homework)
     term.settle()
-    term.served.context.homework.listeners.clear()
+    monkeypatch.setattr(term.served.context.courses, "work_arrived", lambda *_: None)
     term.do_homework(ben, homework)
     assert term.column()["Ben Stone"] == "started"
     term.served.stop()

@@ -13,6 +13,7 @@ from app.lab.live.opening import OpenRoomRequest
 from app.lab.live.opening import open_room as open_lesson_room
 from app.teaching.classroom.classes import Account
 from app.teaching.grading.people import Person
+from app.teaching.grading.weights import HOMEWORK_WEIGHTS
 from app.teaching.roster.resource_link import ResourceLink
 from tests.app.classmates import LESSON, SCENARIO, act, person
 from tests.app.homework import work
@@ -39,7 +40,8 @@ def store_linked_work(served, school):
     link = ResourceLink(context.lti.platforms.all[0].id, DEPLOYMENT, school.context, "week-3")
     settings = {"lesson": LESSON, "scenarios": [SCENARIO], "due": DUE, "asks": "name", "late_per_day": 10.0}
     people = [Person("Ada Lovelace", id="ada"), Person("Ben Stone", id="ben")]
-    homework = served.run(context.homework.set({"title": "Week 3", "place": asdict(link), **settings}, people))
+    settings |= {"title": "Week 3", "place": asdict(link), "weights": dict(HOMEWORK_WEIGHTS)}
+    homework = served.run(context.homework.set(settings, people, context.catalogue.lesson(settings["lesson"])))
     served.run(homework.change({"weights": {"problems": 0}}))
     member = served.run(context.homework.admit(homework, "ada", people[0]))
     ada = person(served)

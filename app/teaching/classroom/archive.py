@@ -18,13 +18,12 @@ from app.lab.live.recording import header_of, sign, trace_in_slices
 from app.lab.live.room import Room
 from app.teaching.classroom.session import ClassSession
 from app.teaching.classroom.state import Member, Poll, Private, Round, Vote
+from app.teaching.grading.formats.tables import FORMULA
 from app.teaching.spreadsheets import for_excel
 from raft_core.trace.record import Answered, Extras
 
 INDEX: Final = "members.csv"
 COLUMNS: Final = ("participant", "name", "file", "kind", "lesson", "left_class_at", "points", "possible_points")
-FORMULA: Final = ("=", "+", "-", "@", "\t", "\r")
-"""Prefixes that make a spreadsheet treat a cell as a formula."""
 
 
 @dataclass(slots=True, frozen=True)

@@ -73,7 +73,7 @@ def posed_problems(state: ClassState, lessons: Sequence[str]) -> dict[str, dict[
 
 def grades_problems(state: ClassState) -> bool:
     """Return whether a class's weights give generated problems any points."""
-    weights = state.weights
+    weights = state.settings.weights
     return bool(weights.get("asked_only") and (weights.get("questions", 1) or weights.get("participation")))
 
 

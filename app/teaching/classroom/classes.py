@@ -87,11 +87,14 @@ class Classes(Registry[ClassSession]):
             says = Errors.classes_limit()
             raise RequestError("classes_limit", says, legal=Legal.most_classes(limit), status=503)
 
-    async def open(self, title: str, name: str, room: Room, lesson: str | None, scenario: str | None) -> Joined:
-        """Create a class in a new room, and return its owner."""
+    async def open(
+        self, title: str, name: str, room: Room, lesson: str | None, scenario: str | None, course: str = ""
+    ) -> Joined:
+        """Create a class in a new room, and return its owner. In a `course`, the assignment has the weights."""
         title, name = read_title(title), read_name(name)
         session = self._new_session(secrets.token_hex(8))
-        await session.log.write("opened", code=self._free_code(), title=title, weights=dict(LECTURE_WEIGHTS))
+        belongs = {"course": course} if course else {"weights": dict(LECTURE_WEIGHTS)}
+        await session.log.write("opened", code=self._free_code(), title=title, **belongs)
         joined = await self._add(session, name, "owner")
         await actions.move(session, room, lesson, scenario)
         self._sessions[session.state.id] = session
@@ -108,15 +111,6 @@ class Classes(Registry[ClassSession]):
             for question in session.state.round.polls:
                 session.countdowns.stop(question)
         super().unload(identity)
-
-    def expires_at(self, session: ClassSession) -> int:
-        """Return when the class will be deleted, unless its members work in it again."""
-        state = session.state
-        if state.course:
-            return self.retention.expires_at(state.course_ends)
-        steps = (member.since for member in state.members.values())
-        votes = (vote.at for each in state.rounds for poll in each.polls.values() for vote in poll.votes.values())
-        return self.retention.expires_at(max([state.opened, *steps, *votes]))
 
     async def _tidy(self, session: ClassSession) -> None:
         """End a class that was open for `class_days`, and delete one that has expired, unless it is in use."""
@@ -226,10 +220,7 @@ class Classes(Registry[ClassSession]):
         return capability is not None and capability.member == self.instructor.mark
 
     def _new_session(self, identity: str) -> ClassSession:
-        state = ClassState(identity)
-        return ClassSession(
-            state, self._rooms, self._signer, self.settings, self._journal, self._clock, self.key_version_of
-        )
+        return ClassSession(ClassState(identity), self._rooms, self._signer, self.settings, self._journal, self._clock)
 
     def _is_complete(self, session: ClassSession) -> bool:
         return bool(session.state.rounds) and session.state.presenter is not None

@@ -75,7 +75,7 @@ def head(snapshot: ClassSnapshot) -> Head:
     return Head(
         id=state.id,
         code=format_code(state.code),
-        title=state.title,
+        title=state.settings.title,
         presenter=presenter.name if presenter is not None else "",
         locked=state.locked,
         frozen=state.frozen,

@@ -96,8 +96,8 @@ def _title(session: ClassSession, assigned: Mapping[str, Assignment]) -> str:
     """Return the name of the gradebook column. A class that had several lessons gets one column for each."""
     state = session.state
     if len(assigned) == 1 and len({each.lesson for each in state.rounds} - {None}) > 1:
-        return f"{state.title}: {next(iter(assigned.values())).title}"
-    return state.title
+        return f"{state.settings.title}: {next(iter(assigned.values())).title}"
+    return state.settings.title
 
 
 async def _assignments(
@@ -105,7 +105,7 @@ async def _assignments(
 ) -> tuple[dict[str, Assignment], dict[str, dict[str, PosedProblem]]]:
     """Return the assignments under the saved weights, and the generated problems that count, both by lesson."""
     state = session.state
-    weights = {**state.weights, **wanted.points}
+    weights = {**state.settings.weights, **wanted.points}
     asked_only, wanted = bool(weights.get("asked_only")), replace(wanted, points=rubric_keys(weights))
     taught: dict[str, dict[str, Lesson]] = {}
     for each in state.rounds:
@@ -121,7 +121,7 @@ async def _assignments(
         assigned = assigned if is_whole else {name: without_watched(each) for name, each in assigned.items()}
         problems = posed_problems(state, list(assigned) or [PROBLEMS_ONLY])
         for name, posed in problems.items():
-            base = assigned.get(name) or Assignment(name, state.title, (), read_rubric(wanted.points))
+            base = assigned.get(name) or Assignment(name, state.settings.title, (), read_rubric(wanted.points))
             points = len(posed) * (problem_points(base.rubric) + base.rubric.participation)
             assigned[name] = replace(base, problem_points=points)
     return {name: each for name, each in assigned.items() if wanted.lesson in (None, name)}, problems

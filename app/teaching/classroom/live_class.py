@@ -16,7 +16,6 @@ from app.lab.live.viewer import Role
 from app.teaching.classroom.countdowns import Countdowns
 from app.teaching.classroom.judging import CachedJudge
 from app.teaching.classroom.state import ClassState, Member
-from app.teaching.roster.sign_out import KeyVersionOf, initial_key_version
 from app.teaching.roster.tokens import seat_key
 
 
@@ -24,13 +23,7 @@ class LiveClass:
     """A class's members and their access to its rooms. `view` is the presenter's current view."""
 
     def __init__(
-        self,
-        state: ClassState,
-        rooms: Rooms,
-        signer: Signer,
-        settings: Settings,
-        clock: Callable[[], float] = time,
-        key_version_of: KeyVersionOf = initial_key_version,
+        self, state: ClassState, rooms: Rooms, signer: Signer, settings: Settings, clock: Callable[[], float] = time
     ) -> None:
         self.state = state
         self.rooms = rooms
@@ -44,7 +37,6 @@ class LiveClass:
         self.refused: set[str] = set()
         """The members who were refused a room in this scenario, and have not entered one of their own since."""
         self._signer = signer
-        self._key_version_of = key_version_of
         self._seats: dict[tuple[str, str, str], Seat] = {}
 
     def member(self, identity: str | None) -> Member | None:
@@ -84,7 +76,7 @@ class LiveClass:
         creator = self.state.presenter
         if creator is not None and member == creator.id and not self.is_shared(room):
             return self.watch_key_version()
-        return self._key_version_of(self.state, member)
+        return self.state.key_version(member)
 
     def watch_key_version(self) -> str:
         """Return the key version of the keys with which the dashboard opens private rooms.
@@ -92,7 +84,7 @@ class LiveClass:
         All presenters get the keys of the class's creator, so these change whenever a presenter loses access.
         """
         state = self.state
-        key_versions = [self._key_version_of(state, each.id) for each in state.present_members if each.presents]
+        key_versions = [state.key_version(each.id) for each in state.present_members if each.presents]
         return " ".join(filter(None, [str(state.former_presenters or ""), *key_versions]))
 
     def is_shared(self, room: str) -> bool:

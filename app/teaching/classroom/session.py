@@ -27,7 +27,7 @@ from app.teaching.classroom.snapshot import snapshot_of
 from app.teaching.classroom.state import ClassState, Member, Poll
 from app.teaching.classroom.subscribers import Subscribers
 from app.teaching.roster.event_log import EventLog
-from app.teaching.roster.sign_out import KeyVersionOf, SignOutTexts, expel, initial_key_version
+from app.teaching.roster.sign_out import SignOutTexts, expel
 from app.teaching.roster.tokens import member_of
 from raft_core.sim.timeline import Branch
 
@@ -49,9 +49,8 @@ class ClassSession(LiveClass, Lecture):
         settings: Settings,
         journal: Journal,
         clock: Callable[[], float] = time,
-        key_version_of: KeyVersionOf = initial_key_version,
     ) -> None:
-        super().__init__(state, rooms, signer, settings, clock, key_version_of)
+        super().__init__(state, rooms, signer, settings, clock)
         self.log = EventLog(state, journal, clock, PREFIX)
         self.subscribers = Subscribers(self, self.log)
         self.lock = asyncio.Lock()

@@ -214,6 +214,12 @@ class ClassState(RosterState):
         return [*(room for each in self.rounds for room in (each.room, *each.demonstration_rooms)), *private]
 
     @property
+    def last_active_at(self) -> int:
+        """The time of the last vote or step."""
+        votes = (vote.at for each in self.rounds for poll in each.polls.values() for vote in poll.votes.values())
+        return max([self.opened, *(member.since for member in self.members.values()), *votes])
+
+    @property
     def presenter(self) -> Member | None:
         """The member who created the class."""
         return next((member for member in self.members.values() if member.role == "owner"), None)
@@ -221,8 +227,8 @@ class ClassState(RosterState):
     # Records about the class
 
     def _on_opened(self, data: Mapping[str, Any]) -> None:
-        self.code, self.title, self.opened = data["code"], data["title"], data["at"]
-        self.weights = data.get("weights", {})
+        self.code, self.opened, self.course = data["code"], data["at"], data.get("course", "")
+        self._change_settings(data)
         self.resource_link = ResourceLink(**data["place"]) if data.get("place") else None
 
     def _on_moved(self, data: Mapping[str, Any]) -> None:
@@ -237,7 +243,8 @@ class ClassState(RosterState):
             member.own, member.standing, member.since, member.hand = None, None, data["at"], None
 
     def _on_switched(self, data: Mapping[str, Any]) -> None:
-        for name in ("locked", "frozen", "names_hidden", "follow_me", "title", "weights"):
+        self._change_settings(data)
+        for name in ("locked", "frozen", "names_hidden", "follow_me"):
             if name in data:
                 setattr(self, name, data[name])
 

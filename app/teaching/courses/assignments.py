@@ -9,6 +9,7 @@ from typing import Any, Final
 
 from app.common.errors import RequestError
 from app.common.wire.courses import KindName
+from app.storage import Record
 from app.teaching.courses import enrolment
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Student
@@ -29,10 +30,13 @@ def new_assignment(course: Course, kind: KindName, title: str, **settings: Any) 
     return Assignment(secrets.token_hex(4), kind, read_title(title), **settings)
 
 
-async def save_assignment(course: Course, assignment: Assignment, *, by: str) -> Assignment:
-    """Write a new assignment to the journal, and return the course's own copy."""
+async def save_assignment(
+    courses: Courses, course: Course, assignment: Assignment, *others: Record, by: str
+) -> Assignment:
+    """Write a new assignment to the journal, together with `others`, and return the course's own copy."""
     fields = {name: getattr(assignment, name) for name in ("kind", *SETTINGS, "revision", "target", "members")}
-    await course.log.write("assigned", assignment=assignment.id, fields=fields, by=by)
+    await course.log.write("assigned", *others, assignment=assignment.id, fields=fields, by=by)
+    courses.kinds[assignment.kind].load(course)
     return course.assignments[assignment.id]
 
 
@@ -48,8 +52,8 @@ async def add_assignment(
         assignment.closes = _closing_time(courses.kinds[kind], assignment, None, settings.get("accept_late"))
         _check_dates(assignment)
         await courses.kinds[kind].configure(course, assignment, None)
-        assignment = await save_assignment(course, assignment, by=by)
-    await courses.kinds[kind].sync(course, assignment)
+        assignment = await save_assignment(courses, course, assignment, by=by)
+    await courses.apply_change(course, assignment)
     return assignment
 
 
@@ -74,8 +78,7 @@ async def change_assignment(
         if names:
             values = {name: getattr(updated, name) for name in names}
             await course.log.write("assignment_changed", assignment=assignment.id, changes=values, by=by)
-    await kind.sync(course, assignment)
-    courses.work_arrived(course, assignment, None)
+    await courses.apply_change(course, assignment)
 
 
 async def delete_assignment(courses: Courses, course: Course, identity: str, *, by: str) -> None:
@@ -102,8 +105,7 @@ async def extend(
         if due is not None and general is not None and due <= min(general, assignment.closes or general):
             raise RequestError("bad_extension", CourseErrors.extension_too_early(), where="due", status=422)
         await course.log.write("extended", assignment=identity, student=student, due=due, reason=reason.strip(), by=by)
-    await courses.kinds[assignment.kind].sync(course, assignment)
-    courses.work_arrived(course, assignment, student)
+    await courses.apply_change(course, assignment)
 
 
 def check_maximum(courses: Courses, course: Course, identity: str, points: float | None) -> None:

@@ -52,7 +52,7 @@ class Marks:
 
 @dataclass(slots=True, frozen=True)
 class Services:
-    """The parts of the server that kinds use. `work_arrived` takes a student's ID, or None for all students."""
+    """The parts of the server that kinds use."""
 
     classes: Classes
     homework: HomeworkRegistry
@@ -61,7 +61,6 @@ class Services:
     journal: Journal
     signer: Signer
     workers: Workers
-    work_arrived: Callable[[Course, Assignment, str | None], None]
     clock: Callable[[], float]
 
     @property
@@ -73,8 +72,8 @@ class Services:
 class Kind(ABC):
     """A kind of assignment. It keeps the students' work and grades it; the course stores the result.
 
-    Students are given by their IDs. After saving new work, call `work_arrived`. A crash between the two loses
-    nothing, because a stored grade names the `version` of the work that it was computed from.
+    Students are given by their IDs. Whoever stores work then calls `Courses.work_arrived`. A crash between the two
+    loses nothing, because a stored grade names the `version` of the work that it was computed from.
     """
 
     name: ClassVar[KindName]
@@ -144,7 +143,7 @@ class Kind(ABC):
         return (due is not None and now >= due) or self.state(course, assignment, student, now) == "closed"
 
     def is_busy(self, course: Course, assignment: Assignment) -> bool:
-        """Return whether grading must wait. The kind then calls `work_arrived` once it may go ahead."""
+        """Return whether grading must wait. `act_on_dates` reports when it may go ahead."""
         return False
 
     def withholds(self, course: Course, assignment: Assignment, student: str, now: float) -> bool:
@@ -159,8 +158,9 @@ class Kind(ABC):
         """Return a student's report as an HTML page, if the kind `has_reports`."""
         return None
 
-    async def sync(self, course: Course, assignment: Assignment) -> None:  # noqa: B027 - optional
-        """Act on the assignment's settings and dates. It is called after each change and every few seconds."""
+    async def act_on_dates(self, course: Course, assignment: Assignment) -> bool:
+        """Do what is due by now, such as collecting work, and return whether there may be something to grade."""
+        return False
 
     def disconnect(self, assignment: Assignment, person: Staff | Student) -> None:  # noqa: B027 - optional
         """Close the connections of a user who was signed out of the course."""
@@ -169,7 +169,7 @@ class Kind(ABC):
         """Cache what `version` needs for all students, if the kind `reads_work`. Raises JournalError."""
 
     def load(self, course: Course) -> None:  # noqa: B027 - optional
-        """Prepare for a course that was created or loaded."""
+        """Take ownership of the classes or homework of a course's assignments. It can be called again."""
 
     def unload(self, course: Course) -> None:  # noqa: B027 - optional
         """Drop whatever is cached for a course."""

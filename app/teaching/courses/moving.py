@@ -26,7 +26,7 @@ def movable(courses: Courses) -> list[Movable]:
         Movable(
             kind="lecture" if isinstance(state, ClassState) else "homework",
             target=state.id,
-            title=state.title,
+            title=state.settings.title,
             created=state.opened if isinstance(state, ClassState) else state.set,
             students=len(state.students),
         )
@@ -45,16 +45,18 @@ async def move(
     state = session.state
     # The session's lock keeps another course from taking it between the check and the record.
     async with course.lock, session.lock:
-        if state.course or any(each.assignment_of(target) for each in courses.all):
+        if state.course:
             raise RequestError("already_in_course", CourseErrors.already_in_course(), where="target", status=409)
         settings = (
             _lecture_settings(state) if isinstance(state, ClassState) else _homework_settings(state, courses.now())
         )
-        assignment = new_assignment(course, kind, state.title, target=target, weights=dict(state.weights), **settings)
+        assignment = new_assignment(
+            course, kind, state.settings.title, target=target, weights=dict(state.settings.weights), **settings
+        )
         assignment.members = await _enrol_members(course, state.roster, by)
-        assignment = await save_assignment(course, assignment, by=by)
-    await courses.kinds[kind].sync(course, assignment)
-    courses.work_arrived(course, assignment, None)
+        adopted = session.log.record("adopted", course=course.id)
+        assignment = await save_assignment(courses, course, assignment, adopted, by=by)
+    await courses.apply_change(course, assignment)
     return assignment
 
 
@@ -64,11 +66,12 @@ def _lecture_settings(state: ClassState) -> dict[str, Any]:
 
 
 def _homework_settings(state: HomeworkState, now: float) -> dict[str, Any]:
+    own = state.settings
     return {
-        "due": state.due,
-        "closes": None if state.open else state.closed_at or int(now),
-        "late_per_day": state.late_per_day,
-        "options": {"lesson": state.lesson, "scenarios": list(state.scenarios), "unsigned": state.unsigned},
+        "due": own.due,
+        "closes": None if own.open else own.closed_at or int(now),
+        "late_per_day": own.late_per_day,
+        "options": {"lesson": state.lesson, "scenarios": list(state.scenarios), "unsigned": own.unsigned},
         "revision": state.revision,
     }
 

@@ -7,6 +7,7 @@ from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course
 from app.teaching.courses.documents import sorted_students
 from app.teaching.courses.gradebook import FinalGrade
+from app.teaching.courses.ownership import Ownership
 from app.teaching.courses.registry import Courses
 from app.teaching.grading.formats.telling import number
 
@@ -36,11 +37,10 @@ def apply_gradebook(results: Results, courses: Courses, course: Course, assignme
     results["same_runs"] = gradebook.same_runs(assignment)
 
 
-def apply_correction(own: Own, member: str, courses: Courses, course: Course, assignment: Assignment) -> None:
+def apply_correction(own: Own, member: str, owner: Ownership) -> None:
     """Give a student's own view of a homework the score that staff have entered, if there is one."""
-    homework = courses.homework.session(assignment)
-    student = courses.homework.student_of(course, homework, assignment, member) if homework is not None else None
-    correction = assignment.corrections.get(student or "")
+    student = owner.student(member)
+    correction = owner.assignment.corrections.get(student.id) if student is not None else None
     if own["points"] is not None and correction is not None and correction.points is not None:
         own["points"]["points"] = number(correction.points)
 

@@ -31,10 +31,12 @@ from app.teaching.courses.kinds import KINDS
 from app.teaching.courses.kinds.homework import HomeworkKind
 from app.teaching.courses.kinds.lecture import LectureKind
 from app.teaching.courses.kinds.project import ProjectKind
+from app.teaching.courses.ownership import ownership_of
 from app.teaching.courses.storage import PREFIX, unknown_course
 from app.teaching.homework.registry import HomeworkRegistry
 from app.teaching.roster.names import read_title
 from app.teaching.roster.retention import Retention
+from app.teaching.roster.state import RosterState
 
 logger = logging.getLogger(f"{LOGGER}.courses")
 
@@ -74,9 +76,7 @@ class Courses:
         workers: Workers,
         clock: Callable[[], float] = time,
     ) -> None:
-        self.services = Services(
-            classes, homework, practice, library, journal, signer, workers, self.work_arrived, self.now
-        )
+        self.services = Services(classes, homework, practice, library, journal, signer, workers, self.now)
         self.material = self.services.material
         self.kinds: dict[str, Kind] = {kind.name: kind(self.services) for kind in KINDS}
         self.lecture = cast("LectureKind", self.kinds["lecture"])
@@ -135,6 +135,11 @@ class Courses:
         if course.id in self._gradebooks:
             self.gradebook(course).refresh(assignment, [student] if student is not None else None)
 
+    def member_worked(self, state: RosterState, member: str) -> None:
+        """Grade the new work of a homework's member, if they are a course's student."""
+        if (owner := ownership_of(state)) is not None and (student := owner.student(member)) is not None:
+            self.work_arrived(owner.course, owner.assignment, student.id)
+
     def expires_at(self, course: Course) -> int:
         """Return when a course is deleted, with its classes, homework and rooms."""
         return course.created + PREVIEW_S if course.preview_of else self._retention.expires_at(course.last_day)
@@ -168,7 +173,6 @@ class Courses:
             check_identifiable((each.person for each in course.enrolled if not each.joined), changes["asks"])
         if values:
             await course.log.write("changed", changes=values, by=by)
-            await self.sync(course)
 
     async def delete(self, course: Course, *, expired: bool = False) -> None:
         """Delete a course and all its data. Its own stream goes last, so that a failed attempt can be repeated."""
@@ -181,6 +185,9 @@ class Courses:
             for assignment in course.assignments.values():
                 await self.kinds[assignment.kind].delete(course, assignment)
                 await gradebook.store.delete_assignment(assignment.id)
+            # A crash can leave a class or homework that never got its assignment.
+            for kind in (self.lecture, self.homework):
+                await kind.registry.forget_course(course.id)
             await self.material.delete_all(course)
             await course.log.delete()
             self.unload(course.id)
@@ -222,10 +229,15 @@ class Courses:
         for gradebook in self._gradebooks.values():
             gradebook.close()
 
-    async def sync(self, course: Course) -> None:
-        """Bring a course's classes and homework up to date with its settings, staff and dates."""
-        for assignment in list(course.assignments.values()):
-            await self.kinds[assignment.kind].sync(course, assignment)
+    async def apply_change(self, course: Course, assignment: Assignment) -> None:
+        """Act on an assignment's new dates, and compute the grades again that its new settings affect."""
+        self.lecture.announce_change(assignment)
+        self.work_arrived(course, assignment, None)
+        await self._act_on_dates(course, assignment)
+
+    async def _act_on_dates(self, course: Course, assignment: Assignment) -> None:
+        if await self.kinds[assignment.kind].act_on_dates(course, assignment):
+            self.work_arrived(course, assignment, None)
 
     async def tick(self) -> None:
         """Act on dates that have passed, resume grading, and delete the courses that have expired."""
@@ -235,7 +247,8 @@ class Courses:
                     await self.delete(course, expired=True)
                 else:
                     self.gradebook(course).resume()
-                    await self.sync(course)
+                    for assignment in list(course.assignments.values()):
+                        await self._act_on_dates(course, assignment)
             except RequestError:
                 # The disk is full, or the course was just deleted. The next tick tries again.
                 continue

@@ -41,13 +41,13 @@ class CourseLog:
         for record in self._journal.read(self._stream):
             self._course.apply(record.kind, record.data)
 
-    async def write(self, kind: str, /, **data: Any) -> None:  # noqa: ANN401 - any JSON value
-        """Store a record and apply it."""
+    async def write(self, kind: str, /, *others: Record, **data: Any) -> None:  # noqa: ANN401 - any JSON value
+        """Store a record, in one transaction with `others` of other streams, and apply it."""
         record = Record(self._stream, kind, {"at": int(self._clock()), **data})
         async with self._lock:
             if self.is_deleted:
                 raise unknown_course()
-            await durably(self._journal.write(record))
+            await durably(self._journal.write(record, *others))
             self._course.apply(kind, record.data)
 
     async def erase(self, student: str) -> None:

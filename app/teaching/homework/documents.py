@@ -9,7 +9,7 @@ from app.learning.lessons import Catalogue
 from app.teaching.homework.gradebook import assignment_of, problem_set
 from app.teaching.homework.scores import current_points, stored_points
 from app.teaching.homework.session import HomeworkSession
-from app.teaching.homework.state import HomeworkState, Score, Student
+from app.teaching.homework.state import HomeworkState, Student
 from app.teaching.roster.names import format_code
 
 
@@ -23,7 +23,7 @@ def homework_document(state: HomeworkState, catalogue: Catalogue) -> wire.Task:
     return {
         "homework": state.id,
         "code": format_code(state.code),
-        "title": state.title,
+        "title": state.settings.title,
         "lesson": {"id": state.lesson, "title": lesson.title if lesson is not None else state.lesson},
         "scenarios": [
             {"id": name, "title": known[name].title, "minutes": known[name].minutes}
@@ -31,13 +31,13 @@ def homework_document(state: HomeworkState, catalogue: Catalogue) -> wire.Task:
             else {"id": name, "title": name, "minutes": 0}
             for name in state.scenarios
         ],
-        "due": state.due,
+        "due": state.settings.due,
         "asks": state.asks,
-        "late_per_day": state.late_per_day,
-        "unsigned": state.unsigned,
-        "weights": dict(state.weights),
+        "late_per_day": state.settings.late_per_day,
+        "unsigned": state.settings.unsigned,
+        "weights": dict(state.settings.weights),
         "has_problems": bool(state.exercises),
-        "open": state.open,
+        "open": state.settings.open,
         "in_course": state.resource_link is not None,
         "course": state.course or None,
     }
@@ -86,7 +86,7 @@ def results_document(homework: HomeworkSession, catalogue: Catalogue, expires_at
                 "section": student.section,
                 "points": current_points(homework, assignment, student) if assignment else None,
                 "corrected": False,
-                "score": _score(student.score) if student.score is not None else None,
+                "score": None,
             }
             for student in state.students.values()
         ],
@@ -118,14 +118,4 @@ def _shares(assignment: Assignment) -> wire.Shares:
         "participation": round(rubric.participation * len(scenarios) * assignment.scale, 2),
         "total": round(assignment.possible_score, 2),
         "question_count": sum(bool(one.points) for each in scenarios for one in each.questions),
-    }
-
-
-def _score(score: Score) -> wire.Score:
-    return {
-        "given": score.given,
-        "possible": score.possible,
-        "told_at": score.told_at,
-        "trouble": score.trouble,
-        "refusal": score.refusal,
     }

@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import io
-import zipfile
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, Final
@@ -25,6 +23,7 @@ from app.teaching.grading.formats.dashboard import (
     assignment_for,
     with_empty_sheets,
     write,
+    zipped,
 )
 from app.teaching.grading.judge import Grader
 from app.teaching.grading.naming import PSEUDONYM, Naming
@@ -69,7 +68,7 @@ async def grades(
 ) -> Graded:
     """Grade all enrolled students, or `only` one student, or some `groups` of members, each of which is one student."""
     job = await _create_job(homework, signer, wanted, [[only.id]] if only is not None else groups)
-    return await workers.submit(graded, job, replace(wanted, title=wanted.title or homework.state.title))
+    return await workers.submit(graded, job, replace(wanted, title=wanted.title or homework.state.settings.title))
 
 
 async def report(homework: HomeworkSession, signer: Signer, workers: Workers, student: Student) -> str:
@@ -102,7 +101,7 @@ async def _create_job(
         {student: state.students[student].missing for student in students},
         state.exercises,
         await homework.attempts.snapshot(students if state.exercises else ()),
-        {each: state.due_for(state.students[each]) for each in students if each in state.extensions},
+        {each: state.due_for(state.students[each]) for each in students if state.extension(each) is not None},
     )
 
 
@@ -118,7 +117,7 @@ def assignment_of(homework: HomeworkSession, overrides: Mapping[str, Any] | None
     revisions = homework.revisions()
     if not revisions:
         raise RequestError("unknown_lesson", Errors.homework_lesson_gone(), where="lesson", status=404)
-    points = {**state.points, **state.weights, **(overrides or {})}
+    points = {**state.points, **state.settings.weights, **(overrides or {})}
     assignment = assignment_for(revisions[0], state.scenarios, GradeRequest(points=rubric_keys(points)), revisions)
     return with_problem_share(assignment, points.get("problems", 0), len(state.exercises))
 
@@ -208,9 +207,5 @@ def _own(result: Result, recording: Recording, identity: str) -> Result:
 
 def recordings_zip(recordings: Mapping[str, Sequence[tuple[str, str]]]) -> bytes:
     """Return a ZIP archive of traces by folder. The folder "" is the archive's root."""
-    out = io.BytesIO()
-    with zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as archive:
-        for folder, traces in recordings.items():
-            for name, text in traces:
-                archive.writestr(f"{folder}/{name}.trace.jsonl" if folder else f"{name}.trace.jsonl", text)
-    return out.getvalue()
+    named = ((f"{folder}/{name}".lstrip("/"), text) for folder, each in recordings.items() for name, text in each)
+    return zipped({f"{path}.trace.jsonl": text for path, text in named})

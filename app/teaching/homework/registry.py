@@ -19,10 +19,9 @@ from app.storage import Journal
 from app.storage.writing import durably
 from app.teaching.grading.exercises import exercises_for
 from app.teaching.grading.people import Person
-from app.teaching.grading.weights import HOMEWORK_WEIGHTS
 from app.teaching.homework.deleted_links import DeletedLinks, Deletion
 from app.teaching.homework.session import HomeworkSession, Listener
-from app.teaching.homework.state import DAY_S, HomeworkState, Student
+from app.teaching.homework.state import HomeworkState, Student
 from app.teaching.roster.names import MAX_IDENTITY_LENGTH, printable, read_identity, read_title
 from app.teaching.roster.registry import Registry
 from app.teaching.roster.texts import RosterErrors
@@ -50,17 +49,15 @@ class HomeworkRegistry(Registry[HomeworkSession]):
         self._history = history
         self.deleted_links = DeletedLinks(journal)
         self.listeners: list[Listener] = []
-        """Callbacks for when a student's score may have changed."""
+        """Callbacks for when a student has points that are not handed in."""
 
     @property
     def all(self) -> list[HomeworkSession]:
         """All assignments, newest first."""
         return sorted(self._sessions.values(), key=lambda homework: homework.state.set, reverse=True)
 
-    async def set(
-        self, settings: dict[str, Any], people: Sequence[Person], lesson: Lesson | None = None
-    ) -> HomeworkSession:
-        """Create an assignment. Pass the `lesson` if it is not in the public catalogue.
+    async def set(self, settings: dict[str, Any], people: Sequence[Person], lesson: Lesson) -> HomeworkSession:
+        """Create an assignment, with the lesson's current revision. Without `scenarios`, it has all of them.
 
         Raises RequestError if the limit is reached or the journal cannot be written.
         """
@@ -69,26 +66,15 @@ class HomeworkRegistry(Registry[HomeworkSession]):
             raise RequestError("homework_limit", says, legal=Legal.most_homework(MAX_HOMEWORK), status=503)
         homework = self._new_session(secrets.token_hex(8))
         title = read_title(settings.pop("title"))
-        lesson = lesson or self._history.current(settings["lesson"])
-        revision = await self._store(lesson) if lesson is not None else ""
-        scenarios = [each for each in lesson.scenarios if each.id in settings["scenarios"]] if lesson else []
+        await durably(self._journal.write(*self._history.records(lesson)))
+        scenarios = [each for each in lesson.scenarios if each.id in settings["scenarios"] or not settings["scenarios"]]
+        settings |= {"lesson": lesson.id, "revision": lesson.revision.id, "scenarios": [each.id for each in scenarios]}
         settings["exercises"] = [asdict(each) for each in exercises_for(scenarios, self._history.catalogue)]
-        settings["weights"] = {**HOMEWORK_WEIGHTS, **settings.get("weights", {})}
-        await homework.log.write("set", code=self._free_code(), title=title, revision=revision, **settings)
+        await homework.log.write("set", code=self._free_code(), title=title, **settings)
         if people:
             await homework.log.write("listed", people=[asdict(person) for person in people])
         self._sessions[homework.state.id] = homework
         return homework
-
-    async def _store(self, lesson: Lesson) -> str:
-        """Store the revision of a lesson, and return its ID. Raises RequestError if the journal cannot save it."""
-        await durably(self._journal.write(*self._history.records(lesson)))
-        return lesson.revision.id
-
-    def expires_at(self, homework: HomeworkSession) -> int:
-        """Return when the homework will be deleted, unless students work on it again."""
-        state = homework.state
-        return self.retention.expires_at(state.course_ends if state.course else state.last_active_at)
 
     async def forget(self, homework: HomeworkSession, *, expired: bool = False) -> None:
         """Delete an assignment and all student work."""
@@ -101,11 +87,12 @@ class HomeworkRegistry(Registry[HomeworkSession]):
         self._sessions.pop(homework.state.id, None)
 
     async def _tidy(self, session: HomeworkSession) -> None:
-        """Collect work that is due, and delete homework that has expired."""
-        await session.collect()
+        """Collect work that is due, and delete homework that has expired, unless a course does both."""
         session.announce_unsubmitted_points()
-        if not session.state.course and self._clock() >= self.expires_at(session):
-            await self.forget(session, expired=True)
+        if not session.state.course:
+            await session.collect()
+            if self._clock() >= self.expires_at(session):
+                await self.forget(session, expired=True)
 
     # Students
 
@@ -116,7 +103,9 @@ class HomeworkRegistry(Registry[HomeworkSession]):
         """
         async with homework.lock:
             identity, picked = _choose_identity(homework.state, typed, sure)
-            self._check_space(homework.state)
+            if len(homework.state.students) >= self.settings.max_members:
+                legal = Legal.most_students(self.settings.max_members)
+                raise RequestError("class_full", Errors.homework_full(), legal=legal, status=503)
             return await homework.enrol(identity, picked=picked)
 
     async def rename(self, homework: HomeworkSession, student: Student, typed: str, sure: bool) -> None:
@@ -135,26 +124,19 @@ class HomeworkRegistry(Registry[HomeworkSession]):
                 await homework.log.write("renamed", member=student.id, identity=identity, picked=picked)
 
     async def admit(self, homework: HomeworkSession, account: str, person: Person) -> Student:
-        """Return the student with an account from a course or a learning platform, enrolling them if necessary."""
+        """Return a course's student, enrolling them if necessary. The course checks the dates and the limit."""
         state = homework.state
         async with homework.lock:
             known = state.student_of(account)
             if known is not None:
                 return known
-            # A course has checked the student's own dates, and its roster limits the number of students.
-            if not state.course:
-                _check_open(state)
-                self._check_space(state)
             identity = read_identity(state.roster.unique_identity(person.name, MAX_IDENTITY_LENGTH))
             return await homework.enrol(identity, account=account, person=asdict(person))
 
     def token(self, homework: HomeworkSession, student: Student) -> tuple[str, int]:
         """Return a student's token, for a cookie or a personal link, and the cookie's lifetime in seconds."""
-        state = homework.state
-        # Every launch from a course sets the cookie again, so it need not add to each request for a whole year.
-        seconds = self.retention.seconds if state.resource_link is None else self.settings.class_days * DAY_S
-        until_due = max(0, (state.due or 0) - int(self._clock()))
-        return self._seal(homework, student.id, "student", until_due + seconds)
+        until_due = max(0, (homework.state.settings.due or 0) - int(self._clock()))
+        return self._seal(homework, student.id, "student", until_due + self.retention.seconds)
 
     def student(self, homework: HomeworkSession, token: str) -> Student | None:
         """Return the student to whom a token belongs, or None if it is forged or the student was deleted."""
@@ -164,14 +146,7 @@ class HomeworkRegistry(Registry[HomeworkSession]):
     def _new_session(self, identity: str) -> HomeworkSession:
         state = HomeworkState(identity)
         return HomeworkSession(
-            state,
-            self._rooms,
-            self._signer,
-            self._journal,
-            self._clock,
-            self._history,
-            self.listeners,
-            self.key_version_of,
+            state, self._rooms, self._signer, self._journal, self._clock, self._history, self.listeners
         )
 
     def _is_complete(self, session: HomeworkSession) -> bool:
@@ -183,16 +158,6 @@ class HomeworkRegistry(Registry[HomeworkSession]):
     def _unknown_code(self) -> RequestError:
         return RequestError("unknown_code", Errors.no_such_homework_link(), where="code", status=404)
 
-    def _check_space(self, state: HomeworkState) -> None:
-        if len(state.students) >= self.settings.max_members:
-            legal = Legal.most_students(self.settings.max_members)
-            raise RequestError("class_full", Errors.homework_full(), legal=legal, status=503)
-
-
-def _check_open(state: HomeworkState) -> None:
-    if not state.open:
-        raise RequestError("homework_closed", Errors.homework_closed(), where="homework", status=403)
-
 
 def _choose_identity(
     state: HomeworkState, typed: str, sure: bool, student: Student | None = None
@@ -200,7 +165,8 @@ def _choose_identity(
     """Return the identity to sign into traces, and its entry's ID. `student` may choose their own identity again."""
     if state.resource_link is not None or state.course:
         raise RequestError("opens_elsewhere", Errors.opens_in_course(), where="homework", status=403)
-    _check_open(state)
+    if not state.settings.open:
+        raise RequestError("homework_closed", Errors.homework_closed(), where="homework", status=403)
     roster = state.roster
     entry = roster.pick(typed, state.asks)
     if entry is None:

@@ -28,7 +28,7 @@ SCORE_VERSION: Final = 2
 
 
 def _version(state: HomeworkState, student: Student) -> str:
-    inputs = [SCORE_VERSION, state.points, state.weights, student.submissions, state.due_for(student)]
+    inputs = [SCORE_VERSION, state.points, state.settings.weights, student.submissions, state.due_for(student)]
     return sha256(json.dumps(inputs, sort_keys=True).encode()).hexdigest()[:16]
 
 
@@ -55,11 +55,7 @@ def current_points(homework: HomeworkSession, assignment: Assignment, student: S
 def _add_problems(homework: HomeworkSession, assignment: Assignment, student: Student, traces: TraceScore) -> Points:
     state = homework.state
     outcomes = homework.attempts.outcomes(student.id) if state.exercises else {}
-    rubric = (
-        replace(assignment.rubric, due_s=state.due_for(student))
-        if student.id in state.extensions
-        else assignment.rubric
-    )
+    rubric = replace(assignment.rubric, due_s=state.due_for(student))
     results = score_exercises(state.exercises, outcomes, assignment.problem_points, rubric)
     problems = sum(each.points for each in results)
     return {

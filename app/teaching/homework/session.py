@@ -4,10 +4,9 @@ from __future__ import annotations
 
 import asyncio
 import secrets
-from collections.abc import Awaitable, Callable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from functools import partial
 from typing import Any, Final
 
 from app.common.errors import RequestError
@@ -30,7 +29,7 @@ from app.storage import Journal, Record
 from app.teaching.homework.inbox import Inbox, Recording
 from app.teaching.homework.state import DAY_S, HomeworkState, Student
 from app.teaching.roster.event_log import EventLog
-from app.teaching.roster.sign_out import KeyVersionOf, SignOutTexts, expel, initial_key_version
+from app.teaching.roster.sign_out import SignOutTexts, expel
 from app.teaching.roster.tokens import member_of, seat_key
 from raft_core.sim.timeline import Branch
 
@@ -41,9 +40,6 @@ MAX_ROOMS: Final = 12
 MAX_FILES: Final = 20
 LOST: Final = ("unknown_room", "room_damaged")
 """The error codes of rooms that are permanently lost. Their earlier submissions are kept."""
-GRADING_SETTINGS: Final = ("due", "late_per_day", "unsigned", "weights")
-"""Settings that can change the score of work that is already handed in."""
-
 
 Listener = Callable[["HomeworkSession", Student], None]
 
@@ -63,9 +59,8 @@ class HomeworkSession:
         clock: Callable[[], float],
         history: LessonHistory,
         listeners: Sequence[Listener] = (),
-        key_version_of: KeyVersionOf = initial_key_version,
     ) -> None:
-        """Create a session. `listeners` are called when a student's score may have changed."""
+        """Create a session. `listeners` are called when a student has points that are not handed in."""
         self.state = state
         self.log = EventLog(state, journal, clock, PREFIX)
         self.inbox = Inbox(state.id, journal)
@@ -73,7 +68,6 @@ class HomeworkSession:
         self.is_deleted = False
         self._rooms = rooms
         self._signer = signer
-        self._key_version_of = partial(key_version_of, state)
         self._clock = clock
         self._history = history
         self.lock = asyncio.Lock()
@@ -120,7 +114,7 @@ class HomeworkSession:
     def seat(self, student: Student, room: str) -> Seat:
         """Return a room's ID with the student's key to it."""
         return Seat(
-            room=room, key=seat_key(self.state.id, room, student.id, self._signer, self._key_version_of(student.id))
+            room=room, key=seat_key(self.state.id, room, student.id, self._signer, self.state.key_version(student.id))
         )
 
     async def seat_of(
@@ -154,7 +148,7 @@ class HomeworkSession:
     def admit(self, room: str, key: str) -> Admitted | None:
         """Admit the room's student with full control, or return None for any other key."""
         owner = self.state.room_owners.get(room)
-        if owner is None or member_of(key, self.state.id, room, self._signer, self._key_version_of) != owner[0].id:
+        if owner is None or member_of(key, self.state.id, room, self._signer, self.state.key_version) != owner[0].id:
             return None
         return Admitted(owner[0].id, "control")
 
@@ -204,11 +198,6 @@ class HomeworkSession:
 
     async def hand_in(self, student: Student, at: int | None = None) -> None:
         """Submit all of a student's work so far. Raises RequestError if it cannot be saved."""
-        await self.submit_silently(student, at)
-        self.announce(student)
-
-    async def submit_silently(self, student: Student, at: int | None = None) -> None:
-        """Submit a student's work without notifying the listeners."""
         async with self.lock_of(student):
             points = {room: self._points[room] for _, room in student.rooms if room in self._points}
             recordings, missing = await self._record(student, at)
@@ -217,6 +206,7 @@ class HomeworkSession:
             if any(self._points[room] > before for room, before in points.items()):
                 self.log.note("acted", member=student.id)
                 self.log.note("earned", member=student.id)
+                self.announce(student)
 
     async def hand_in_files(self, student: Student, texts: Sequence[str]) -> None:
         """Submit uploaded recordings."""
@@ -228,13 +218,14 @@ class HomeworkSession:
             files = [Recording(f"file-{student.files + at}", text, now, True) for at, text in enumerate(texts, 1)]
             await self.inbox.add(student.id, files)
             await self.log.write("handed_in", member=student.id, files=len(files))
-        self.announce(student)
 
     async def _save_answer(self, member: str, records: Sequence[Record]) -> None:
         """Store an answer to a generated problem, atomically with the record that makes its grade outdated."""
         if self.is_deleted:
             raise RequestError("unknown_homework", Errors.no_such_homework(), where="homework", status=404)
         await self.log.commit(*records, self.log.record("answered_problem", member=member))
+        if (student := self.state.students.get(member)) is not None:
+            self.announce(student)
 
     def announce_unsubmitted_points(self) -> None:
         """Notify the listeners, once after a restart, of points that the last process may not have handled."""
@@ -244,46 +235,56 @@ class HomeworkSession:
                 if student.has_unsubmitted_points:
                     self.announce(student)
 
-    async def change(self, changes: Mapping[str, Any], *, closed_at: int | None = None) -> None:
-        """Change the settings. If that closes the homework, collect the students' work, dated `closed_at` or now."""
-        is_closing = self.state.open and changes.get("open") is False
-        closing = {"collect": True, "closed_at": closed_at} if is_closing else {}
-        await self.log.write("changed", **changes, **closing)
+    async def change(self, changes: Mapping[str, Any]) -> None:
+        """Change the settings of stand-alone homework. If that closes it, collect the students' work."""
+        is_closing = self.state.settings.open and changes.get("open") is False
+        await self.log.write("changed", **changes, **({"collect": True} if is_closing else {}))
         if is_closing:
             await self.collect()
-        if not changes.keys().isdisjoint(GRADING_SETTINGS):
-            for student in self.state.students.values():
-                if student.handed_in is not None:
-                    self.announce(student)
 
-    async def collect(self) -> None:
-        """Collect work that was not handed in, once at the due date and once when the homework is closed.
+    async def collect(self, extended: Iterable[str] = ()) -> bool:
+        """Collect work that was not handed in, once at the due date and once at closing. Return whether it was time.
 
-        A student who has an extension is left out until it ends or is removed, and their work is collected then.
+        The `extended` members are left out until their extension ends or is removed, and their work is collected then.
         """
         state = self.state
         async with self._collecting:
-            due, closed_at = state.due, state.closed_at
-            if closed_at is not None and not state.collected_on_closing:
+            await self._note_new_dates(extended)
+            due, closed_at = state.settings.due, state.settings.closed_at
+            is_closing = closed_at is not None and not state.collected_on_closing
+            is_due = due is not None and state.collected_due is None and self._clock() >= due
+            if closed_at is not None and is_closing:
                 # If the due date came first and is still to be collected, the work is not late.
-                at = min(due, closed_at) if due is not None and not state.collected else closed_at
+                at = min(due, closed_at) if due is not None and state.collected_due is None else closed_at
                 if not await self._hand_in_all(at, closed_at):
-                    return
+                    return True
                 await self.log.write("collected_on_closing")
-            is_due = due is not None and not state.collected and self._clock() >= due
             # Rooms stay usable after closing, but that work does not count.
             if is_due and (closed_at is not None or await self._hand_in_all(due, due)):
-                await self.log.write("collected")
-            for member in list(state.uncollected_extensions):
+                await self.log.write("collected", due=due)
+            ended = [each for each in state.uncollected_extensions if self._clock() >= (state.extension(each) or 0)]
+            for member in ended:
                 await self._collect_extension(member)
+            return is_closing or is_due or bool(ended)
+
+    async def _note_new_dates(self, extended: Iterable[str]) -> None:
+        """Record that work has to be collected again, because a course has changed a date."""
+        state, settings = self.state, self.state.settings
+        if state.collected_due not in (None, settings.due):
+            await self.log.write("collected", due=None)
+        if state.collected_on_closing and settings.open:
+            await self.log.write("reopened")
+        for member in {*extended, *state.noted_extensions}:
+            if (ends := state.extension(member)) != state.noted_extensions.get(member):
+                await self.log.write("extended", member=member, due=ends)
 
     async def _collect_extension(self, member: str) -> None:
         state = self.state
-        student, ends = state.students.get(member), state.extensions.get(member)
-        if student is None or (ends is not None and self._clock() < ends):
+        student, ends, closed_at = state.students.get(member), state.extension(member), state.settings.closed_at
+        if student is None:
             return
         at = ends if ends is not None else state.collected_at
-        was_collected_on_closing = ends is not None and state.closed_at is not None and state.closed_at >= ends
+        was_collected_on_closing = ends is not None and closed_at is not None and closed_at >= ends
         if at is not None and (student.has_unsubmitted_work or student.missing) and not was_collected_on_closing:
             await self.hand_in(student, at)
         await self.log.write("extension_collected", member=member)
@@ -292,7 +293,7 @@ class HomeworkSession:
         """Hand in all new work, except under an extension beyond `until`, and return whether it could all be saved."""
         is_complete = True
         for student in list(self.state.students.values()):
-            ends = self.state.extensions.get(student.id, 0)
+            ends = self.state.extension(student.id) or 0
             has_more_time = until is not None and ends > until
             if (student.has_unsubmitted_work or student.missing) and not has_more_time:
                 try:
@@ -372,7 +373,7 @@ class HomeworkSession:
                 self._rooms.detach(name)
 
     def announce(self, student: Student) -> None:
-        """Notify the listeners that a student's score may have changed."""
+        """Notify the listeners that a student may have points that are not handed in."""
         for listener in self._listeners:
             listener(self, student)
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from typing import Any, Final, Literal
 
@@ -18,8 +18,6 @@ IdentityKind = Literal["name", "id", "email"]
 DAY_S: Final = 86_400
 MAX_DUE: Final = 32_503_680_000
 """The latest due date: the year 3000, as a Unix timestamp."""
-SETTINGS: Final = ("title", "due", "late_per_day", "unsigned", "open", "weights")
-"""The settings that can change after an assignment is created."""
 
 
 @dataclass(slots=True)
@@ -109,21 +107,16 @@ class HomeworkState(RosterState):
         """The revision of the lesson that the homework was set with. Homework of early versions names none."""
         self.scenarios: tuple[str, ...] = ()
         self.asks: IdentityKind = "name"
-        self.due: int | None = None
-        self.late_per_day = 0.0
-        self.unsigned = 0.0
         self.exercises: tuple[Exercise, ...] = ()
-        self.open = True
         self.set = 0
         self.students: dict[str, Student] = {}
-        self.collected = False
-        """Whether the server has collected the work at the due date."""
-        self.closed_at: int | None = None
-        """The closing time. None while it is open, and if an earlier version closed it without collecting."""
+        self.collected_due: int | None = None
+        """The due date at which the server has collected the work."""
         self.collected_on_closing = False
-        self.extensions: dict[str, int] = {}
-        """The due dates of the students who have more time, by member ID. A course grants them."""
         self.uncollected_extensions: set[str] = set()
+        """The members whose work is to be collected when their extension ends or is removed."""
+        self.noted_extensions: dict[str, int | None] = {}
+        """By member, the last extension that the collection has seen, so that each is collected once."""
         self.services: Mapping[str, str] = {}
         """The URLs of the learning platform's grade and roster services, by name."""
         self.room_owners: dict[str, tuple[Student, str]] = {}
@@ -136,22 +129,27 @@ class HomeworkState(RosterState):
 
     @property
     def last_active_at(self) -> int:
-        """The time from which the retention period counts: the due date or the last work, whichever is later."""
+        """The due date or the time of the last work, whichever is later."""
         worked = [max(each.began, each.acted_at, each.handed_in or 0) for each in self.students.values()]
-        return max(self.set, self.due or 0, *worked)
+        return max(self.set, self.settings.due or 0, *worked)
+
+    def extension(self, member: str) -> int | None:
+        """Return when a member's extension ends, or None if they have none. Only a course grants extensions."""
+        return self.owner.extension(member) if self.owner is not None else None
 
     def due_for(self, student: Student) -> int | None:
         """Return a student's due date, which an extension can only postpone."""
-        return max(self.due, self.extensions.get(student.id, 0)) if self.due is not None else None
+        due = self.settings.due
+        return max(due, self.extension(student.id) or 0) if due is not None else None
 
     def is_open_for(self, student: Student, now: float) -> bool:
         """Return whether a student can work. Closed homework stays open until their extension ends."""
-        return self.open or now < self.extensions.get(student.id, 0)
+        return self.settings.open or now < (self.extension(student.id) or 0)
 
     @property
     def collected_at(self) -> int | None:
         """The earliest date at which the work of students without an extension was collected, if any."""
-        dates = (self.due if self.collected else None, self.closed_at)
+        dates = (self.collected_due, self.settings.closed_at)
         return min((date for date in dates if date is not None), default=None)
 
     def days_late(self, student: Student, at: int) -> int:
@@ -162,8 +160,9 @@ class HomeworkState(RosterState):
     @property
     def points(self) -> dict[str, Any]:
         """The rubric settings for late and unsigned work."""
-        due = {"due": datetime.fromtimestamp(self.due, UTC).isoformat()} if self.due is not None else {}
-        return {**due, "late_per_day": self.late_per_day, "unsigned": self.unsigned}
+        settings = self.settings
+        due = {"due": datetime.fromtimestamp(settings.due, UTC).isoformat()} if settings.due is not None else {}
+        return {**due, "late_per_day": settings.late_per_day, "unsigned": settings.unsigned}
 
     def person(self, identity: str) -> Person:
         """Return a Person for a typed identity."""
@@ -191,28 +190,31 @@ class HomeworkState(RosterState):
 
     def _on_set(self, data: Mapping[str, Any]) -> None:
         self.set, self.code, self.lesson = data["at"], data["code"], data["lesson"]
-        self.revision = data.get("revision", "")
+        self.revision, self.course = data.get("revision", ""), data.get("course", "")
         self.scenarios, self.asks = tuple(data["scenarios"]), data["asks"]
         self.resource_link = ResourceLink(**data["place"]) if data.get("place") else None
         self.exercises = tuple(Exercise(**each) for each in data.get("exercises", ()))
         self._on_changed(data)
 
     def _on_changed(self, data: Mapping[str, Any]) -> None:
-        for name in SETTINGS:
-            if name in data:
-                setattr(self, name, data[name])
+        was_open = self.own_settings.open
+        self._change_settings(data)
         if "due" in data:
-            self.collected = False
-        if self.open:
-            self.closed_at = None
-        elif data.get("collect"):
-            self.closed_at, self.collected_on_closing = data.get("closed_at") or data["at"], False
+            self.collected_due = None
+        if self.own_settings.open != was_open:
+            closed_at = data.get("closed_at") or data["at"] if data.get("collect") else None
+            self.own_settings = replace(self.own_settings, closed_at=closed_at)
+            # The first versions closed homework without collecting it, and its grades must stay as they are.
+            self.collected_on_closing = was_open and closed_at is None
 
     def _on_serviced(self, data: Mapping[str, Any]) -> None:
         self.services = data["services"]
 
-    def _on_collected(self, _: Mapping[str, Any]) -> None:
-        self.collected = True
+    def _on_collected(self, data: Mapping[str, Any]) -> None:
+        self.collected_due = data.get("due", self.own_settings.due)
+
+    def _on_reopened(self, _: Mapping[str, Any]) -> None:
+        self.collected_on_closing = False
 
     def _on_collected_on_closing(self, _: Mapping[str, Any]) -> None:
         self.collected_on_closing = True
@@ -240,12 +242,10 @@ class HomeworkState(RosterState):
         self.roster.enrol(member)
 
     def _on_extended(self, data: Mapping[str, Any]) -> None:
+        # A removed extension stays uncollected, because it may have kept the student out of a collection.
         if data["due"] is not None and data["member"] in self.students:
-            self.extensions[data["member"]] = data["due"]
             self.uncollected_extensions.add(data["member"])
-        else:
-            # The student stays uncollected, because the extension may have kept them out of a collection.
-            self.extensions.pop(data["member"], None)
+        self.noted_extensions[data["member"]] = data["due"]
 
     def _on_extension_collected(self, data: Mapping[str, Any]) -> None:
         self.uncollected_extensions.discard(data["member"])
@@ -303,7 +303,7 @@ class HomeworkState(RosterState):
 
     def _on_forgotten(self, data: Mapping[str, Any]) -> None:
         super()._on_forgotten(data)
-        self.extensions.pop(data["member"], None)
+        self.noted_extensions.pop(data["member"], None)
         self.uncollected_extensions.discard(data["member"])
         student = self.students.pop(data["member"], None)
         for _, room in student.rooms if student is not None else ():

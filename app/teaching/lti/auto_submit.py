@@ -8,7 +8,7 @@ from typing import Final
 
 from app.common.errors import RequestError
 from app.common.monitoring.logging_json import LOGGER
-from app.teaching.homework.registry import HomeworkRegistry
+from app.teaching.courses.registry import Courses
 from app.teaching.homework.session import HomeworkSession
 from app.teaching.homework.state import Student
 from app.teaching.lti.connections import Connections
@@ -21,8 +21,8 @@ RETRY_S: Final = 30.0
 class AutoSubmitter:
     """A listener that hands in a student's homework shortly after they earn points."""
 
-    def __init__(self, homework: HomeworkRegistry, connections: Connections) -> None:
-        self._homework = homework
+    def __init__(self, courses: Courses, connections: Connections) -> None:
+        self._courses = courses
         self._connections = connections
         self._tasks: dict[tuple[str, str], asyncio.Task[None]] = {}
 
@@ -39,13 +39,14 @@ class AutoSubmitter:
         await asyncio.sleep(delay_s)
         # Points that are earned from now on schedule another hand-in.
         del self._tasks[homework_id, member]
-        homework = self._homework.get(homework_id)
+        homework = self._courses.homework.registry.get(homework_id)
         student = homework.state.students.get(member) if homework is not None else None
         if homework is None or student is None or not homework.state.is_open_for(student, homework.now()):
             return
         try:
             if student.has_unsubmitted_work:
                 await homework.hand_in(student)
+                self._courses.member_worked(homework.state, member)
         except RequestError as error:
             logging.getLogger(f"{LOGGER}.lti").warning("work not handed in: %s", error)
             self._schedule(homework_id, member, RETRY_S)

@@ -14,7 +14,7 @@ from app.storage import Journal, JournalError
 from app.teaching.courses.course import Course
 from app.teaching.courses.registry import Courses, Deletion
 from app.teaching.homework import deleted_links
-from app.teaching.lti.connection import PREFIX, Connection, Link
+from app.teaching.lti.connection import Connection, Link
 from app.teaching.lti.launch import Launch
 from app.teaching.roster.names import MAX_TITLE_LENGTH
 from app.teaching.roster.resource_link import ResourceLink
@@ -100,8 +100,7 @@ class Connections:
     def _load(self, course_id: str) -> Connection:
         connection = Connection(course_id, self._journal, self._courses.now)
         try:
-            for record in self._journal.read(PREFIX + course_id):
-                connection.apply(record.kind, record.data)
+            connection.log.replay()
         except JournalError:
             logging.getLogger(f"{LOGGER}.lti").exception("a course's links cannot be read")
         return connection

@@ -58,7 +58,7 @@ class Upgrade:
         if connection is None:
             platform = self._platforms.find(context.platform)
             name = platform.name if platform is not None else "LTI"
-            ends = max(self._last_active_at(state) for _, state in sessions)
+            ends = max(state.last_active_at for _, state in sessions)
             connection = await self._connections.create(context, name, name, ends)
         for link, state in sessions:
             assignment = await self._move(connection, state)
@@ -75,13 +75,6 @@ class Upgrade:
         states: list[HomeworkState | ClassState] = [each.state for each in services.homework.sessions]
         states += [each.state for each in services.classes.sessions]
         return [(state.resource_link, state) for state in states if state.resource_link is not None]
-
-    def _last_active_at(self, state: HomeworkState | ClassState) -> int:
-        """Return the time from which a session's retention counts, so that its course is kept at least as long."""
-        if isinstance(state, HomeworkState):
-            return state.last_active_at
-        classes = self._courses.services.classes
-        return int(classes.expires_at(classes.find(state.id))) - classes.retention.seconds
 
     async def _move(self, connection: Connection, state: HomeworkState | ClassState) -> Assignment:
         course = self._courses.find(connection.id)

@@ -26,6 +26,11 @@ class EventLog:
         self._delayed_notes: list[Record] | None = None
         self._erased: set[str] = set()
 
+    def replay(self) -> None:
+        """Apply the stored records. Raises JournalError."""
+        for record in self._journal.read(self._stream):
+            self._fold.apply(record.kind, record.data)
+
     def record(self, kind: str, **data: Any) -> Record:  # noqa: ANN401 - record fields
         """Create a record of this log, for `commit`."""
         return Record(self._stream, kind, {"at": int(self._clock()), **data})

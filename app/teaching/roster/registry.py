@@ -21,7 +21,6 @@ from app.teaching.roster.join_throttle import JoinThrottle
 from app.teaching.roster.login_throttle import LoginThrottle
 from app.teaching.roster.names import new_code, read_code
 from app.teaching.roster.retention import Retention
-from app.teaching.roster.sign_out import KeyVersionOf, initial_key_version
 from app.teaching.roster.state import RosterState
 from app.teaching.roster.tokens import Capability, seal, unseal
 
@@ -60,8 +59,6 @@ class Registry(ABC, Generic[S]):
         self.joins = JoinThrottle()
         self.is_code_taken: Callable[[str, str], bool] = lambda _kind, _code: False
         """Whether another server has given out a code."""
-        self.key_version_of: KeyVersionOf = initial_key_version
-        """The source of members' key versions. Set it before any session is created."""
         self._rooms = rooms
         self._signer = signer
         self._journal = journal
@@ -94,10 +91,25 @@ class Registry(ABC, Generic[S]):
         self.throttle.count(address)
         raise self._unknown_code()
 
+    @abstractmethod
+    async def forget(self, session: S) -> None:
+        """Delete a session and all its work. Raises RequestError if the journal cannot be written."""
+
+    async def forget_course(self, course: str) -> None:
+        """Delete the sessions that belong to a course."""
+        for session in self.sessions:
+            if session.state.course == course:
+                await self.forget(session)
+
     async def request_deletion(self, session: S, member: str) -> None:
         """Record that a member asks the instructor to delete their work. Raises RequestError."""
         if member not in session.state.deletion_requests:
             await session.log.write("deletion_requested", member=member)
+
+    def expires_at(self, session: S) -> int:
+        """Return when a session will be deleted: with its course, or else unless somebody works in it again."""
+        state = session.state
+        return self.retention.expires_at(state.last_active_at if state.owner is None else state.owner.last_day)
 
     def restore(self) -> None:
         """Restore all sessions from the journal. Their rooms are loaded when someone enters them."""
@@ -105,8 +117,7 @@ class Registry(ABC, Generic[S]):
         for stream in self._journal.streams(prefix):
             session = self._new_session(stream.removeprefix(prefix))
             try:
-                for record in self._journal.read(stream):
-                    session.state.apply(record.kind, record.data)
+                session.log.replay()
             except Exception:
                 logging.getLogger(f"{LOGGER}.roster").exception("cannot restore %s", stream)
                 continue
@@ -150,16 +161,14 @@ class Registry(ABC, Generic[S]):
 
     def _issue(self, purpose: str, session: S, member: str, role: str, seconds: int) -> str:
         """Return a token for one purpose in a session. The member's key version follows the role, after a space."""
-        versioned = f"{role} {self.key_version_of(session.state, member)}".rstrip()
+        versioned = f"{role} {session.state.key_version(member)}".rstrip()
         expires = int(self._clock()) + seconds
         return seal(Capability(f"{purpose} {session.state.id}", member, versioned, expires), self._signer)
 
     def _verify(self, purpose: str, session: S, token: str, now: float) -> Capability | None:
         """Decode a token. Return None if it is forged or expired, or if its member was signed out since."""
         found = unseal(token, f"{purpose} {session.state.id}", self._signer, now)
-        is_current = found is not None and found.role.partition(" ")[2] == self.key_version_of(
-            session.state, found.member
-        )
+        is_current = found is not None and found.role.partition(" ")[2] == session.state.key_version(found.member)
         return found if is_current else None
 
     def _accepts_code(self, session: S) -> bool:

@@ -6,15 +6,9 @@ when it changes. A course computes the versions from its own records, because a 
 
 from __future__ import annotations
 
-from collections.abc import Callable
-
 from app.common.wire.server import Error
 from app.lab.live.room import Room
-from app.teaching.roster.state import RosterState
 from raft_core.phrase import Text, Texts
-
-KeyVersionOf = Callable[[RosterState, str], str]
-"""A function that returns the key version of a member, given by ID."""
 
 
 class SignOutTexts(Texts):
@@ -24,11 +18,6 @@ class SignOutTexts(Texts):
     presenter_left = Text(
         "A presenter has left the class, so this link was replaced. Open the room from the dashboard again."
     )
-
-
-def initial_key_version(_state: RosterState, _member: str) -> str:
-    """Return the key version of a member who has never been signed out."""
-    return ""
 
 
 def expel(room: Room, member: str, says: str) -> None:

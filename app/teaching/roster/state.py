@@ -4,17 +4,19 @@ from __future__ import annotations
 
 from abc import ABC, abstractmethod
 from collections.abc import Mapping
+from dataclasses import replace
 from hashlib import sha256
 from typing import Any
 
 from app.teaching.grading.people import Person, plain
 from app.teaching.roster.event_sourced import EventSourced
+from app.teaching.roster.owner import Owner, SessionSettings
 from app.teaching.roster.resource_link import ResourceLink
 from app.teaching.roster.roster import Roster
 
 
 class RosterState(EventSourced, ABC):
-    """A join code, a title and a roster, computed from journal records.
+    """A join code, settings and a roster, computed from journal records.
 
     A student whose work is deleted and who begins again could otherwise redo their first answers unnoticed. A deletion
     therefore leaves its time and a *fingerprint*: a salted hash of the student's account, entry or name.
@@ -23,17 +25,16 @@ class RosterState(EventSourced, ABC):
     def __init__(self, identity: str) -> None:
         super().__init__(identity)
         self.code = ""
-        self.title = ""
         self.roster = Roster()
         self.listed_at = 0
-        self.weights: Mapping[str, float] = {}
-        """The saved weights, which `app.teaching.grading.weights` describes."""
+        self.own_settings = SessionSettings()
+        """The settings in this stream. They apply only outside a course."""
         self.resource_link: ResourceLink | None = None
         """The link on a learning platform that leads here."""
         self.course = ""
         """The ID of the course that this belongs to, if any. The course then decides who takes part."""
-        self.course_ends = 0
-        """The time from which that course's retention period counts."""
+        self.owner: Owner | None = None
+        """The assignment in that course, while the course is loaded."""
         self.former_identities: dict[str, list[str]] = {}
         """By member, the names under which they worked before they chose another."""
         self.deletions: list[int] = []
@@ -48,6 +49,16 @@ class RosterState(EventSourced, ABC):
         """The IDs of all rooms, past and present."""
 
     @property
+    @abstractmethod
+    def last_active_at(self) -> int:
+        """The time from which the retention period counts outside a course."""
+
+    @property
+    def settings(self) -> SessionSettings:
+        """The settings that apply."""
+        return self.own_settings if self.owner is None else self.owner.settings
+
+    @property
     def class_list(self) -> list[Person]:
         """The people on the class list."""
         return self.roster.class_list
@@ -56,6 +67,10 @@ class RosterState(EventSourced, ABC):
     def people(self) -> dict[str, Person]:
         """The students by member ID, as the class list has them, or else as they identified themselves."""
         return self.roster.matching.people
+
+    def key_version(self, member: str) -> str:
+        """Return a member's key version. While its course is not loaded, a session accepts no earlier key."""
+        return self.owner.key_version(member) if self.owner is not None else "unknown" if self.course else ""
 
     def fingerprints(self, member: str) -> list[str]:
         """Return the fingerprints to record when a member deletes their work."""
@@ -80,12 +95,16 @@ class RosterState(EventSourced, ABC):
     def _hash(self, identifier: str) -> str:
         return sha256(f"{self.id}\n{identifier}".encode()).hexdigest()[:32]
 
+    def _change_settings(self, data: Mapping[str, Any]) -> None:
+        names = data.keys() & {"title", "weights", "due", "late_per_day", "unsigned", "open"}
+        self.own_settings = replace(self.own_settings, **{name: data[name] for name in names})
+
     def _on_listed(self, data: Mapping[str, Any]) -> None:
         self.roster.update([Person(**person) for person in data["people"]])
         self.listed_at = data["at"]
 
     def _on_adopted(self, data: Mapping[str, Any]) -> None:
-        self.course, self.course_ends = data["course"], data["ends"]
+        self.course = data["course"]
 
     def _on_identified(self, data: Mapping[str, Any]) -> None:
         if data["member"] in self.roster.members:

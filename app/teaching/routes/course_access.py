@@ -17,7 +17,9 @@ from app.teaching.context import Context
 from app.teaching.courses import assignments, deletion, enrolment, tokens
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Staff, Student
+from app.teaching.courses.ownership import ownership_of
 from app.teaching.courses.staff import mark_joined as mark_staff_joined
+from app.teaching.courses.storage import unknown_course
 from app.teaching.courses.texts import CourseErrors
 from app.teaching.homework.session import HomeworkSession
 from app.teaching.homework.state import Student as HomeworkStudent
@@ -100,9 +102,9 @@ class CourseAccess:
 
     def assignment_of(self, state: RosterState) -> tuple[Course, Assignment]:
         """Return the course and the assignment of a class or homework that belongs to a course."""
-        course = self._courses.find(state.course)
-        assignment = course.assignment_of(state.id)
-        return course, assignment if assignment is not None else course.find_assignment("")
+        if (owner := ownership_of(state)) is None:
+            raise unknown_course()
+        return owner.course, owner.assignment
 
     def check_staff(self, connection: HTTPConnection, state: RosterState) -> None:
         """Check that the client is on the staff, if a class or homework belongs to a course."""
@@ -143,8 +145,8 @@ class CourseAccess:
 
     async def issue_token(self, request: Request, homework: HomeworkSession, member: str, *, is_own: bool) -> str:
         """Return the course token of a homework's member. If staff ask for it, that is recorded."""
-        course, assignment = self.assignment_of(homework.state)
-        student = course.find_student(self._courses.homework.student_of(course, homework, assignment, member) or "")
+        course, found = self.assignment_of(homework.state)[0], self.student_of(homework, member)
+        student = course.find_student(found[1].id if found is not None else "")
         if not is_own:
             await course.log.write("link_issued", student=student.id, by=self.require_staff(request, course).name)
         return tokens.issue(course, student, self._context.signer)
@@ -165,12 +167,9 @@ class CourseAccess:
         self, session: ClassSession | HomeworkSession, member: str
     ) -> tuple[Course, Student, Assignment] | None:
         """Return the course, the student and the assignment of a member, or None if they are no course's student."""
-        if not session.state.course:
-            return None
-        course, assignment = self.assignment_of(session.state)
-        kind = self._courses.lecture if isinstance(session, ClassSession) else self._courses.homework
-        student = course.students.get(kind.student_of(course, session, assignment, member) or "")
-        return (course, student, assignment) if student is not None else None
+        owner = ownership_of(session.state)
+        student = owner.student(member) if owner is not None else None
+        return (owner.course, student, owner.assignment) if owner is not None and student is not None else None
 
     async def delete_work(self, request: Request, session: ClassSession | HomeworkSession, member: str) -> bool:
         """Delete a member's work as an owner. Return False, and do nothing, if they are no course's student."""

@@ -18,6 +18,8 @@ from app.learning.practice.graded import GradedProblems, ProblemSet
 from app.learning.practice.jobs import Answer
 from app.learning.practice.texts import PracticeErrors
 from app.teaching.context import Context
+from app.teaching.courses.assignment import Assignment
+from app.teaching.courses.course import Course
 from app.teaching.routes.requests import NO_STORE, Auth, Body
 
 REQUESTS_PER_MINUTE: Final = 300
@@ -43,7 +45,8 @@ class AssignedProblems:
     title: str
     due: int | None
     home: str
-    on_answer: Callable[[], None]
+    grade: tuple[Course, Assignment, str] | None
+    """The course, the assignment and the ID of the student whose grade an answer changes, if any."""
     scenarios: Mapping[str, str] = field(default_factory=dict)
 
     def document(self) -> ProblemSetProgress:
@@ -106,7 +109,8 @@ def graded_problems_router(
         assigned = admit(request)
         found, answers = assigned.problems.find(exercise), [Answer(each.digest, each.response) for each in body.answers]
         verdict = await graded.answer(assigned.problems, found, number, answers, assigned.now_s)
-        assigned.on_answer()
+        if assigned.grade is not None:
+            context.courses.work_arrived(*assigned.grade)
         verdict = verdict and with_review(request, assigned, found.type, verdict)
         return respond(request, {"verdict": verdict, "progress": assigned.document()})
 

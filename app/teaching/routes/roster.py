@@ -119,7 +119,7 @@ def roster_router(
             document["notes"] += notes
             document |= {"list": list_document(state.roster), "expires_at": expires_at(session)}
             document["requests"] = deletion_requests(state)
-            document["weights"] = dict(state.weights)
+            document["weights"] = dict(state.settings.weights)
             document["missing"] = [entry.label for entry in absent]
         else:
             if absent and body.missing == "omit" and body.form != REPORTS:
@@ -136,11 +136,11 @@ def roster_router(
         weights = body.model_dump(exclude_none=True)
         if session.state.course:
             await auth.courses.change(
-                request, session.state, {"weights": dict.fromkeys(session.state.weights) | weights}
+                request, session.state, {"weights": dict.fromkeys(session.state.settings.weights) | weights}
             )
         else:
             await save_weights(session, weights)
-        return JSONResponse(dict(session.state.weights), headers=NO_STORE)
+        return JSONResponse(dict(session.state.settings.weights), headers=NO_STORE)
 
     @router.get("/retention")
     async def retention(request: Request, identity: str) -> JSONResponse:

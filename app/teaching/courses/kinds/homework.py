@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any, Final
+from typing import Final
 
 from pydantic import Field
 
@@ -11,7 +11,7 @@ from app.common.errors import RequestError
 from app.common.wire.courses import CourseRequest, Percent
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course
-from app.teaching.courses.kind import Marks, Services
+from app.teaching.courses.kind import Marks
 from app.teaching.courses.kinds.replayed import marks_by_student
 from app.teaching.courses.kinds.session_kind import SessionKind
 from app.teaching.courses.kinds.settings import check_unchanged, check_weights, find_lesson, read_options
@@ -43,10 +43,6 @@ class HomeworkKind(SessionKind[HomeworkSession]):
 
     name = "homework"
 
-    def __init__(self, services: Services) -> None:
-        super().__init__(services)
-        services.homework.listeners.append(self._on_work)
-
     @property
     def registry(self) -> HomeworkRegistry:
         """The server's homework."""
@@ -64,41 +60,26 @@ class HomeworkKind(SessionKind[HomeworkSession]):
         lesson = self.services.library.history.find(options.lesson, assignment.revision) if course.preview_of else None
         catalogue = self.services.material.catalogue(course.material_course)
         lesson = lesson or find_lesson(catalogue, options.lesson, options.scenarios)
-        scenarios = [each.id for each in lesson.scenarios if each.id in options.scenarios or not options.scenarios]
-        assignment.options["scenarios"] = scenarios
-        assignment.weights = {**HOMEWORK_WEIGHTS, "total": DEFAULT_TOTAL, **assignment.weights}
-        settings = {**self._settings(assignment), "lesson": lesson.id, "scenarios": scenarios, "asks": "name"}
-        state = (await self.registry.set({**settings, "course": course.id}, [], lesson)).state
+        settings = {"title": assignment.title, "scenarios": options.scenarios, "asks": "name", "course": course.id}
+        state = (await self.registry.set(settings, [], lesson)).state
         assignment.target, assignment.revision = state.id, state.revision
+        assignment.options["scenarios"] = list(state.scenarios)
+        assignment.weights = {**HOMEWORK_WEIGHTS, "total": DEFAULT_TOTAL, **assignment.weights}
 
-    async def sync(self, course: Course, assignment: Assignment) -> None:
-        """Copy the settings and extensions to the homework. Closing it collects the work."""
-        homework = self.session(assignment)
-        if homework is None:
-            return
-        await self.adopt(course, homework)
-        state = homework.state
-        wanted = {
-            member: extension.due
-            for student, extension in assignment.extensions.items()
-            for member in self.members(homework, assignment, student)
-        }
-        for member in wanted.keys() | state.extensions.keys():
-            if wanted.get(member) != state.extensions.get(member):
-                await homework.log.write("extended", member=member, due=wanted.get(member))
-        changes = {name: value for name, value in self._settings(assignment).items() if value != getattr(state, name)}
-        if changes:
-            await homework.change(changes, closed_at=assignment.closes)
+    async def act_on_dates(self, course: Course, assignment: Assignment) -> bool:
+        """Collect the work at the due date, at closing and at the end of each extension."""
+        extended = (member.id for student in assignment.extensions for member in self._members(assignment, student))
+        return (homework := self.session(assignment)) is not None and await homework.collect(extended)
 
     def version(self, course: Course, assignment: Assignment, student: str) -> str | None:
-        """Return the numbers of hand-ins and answers, and the settings that the homework has been given so far."""
+        """Return the numbers of hand-ins and answers. Stored grades also name the settings in this form."""
         homework = self.session(assignment)
         members = [each for each in self._members(assignment, student) if each.submissions or each.problem_answers]
         if homework is None or not members:
             return None
-        state = homework.state
+        state, own = homework.state, homework.state.settings
         work = [(each.id, each.submissions, each.problem_answers, state.due_for(each)) for each in members]
-        return f"{MARKS_VERSION} {work} {state.late_per_day:g} {state.unsigned:g} {sorted(state.weights.items())}"
+        return f"{MARKS_VERSION} {work} {own.late_per_day:g} {own.unsigned:g} {sorted(own.weights.items())}"
 
     def has_started(self, course: Course, assignment: Assignment, student: str) -> bool:
         """Return whether the student has opened a scenario, answered a problem or uploaded a file."""
@@ -141,20 +122,12 @@ class HomeworkKind(SessionKind[HomeworkSession]):
             return member
         if assignment.state_for(student, self.services.clock()) != "open":
             raise RequestError("homework_closed", CourseErrors.not_open(), where="assignment", status=403)
-        homework = self.registry.find(assignment.target)
-        member = await self.registry.admit(homework, student, self.person(course, student))
-        await self.sync(course, assignment)
-        return member
+        return await self.registry.admit(self.registry.find(assignment.target), student, self.person(course, student))
 
     async def delete_work(self, course: Course, assignment: Assignment, student: str) -> None:
         """Delete a student's members, with their rooms and hand-ins."""
         for member in self._members(assignment, student):
             await self.registry.find(assignment.target).forget_student(member, by_student=True)
-
-    async def delete(self, course: Course, assignment: Assignment) -> None:
-        """Delete the homework."""
-        if (homework := self.session(assignment)) is not None:
-            await self.registry.forget(homework)
 
     def _members(self, assignment: Assignment, student: str) -> list[Member]:
         homework = self.session(assignment)
@@ -162,25 +135,7 @@ class HomeworkKind(SessionKind[HomeworkSession]):
             return []
         return [homework.state.students[each] for each in self.members(homework, assignment, student)]
 
-    def _settings(self, assignment: Assignment) -> dict[str, Any]:
-        return {
-            "title": assignment.title,
-            "due": assignment.due,
-            "late_per_day": assignment.late_per_day,
-            "unsigned": assignment.options["unsigned"],
-            "weights": assignment.weights,
-            "open": assignment.closes is None or self.services.clock() < assignment.closes,
-        }
-
     async def _replay(self, assignment: Assignment, form: str, groups: Mapping[str, Sequence[str]]) -> Graded:
         homework, services = self.registry.find(assignment.target), self.services
         wanted = GradeRequest(form, names=True)
         return await gradebook.grades(homework, services.signer, services.workers, wanted, groups=[*groups.values()])
-
-    def _on_work(self, homework: HomeworkSession, member: Member) -> None:
-        course = self._courses.get(homework.state.course)
-        assignment = course.assignment_of(homework.state.id) if course is not None else None
-        if course is not None and assignment is not None:
-            student = self.student_of(course, homework, assignment, member.id)
-            if student is not None:
-                self.services.work_arrived(course, assignment, student)

@@ -5,12 +5,13 @@ from __future__ import annotations
 import secrets
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from typing import Final
+from weakref import WeakKeyDictionary
 
 from app.common.errors import RequestError
 from app.common.texts import Errors
 from app.common.wire.courses import AssignmentState, Comment, CourseRequest, Time
 from app.lab.live.room import Room
-from app.teaching.classroom import actions, gradebook
+from app.teaching.classroom import gradebook
 from app.teaching.classroom.classes import Account, Classes, Joined
 from app.teaching.classroom.forgetting import forget_member
 from app.teaching.classroom.session import ClassSession
@@ -21,14 +22,13 @@ from app.teaching.courses.kind import Marks, Services
 from app.teaching.courses.kinds.replayed import marks_by_student
 from app.teaching.courses.kinds.session_kind import SessionKind
 from app.teaching.courses.kinds.settings import check_unchanged, check_weights, find_lesson, read_options
+from app.teaching.courses.ownership import STAFF_ACCOUNT, staff_account
 from app.teaching.courses.texts import CourseErrors
 from app.teaching.grading.formats.dashboard import MARKS, REPORT, Graded, GradeRequest
 from app.teaching.grading.people import Person
 from app.teaching.grading.weights import LECTURE_WEIGHTS
-from app.teaching.roster.state import RosterState
 
 WEIGHTS: Final = ("asked_only", "goals", "questions", "participation", "total")
-STAFF_ACCOUNT: Final = "staff "
 IDLE_S: Final = 600
 """The time without activity after which a lecture is graded, even if its presenter has neither ended nor left it."""
 
@@ -56,7 +56,7 @@ class LectureKind(SessionKind[ClassSession]):
 
     def __init__(self, services: Services) -> None:
         super().__init__(services)
-        self._last_seen: dict[str, object] = {}
+        self._last_seen: WeakKeyDictionary[ClassSession, object] = WeakKeyDictionary()
         self._process = secrets.token_hex(4)
 
     @property
@@ -77,38 +77,21 @@ class LectureKind(SessionKind[ClassSession]):
             scenarios = [options.scenario] if options.scenario is not None else []
             find_lesson(self.services.material.catalogue(course.material_course), options.lesson or "", scenarios)
 
-    async def sync(self, course: Course, assignment: Assignment) -> None:
-        """Copy the settings to the class, remove revoked staff from it, and grade it if it has paused or ended."""
+    async def act_on_dates(self, course: Course, assignment: Assignment) -> bool:
+        """Return whether the class has changed, paused or ended since the last call."""
         session = self.session(assignment)
         if session is None:
-            return
-        await self.adopt(course, session)
-        state = session.state
-        if (state.title, state.weights) != (assignment.title, assignment.weights):
-            await actions.switch(session, title=assignment.title, weights=assignment.weights)
-        for member in state.present_members:
-            if _is_revoked(course, member.account):
-                await session.log.write("role", member=member.id, role="presenter")
-                await actions.remove(session, member.id)
+            return False
+        state, before = session.state, self._last_seen.get(session)
         votes = sum(len(poll.votes) for each in state.rounds for poll in each.polls.values())
         is_busy = self.is_busy(course, assignment)
-        seen = (self._progress(session), votes, session.seen_at, len(state.roster.members), is_busy)
-        if self._last_seen.get(state.id) != seen:
-            self._last_seen[state.id] = seen
-            self.services.work_arrived(course, assignment, None)
+        self._last_seen[session] = (self._progress(session), votes, session.seen_at, len(state.roster.members), is_busy)
+        return self._last_seen[session] != before
 
-    def unload(self, course: Course) -> None:
-        """Forget when the course's classes were last checked."""
-        super().unload(course)
-        for assignment in course.assignments.values():
-            self._last_seen.pop(assignment.target, None)
-
-    def key_version(self, course: Course, assignment: Assignment, state: RosterState, member: str) -> str:
-        """Return a member's key version. That of staff changes as soon as they are revoked, before `sync`."""
-        known = state.roster.members.get(member)
-        if known is not None and _is_revoked(course, known.account):
-            return "revoked"
-        return super().key_version(course, assignment, state, member)
+    def announce_change(self, assignment: Assignment) -> None:
+        """Send the new title to the members of a running class."""
+        if (session := self.session(assignment)) is not None:
+            session.subscribers.mark_all_changed()
 
     def disconnect(self, assignment: Assignment, person: Staff | Student) -> None:
         """Close the connections of a student or a staff member."""
@@ -145,7 +128,7 @@ class LectureKind(SessionKind[ClassSession]):
         if session is None or not members:
             return None
         state = session.state
-        version = f"{members} {sorted(state.weights.items())} {self._progress(session)}"
+        version = f"{members} {sorted(assignment.weights.items())} {self._progress(session)}"
         polls = [poll for each in state.rounds for poll in each.polls.values()]
         votes = [poll.votes[member] for poll in polls for member in members if member in poll.votes]
         if state.ended:
@@ -212,17 +195,19 @@ class LectureKind(SessionKind[ClassSession]):
                 room = await new_room()
                 guide = room.guide
                 lesson, scenario = (guide.lesson.id, guide.scenario.id) if guide is not None else (None, None)
-                session = (await self.registry.open(assignment.title, staff.name, room, lesson, scenario)).session
+                session = (
+                    await self.registry.open(assignment.title, staff.name, room, lesson, scenario, course.id)
+                ).session
                 target = session.state.id
                 await course.log.write("presented", assignment=assignment.id, target=target, revision=room.revision)
-        await self.sync(course, assignment)
+                self.load(course)
         return session
 
     def presenter(self, session: ClassSession, staff: Staff) -> Member | None:
         """Return the member as whom staff present. Each has their own, so that revoking one invalidates their keys."""
         if not staff.id:
             return session.state.presenter
-        return self.registry.admit_staff(session, Account(_account(staff), Person(staff.name)))
+        return self.registry.admit_staff(session, Account(staff_account(staff), Person(staff.name)))
 
     async def delete_work(self, course: Course, assignment: Assignment, student: str) -> None:
         """Delete a student's members, including any that the presenter removed."""
@@ -232,12 +217,6 @@ class LectureKind(SessionKind[ClassSession]):
             for member in list(session.state.members.values()):
                 if member.account == student or member.id in earlier:
                     await forget_member(session, member, by_student=True)
-
-    async def delete(self, course: Course, assignment: Assignment) -> None:
-        """Delete the class."""
-        if (session := self.session(assignment)) is not None:
-            await self.registry.forget(session)
-            self._last_seen.pop(assignment.target, None)
 
     def _progress(self, session: ClassSession) -> str:
         state = session.state
@@ -249,11 +228,3 @@ class LectureKind(SessionKind[ClassSession]):
     async def _replay(self, session: ClassSession, wanted: GradeRequest, groups: Mapping[str, Sequence[str]]) -> Graded:
         services, history = self.services, self.services.library.history
         return await gradebook.grades(session, services.signer, services.workers, history, wanted, [*groups.values()])
-
-
-def _account(staff: Staff) -> str:
-    return f"{STAFF_ACCOUNT}{staff.id} {staff.generation}"
-
-
-def _is_revoked(course: Course, account: str) -> bool:
-    return account.startswith(STAFF_ACCOUNT) and account not in map(_account, course.staff.values())

@@ -100,7 +100,6 @@ class ProjectKind(Kind):
                 raise RequestError("files_limit", CourseErrors.uploads_limit(MAX_UPLOADS), status=409)
             await durably(self.services.journal.write(record))
             self._versions_of(course, assignment)[student] = record.data["id"]
-        self.services.work_arrived(course, assignment, student)
 
     async def import_scores(self, course: Course, assignment: Assignment, text: str, *, by: str) -> ImportedScores:
         """Store the scores of a Gradescope export, replacing those students' earlier ones. Raises RequestError."""
@@ -120,7 +119,6 @@ class ProjectKind(Kind):
             await course.log.write("scores_imported", assignment=assignment.id, count=len(records), by=by)
             await durably(*(self.services.journal.replace(each.stream, each) for each in records.values()))
             self._versions_of(course, assignment).update({key: each.data["id"] for key, each in records.items()})
-        self.services.work_arrived(course, assignment, None)
         unknown = [score.person.name for at, score in enumerate(scores) if at not in found]
         return {"imported": len(records), "unknown": unknown}
 

@@ -101,7 +101,7 @@ def write(book: Book, naming: Naming, wanted: GradeRequest) -> Graded:
     if wanted.form == TOTALS_CSV:
         return Graded(_totals_csv(book, naming).encode())
     if wanted.form == REPORTS:
-        return Graded(_zipped(files_of("html", book, naming)))
+        return Graded(zipped(files_of("html", book, naming)))
     if wanted.form == REPORT:
         return Graded(_report(book.sheets, naming, wanted).encode())
     exported = export(wanted.form, book, naming, wanted.title, wanted.gradebook)
@@ -169,7 +169,8 @@ def _totals_csv(book: Book, naming: Naming) -> str:
     return csv_text([header, *rows])
 
 
-def _zipped(files: Mapping[str, str]) -> bytes:
+def zipped(files: Mapping[str, str]) -> bytes:
+    """Return a ZIP archive of texts by path."""
     out = io.BytesIO()
     with zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as folder:
         for name, text in files.items():

@@ -15,6 +15,7 @@ from app.teaching.classroom.classes import TICKET_S, Classes
 from app.teaching.classroom.gradebook import lesson_of
 from app.teaching.classroom.snapshot import earlier_scene, snapshot_of
 from app.teaching.context import Context
+from app.teaching.courses.ownership import ownership_of
 from app.teaching.courses.texts import CourseErrors
 from app.teaching.roster.names import read_title
 from app.teaching.roster.tokens import cookie_of, delete_cookie
@@ -187,8 +188,8 @@ def presenting_router(context: Context, classes: Classes) -> APIRouter:
         await auth.body(request, EmptyRequest)
         session = auth.session(request, identity, "owner")
         await actions.end(session)
-        if (course := context.courses.get(session.state.course)) is not None:
-            await context.courses.sync(course)
+        if (owner := ownership_of(session.state)) is not None:
+            context.courses.work_arrived(owner.course, owner.assignment, None)
         return JSONResponse({})
 
     return router

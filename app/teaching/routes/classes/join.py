@@ -93,7 +93,7 @@ def opening_router(context: Context, classes: Classes) -> APIRouter:
             {
                 "class": session.state.id,
                 "code": format_code(session.state.code),
-                "title": session.state.title,
+                "title": session.state.settings.title,
                 "members": len(session.state.students),
                 "opened": session.state.opened,
                 "ended": session.state.ended,
@@ -108,9 +108,13 @@ def opening_router(context: Context, classes: Classes) -> APIRouter:
     async def class_lists(request: Request) -> JSONResponse:
         """Return the most recent class lists from classes and homework, for reuse."""
         auth.check_instructor(request)
-        lists = [(session.state.opened, session.state.title, session.state.class_list) for session in classes.sessions]
+        lists = [
+            (session.state.opened, session.state.settings.title, session.state.class_list)
+            for session in classes.sessions
+        ]
         lists += [
-            (homework.state.set, homework.state.title, homework.state.class_list) for homework in context.homework.all
+            (homework.state.set, homework.state.settings.title, homework.state.class_list)
+            for homework in context.homework.all
         ]
         known: dict[str, dict[str, object]] = {}
         for created, title, people in sorted(lists, key=lambda each: each[0], reverse=True):
@@ -161,7 +165,7 @@ def joining_router(context: Context, classes: Classes) -> APIRouter:
         return JSONResponse(
             {
                 "class": session.state.id,
-                "title": session.state.title,
+                "title": session.state.settings.title,
                 "presenter": presenter.name if presenter is not None else "",
                 "locked": session.state.locked,
                 "you": member.name if member is not None else None,

@@ -122,7 +122,9 @@ def grading_router(context: Context) -> APIRouter:
         body = await auth.body(request, wire.Upload, MAX_TABLE_BYTES)
         course, staff = auth.staff(request, identity)
         found = course.find_assignment(assignment)
-        return respond(await courses.project.import_scores(course, found, body.text, by=staff.name))
+        imported = await courses.project.import_scores(course, found, body.text, by=staff.name)
+        courses.work_arrived(course, found, None)
+        return respond(imported)
 
     @router.get("/students/{student}")
     async def grade(request: Request, identity: str, assignment: str, student: str) -> JSONResponse:

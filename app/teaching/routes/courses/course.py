@@ -138,7 +138,7 @@ def course_router(context: Context) -> APIRouter:
 def staff_router(context: Context) -> APIRouter:
     """Create the routes for managing staff."""
     router = APIRouter(prefix="/api/courses/{identity}")
-    auth, courses = CourseAuth(context), context.courses
+    auth = CourseAuth(context)
 
     def invitation(course: Course, member: Staff, status: int = 200) -> JSONResponse:
         document: wire.Invitation = {**auth.link(course, member), "staff": staff_document(member)}
@@ -165,7 +165,6 @@ def staff_router(context: Context) -> APIRouter:
         await auth.body(request, wire.CourseRequest)
         course, owner = auth.owner(request, identity)
         invited = await staff.reinvite(course, member, by=owner.name)
-        await courses.sync(course)
         response = invitation(course, invited)
         if invited is owner:
             auth.courses.remember(request, response, course, owner)
@@ -185,7 +184,6 @@ def staff_router(context: Context) -> APIRouter:
         auth.check_origin(request)
         course, owner = auth.owner(request, identity)
         await staff.revoke(course, member, by=owner.name)
-        await courses.sync(course)
         return _course(context, course, owner)
 
     return router

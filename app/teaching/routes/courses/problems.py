@@ -56,12 +56,9 @@ def problem_sets_router(context: Context) -> APIRouter:
         kind = courses.kinds[assignment.kind]
         if not isinstance(kind, ProblemSetKind):
             raise RequestError("unknown_exercise", GradedErrors.unknown_exercise(), where="assignment", status=404)
-
-        def on_answer() -> None:
-            courses.work_arrived(course, assignment, student.id)
-
         problems, due = kind.problem_set(course, assignment, student.id, now), assignment.due_for(student.id)
-        return AssignedProblems(problems, int(now), assignment.title, due, f"/courses/{course.id}/me", on_answer)
+        grade = course, assignment, student.id
+        return AssignedProblems(problems, int(now), assignment.title, due, f"/courses/{course.id}/me", grade)
 
     @router.get(path, response_class=HTMLResponse)
     async def page(request: Request, identity: str, assignment: str) -> HTMLResponse:

@@ -188,6 +188,7 @@ def work_router(context: Context) -> APIRouter:
         body = await auth.body(request, wire.Upload, MAX_TABLE_BYTES)
         course, found, student = authorize(request, identity, assignment)
         await courses.project.upload(course, found, student.id, body.text)
+        courses.work_arrived(course, found, student.id)
         return respond(auth.documents(course).grade_details(found, student, for_staff=False))
 
     return router

@@ -7,14 +7,15 @@ from typing import Any, Final
 from fastapi import APIRouter, Request, Response
 from starlette.responses import JSONResponse
 
-from app.common.errors import RequestError
-from app.common.texts import Errors
 from app.teaching.context import Context
+from app.teaching.courses.kinds.settings import find_lesson
+from app.teaching.courses.ownership import ownership_of
 from app.teaching.courses.progress import apply_gradebook
 from app.teaching.grading.formats.dashboard import GradeRequest
 from app.teaching.grading.formats.files import FileNames
 from app.teaching.grading.package import grade_package
 from app.teaching.grading.people import Person
+from app.teaching.grading.weights import HOMEWORK_WEIGHTS
 from app.teaching.homework.documents import homework_document, results_document
 from app.teaching.homework.gradebook import assignments_of, grades, recordings_zip
 from app.teaching.homework.scores import ScoreUpdater
@@ -22,7 +23,6 @@ from app.teaching.homework.session import HomeworkSession
 from app.teaching.lti.status import add_deliveries
 from app.teaching.roster.class_list import read_class_list
 from app.teaching.roster.names import read_title
-from app.teaching.routes.course_access import CourseAccess
 from app.teaching.routes.homework.requests import CreateHomeworkRequest, HomeworkAuth, UpdateHomeworkRequest
 from app.teaching.routes.qr_codes import qr_response
 from app.teaching.routes.requests import MAX_TABLE_BYTES, NO_STORE, EmptyRequest, QrCodeRequest
@@ -52,13 +52,13 @@ def collection_router(context: Context) -> APIRouter:
 
     @router.post("")
     async def set_homework(request: Request) -> JSONResponse:
-        """Create a homework assignment."""
+        """Create stand-alone homework. The pages set homework in courses instead."""
         body = await auth.body(request, CreateHomeworkRequest, MAX_TABLE_BYTES)
         auth.check_instructor(request)
         fields = body.model_dump(exclude={"students"})
-        fields["weights"] = body.weights.model_dump(exclude_none=True)
-        fields["scenarios"] = _scenarios(context, body)
-        homework = await registry.set(fields, read_class_list(body.students))
+        fields["weights"] = {**HOMEWORK_WEIGHTS, **body.weights.model_dump(exclude_none=True)}
+        lesson = find_lesson(context.catalogue, body.lesson, body.scenarios)
+        homework = await registry.set(fields, read_class_list(body.students), lesson)
         return _results(context, homework, 201)
 
     return router
@@ -195,44 +195,27 @@ def _assignment_changes(homework: HomeworkSession, changes: dict[str, Any]) -> d
     translated: dict[str, Any] = {name: changes[name] for name in ("title", "due", "late_per_day") if name in changes}
     if "unsigned" in changes:
         translated["options"] = {"unsigned": changes["unsigned"]}
-    if changes.get("open", homework.state.open) != homework.state.open:
+    if changes.get("open", homework.state.settings.open) != homework.state.settings.open:
         translated["closes"] = None if changes["open"] else homework.now()
     return translated
 
 
 def _results(context: Context, homework: HomeworkSession, status: int = 200) -> JSONResponse:
     document = results_document(homework, homework.catalogue, context.homework.expires_at(homework))
-    if homework.state.course:
-        course, assignment = CourseAccess(context).assignment_of(homework.state)
-        apply_gradebook(document, context.courses, course, assignment)
+    if (owner := ownership_of(homework.state)) is not None:
+        apply_gradebook(document, context.courses, owner.course, owner.assignment)
     if (linked := context.connections.find_link(homework.state.course, homework.state.id)) is not None:
         add_deliveries(document, context.courses, *linked)
     return JSONResponse(document, status, headers=NO_STORE)
-
-
-def _scenarios(context: Context, body: CreateHomeworkRequest) -> list[str]:
-    """Return the requested scenarios in lesson order, or all of them if none is given. Raises RequestError."""
-    catalogue = context.catalogue
-    try:
-        lesson = catalogue.lesson(body.lesson)
-    except KeyError:
-        legal = [lesson.id for lesson in catalogue.working]
-        raise RequestError("unknown_lesson", Errors.no_such_lesson(), legal=legal, status=404) from None
-    there = [scenario.id for scenario in lesson.scenarios]
-    for wanted in body.scenarios:
-        if wanted not in there:
-            raise RequestError("unknown_scenario", Errors.no_such_scenario(), legal=there, status=404)
-    return [name for name in there if name in body.scenarios or not body.scenarios]
 
 
 def _roster(context: Context, homework: HomeworkSession) -> dict[str, Person]:
     """Index the class list, or the course's roster, by every identifier that a trace may use for a student."""
     state = homework.state
     listed, entries = state.roster.listed, state.roster.matching.entries
-    if state.course:
-        course, assignment = CourseAccess(context).assignment_of(state)
-        members, listed = context.courses.homework.members, course.roster.listed
-        entries = {member: each for each in listed for member in members(homework, assignment, each.id)}
+    if (owner := ownership_of(state)) is not None:
+        members, listed = context.courses.homework.members, owner.course.roster.listed
+        entries = {member: each for each in listed for member in members(homework, owner.assignment, each.id)}
     roster = {state.students[member].identity: entry.person for member, entry in entries.items()}
     for entry in listed:
         person = entry.person

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from functools import partial
 from urllib.parse import quote, urlencode
 
 from fastapi import APIRouter, Request
@@ -21,14 +20,14 @@ def homework_problems_router(context: Context) -> APIRouter:
 
     def authorize(request: Request) -> AssignedProblems:
         homework, student = auth.student(request, request.path_params["identity"])
-        state = homework.state
+        state, found = homework.state, auth.courses.student_of(homework, student.id)
         return AssignedProblems(
             problem_set(homework, assignment_of(homework), student),
             homework.now(),
-            state.title,
+            state.settings.title,
             state.due_for(student),
             f"/homework#{format_code(state.code)}",
-            partial(homework.announce, student),
+            (found[0], found[2], found[1].id) if found is not None else None,
             {name: f"/lab?{urlencode({'homework': state.id, 'scenario': name})}" for name in state.scenarios},
         )
 

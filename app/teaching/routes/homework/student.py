@@ -17,6 +17,7 @@ from app.lab.live.opening import OpenRoomRequest, open_room
 from app.lab.live.room import Room
 from app.teaching.context import Context
 from app.teaching.courses.deletion import delete_own_work
+from app.teaching.courses.ownership import ownership_of
 from app.teaching.courses.progress import apply_correction
 from app.teaching.grading.naming import PSEUDONYM
 from app.teaching.grading.pages import is_page, traces_in
@@ -29,7 +30,6 @@ from app.teaching.homework.session import HomeworkSession
 from app.teaching.homework.state import Student
 from app.teaching.roster.roster import offered_names
 from app.teaching.roster.tokens import delete_cookie
-from app.teaching.routes.course_access import CourseAccess
 from app.teaching.routes.homework.requests import (
     MAX_FILE_BYTES,
     BeginRequest,
@@ -51,7 +51,7 @@ def enrolment_router(context: Context) -> APIRouter:
     auth, registry = HomeworkAuth(context), context.homework
 
     def welcome(request: Request, homework: HomeworkSession, student: Student, status: int) -> JSONResponse:
-        answer = JSONResponse(_own_document(context, homework, student), status, headers=NO_STORE)
+        answer = JSONResponse(_own_document(homework, student), status, headers=NO_STORE)
         if not homework.state.course:
             auth.remember(request, answer, homework, student)
         return answer
@@ -124,13 +124,13 @@ def work_router(context: Context) -> APIRouter:
         """Grade what the student has handed in, unless that is done, and return the assignment with the points."""
         homework, student = auth.student(request, identity)
         await scores.update(homework, student)
-        return JSONResponse(_own_document(context, homework, student), headers=NO_STORE)
+        return JSONResponse(_own_document(homework, student), headers=NO_STORE)
 
     @router.get("")
     async def whole(request: Request, identity: str) -> JSONResponse:
         """Return the assignment and the student's progress."""
         homework, student = auth.student(request, identity)
-        return JSONResponse(_own_document(context, homework, student), headers=NO_STORE)
+        return JSONResponse(_own_document(homework, student), headers=NO_STORE)
 
     @router.get("/report")
     async def get_report(request: Request, identity: str) -> Response:
@@ -175,7 +175,8 @@ def work_router(context: Context) -> APIRouter:
         homework, student = auth.student(request, identity)
         _check_open(homework, student)
         await homework.hand_in(student)
-        return JSONResponse(_own_document(context, homework, student), headers=NO_STORE)
+        context.courses.member_worked(homework.state, student.id)
+        return JSONResponse(_own_document(homework, student), headers=NO_STORE)
 
     @router.post("/files")
     async def hand_in_file(request: Request, identity: str) -> JSONResponse:
@@ -191,7 +192,8 @@ def work_router(context: Context) -> APIRouter:
             _check_trace(trace, homework, student, context.signer.key)
             await asyncio.to_thread(_check_complete, trace)
         await homework.hand_in_files(student, traces)
-        return JSONResponse(_own_document(context, homework, student), headers=NO_STORE)
+        context.courses.member_worked(homework.state, student.id)
+        return JSONResponse(_own_document(homework, student), headers=NO_STORE)
 
     @router.get("/traces")
     async def traces(request: Request, identity: str) -> Response:
@@ -217,7 +219,7 @@ def identity_router(context: Context) -> APIRouter:
         registry.joins.release(identity, address_of(request))
         with registry.joins.joining(identity, address_of(request), context.settings.max_members):
             await registry.rename(homework, student, body.identity, body.sure)
-        return JSONResponse(_own_document(context, homework, student), headers=NO_STORE)
+        return JSONResponse(_own_document(homework, student), headers=NO_STORE)
 
     @router.post("/forget")
     async def forget(request: Request, identity: str) -> JSONResponse:
@@ -240,10 +242,10 @@ def identity_router(context: Context) -> APIRouter:
     return router
 
 
-def _own_document(context: Context, homework: HomeworkSession, student: Student) -> Own:
+def _own_document(homework: HomeworkSession, student: Student) -> Own:
     document = student_document(homework, student, homework.catalogue)
-    if homework.state.course:
-        apply_correction(document, student.id, context.courses, *CourseAccess(context).assignment_of(homework.state))
+    if (owner := ownership_of(homework.state)) is not None:
+        apply_correction(document, student.id, owner)
     return document
 
 

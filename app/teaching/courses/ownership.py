@@ -1,0 +1,70 @@
+"""An assignment as the owner of a class or homework."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Final
+
+from app.teaching.courses.assignment import Assignment
+from app.teaching.courses.course import Course, Staff, Student
+from app.teaching.roster.owner import SessionSettings
+from app.teaching.roster.roster import Roster
+from app.teaching.roster.state import RosterState
+
+STAFF_ACCOUNT: Final = "staff "
+
+
+@dataclass(slots=True, frozen=True)
+class Ownership:
+    """The `Owner` of a session, whose members are in `roster`. A student's member has their ID as its account."""
+
+    course: Course
+    assignment: Assignment
+    roster: Roster
+    clock: Callable[[], float]
+
+    @property
+    def settings(self) -> SessionSettings:
+        """The assignment's current settings."""
+        own = self.assignment
+        is_open = own.closes is None or self.clock() < own.closes
+        unsigned, closed_at = own.options.get("unsigned", 0), None if is_open else own.closes
+        return SessionSettings(own.title, own.weights, own.due, own.late_per_day, unsigned, is_open, closed_at)
+
+    @property
+    def last_day(self) -> int:
+        """The time from which the course's retention period counts."""
+        return self.course.last_day
+
+    def student(self, member: str) -> Student | None:
+        """Return the student whom a member is, or None if they are not a student of the course."""
+        students, known = self.course.students, self.roster.members.get(member)
+        if known is not None and known.account in students:
+            return students[known.account]
+        moved = self.assignment.members.items()
+        return next((students[each] for each, members in moved if member in members and each in students), None)
+
+    def extension(self, member: str) -> int | None:
+        """Return when a member's extension ends, or None if they have none."""
+        extensions = self.assignment.extensions
+        student = self.student(member) if extensions else None
+        return extensions[student.id].due if student is not None and student.id in extensions else None
+
+    def key_version(self, member: str) -> str:
+        """Return a version that changes when staff are revoked, or a student's name is freed or they drop out."""
+        account = self.roster.members[member].account if member in self.roster.members else ""
+        if account.startswith(STAFF_ACCOUNT):
+            return "" if account in map(staff_account, self.course.staff.values()) else "revoked"
+        student = self.student(member)
+        return "" if student is None else "dropped" if student.dropped else str(student.generation or "")
+
+
+def ownership_of(state: RosterState) -> Ownership | None:
+    """Return the course and the assignment that a class or homework belongs to, if any."""
+    return state.owner if isinstance(state.owner, Ownership) else None
+
+
+def staff_account(staff: Staff) -> str:
+    """Return the account with which a staff member presents. A new personal link changes it."""
+    return f"{STAFF_ACCOUNT}{staff.id} {staff.generation}"

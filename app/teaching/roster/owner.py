@@ -1,0 +1,41 @@
+"""The settings of a class or homework, and the interface of the course that owns them."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Protocol
+
+
+@dataclass(slots=True, frozen=True)
+class SessionSettings:
+    """What an instructor can change. A class uses only `title` and `weights`, which `grading.weights` describes.
+
+    `closed_at` is None while homework is open, and if an earlier version closed it without collecting the work.
+    """
+
+    title: str = ""
+    weights: Mapping[str, float] = field(default_factory=dict)
+    due: int | None = None
+    late_per_day: float = 0.0
+    unsigned: float = 0.0
+    open: bool = True
+    closed_at: int | None = None
+
+
+class Owner(Protocol):
+    """A course's assignment, as its class or homework sees it. These read from it, and store no copy."""
+
+    @property
+    def settings(self) -> SessionSettings:
+        """The current settings."""
+
+    @property
+    def last_day(self) -> int:
+        """The time from which the retention period counts."""
+
+    def extension(self, member: str) -> int | None:
+        """Return when a member's extension ends, or None if they have none."""
+
+    def key_version(self, member: str) -> str:
+        """Return a member's key version, which `sign_out` describes."""

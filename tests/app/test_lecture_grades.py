@@ -15,7 +15,7 @@ from raft_core.script import RunFor, RunUntil, Show, View, parse
 from tests.app.classmates import act, ask_class, end_of, presenter, student, vote
 from tests.app.curious import Learner
 from tests.app.graded import parts_of, right, spy_on_keys, wrong
-from tests.app.watching import timed
+from tests.app.watching import ask, timed
 from tests.courses.term import move
 
 
@@ -121,6 +121,30 @@ def test_following_a_whole_scenario_and_answering_correctly_gives_full_points(se
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("rewound_to", ["the start", "the question"])
+def test_rewinding_to_before_a_decided_question_keeps_its_points(serve, rewound_to):
+    owner = presenter(serve())
+    ada, ben, lead = student(owner, "Ada"), student(owner, "Ben"), owner.enter()
+    room = owner.served.room(owner.course["seat"]["room"])
+    ask_class(lead)
+    position = room.branch.last_position if rewound_to == "the question" else 0
+    vote(ada.enter(), "stands")
+    vote(ben.enter(), "asks")
+    vote(lead, None)
+    act(lead, "timeout S4")
+
+    async def rewind():
+        await ask(room, room.enter("control"), type="fork", request=1, branch=room.branch.id, position=position)
+
+    owner.served.run(rewind())
+    assert room.branch.last_position == position
+    owner.ask("POST", f"{owner.path}/end", {})
+    assert totals(owner) == {"Ada": (1, 1), "Ben": (0, 1)}
+    owner.served.stop()
+    assert totals(move(owner, serve())) == {"Ada": (1, 1), "Ben": (0, 1)}
+
+
+@pytest.mark.slow
 def test_presenters_failing_design_costs_students_nothing(serve):
     owner = presenter(serve(), "raft-in-practice", "dials-no-rest")
     asked = teach(owner, student(owner, "Ada"), choose=lambda _: None)
@@ -177,6 +201,30 @@ def test_private_room_keeps_the_presenters_refusals_after_a_restart(serve):
     ada.enter(seat)
     after = end_of(ada, seat)
     assert (after["goals"], after["refused"]) == (before["goals"], before["refused"])
+
+
+@pytest.mark.slow
+def test_goal_that_a_student_meets_by_a_refusal_where_they_left_the_class_is_their_own(serve):
+    owner = presenter(serve(), *MEMBERSHIP)
+    ada, ben, lead = student(owner, "Ada"), student(owner, "Ben"), owner.enter()
+    room = owner.served.room(owner.course["seat"]["room"])
+
+    async def press_until_the_refusal():
+        learner = Learner(room, choose=lambda _: None)
+        for button in room.guide.scenario.steps[0].acts[:2]:
+            await learner.press(button, 0)
+        await learner.answer_if_asked()
+
+    owner.served.run(press_until_the_refusal())
+    act(ada.enter(ada.explore()), "promote S4")
+    act(lead, "promote S4")
+    ben.enter(ben.explore())
+    goals_only = {"asked_only": 0, "goals": 1, "questions": 0}
+    assert [points for points, _ in totals(owner, points=goals_only).values()] == [1, 0]
+
+    owner.served.stop()
+    shutil.rmtree(owner.served.data_folder() / CHECKPOINTS, ignore_errors=True)
+    assert [points for points, _ in totals(move(owner, serve()), points=goals_only).values()] == [1, 0]
 
 
 def test_refusal_that_only_decides_a_question_is_recorded_again_after_a_rewind(make_settings):

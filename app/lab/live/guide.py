@@ -15,6 +15,7 @@ from app.learning.lessons.answers import Answer
 from app.learning.lessons.deciding_condition import deciding_condition
 from app.learning.lessons.designing import WHO, apply_design, plan_of, rest_of
 from app.learning.lessons.document import asked_questions, feedback, goals_document, lesson_document, question_document
+from app.learning.lessons.marks import LEARNER
 from app.learning.lessons.question import FALLS, Prediction
 from app.learning.lessons.unexpected import unexpected_records
 from raft_core.script import View
@@ -56,15 +57,16 @@ class Guide:
         """Return the lesson in the format of the welcome frame."""
         return lesson_document(self.lesson, self.scenario)
 
-    def observe(self, branch: Branch, refused_by: str = "", refused: str = "") -> Changes:
+    def observe(self, branch: Branch, refused_by: str = "", refused: str = "", who: str = LEARNER) -> Changes:
         """Update the progress from the latest state of a branch, and return the changes.
 
-        If a directive was just refused, `refused` is that directive and `refused_by` is the rule.
+        If a directive was just refused, `refused` is that directive, `refused_by` is the rule, and `who` asked for it.
         """
         session = self._session
         world, progress = session.world(branch), self._progress[branch.id]
         view = View(world, session.checks(branch), refused_by)
-        changes = progress.observe(view, world.position, world.time_us, session.timeline.step(branch, world.position))
+        step = session.timeline.step(branch, world.position)
+        changes = progress.observe(view, world.position, world.time_us, step, who if refused else None)
         for question in changes.questions:
             answer = progress.answer_to(question.id)
             if answer is not None:
@@ -76,7 +78,7 @@ class Guide:
                 found = found or evidence(session, branch, world.position, deciding_condition(answer), self._words)
                 self._decided[_key(question, branch)] = found
         if refused and (changes or self._mattered_only_elsewhere(branch, refused_by)):
-            declined = Declined(world.position, branch.now_us, refused, refused_by, "learner")
+            declined = Declined(world.position, branch.now_us, refused, refused_by, who)
             self._declined[branch.id] = (*self._declined[branch.id], declined)
         return changes
 

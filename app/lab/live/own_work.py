@@ -60,8 +60,8 @@ def own_points(guide: Guide, branch: Branch, fork: Fork | None) -> int:
 def own_goals(guide: Guide, branch: Branch, fork: Fork | None) -> set[str]:
     """Return the IDs of the goals that were met after the presenter's part of a branch."""
     until = given_until(branch, fork) if fork is not None else -1
-    goals = zip(guide.scenario.goals, guide.goals(branch).goals, strict=True)
-    return {goal.id for goal, now in goals if now.met and (now.met_at_position is None or now.met_at_position > until)}
+    marks = {goal.id: guide.progress(branch).mark(goal.id) for goal in guide.scenario.goals}
+    return {goal for goal, mark in marks.items() if mark.met and not mark.is_given(until)}
 
 
 def given_until(branch: Branch, fork: Fork) -> int:

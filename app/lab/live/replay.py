@@ -13,6 +13,7 @@ from app.common.wire.server import Replay
 from app.lab.live.room import Room
 from app.learning.judging.matching import best_version
 from app.learning.lessons import Scenario
+from app.learning.lessons.marks import LEARNER
 from app.learning.lessons.recorded import RecordedAnswers
 from raft_core.trace.read import Trace, TraceError, read_trace
 from raft_core.trace.record import Declined
@@ -87,7 +88,7 @@ def _replay_lesson(room: Room, declined: deque[Declined], answers: RecordedAnswe
     _answer(room, answers, position)
     while declined and declined[0].position <= position:
         refused = declined.popleft()
-        room.observe(refused.rule, refused.directive)
+        room.observe(refused.rule, refused.directive, refused.who or LEARNER)
         _answer(room, answers, position)
 
 

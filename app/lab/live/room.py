@@ -37,6 +37,7 @@ from app.lab.saving.generations import Generations
 from app.lab.saving.room_log import NullRoomLog
 from app.learning.lessons import Lesson, Question
 from app.learning.lessons import Scenario as LessonScenario
+from app.learning.lessons.marks import LEARNER
 from raft_core import ENGINE_VERSION
 from raft_core.role import NEVER
 from raft_core.script import format_scenario
@@ -363,12 +364,12 @@ class Room:
         """Prevent playback from pausing when the named property is violated."""
         self._shown_violations.add(name)
 
-    def observe(self, refused_by: str = "", refused: str = "") -> bool:
+    def observe(self, refused_by: str = "", refused: str = "", who: str = LEARNER) -> bool:
         """Update the lesson from the active branch's latest state, and return whether a question blocks playback."""
         guide, branch = self.guide, self.branch
         if guide is None:
             return False
-        changes = guide.observe(branch, refused_by, refused)
+        changes = guide.observe(branch, refused_by, refused, who)
         for question in (*changes.questions, *changes.asked_again, *changes.disturbed):
             self.tell_question(question)
         if changes or branch.last_position == 0:

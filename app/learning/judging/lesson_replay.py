@@ -97,7 +97,7 @@ class LessonReplay:
     def refuse(self, world: World, checks: Checks, declined: Declined) -> None:
         """Update the progress after a rejected action."""
         view = View(world, checks, declined.rule)
-        if self.progress.observe(view, world.position, world.time_us, self._step):
+        if self.progress.observe(view, world.position, world.time_us, self._step, declined.who):
             self.says.setdefault(world.position, f"“{declined.directive}” was refused.")
         self._answer(world.position)
 

@@ -43,7 +43,7 @@ def _goal(assignment: Assignment, scenario: Scenario, goal: Goal, replay: Lesson
         replay.says.get(at, "") if at is not None else "",
         (mark.holding, len(goal.parts)),
         mark.lost_at,
-        mark.met_at is not None and mark.met_at <= last_given,
+        mark.is_given(last_given),
     )
 
 

@@ -4,12 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from typing import Final
 
 from app.learning.lessons.answers import Answer
 from app.learning.lessons.judging import Asked
 from app.learning.lessons.question import Question
 
 Values = Mapping[str, str]
+
+LEARNER: Final = "learner"
+PRESENTER: Final = "presenter"
+"""Who asked for a refused action: the learner, or the presenter whose run the learner has continued or followed."""
 
 
 @dataclass(slots=True, frozen=True)
@@ -18,6 +23,7 @@ class GoalMark:
 
     `values` has its remembered values, or is None until the goal is active. `holding` counts the parts that are true.
     `missed_since` is the (position, time) at which it became unreachable while waiting for the preceding goal.
+    `is_own_refusal` is true if the learner met it with a refused action, which does not advance the position.
     """
 
     values: Values | None = None
@@ -28,6 +34,11 @@ class GoalMark:
     missed_at: int | None = None
     missed_at_us: int | None = None
     missed_since: tuple[int, int] | None = None
+    is_own_refusal: bool = False
+
+    def is_given(self, until: int) -> bool:
+        """Return whether the goal was met in somebody else's part of the run, which ends at the position `until`."""
+        return self.met_at is not None and (self.met_at < until or (self.met_at == until and not self.is_own_refusal))
 
     @property
     def met(self) -> bool:

@@ -21,7 +21,7 @@ from typing import Final
 from app.learning.lessons.answers import Answer, AnswerRefused, Answers, check_choice
 from app.learning.lessons.conditions import outcome, recall
 from app.learning.lessons.judging import Asked, Judge, Moment, picked
-from app.learning.lessons.marks import Changes, GoalMark, Marks, Values
+from app.learning.lessons.marks import PRESENTER, Changes, GoalMark, Marks, Values
 from app.learning.lessons.model import Goal, Scenario
 from app.learning.lessons.question import START, Design, Number, Pick, Prediction, Question
 from raft_core.script import View
@@ -53,6 +53,7 @@ class Progress:
         self._is_noted = True
         self._judge = Judge()
         self._position = 0
+        self._is_own_refusal = False
         self.is_over = False
 
     def copy(self) -> Progress:
@@ -86,10 +87,12 @@ class Progress:
 
     # Following a run.
 
-    def observe(self, view: View, position: int, time_us: int, step: Step | None = None) -> Changes:
-        """Update the progress at position 0, after a step, or after a rejected action at the same position."""
+    def observe(
+        self, view: View, position: int, time_us: int, step: Step | None = None, who: str | None = None
+    ) -> Changes:
+        """Update the progress at position 0, after a step, or after a refused action of `who` at the same position."""
         changes = Changes()
-        self._position = position
+        self._position, self._is_own_refusal = position, who not in (None, PRESENTER)
         if self.is_over:
             return changes
         moment = Moment(view, position, time_us, step)
@@ -312,7 +315,7 @@ class Progress:
     def _meet(self, goal: Goal, moment: Moment) -> None:
         at = self._index[goal.id]
         met = replace(self._marks.goals[at], met_at=moment.position, met_at_us=moment.time_us)
-        self._change().goals[at] = met
+        self._change().goals[at] = replace(met, is_own_refusal=True) if self._is_own_refusal else met
 
     def _is_done(self, step: int) -> bool:
         """Return whether the next step may begin."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import csv
 from collections.abc import AsyncIterator, Container, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from io import StringIO
 from time import gmtime, time
 from typing import Final
@@ -13,13 +13,16 @@ from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
 from app.common.security import Signer
 from app.common.texts import Errors
+from app.lab.live.guide import Guide
 from app.lab.live.own_work import Entry, entries_of_private_room
 from app.lab.live.recording import header_of, sign, trace_in_slices
 from app.lab.live.room import Room
+from app.learning.lessons.marks import PRESENTER
 from app.teaching.classroom.session import ClassSession
 from app.teaching.classroom.state import Member, Poll, Private, Round, Vote
 from app.teaching.grading.formats.tables import FORMULA
 from app.teaching.spreadsheets import for_excel
+from raft_core.sim.timeline import Branch
 from raft_core.trace.record import Answered, Extras
 
 INDEX: Final = "members.csv"
@@ -119,19 +122,40 @@ def _entries(job: Job, room: Room) -> list[Entry]:
     if room.guide is None:
         return [Entry(room.branch, Extras())]
     if job.kind == "followed":
-        ballots = tuple(_ballots(job.round, job.member, room))
-        extras = Extras(ballots, declined=room.guide.declined(room.branch))
-        return [Entry(room.branch, extras, room.branch.last_position)]
+        return _followed(job, room, room.guide)
     if job.private is None:
         return [Entry(room.branch, room.guide.extras(room.branch))]
     return entries_of_private_room(room, job.private)
 
 
-def _ballots(course_round: Round, member: Member, room: Room) -> Iterator[Answered]:
-    for poll in course_round.polls.values():
-        vote = _ballot(poll, member)
-        if vote is not None and vote.position <= room.branch.last_position:
-            yield Answered(poll.id, vote.choice or "", vote.position, vote.right, answered_s=vote.at)
+def _followed(job: Job, room: Room, guide: Guide) -> list[Entry]:
+    """Return the presenter's active branch with a member's votes, and each other branch that decided one of them."""
+    ballots: dict[Branch, list[Answered]] = {room.branch: []}
+    for poll in job.round.polls.values():
+        if (vote := _ballot(poll, job.member)) is not None:
+            branch = _deciding_branch(room, guide, poll.id)
+            if vote.position <= branch.last_position:
+                answer = Answered(poll.id, vote.choice or "", vote.position, vote.right, answered_s=vote.at)
+                ballots.setdefault(branch, []).append(answer)
+    entries = []
+    for branch, answers in ballots.items():
+        declined = tuple(replace(each, who=PRESENTER) for each in guide.declined(branch))
+        entries.append(Entry(branch, Extras(tuple(answers), declined=declined), branch.last_position))
+    return entries
+
+
+def _deciding_branch(room: Room, guide: Guide, question: str) -> Branch:
+    """Return the active branch, unless it was forked off before the run decided a question."""
+    decided = next(
+        (guide.question(room.branch, each) for each in guide.asked(room.branch) if each.id == question), None
+    )
+    if decided is None or decided.decided_on is None or decided.position is None:
+        return room.branch
+    here, shared = room.branch, room.branch.last_position
+    while here.id != decided.decided_on and here.parent is not None:
+        here, shared = here.parent, min(shared, here.fork_position)
+    is_shared = here.id == decided.decided_on and decided.position <= shared
+    return room.branch if is_shared else room.session.timeline.branches[decided.decided_on]
 
 
 def _ballot(poll: Poll, member: Member) -> Vote | None:

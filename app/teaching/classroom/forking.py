@@ -14,6 +14,7 @@ from app.common.languages import Words
 from app.lab.live.guide import Guide
 from app.lab.live.room import Room
 from app.learning.lessons import Design
+from app.learning.lessons.marks import PRESENTER
 from raft_core.sim.timeline import Branch
 from raft_core.trace.record import Declined
 from raft_core.trace.replay import replay
@@ -72,7 +73,7 @@ def _replay_lesson(room: Room, declined: deque[Declined], choices: Choices) -> N
     _answer(room, choices)
     while declined and declined[0].position <= room.branch.last_position:
         refused = declined.popleft()
-        room.observe(refused.rule, refused.directive)
+        room.observe(refused.rule, refused.directive, PRESENTER)
         _answer(room, choices)
 
 

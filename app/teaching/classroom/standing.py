@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from app.common.wire.classroom import Cell, Given, Look, Where
 from app.common.wire.server import Goal
-from app.lab.live.own_work import given_until
+from app.lab.live.own_work import own_goals
 from app.lab.live.room import Room
 from app.teaching.classroom.state import ClassState, Member, Private, Standing
 from raft_core.sim.timeline import Branch
@@ -29,9 +29,9 @@ def progress_of(room: Room, private: Private) -> dict[str, Any]:
     standing = Standing(forks=sum(spots.values()), forks_at_one=max(spots.values(), default=0))
     guide = room.guide
     if guide is not None:
-        goals, until = guide.goals(branch), given_until(branch, private)
+        goals, own = guide.goals(branch), own_goals(guide, branch, private)
         standing.step, standing.done = goals.step, goals.step >= len(guide.scenario.steps)
-        standing.goals = [_cell(goal, until) for goal in goals.goals]
+        standing.goals = [_cell(goal, is_own=goal.id in own) for goal in goals.goals]
         of_each = zip(guide.scenario.goals, standing.goals, strict=True)
         standing.goal_points = sum(goal.points for goal, cell in of_each if cell.state == "met")
         standing.answers = {
@@ -47,11 +47,9 @@ def _spot(branch: Branch, position: int) -> tuple[str, int]:
     return branch.id, position
 
 
-def _cell(goal: Goal, given_until: int) -> Cell:
+def _cell(goal: Goal, *, is_own: bool) -> Cell:
     if goal.met:
-        at = goal.met_at_position
-        given = at is not None and at <= given_until
-        return Cell(state="given" if given else "met", part=1.0, time_us=goal.met_at_us)
+        return Cell(state="met" if is_own else "given", part=1.0, time_us=goal.met_at_us)
     if goal.lost:
         return Cell(state="lost", part=0.0, time_us=None)
     held, _, of = (goal.partial or "0 of 1").partition(" of ")

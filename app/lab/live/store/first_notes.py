@@ -68,7 +68,13 @@ def _refusals(room: Room, branch: Branch) -> list[Note]:
     return [
         Note(
             REFUSED,
-            {"branch": branch.id, "at": [each.position, each.time_us], "rule": each.rule, "directive": each.directive},
+            {
+                "branch": branch.id,
+                "at": [each.position, each.time_us],
+                "rule": each.rule,
+                "directive": each.directive,
+                "who": each.who,
+            },
         )
         for each in room.guide.declined(branch)
         if each not in inherited

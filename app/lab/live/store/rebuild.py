@@ -16,6 +16,7 @@ from app.lab.live.room import Room
 from app.lab.saving import notes as kinds
 from app.lab.saving.digests import Digests
 from app.lab.saving.notes import Edge, Note
+from app.learning.lessons.marks import LEARNER
 from raft_core.script import Settle, parse_directive
 from raft_core.sim.intervention import Intervention
 from raft_core.sim.step import Step
@@ -134,7 +135,7 @@ class Rebuilding:
 
     def _refuse(self, branch: Branch, note: Note) -> None:
         """Repeat a refusal. It may trigger a question whose answer a room's first notes list before it."""
-        self._room.observe(note.data["rule"], note.data["directive"])
+        self._room.observe(note.data["rule"], note.data["directive"], note.data.get("who", LEARNER))
         for early in [each for each in self._unasked if each.edge.position == note.edge.position]:
             self._unasked.remove(early)
             self._answer(branch, early)

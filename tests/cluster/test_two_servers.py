@@ -19,7 +19,9 @@ from tests.app.homework import begin, enter, hand_in, set_homework, work
 from tests.app.line import NO_CERTIFICATES
 from tests.app.waiting import wait_until
 from tests.cluster.servers import through
-from tests.courses.term import Term
+from tests.courses.material import Author, draft
+from tests.courses.term import Term, in_days
+from tests.courses.test_creation import view
 
 pytestmark = [pytest.mark.slow, pytest.mark.two_servers]
 
@@ -54,6 +56,35 @@ def test_lists_and_moves_span_both_servers(serve):
     admin.ask("POST", f"{term.path}/moves", {"kind": "homework", "target": far["homework"]}, 201)
     assert [len(each.server.context.homework.sessions) for each in served.servers] == [2, 0]
     assert term.column()["Ada Lovelace"] > 0
+
+
+def test_copy_and_student_view_work_through_either_server_and_after_a_takeover(serve):
+    served = serve()
+    first, second = served.servers
+    admin = through(instructor(served), first)
+    term = Term.create(served, admin)
+    lesson = Author(term).save(draft()).publish()["lesson"]["id"]
+    homework = term.assign("homework")
+    through(admin, second)
+
+    own = {"kind": "homework", "title": "Own", "options": {"lesson": lesson}}
+    wanted = {"title": "Next year", "owner": "N", "ends": in_days(400), "assignments": [own]}
+    made = admin.ask("POST", f"{term.path}/copy", wanted, 201)
+    copy = Term(served, made["id"], admin, admin)
+    preview, assignment = view(term, admin, homework)
+    preview.do_homework(admin, assignment)
+    wait_until(lambda: admin.ask("GET", preview.mine(assignment))["points"] == 2)
+
+    first.stop()
+    # Only the real course is asked for. Its student view must come along, so that the next one replaces it.
+    rows = admin.ask("GET", f"{term.path}/gradebook")["students"]
+    assert {row["cells"][0]["status"] for row in rows} == {"none"}
+    assert second.server.context.courses.get(preview.id) is not None
+    view(term, admin, homework)
+    assert admin.refused("GET", f"{preview.path}/me") == (404, "unknown_course")
+    admin.ask("DELETE", term.path)
+    assert [each["id"] for each in admin.ask("GET", "/api/courses")["courses"]] == [copy.id]
+    assert view(copy, admin, made["assignments"][0])[1]["options"]["lesson"] != lesson
 
 
 def test_holder_sees_the_clients_address_scheme_and_host(serve):

@@ -177,6 +177,20 @@ def test_the_student_view_has_the_assigned_version_of_material_and_is_private(te
     assert visitor.refused("POST", f"{preview.path}/me", {"identity": "Eve", "sure": True})[0] == 403
 
 
+def test_the_student_view_opens_nothing_of_the_real_course(term):
+    project = term.assign("project")
+    assistant = term.invite()
+    preview, _ = view(term, assistant, project)
+    cookie = f"orbital-student-{preview.id}"
+    visitor = person(term.served)
+    for role in ("student", "staff"):
+        visitor.client.cookies.set(f"orbital-{role}-{term.id}", assistant.client.cookies[cookie])
+    assert visitor.refused("GET", f"{term.path}/me") == (401, "not_identified")
+    assert visitor.refused("GET", f"{term.path}/gradebook") == (403, "staff_only")
+    wanted = {"title": "T", "owner": "N", "ends": 0}
+    assert term.admin.refused("POST", f"{preview.path}/copy", wanted) == (403, "staff_only")
+
+
 def test_the_student_view_is_deleted_after_a_day_or_with_its_course(term, serve):
     project = term.assign("project")
     view(term, term.owner, project)

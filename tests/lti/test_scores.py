@@ -14,6 +14,7 @@ from tests.app.graded import Solver, right, spy_on_keys
 from tests.app.homework import work
 from tests.app.line import NO_CERTIFICATES
 from tests.app.waiting import wait_until
+from tests.courses.term import Term
 from tests.lti.school import CANVAS_SUBMISSION
 from tests.lti.students import (
     ELECTION,
@@ -158,3 +159,19 @@ def test_generated_problems_are_part_of_the_score(served, school, monkeypatch):
     ada = launch(served, school, "ada", "week-3")
     Solver(ada, f"{homework_api(served)}/problems", keys).finish(right)
     assert wait_for_score(school, 80)["scoreMaximum"] == 100
+
+
+def test_the_student_view_sends_nothing_to_the_platform(served, school):
+    teacher = launch(served, school, "okafor", "week-3")
+    (course,) = served.context.courses.all
+    response = teacher.client.post(f"{assignment_api(served)}/preview", json={})
+    # The cookie must also work in the platform's frame, so it is secure, and this client would not send it.
+    assert "Partitioned" in response.headers["set-cookie"]
+    teacher.client.cookies = httpx.Cookies({each.name: each.value for each in teacher.client.cookies.jar})
+    preview = Term(served, response.json()["path"].split("/")[2], teacher, teacher)
+    homework = teacher.ask("GET", f"{preview.path}/me")["grades"][0]["assignment"]
+    preview.do_homework(teacher, homework)
+    assert preview.grade(teacher, homework)["points"] > 0
+    wait_until_sent(served)
+    assert school.scores == []
+    assert not served.context.courses.grades(course).of(next(iter(course.assignments)))

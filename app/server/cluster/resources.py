@@ -62,6 +62,10 @@ def links_in(record: Encoded) -> Iterator[tuple[str, str]]:
                 yield stream, context_name(ResourceLink(**data["place"]))
         if record.kind in ("opened", "set", "adopted") and data.get("course"):
             yield stream, COURSE + data["course"]
+    elif stream.startswith(COURSE) and record.kind == "created":
+        # A student view stays with its course, which replaces and deletes it.
+        if real := orjson.loads(record.data)["settings"].get("preview_of"):
+            yield stream, COURSE + real
     elif stream.startswith(CONNECTION) and record.kind == "changed":
         data, course = orjson.loads(record.data)["changes"], COURSE + stream.removeprefix(CONNECTION)
         if "platform" in data:

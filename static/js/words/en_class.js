@@ -154,11 +154,6 @@ export const moving = {
   moved: (/** @type {string} */ title) => t("The class is now at {title}.", { title }),
 };
 
-/** The dialog for an instructor's own question. */
-export const inventing = {
-  cancel: t("Cancel"),
-};
-
 /** Practice problems in a lecture. */
 export const lecture = {
   problem: t("Practice problem"),

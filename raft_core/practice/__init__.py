@@ -20,6 +20,7 @@ from raft_core.practice.catalogue import (
     ProblemKey,
     UnknownTypeError,
     find_type,
+    for_challenge,
     pose,
     with_topic,
 )
@@ -41,6 +42,7 @@ __all__ = [
     "UnknownTypeError",
     "Verdict",
     "find_type",
+    "for_challenge",
     "pose",
     "solve",
     "submit",

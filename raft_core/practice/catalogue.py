@@ -94,11 +94,21 @@ def pose(key: ProblemKey) -> Problem:
 
 def with_topic(key: ProblemKey, topic: str) -> ProblemKey:
     """Return the first key from this one on whose problem is about `topic`. Raises ValueError for an unknown topic."""
+    return _first_about(key, topic, ())
+
+
+def for_challenge(key: ProblemKey, topic: str) -> ProblemKey:
+    """Return a key like `with_topic`, but also accept the topic's decoys, so that it does not reveal the answer."""
+    decoys = find_type(key.type).levels[key.level - 1].decoys.get(topic, ())
+    return _first_about(key, topic, () if key.version == PREVIOUS_VERSION else decoys)
+
+
+def _first_about(key: ProblemKey, topic: str, decoys: tuple[str, ...]) -> ProblemKey:
     topics = find_type(key.type).levels[key.level - 1].topics
     if topic not in topics:
         known = ", ".join(dict.fromkeys(topics)) or "none"
         raise ValueError(f"level {key.level} of {key.type} has no topic {topic!r}; it has {known}")
-    while _random(key).pick(topics) != topic:
+    while _random(key).pick(topics) not in (topic, *decoys):
         key = replace(key, seed=(key.seed + 1) % (MAX_SEED + 1))
     return key
 

@@ -1,8 +1,8 @@
 """The interface of a problem type: what it generates, and how it judges a response."""
 
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Hashable, Iterable, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
 from typing import TypeVar
 
 from raft_core.explore.seeded_random import SeededRandom
@@ -122,7 +122,7 @@ class Problem(ABC):
 
     def describe(self, response: Response) -> str:
         """Format a response in English, for an answer key."""
-        return "; ".join(field.describe(response[field.name]) for field in self.fields if field.name in response)
+        return "; ".join(each.describe(response[each.name]) for each in self.fields if each.name in response)
 
     def preview(self, response: Response) -> Json:
         """Return what a student may know about an unfinished response without submitting it, if anything."""
@@ -141,7 +141,8 @@ class Level:
     `topics` names the kinds of problem that the level mixes. The generator's first draw must pick one of them, so one
     that is listed twice is twice as likely.
     `occasional` lists further misconceptions that the level covers, but that fewer of its problems expose. A level
-    `is_introductory` if a rule of thumb solves it, so default homework does not grade it.
+    `is_introductory` if a rule of thumb solves it, so default homework does not grade it. Where a topic is the
+    answer itself, `decoys` lists the other topics that a challenge on it mixes in.
     """
 
     summary: str
@@ -151,6 +152,7 @@ class Level:
     topics: tuple[str, ...] = ()
     occasional: tuple[Misconception, ...] = ()
     is_introductory: bool = False
+    decoys: Mapping[str, tuple[str, ...]] = field(default_factory=dict, compare=False)
 
     @property
     def recognised(self) -> tuple[Misconception, ...]:

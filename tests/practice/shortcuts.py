@@ -83,7 +83,25 @@ def write_all_persistent_state(part):
     return {"answer": part.solution["answer"] | {"saved": ["current_term", "voted_for", "log"]}}
 
 
+def _blame(part, cause, treatment):
+    """Name the cause that a scenario has just taught. Take the servers from the key, which favours the student."""
+    return part.solution | {"answer": cause, "treatment": treatment}
+
+
+def blame_the_timeouts(part):
+    return _blame(part, "short-timeouts", "longer-timeouts")
+
+
+def blame_a_slow_disk(part):
+    return _blame(part, "slow-disk", "replace-disk")
+
+
+def blame_a_flapping_link(part):
+    return _blame(part, "flapping-link", "repair-network")
+
+
 SHORTCUTS = {
+    "on-call": (blame_the_timeouts, blame_a_slow_disk, blame_a_flapping_link),
     "find-the-bug": (click_the_first_line_with_last, call_all_code_correct),
     "after-the-partition": (let_the_bigger_side_win,),
     "change-members": (add_learners_then_remove, remove_the_down_then_add_voters),

@@ -17,7 +17,7 @@ from app.learning.practice.seeds import secret_key
 from app.learning.practice.service import Practice, check_type_name
 from app.learning.practice.targeting import open_misconception
 from app.learning.practice.texts import GradedErrors
-from raft_core.practice import ProblemKey, with_topic
+from raft_core.practice import ProblemKey, for_challenge
 from raft_core.practice.catalogue import VERSION
 
 
@@ -139,7 +139,7 @@ class GradedProblems:
         key = secret_key(self._signer, scope, problems.student, exercise.type, exercise.level, number)
         key = replace(key, version=problems.store.version(problems.student))
         if exercise.topic in levels[exercise.level - 1].topics:
-            return with_topic(key, exercise.topic)
+            return for_challenge(key, exercise.topic)
         mistake = open_misconception(problems.outcomes(exercise)[: number - 1], exercise.type, exercise.level)
         return await self._practice.target(key, mistake)
 

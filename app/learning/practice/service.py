@@ -26,6 +26,7 @@ from raft_core.practice import (
     ProblemType,
     UnknownTypeError,
     find_type,
+    for_challenge,
     with_topic,
 )
 
@@ -95,14 +96,14 @@ class Practice:
     async def draw(
         self, type_name: str, level: int, misconception: str | None = None, topic: str | None = None
     ) -> ProblemKey:
-        """Choose a random problem, about `topic` if given. Prefer one that the misconception gets wrong."""
+        """Choose a random problem, as a challenge on `topic` if given. Prefer one that the misconception gets wrong."""
         keys = [ProblemKey(type_name, level, secrets.randbelow(RANDOM_SEEDS)) for _ in range(SEARCHED_SEEDS)]
         check_key(keys[0])
         if topic is not None:
             topics = dict.fromkeys(TYPES[type_name].levels[level - 1].topics)
             if topic not in topics:
                 raise RequestError("bad_topic", PracticeErrors.bad_topic(), where="topic", legal=list(topics))
-            keys = [with_topic(key, topic) for key in keys]
+            keys = [for_challenge(key, topic) for key in keys]
         return await self._choose(keys, misconception)
 
     async def target(self, key: ProblemKey, misconception: str | None) -> ProblemKey:
@@ -142,8 +143,12 @@ class Practice:
         """Return a level's worked example, about `topic` if the level has it. It is the same for everybody."""
         key = ProblemKey(type_name, level, EXAMPLE_SEED)
         check_key(key)
-        if topic in TYPES[type_name].levels[level - 1].topics:
+        found = TYPES[type_name].levels[level - 1]
+        if topic in found.topics:
             key = with_topic(key, topic)
+        else:
+            # An example on which the level's first wrong rule works would miss the point of the level.
+            key = await self.target(key, found.misconceptions[0].name)
         return await self._run(jobs.work_example, key)
 
     async def find_example(self, type_name: str, level: int, misconception: str) -> examples.Example | None:

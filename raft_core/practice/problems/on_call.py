@@ -109,11 +109,17 @@ _ALL: Final[tuple[type[Cause], ...]] = (
     RemovedServer,
     SlowDisk,
 )
+_DECOYS: Final = {
+    ShortTimeouts.name: (OneWayLink.name, NoFault.name),
+    SlowDisk.name: (HangingDisk.name, ShortTimeouts.name, NoFault.name),
+    FlappingLink.name: (OneWayLink.name, ShortTimeouts.name, FrequentSnapshots.name),
+}
+"""For each cause that a scenario sets as its challenge, those that the course has taught by then."""
 
 
 def _level(summary: str, causes: Sequence[type[Cause]], *exposed: Misconception) -> Level:
     occasional = tuple(each for each in _MISCONCEPTIONS if each not in exposed)
-    return Level(summary, exposed, topics=tuple(each.name for each in causes), occasional=occasional)
+    return Level(summary, exposed, topics=tuple(each.name for each in causes), occasional=occasional, decoys=_DECOYS)
 
 
 _LEVELS: Final = (

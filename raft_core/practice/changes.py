@@ -8,10 +8,12 @@ from dataclasses import dataclass
 from typing import Final
 
 from raft_core.phrase import Text, Texts
+from raft_core.practice import trials
 from raft_core.practice.misconceptions import candidates, commitment, durability, elections, replication
 from raft_core.practice.misconceptions.declaration import harm_script
 from raft_core.practice.problem import Misconception
 from raft_core.practice.recorder import BY_HAND
+from raft_core.practice.trials import Trial
 
 SAFETY, PROGRESS, NOTHING = "safety", "progress", "nothing"
 
@@ -28,8 +30,15 @@ class ChangeTexts(Texts):
     last_terms = Text(
         "A voter compares only the last terms of the logs, and grants its vote if the candidate's is at least as late."
     )
+    ignores_logs = Text(
+        "A voter grants its free vote to any candidate with a higher term than its own, without comparing the logs."
+    )
+    known_commits = Text(
+        "A voter grants its vote if the candidate's log has every entry up to the voter's own commitIndex."
+    )
     half = Text("A candidate wins with the votes of half of the servers, rounded up.")
     replies = Text("A candidate counts the replies that grant a vote, without noting who sent them.")
+    own_vote = Text("A candidate counts its own vote, but does not record it in votedFor.")
     clears = Text("A follower clears votedFor when it hears from the leader of its term.")
     old_terms = Text("A leader commits any entry that a majority has, whatever its term.")
     truncates = Text(
@@ -43,6 +52,18 @@ class ChangeTexts(Texts):
     early_reply = Text("A follower acknowledges entries first, and writes them to disk right afterwards.")
     lost_vote = Text("A restart resets votedFor to none. The term and the log survive.")
     lost_term = Text("A restart resets currentTerm to the term of the last entry, and forgets any later vote.")
+    late_votes = Text(
+        "A candidate releases its lock while it waits for a vote. It then counts the vote without checking that its "
+        "term is still the same."
+    )
+    late_append = Text(
+        "A leader checks its role and releases its lock. It then takes the lock again, and appends a client's entry "
+        "with whatever currentTerm is by then."
+    )
+    late_append_why = Text(
+        "S1 learns of term 2, which S2 leads, between the check and the append. It still appends, so two different "
+        "entries have the same index and term."
+    )
     high_match = Text("A leader's matchIndex for a follower can be too high: it is raised when the entries are sent.")
     high_match_why = Text(
         "matchIndex is the evidence for a commit. S1 commits an entry that nobody else has, and the next leader "
@@ -56,6 +77,14 @@ class ChangeTexts(Texts):
     old_vote_why = Text(
         "A server then votes only for its old choice. If that server is down, the others refuse each other in "
         "every term. Fewer votes never elect two leaders."
+    )
+    equal_logs = Text(
+        "If the last terms are equal, a voter grants its vote only to a candidate whose log is longer than its own, "
+        "not equally long."
+    )
+    equal_logs_why = Text(
+        "Once all logs are equal, every server refuses every other, and only a leader could change a log. Fewer votes "
+        "never elect a wrong leader."
     )
     equal_timeouts = Text("All servers use the same election timeout, without randomness.")
     equal_timeouts_why = Text(
@@ -99,6 +128,14 @@ class ChangeTexts(Texts):
     twice_why = Text(
         "The network may do that anyway. A voter repeats its answer, a candidate counts each voter once, and a "
         "follower ignores entries that it has."
+    )
+    late_send = Text(
+        "A leader builds an AppendEntries while it holds its lock, and sends it after releasing the lock. By then it "
+        "may have stepped down."
+    )
+    late_send_why = Text(
+        "The request still has the term in which it was built, so it is the same as one that the network has delayed. "
+        "A server in a later term rejects it."
     )
     pre_vote = Text(
         "Before it starts an election, a server asks whether a majority would vote for it, and waits if not."
@@ -149,6 +186,7 @@ class Change:
 
     levels: tuple[int, ...]
     says: str
+    trial: Trial
     effect: str
     why: str
     script: str
@@ -173,33 +211,40 @@ def _script_of(misconception: Misconception) -> str:
     return misconception.harm.script if misconception.harm else ""
 
 
-def _unsafe(levels: tuple[int, ...], says: str, misconception: Misconception) -> Change:
-    return Change(
-        levels, says, SAFETY, misconception.harm.caption if misconception.harm else "", _script_of(misconception)
-    )
+def _unsafe(levels: tuple[int, ...], says: str, trial: Trial, misconception: Misconception) -> Change:
+    why = misconception.harm.caption if misconception.harm else ""
+    return Change(levels, says, trial, SAFETY, why, _script_of(misconception))
 
 
-def _harmless(levels: tuple[int, ...], says: str, why: str, settings: str) -> Change:
-    return Change(levels, says, NOTHING, why, f"{_CLUSTER} {settings}".rstrip() + f"\n{_CRASH_AND_RECOVER}")
+def _harmless(levels: tuple[int, ...], says: str, trial: Trial, why: str, settings: str) -> Change:
+    return Change(levels, says, trial, NOTHING, why, f"{_CLUSTER} {settings}".rstrip() + f"\n{_CRASH_AND_RECOVER}")
 
 
 CHANGES: Final = (
-    _unsafe((1,), _T.votes_twice(), elections.VOTES_TWICE),
-    _unsafe((1,), _T.lengths(), elections.COMPARES_LENGTHS),
-    _unsafe((1,), _T.last_terms(), elections.COMPARES_LAST_TERMS),
-    _unsafe((1,), _T.half(), elections.HALF_IS_A_MAJORITY),
-    _unsafe((1,), _T.replies(), candidates.COUNTS_VOTES_TWICE),
-    _unsafe((1, 2), _T.clears(), candidates.CLEARS_VOTE_UNDER_LEADER),
-    _unsafe((2,), _T.old_terms(), commitment.COUNTS_OLD_TERMS),
-    _unsafe((2,), _T.truncates(), replication.TRUNCATES_ALWAYS),
-    _unsafe((2,), _T.copies_commit(), replication.TRUSTS_LEADER_COMMIT),
-    _unsafe((2,), _T.index_only(), replication.IGNORES_PREV_LOG_TERM),
-    _unsafe((2, 3), _T.early_reply(), durability.ACKNOWLEDGES_BEFORE_FSYNC),
-    _unsafe((3,), _T.lost_vote(), durability.FORGETS_VOTE),
-    _unsafe((3,), _T.lost_term(), durability.FORGETS_TERM),
+    _unsafe((1,), _T.votes_twice(), trials.RIVALS, elections.VOTES_TWICE),
+    _unsafe((1,), _T.lengths(), trials.STALE_CANDIDATE, elections.COMPARES_LENGTHS),
+    _unsafe((1,), _T.last_terms(), trials.STALE_CANDIDATE, elections.COMPARES_LAST_TERMS),
+    _unsafe((1,), _T.ignores_logs(), trials.STALE_CANDIDATE, elections.IGNORES_LOGS),
+    _unsafe((1,), _T.known_commits(), trials.STALE_CANDIDATE, candidates.COMPARES_WITH_COMMIT_INDEX),
+    _unsafe((1,), _T.own_vote(), trials.RIVALS, candidates.LEAVES_OWN_VOTE_FREE),
+    _unsafe((1,), _T.half(), trials.EVEN_SPLIT, elections.HALF_IS_A_MAJORITY),
+    _unsafe((1,), _T.replies(), trials.RIVALS, candidates.COUNTS_VOTES_TWICE),
+    _unsafe((1, 2), _T.clears(), trials.RIVALS, candidates.CLEARS_VOTE_UNDER_LEADER),
+    _unsafe((2,), _T.old_terms(), trials.INHERITED_ENTRY, commitment.COUNTS_OLD_TERMS),
+    _unsafe((2,), _T.truncates(), trials.LATE_MESSAGE, replication.TRUNCATES_ALWAYS),
+    _unsafe((2,), _T.copies_commit(), trials.DIVERGED_LOG, replication.TRUSTS_LEADER_COMMIT),
+    _unsafe((2,), _T.index_only(), trials.DIVERGED_LOG, replication.IGNORES_PREV_LOG_TERM),
+    _unsafe((2, 3), _T.early_reply(), trials.RESTART, durability.ACKNOWLEDGES_BEFORE_FSYNC),
+    _unsafe((3,), _T.lost_vote(), trials.RESTART, durability.FORGETS_VOTE),
+    _unsafe((3,), _T.lost_term(), trials.RESTART, durability.FORGETS_TERM),
+    _unsafe((3,), _T.late_votes(), trials.NEW_TERM, candidates.COUNTS_OLD_VOTES),
+    Change(
+        (3,), _T.late_append(), trials.NEW_TERM, SAFETY, _T.late_append_why(), _script_of(candidates.NEVER_STEPS_DOWN)
+    ),
     Change(
         (3,),
         _T.high_match(),
+        trials.ONE_WRITE,
         SAFETY,
         _T.high_match_why(),
         harm_script(
@@ -215,6 +260,7 @@ CHANGES: Final = (
     Change(
         (3,),
         _T.lost_tail(),
+        trials.RESTART,
         SAFETY,
         _T.lost_tail_why(),
         harm_script(
@@ -229,18 +275,36 @@ CHANGES: Final = (
             "deliver S2>S3 RequestVoteReply; expect violated.leader_completeness",
         ),
     ),
-    Change((1, 3), _T.old_vote(), PROGRESS, _T.old_vote_why(), _script_of(elections.KEEPS_OLD_VOTE)),
+    Change((1, 3), _T.old_vote(), trials.ELECTION, PROGRESS, _T.old_vote_why(), _script_of(elections.KEEPS_OLD_VOTE)),
+    Change(
+        (1,),
+        _T.equal_logs(),
+        trials.EQUAL_LOGS,
+        PROGRESS,
+        _T.equal_logs_why(),
+        f"{_CLUSTER} variant=refuses_equal_logs\n"
+        f"server S1 term=1 log=1,1\nserver S2 term=1 log=1,1\nserver S3 term=1 log=1,1\n{_LEADERLESS}",
+    ),
     Change(
         (1,),
         _T.equal_timeouts(),
+        trials.TIMERS,
         PROGRESS,
         _T.equal_timeouts_why(),
         f"{_CLUSTER} election_timeout=3s latency=300ms\n{_LEADERLESS}",
     ),
-    Change((1, 2), _T.short_timeouts(), PROGRESS, _T.short_timeouts_why(), f"{_CLUSTER} latency=2500ms\n{_LEADERLESS}"),
+    Change(
+        (1, 2),
+        _T.short_timeouts(),
+        trials.TIMERS,
+        PROGRESS,
+        _T.short_timeouts_why(),
+        f"{_CLUSTER} latency=2500ms\n{_LEADERLESS}",
+    ),
     Change(
         (2,),
         _T.stops_at_old(),
+        trials.INHERITED_ENTRY,
         PROGRESS,
         _T.stops_at_old_why(),
         harm_script(
@@ -257,6 +321,7 @@ CHANGES: Final = (
     Change(
         (2, 3),
         _T.endless_transfer(),
+        trials.CUT_OFF,
         PROGRESS,
         _T.endless_transfer_why(),
         f"{_CLUSTER} variant=never_gives_transfer_up\n"
@@ -266,6 +331,7 @@ CHANGES: Final = (
     Change(
         (3,),
         _T.misses_snapshot(),
+        trials.DISCARDED_ENTRY,
         PROGRESS,
         _T.misses_snapshot_why(),
         harm_script(
@@ -280,13 +346,18 @@ CHANGES: Final = (
             "deliver S1>S2; deliver S2>S1; expect S2.last_index = 0",
         ),
     ),
-    _harmless((1, 2), _T.one_entry(), _T.one_entry_why(), "max_append_entries=1"),
-    _harmless((1, 2), _T.disk_first(), _T.disk_first_why(), "parallel_disk=off"),
-    _harmless((1,), _T.twice(), _T.twice_why(), "duplicate=30%"),
-    _harmless((1,), _T.pre_vote(), _T.pre_vote_why(), "pre_vote=on"),
-    _harmless((1, 2), _T.check_quorum(), _T.check_quorum_why(), "check_quorum=on"),
-    _harmless((2, 3), _T.next_from_reply(), _T.next_from_reply_why(), "variant=next_index_goes_back"),
-    _harmless((2, 3), _T.match_from_reply(), _T.match_from_reply_why(), "variant=match_index_goes_back"),
-    _harmless((3,), _T.damaged_next(), _T.damaged_next_why(), ""),
-    _harmless((3,), _T.damaged_commit(), _T.damaged_commit_why(), ""),
+    _harmless((1, 2), _T.one_entry(), trials.DIVERGED_LOG, _T.one_entry_why(), "max_append_entries=1"),
+    _harmless((1, 2), _T.disk_first(), trials.ONE_WRITE, _T.disk_first_why(), "parallel_disk=off"),
+    _harmless((1,), _T.twice(), trials.RIVALS, _T.twice_why(), "duplicate=30%"),
+    _harmless((1,), _T.pre_vote(), trials.CUT_OFF, _T.pre_vote_why(), "pre_vote=on"),
+    _harmless((1, 2), _T.check_quorum(), trials.CUT_OFF, _T.check_quorum_why(), "check_quorum=on"),
+    _harmless(
+        (2, 3), _T.next_from_reply(), trials.LATE_MESSAGE, _T.next_from_reply_why(), "variant=next_index_goes_back"
+    ),
+    _harmless(
+        (2, 3), _T.match_from_reply(), trials.LATE_MESSAGE, _T.match_from_reply_why(), "variant=match_index_goes_back"
+    ),
+    _harmless((3,), _T.late_send(), trials.NEW_TERM, _T.late_send_why(), "latency=100ms..900ms"),
+    _harmless((3,), _T.damaged_next(), trials.DIVERGED_LOG, _T.damaged_next_why(), ""),
+    _harmless((3,), _T.damaged_commit(), trials.RESTART, _T.damaged_commit_why(), ""),
 )

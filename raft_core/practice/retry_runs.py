@@ -58,7 +58,8 @@ def _send_requests(random: SeededRandom, run: Recorder, digits: dict[str, int], 
     idle = [name for name in idle if name not in run.world.clients or run.world.clients[name].pending is None]
     for name in random.shuffled(idle)[: random.between(1, 2)]:
         if name not in digits or random.happens(50):
-            digits[name] = random.between(1, 9)
+            # If clients shared a digit, x could be a long run of it, which is easy to miscount.
+            digits[name] = random.pick([digit for digit in range(1, 10) if digit not in digits.values()])
         run.do(PAUSE, f"client {name} append x {digits[name]}")
 
 

@@ -287,11 +287,20 @@ def test_hints_are_about_the_part_in_front_of_the_student(shared):
 @pytest.mark.parametrize("name", TYPES)
 def test_every_type_has_a_worked_example_and_a_link_to_its_rule(shared, name):
     example = shared.get(f"/api/practice/{name}/example").json()
-    assert example["scenario"]["id"] == TYPES[name].scenario
+    assert example["scenario"]["id"] == (example["parts"][0]["verdict"]["topic"] or TYPES[name].scenario)
     assert [(len(each["hints"]), each["verdict"]["correct"]) for each in example["parts"]] in (
         [(3, True)],
         [(3, True)] * 2,
     )
+
+
+@pytest.mark.slow
+def test_a_worked_example_shows_what_its_level_is_about(shared):
+    assert (
+        "no sessions"
+        in shared.get("/api/practice/retries/example?level=3").json()["parts"][0]["part"]["picture"]["note"]
+    )
+    assert shared.get("/api/practice/catch-up/example?level=2").json()["scenario"]["id"] == "compaction"
 
 
 @pytest.mark.slow

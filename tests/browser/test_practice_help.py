@@ -23,7 +23,7 @@ def test_a_problem_that_is_solved_with_hints_does_not_count(page, server):
         page.locator("[data-does=hint]").click()
         expect(page.locator(".problem-hints p")).to_have_count(count)
     expect(page.locator(".problem-hints")).to_contain_text(part.hints().first_step)
-    expect(page.locator("#note")).to_contain_text("does not count")
+    expect(page.locator("#note")).to_contain_text("You have seen a hint, so this problem does not count")
     page.keyboard.press("Enter")
     expect(page.locator(".problem-verdict")).to_have_attribute("data-verdict", "correct")
     assert page.evaluate(SAVED)["attempts"] == []
@@ -33,6 +33,7 @@ def test_the_worked_example_is_solved_in_its_picture(page, server):
     ProblemPage(page, server.url, "who-can-win", level=2, seed=7)
     page.get_by_text("How to solve this").click()
     example = page.locator(".worked-example")
+    expect(page.get_by_role("heading", name="Your problem")).to_be_visible()
     for marks in (0, 0, 1, 5):
         expect(example.locator("[data-does=next-step]")).to_be_visible()
         expect(example.locator(".logs-mark")).to_have_count(marks)

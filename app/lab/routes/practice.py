@@ -109,7 +109,7 @@ def practice_router(context: LabContext) -> APIRouter:
         with admitted(request) as practice:
             worked = await practice.work_example(key.type, key.level, request.query_params.get("topic", ""))
         catalogue = context.catalogue.spoken(context.words(request).tag)
-        scenario = find_scenario(catalogue, TYPES[type_name].scenario)
+        scenario = teaching_scenario(catalogue, type_name, worked["parts"][0]["verdict"])
         return respond(request, worked | {"scenario": _in_handbook(scenario, type_name, context.words(request).tag)})
 
     @router.post("/api/practice/{type_name}/answers")

@@ -41,6 +41,10 @@ class InstallTexts(Texts):
         "Your entry {index} has term {own}, not {term}. So you discard your whole log, and continue from the snapshot."
     )
     commits = Text("A snapshot has only committed entries, so commitIndex becomes {index}.")
+    commits_or_waits = Text(
+        "A snapshot has only committed entries, so commitIndex can become {index}. Leaving it at {commit} is right "
+        "too, because Figure 13 lets you reply without loading this snapshot."
+    )
     marking = Text(
         "Also accept commitIndex {commit}, because Figure 13 lets such a follower reply without loading the snapshot."
     )
@@ -117,7 +121,7 @@ class Install(Problem):
     def judge(self, response: Response) -> Verdict:
         texts = {
             INSTALLS_OLD_SNAPSHOT: (_T.stale,),
-            DROPS_MATCHING_SUFFIX: (_T.matches, _T.commits),
+            DROPS_MATCHING_SUFFIX: (_T.matches, _T.commits_or_waits),
             KEEPS_CONFLICTING_SUFFIX: (_T.conflicts, _T.commits),
         }[self._rule]
         correct, harm = self.is_correct(response), self._rule.harm

@@ -25,19 +25,20 @@ class ProbeTexts(Texts):
     """The texts of the leader's side of `catch-up`."""
 
     question = Text(
-        "You are {leader}, and have just been elected and appended a no-op. Your nextIndex for {follower} is "
-        "{next}. Each AppendEntries carries one entry, and after each rejection you lower nextIndex by one. No message "
-        "is lost."
+        "You are {leader}, and have just been elected and appended a no-op. Your nextIndex for {follower} is {next}. "
+        "You send one entry in each AppendEntries, wait for the reply, and lower nextIndex by one after a rejection. "
+        "No message is lost."
     )
     with_snapshot = Text(
-        "{question} Your snapshot has replaced the entries up to index {index}; the picture still shows them."
+        "{question} Your snapshot has replaced the entries up to index {index}, although the picture still shows them. "
+        "You send it only when you can no longer build an AppendEntries."
     )
     leader = Text("leader")
     snapshot = Text("snapshot up to")
     rejections_label = Text("How many AppendEntries does {follower} reject?")
-    message_label = Text("Which message is the first that it accepts?")
+    message_label = Text("Which message is the first that {follower} accepts?")
     match_label = Text("Mark your matchIndex for {follower} after its first successful reply")
-    deleted_label = Text("How many of its own entries has it deleted by then?")
+    deleted_label = Text("How many entries has {follower} deleted by then?")
     first_probe = Text("The first request has prevLogIndex {index} and prevLogTerm {term}.")
     rejected = Text(
         "The logs agree up to index {common}, so {follower} rejects {count:request|requests}, and nextIndex "
@@ -48,6 +49,9 @@ class ProbeTexts(Texts):
     )
     deleted = Text("{follower} deletes {count:entry|entries}, which is all that it has after index {common}.")
     boundary = Text("You still know the term of entry {index} from your snapshot, so you need not send it.")
+    last_probe = Text(
+        "Your snapshot records the term of entry {index}, so the last of these requests has prevLogIndex {index}."
+    )
     installed = Text(
         "You have discarded entry {index}, so you send InstallSnapshot. It confirms the entries up to there, so "
         "matchIndex becomes {index}."
@@ -119,9 +123,11 @@ class Probe(Problem):
         if lag.snapshot:
             self.question = _T.with_snapshot(question=self.question, index=lag.snapshot)
             options = (Option(_APPEND, _APPEND), Option(_INSTALL, _INSTALL))
-            self.fields = rejections, ChoiceField(name="message", label=_T.message_label(), options=options), match
+            message = ChoiceField(name="message", label=_T.message_label(follower), options=options)
+            self.fields = rejections, message, match
         else:
-            self.fields = rejections, match, NumberField(name="deleted", label=_T.deleted_label(), highest=_MAX_COUNT)
+            deleted = NumberField(name="deleted", label=_T.deleted_label(follower), highest=_MAX_COUNT)
+            self.fields = rejections, match, deleted
 
     def hints(self) -> Hints:
         step = _T.hint_step(probe=self._first_probe(), follower=self._follower)
@@ -144,7 +150,7 @@ class Probe(Problem):
         stop = max(lag.common, lag.snapshot - 1)
         rejected = _T.rejected(common=lag.common, follower=follower, count=len(self._log) - stop, next=stop + 1)
         if lag.common < lag.snapshot:
-            result = [_T.installed(lag.snapshot)]
+            result = [_T.last_probe(lag.snapshot), _T.installed(lag.snapshot)]
         else:
             result = [_T.appended(common=lag.common, match=lag.common + 1)]
         if not lag.snapshot:

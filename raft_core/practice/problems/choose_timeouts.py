@@ -30,13 +30,15 @@ class ChooseTimeoutsTexts(Texts):
     level_2 = Text("Some heartbeats get lost.")
     level_3 = Text("Slow disks and long links: an election may take longer than a silence.")
     question = Text(
-        "Choose the range of the election timeouts for three servers with exact clocks. In the worst case, no "
-        "follower may time out while the leader runs, and a lone candidate must get its votes before it times out "
-        "again. If the leader crashes, every follower's timer must run out within {deadline} ms."
+        "Find the widest range of election timeouts for three servers with exact clocks. A follower that has heard "
+        "from the leader must never time out while that leader runs. A lone candidate must always get its votes before "
+        "it times out again. If the leader crashes, every follower's timer must run out within {deadline} ms of the "
+        "crash."
     )
     note = Text(
-        "A candidate writes to disk before it asks for votes, and a voter before it replies. Only heartbeats "
-        "can get lost, and they need no disk write. Nothing else takes time."
+        "An adversary chooses each delay within its range. A candidate restarts its timer, writes to disk, and then "
+        "asks for votes. A voter writes to disk before it replies. Only heartbeats can get lost, and they need no disk "
+        "write. Nothing else takes time."
     )
     network = Text("The network")
     value = Text("value")
@@ -63,6 +65,7 @@ class ChooseTimeoutsTexts(Texts):
         "The last heartbeat can arrive {slowest} ms after the crash and restart the timer. That leaves "
         "{deadline} − {slowest} = {ms} ms."
     )
+    narrow = Text("Your limit of {ms} ms meets the requirements, but the range can be wider.")
     holds = Text("Suppose that you draw each timeout at random from your range, and the leader crashes.")
     holds_why = Text(
         "The two others may time out together and split the vote any number of times. Each round has a chance "
@@ -83,7 +86,8 @@ class ChooseTimeoutsTexts(Texts):
     )
     equal = Text("Suppose that all servers always use the same timeout from your range.")
     equal_why = Text(
-        "The servers may time out together, vote for themselves, and repeat that in every term. Nothing unsafe happens."
+        "The adversary can keep the servers in step. They time out together, vote for themselves, and repeat that in "
+        "every term. Nothing unsafe happens."
     )
     majority = Text("Suppose that two of the three servers crash for good.")
     majority_why = Text("One server is no majority, so it never wins. It also never commits anything wrong.")
@@ -97,10 +101,10 @@ class ChooseTimeoutsTexts(Texts):
     election_caption = Text("The timeout is {ms} ms. S1 asks for votes, and every message is as slow as it can be.")
     watch_crash = Text("Watch the leader crash")
     crash_caption = Text("The timeout is {ms} ms. S1 sends a slow heartbeat and crashes. The run ends at the deadline.")
-    watch_event = Text("Watch that case")
+    watch_event = Text("Watch what can happen then")
     hint_look = Text(
-        "Each requirement has one worst case. Draw a line of time for a follower, and mark when heartbeats are "
-        "sent and when they arrive."
+        "Each requirement has one worst case. Draw a timeline for a follower, and mark when heartbeats are sent and "
+        "when they arrive."
     )
     hint_rule = Text(
         "A timer restarts when a heartbeat arrives, not when it is sent. So the timeout must exceed the longest "
@@ -137,6 +141,7 @@ class _Event:
     guarantee: str
     why: str
     script: str
+    topic: str = topics.TIMING
 
 
 _CLUSTER: Final = "cluster S1 S2 S3 timing=classroom"
@@ -153,6 +158,7 @@ _LYING: Final = _Event(
     _NEITHER,
     _T.lying_why(),
     ACKNOWLEDGES_BEFORE_FSYNC.harm.script if ACKNOWLEDGES_BEFORE_FSYNC.harm else "",
+    topics.DURABILITY,
 )
 _EVENTS: Final = (
     _HOLDS,
@@ -165,7 +171,10 @@ _EVENTS: Final = (
 
 
 class ChooseTimeouts(Problem):
-    """A network, and a change of the assumptions. The simulator runs the worst cases on both sides of each bound."""
+    """A network, and a change of the assumptions. The simulator runs the worst cases on both sides of each bound.
+
+    The tests also simulate the change on this network.
+    """
 
     def __init__(self, network: Network, event: _Event, level: Level) -> None:
         self._network, self._event, self._level = network, event, level
@@ -225,12 +234,15 @@ class ChooseTimeouts(Problem):
             "guarantee": (self._event.why,),
         }
         explanation = tuple(sentence for name in wrong or sentences for sentence in sentences[name])
+        limits = [as_number(response[name]) for name in wrong if name != "guarantee"]
+        narrow = tuple(_T.narrow(ms) for ms in limits if network.lower_bound < ms < network.upper_bound)
         shown = tuple(self._show(name, response) for name in wrong or ("answer", "guarantee"))
         rules = self._level.recognised
         mistake = next(
             (each for name in wrong for each in rules if self.respond_with(each)[name] == response[name]), None
         )
-        return Verdict(not wrong, explanation, shown, mistake)
+        topic = self._event.topic if wrong == ["guarantee"] else topics.SPLIT_VOTES
+        return Verdict(not wrong, (*narrow, *explanation), shown, mistake, topic=topic)
 
     def _show(self, name: str, response: Response) -> Demonstration:
         """Run the worst case with the student's timeout if that fails, and otherwise with the tightest that works."""

@@ -41,9 +41,9 @@ class RetriesTexts(Texts):
     level_2 = Text("Three clients, and sessions that come from a snapshot.")
     level_3 = Text("A snapshot that may lack the sessions.")
     question = Text(
-        "The leader has crashed at times, and clients have retried. A server applies these committed entries in "
-        "order. It keeps a session for each client, as in §8, and starts one when it first sees a client. "
-        "Each command appends a digit to x."
+        "The leader has crashed at times, and clients have retried. A server applies these committed entries in order. "
+        "It keeps a session with each client's latest serial number, and starts one when it first sees a client. Each "
+        "command appends a digit to x."
     )
     label = Text("Select every entry that changes x")
     value_label = Text("What is x at the end?")

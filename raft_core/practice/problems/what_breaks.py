@@ -20,7 +20,7 @@ class WhatBreaksTexts(Texts):
     summary = Text("Decide whether a change to Raft breaks safety, progress or nothing.")
     level_1 = Text("Changes to elections and timing.")
     level_2 = Text("Changes to replication and commitment.")
-    level_3 = Text("Variables that are damaged or lost.")
+    level_3 = Text("Variables that are damaged or lost, and races between threads.")
     question = Text(
         "Someone makes this one change to Raft. The cluster may have any size, servers may crash, and messages "
         "may be lost, delayed or duplicated. What is the worst that can happen?"
@@ -30,7 +30,7 @@ class WhatBreaksTexts(Texts):
     safety = Text("Safety: two leaders in one term, or a committed entry that is lost or differs")
     progress = Text("Only progress: it can be stuck for ever, although a majority runs and is connected")
     nothing = Text("Nothing: at worst, it is slower")
-    breaks_safety = Text("This change breaks safety.")
+    breaks_safety = Text("This change breaks safety. One run is enough to prove that, such as this one:")
     breaks_progress = Text("This change breaks only progress.")
     breaks_nothing = Text("This change breaks nothing.")
     watch_harm = Text("Watch it do harm")
@@ -47,14 +47,10 @@ class WhatBreaksTexts(Texts):
         "break progress, and only if the same situation can repeat for ever. A change is harmless if a delay or a "
         "crash could have the same effect."
     )
-    hint_step = Text("Suppose that this holds: {change} {question}")
-    hint_safety = Text(
-        "Try a short run with one crash, partition, or late or repeated message. Can a vote or a commit rest on "
-        "something that is not true?"
-    )
+    hint_step = Text("{trial} {question}")
+    hint_safety = Text("Can a vote or a commit then rest on something that is not true?")
     hint_other = Text(
-        "No vote or commit can rest on something false here. So look for a situation that repeats for ever, or "
-        "for the reason why none can."
+        "No vote or commit rests on something false then. Can the cluster stay in that situation for ever?"
     )
 
 
@@ -88,7 +84,7 @@ class WhatBreaks(Problem):
 
     def hints(self) -> Hints:
         question = _T.hint_safety() if self.change.effect == SAFETY else _T.hint_other()
-        return Hints(_T.hint_look(), _T.hint_rule(), _T.hint_step(change=self.change.says, question=question))
+        return Hints(_T.hint_look(), _T.hint_rule(), _T.hint_step(trial=self.change.trial.says, question=question))
 
     def respond_with(self, misconception: Misconception) -> Response:
         mistaken, given = _CONFUSIONS[misconception]
@@ -100,9 +96,8 @@ class WhatBreaks(Problem):
             (_T.watch_cope(), _T.cope_caption()) if change.effect == NOTHING else (_T.watch_harm(), change.why)
         )
         mistake = None if correct else self.diagnose(response, _CONFUSIONS)
-        return Verdict(
-            correct, (_SUMMARIES[change.effect], change.why), (Demonstration(title, caption, change.script),), mistake
-        )
+        shown = (Demonstration(title, caption, change.script),)
+        return Verdict(correct, (_SUMMARIES[change.effect], change.why), shown, mistake, topic=change.trial.topic)
 
 
 def _generate(random: SeededRandom, number: int) -> Problem:

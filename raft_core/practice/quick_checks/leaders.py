@@ -27,12 +27,18 @@ _COUNTS: Final = range(1, 7)
 class LeaderTexts(Texts):
     """The texts of the quick checks on leaders."""
 
-    adds = Text("{leader} appends an entry that adds {server} as a voter. Nobody can reach {server} yet.")
-    removes = Text("{leader} appends an entry that removes the crashed {server}.")
-    paper_needs = Text("How many voters must store that entry for the paper's servers to commit it?")
-    etcd_needs = Text("How many for etcd?")
-    paper_commits = Text("Do the paper's servers commit it now?")
-    etcd_commits = Text("Does etcd?")
+    adds = Text(
+        "{leader} appends an entry that adds {server} as a voter. Nobody can reach {server} yet. The Raft paper and "
+        "etcd differ in when such a change takes effect."
+    )
+    removes = Text(
+        "{leader} appends an entry that removes the crashed {server}. The Raft paper and etcd differ in when such a "
+        "change takes effect."
+    )
+    paper_needs = Text("By the paper's rule, how many voters must store that entry to commit it?")
+    etcd_needs = Text("How many by etcd's rule?")
+    paper_commits = Text("By the paper's rule, can the servers that are reachable now commit it?")
+    etcd_commits = Text("Can they by etcd's rule?")
     paper_counts = Text(
         "The paper's servers use the new configuration at once, and need {needed} of its {size} voters."
     )
@@ -45,11 +51,12 @@ class LeaderTexts(Texts):
     change_caption = Text("These are the paper's servers. {leader} counts the new voters at once.")
 
     rivals = Text(
-        "These servers lack the rule of 2015. {first} changed the voters to {first_voters}, but was cut off before "
-        "that was committed. Then {second} was elected, and at once changed the original voters to {second_voters}."
+        "In this cluster, a new leader may change the voters before it has committed an entry of its own term. The "
+        "voters were {voters}. {first} changed them to {first_voters}, but no other server got that entry. Then "
+        "{second} was elected, and at once changed the original voters to {second_voters}."
     )
-    needs = Text("How many voters does {server} need now?")
-    apart = Text("Can both have a majority, with no server in common?")
+    needs = Text("How many voters are a majority for {server} now?")
+    apart = Text("Do the two new configurations have majorities with no server in common?")
     counts = Text("{server} counts {size} voters, and needs {needed}.")
     fit = Text("Together the two configurations have {size} servers, enough for two separate majorities.")
     overlap = Text("Together the two configurations have only {size} servers, so their majorities share one.")
@@ -61,7 +68,7 @@ class LeaderTexts(Texts):
         "{leader} is the leader of term {term}. {follower} receives a linearizable read, and asks {leader} for a read "
         "index."
     )
-    read_index = Text("Mark the entry that {follower} must have applied at least before it answers")
+    read_index = Text("Mark the lowest read index that {leader} can give out")
     must_wait = Text("Does {leader} have to commit another entry before it can give out a read index?")
     knows = Text("{leader} has committed an entry of its own term, so the read index is its commitIndex, {index}.")
     does_not_know = Text(
@@ -79,9 +86,14 @@ def _rows(size: int, log: tuple[int, ...], roles: Mapping[int, str], ahead: dict
     return LogsPicture(tuple(LogRow(server_name(n), log + ahead.get(n, ()), roles.get(n, "")) for n in servers))
 
 
+def _old_log(random: SeededRandom, longest: int) -> tuple[int, ...]:
+    """Draw the entries that all servers have before the question begins."""
+    return tuple(sorted(random.between(1, 3) for _ in range(random.between(1, longest))))
+
+
 def etcd(random: SeededRandom) -> QuickCheck:
     """Ask how the paper's servers and etcd count one change of the voters."""
-    size = random.between(3, 6)
+    size = random.between(3, 7)
     # The two differ when an odd number of voters grows, or an even number shrinks.
     adds = (size % 2 == 1) == random.happens(85)
     leader, *followers = random.shuffled(range(1, size + 1))
@@ -89,7 +101,8 @@ def etcd(random: SeededRandom) -> QuickCheck:
     name, changed = server_name(leader), server_name(size + 1 if adds else down[0])
     after, running = size + (1 if adds else -1), size - len(down)
     paper, applied = majority(after), majority(size)
-    log = (1,) * random.between(1, 6)
+    log = _old_log(random, 6)
+    term = log[-1] + 1
 
     run = start_cluster([log] * size)
     run.do(f"timeout {name}", "settle", *(f"crash {server_name(each)}" for each in down))
@@ -99,7 +112,7 @@ def etcd(random: SeededRandom) -> QuickCheck:
     roles = {leader: CheckTexts.leader(), **dict.fromkeys(down, CheckTexts.crashed())}
     return QuickCheck(
         question=(LeaderTexts.adds if adds else LeaderTexts.removes)(leader=name, server=changed),
-        picture=_rows(size, (*log, 2), roles, {leader: (2,)}),
+        picture=_rows(size, (*log, term), roles, {leader: (term,)}),
         fields=(
             count_field(LeaderTexts.paper_needs(), "paper_needs", _COUNTS),
             count_field(LeaderTexts.etcd_needs(), "etcd_needs", _COUNTS),
@@ -115,24 +128,26 @@ def etcd(random: SeededRandom) -> QuickCheck:
     )
 
 
-def _change(random: SeededRandom, voters: Sequence[int], newcomer: int, leaver: int) -> tuple[str, list[int]]:
+def _change(random: SeededRandom, voters: Sequence[int], newcomer: int, leader: int) -> tuple[str, list[int]]:
     """Draw a change of one server, and return its directive and the voters after it."""
     if random.happens(70 if len(voters) % 2 else 30):
         return f"add {server_name(newcomer)}", [*voters, newcomer]
+    leaver = random.pick([each for each in voters if each != leader])
     return f"remove {server_name(leaver)}", [each for each in voters if each != leaver]
 
 
 def rival_changes(random: SeededRandom) -> QuickCheck:
     """Ask whether two single-server changes of different leaders allow two separate majorities."""
-    size = random.between(3, 6)
-    voters = range(1, size + 1)
+    size = random.between(3, 7)
+    voters = list(range(1, size + 1))
     first, second, *_ = random.shuffled(voters)
     one, two = server_name(first), server_name(second)
-    first_change, first_voters = _change(random, voters, size + 1, second)
-    second_change, second_voters = _change(random, voters, size + 2, first)
+    first_change, first_voters = _change(random, voters, size + 1, first)
+    second_change, second_voters = _change(random, voters, max(size, *first_voters) + 1, second)
     needs, union = (majority(len(first_voters)), majority(len(second_voters))), len({*first_voters, *second_voters})
     is_apart = sum(needs) <= union
-    log = (1,) * random.between(1, 5)
+    log = _old_log(random, 5)
+    term = log[-1] + 1
 
     run = start_cluster([log] * size, settings="variant=changes_before_own_commit")
     run.do(f"timeout {one}", "settle")
@@ -148,10 +163,17 @@ def rival_changes(random: SeededRandom) -> QuickCheck:
     ]
     return QuickCheck(
         question=LeaderTexts.rivals(
-            first=one, first_voters=server_names(first_voters), second=two, second_voters=server_names(second_voters)
+            voters=server_names(voters),
+            first=one,
+            first_voters=server_names(first_voters),
+            second=two,
+            second_voters=server_names(second_voters),
         ),
         picture=_rows(
-            size, (*log, 2), dict.fromkeys((first, second), CheckTexts.leader()), {first: (2,), second: (3, 3)}
+            size,
+            (*log, term),
+            dict.fromkeys((first, second), CheckTexts.leader()),
+            {first: (term,), second: (term + 1, term + 1)},
         ),
         fields=(
             count_field(LeaderTexts.needs(one), "first", _COUNTS),
@@ -201,7 +223,7 @@ def read_index(random: SeededRandom) -> QuickCheck:
         picture=picture,
         fields=(
             yes_or_no(LeaderTexts.must_wait(name), "waits"),
-            IndexField(label=LeaderTexts.read_index(reader), highest=len(log)),
+            IndexField(label=LeaderTexts.read_index(name), highest=len(log)),
         ),
         solution={"waits": is_new, "answer": index},
         topic=topics.NEW_LEADERS_READS,

@@ -24,20 +24,20 @@ class LogTexts(Texts):
     """The texts of the quick checks on logs."""
 
     appointment = Text(
-        "The leader {leader} has crashed. It acknowledged each write once three of the five stations had it. "
-        "By the runbook, you name the next leader, and nobody votes."
+        "The leader {leader} has crashed. It acknowledged each write as soon as three of the five servers had it. This "
+        "cluster has no elections: you name the next leader."
     )
     acknowledged = Text("Mark the last write that was acknowledged")
-    bad_choices = Text("Select every running station whose appointment would lose an acknowledged write")
-    on_three = Text("The writes up to index {index} are on at least three stations, so they were acknowledged.")
+    bad_choices = Text("Select every running server whose appointment would lose an acknowledged write")
+    on_three = Text("The writes up to index {index} are on at least three servers, so they were acknowledged.")
     overwrites = Text("A new leader makes all logs match its own. So naming {servers} would lose one of those writes.")
-    appointment_look = Text("Go through the positions from the right, and count the stations that have each write.")
+    appointment_look = Text("Go through the positions from the right, and count the servers that have each write.")
     appointment_rule = Text("A new leader never asks the others what it is missing. Its own log wins.")
     appointment_caption = Text("{server} is named, and overwrites a write that was acknowledged.")
 
     disaster = Text(
-        "Three of five stations are destroyed for good. Before that, the writes up to index {index} were acknowledged. "
-        "You must force one survivor to become a new cluster."
+        "Three of five servers are destroyed for good. Before that, the writes up to index {index} were acknowledged. "
+        "You must start a new cluster from the log of one survivor."
     )
     destroyed = Text("destroyed")
     survivor = Text("Which survivor loses the fewest acknowledged writes?")
@@ -51,20 +51,18 @@ class LogTexts(Texts):
     disaster_rule = Text(
         "Choose as a voter would: by the term of the last entry first, and then by its index (§5.4.1)."
     )
-    disaster_caption = Text("{server} is forced, and elects itself with the log that it has.")
+    disaster_caption = Text("{server} becomes a cluster of its own, and elects itself with the log that it has.")
 
     lock = Text(
-        "The pass p1 starts as free. The request “cas p1 A B” sets it to B only if it is A. "
-        "The leader {leader} has these requests in its log:\n{requests}"
+        "The key p1 is a lock, and starts as “free”. The request “cas p1 A B” sets it to B only if it is A. The leader "
+        "{leader} has appended these requests in its current term:\n{requests}"
     )
     committed = Text("Mark the last request that is committed")
     owner = Text("What is p1 after the committed requests?")
-    on_two = Text("The requests up to index {index} are on at least two of the three stations, so they are committed.")
+    on_two = Text("The requests up to index {index} are on at least two of the three servers, so they are committed.")
     succeed = Text("In log order, these of them find the value that they expect: {indices}. So p1 is {owner}.")
-    lock_look = Text("Count the stations that have each request. Then go through the requests from the left.")
-    lock_rule = Text(
-        "Every station executes the committed requests in log order. One that expects another value fails."
-    )
+    lock_look = Text("Count the servers that have each request. Then go through the requests from the left.")
+    lock_rule = Text("Every server executes the committed requests in log order. One that expects another value fails.")
     lock_caption = Text("The requests reach the log one after another, and the committed ones are executed.")
 
 
@@ -73,7 +71,7 @@ def _picture(logs: list[Terms], roles: dict[int, str]) -> LogsPicture:
 
 
 def appointment(random: SeededRandom) -> QuickCheck | None:
-    """Ask which stations must not be named the leader. Return None if naming any of them would do."""
+    """Ask which servers must not be named the leader. Return None if naming any of them would do."""
     leader, length = random.pick(_SERVERS), random.between(4, 8)
     lengths = [length if each == leader else random.between(1, length) for each in _SERVERS]
     index = sorted(lengths)[len(lengths) // 2]

@@ -34,7 +34,7 @@ class MajorityTexts(Texts):
     look = Text("Count all servers, and then those that have not crashed.")
 
     crashes = Text("This cluster has {size} servers, and {down} of them crashed. You send {leader} a write.")
-    commits = Text("Can the write be committed?")
+    commits = Text("Can the write be committed before any server restarts?")
     enough = Text("{running} are running, so the write is committed.")
     too_few = Text("With only {running} running, the write has to wait until more servers are back.")
     write_caption = Text("{leader} sends the write to the others, and counts who has stored it.")

@@ -23,6 +23,7 @@ export const mastery = {
 };
 
 export const solving = {
+  hinted: t("You have seen a hint, so this problem does not count. The next one will."),
   notSaved: t("This browser cannot save your progress."),
   retry: tc("problem", "Try again"),
 };

@@ -53,7 +53,7 @@ def etcd(question, rows):
 
 
 def rival_changes(question, rows):
-    first, second = (re.findall(r"S\d", part) for part in re.findall(r"voters to (.*?)(?:, but|\.)", question))
+    first, second = (re.findall(r"S\d", part) for part in re.findall(r"(?:them|voters) to (.*?)(?:, but|\.)", question))
     needs = more_than_half(len(first)), more_than_half(len(second))
     apart = any(len(set(second) - set(group)) >= needs[1] for group in combinations(first, needs[0]))
     return {"first": needs[0], "second": needs[1], "answer": apart}

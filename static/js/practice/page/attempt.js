@@ -20,7 +20,7 @@ import { readFromTab, saveInTab } from "../tab_storage.js";
  * @property {string} type
  * @property {number} level
  * @property {string} [topic]
- * @property {(attempt: {isSaved: boolean, isIgnored: boolean}) => void} onOpen `isIgnored`: the problem is unanswered, but will not count. It is called again after a hint.
+ * @property {(attempt: {isSaved: boolean, isIgnored: boolean, isHinted?: boolean}) => void} onOpen `isIgnored`: the problem is unanswered, but will not count. It is called again after a hint, with `isHinted`.
  * @property {(correct: boolean) => void} onResult called after the last verdict on a problem that counts
  * @property {(key: Drawn, correct: boolean) => Node} footer create what follows the last verdict
  */
@@ -98,7 +98,7 @@ async function start(container, options) {
       const query = new URLSearchParams({ level: `${level}`, seed: `${seed}`, version: `${key.version}`, digest });
       const { hints } = await ask("GET", `/practice/${type}/hints?${query}`);
       if (counts()) savePractice((practice) => withHint(practice, key));
-      options.onOpen({ isSaved, isIgnored: true });
+      options.onOpen({ isSaved, isIgnored: true, isHinted: true });
       return hints;
     },
     showMe: showInLab,

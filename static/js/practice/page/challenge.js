@@ -73,8 +73,8 @@ await loadAttempt(container, {
   type,
   level: Number(level),
   topic,
-  onOpen({ isSaved, isIgnored }) {
-    note.textContent = !isSaved ? solving.notSaved : isIgnored
+  onOpen({ isSaved, isIgnored, isHinted }) {
+    note.textContent = !isSaved ? solving.notSaved : isHinted ? solving.hinted : isIgnored
       ? t(
         "This problem does not count, because it comes from a link, or you have seen a hint or its answer. The next one will.",
       )

@@ -21,6 +21,7 @@ export function createHelp(type, level, topic = "") {
     { class: "problem-help" },
     el("summary", {}, t("How to solve this: a worked example")),
     body,
+    el("h2", { class: "own-problem" }, t("Your problem")),
   );
   let isLoaded = false;
   help.addEventListener("toggle", async () => {

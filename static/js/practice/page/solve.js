@@ -75,8 +75,8 @@ listenToPractice(showMastery);
 await loadAttempt(container, {
   type: type.name,
   level,
-  onOpen({ isSaved, isIgnored }) {
-    byId("note").textContent = !isSaved ? words.notSaved : isIgnored
+  onOpen({ isSaved, isIgnored, isHinted }) {
+    byId("note").textContent = !isSaved ? words.notSaved : isHinted ? words.hinted : isIgnored
       ? t(
         "This problem does not count towards mastery, because it comes from a link, or you have seen a hint or its answer.",
       )

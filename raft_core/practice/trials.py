@@ -1,0 +1,58 @@
+"""The situations in which a change of `what-breaks` matters, which its hints suggest."""
+
+from dataclasses import dataclass
+from typing import Final
+
+from raft_core.phrase import Text, Texts
+from raft_core.practice import topics
+
+
+class TrialTexts(Texts):
+    """The hint for each situation."""
+
+    rivals = Text(
+        "Let two servers stand in the same term, and choose the order in which their messages arrive, or arrive twice."
+    )
+    even_split = Text("Take four servers, and split them into two pairs.")
+    stale_candidate = Text(
+        "Commit an entry on two of three servers. Then let the third stand, with any log that it can have."
+    )
+    equal_logs = Text("Let the leader crash when all logs are the same.")
+    election = Text("Let the leader crash, and follow the other servers through the next few terms.")
+    timers = Text("Start all servers at the same moment, and follow their timers through a few terms.")
+    inherited_entry = Text(
+        "Elect a leader that has an uncommitted entry of an earlier term, and follow its commitIndex."
+    )
+    diverged_log = Text(
+        "Give a follower a log that differs from the leader's, and follow the next AppendEntries to it."
+    )
+    late_message = Text("Let an AppendEntries or its reply arrive after a newer one.")
+    one_write = Text("Follow one write to its commit, and let some of its messages get lost.")
+    restart = Text("Let a server crash and restart just after it has replied to a request.")
+    new_term = Text("Let a new term begin just while the lock is released.")
+    cut_off = Text("Cut one server off from the others, and try both the leader and a follower.")
+    discarded_entry = Text("Let a follower need exactly the last entry that the leader has discarded.")
+
+
+@dataclass(frozen=True)
+class Trial:
+    """A situation to try, and the scenario that teaches its rule."""
+
+    says: str
+    topic: str
+
+
+RIVALS: Final = Trial(TrialTexts.rivals(), topics.SPLIT_VOTES)
+EVEN_SPLIT: Final = Trial(TrialTexts.even_split(), topics.ELECTIONS)
+STALE_CANDIDATE: Final = Trial(TrialTexts.stale_candidate(), topics.ELECTION_RESTRICTION)
+EQUAL_LOGS: Final = Trial(TrialTexts.equal_logs(), topics.ELECTION_RESTRICTION)
+ELECTION: Final = Trial(TrialTexts.election(), topics.ELECTIONS)
+TIMERS: Final = Trial(TrialTexts.timers(), topics.SPLIT_VOTES)
+INHERITED_ENTRY: Final = Trial(TrialTexts.inherited_entry(), topics.OLD_TERMS)
+DIVERGED_LOG: Final = Trial(TrialTexts.diverged_log(), topics.LOG_REPAIR)
+LATE_MESSAGE: Final = Trial(TrialTexts.late_message(), topics.LOG_REPAIR)
+ONE_WRITE: Final = Trial(TrialTexts.one_write(), topics.COMMITMENT)
+RESTART: Final = Trial(TrialTexts.restart(), topics.DURABILITY)
+NEW_TERM: Final = Trial(TrialTexts.new_term(), topics.STEPPING_DOWN)
+CUT_OFF: Final = Trial(TrialTexts.cut_off(), topics.DISRUPTION)
+DISCARDED_ENTRY: Final = Trial(TrialTexts.discarded_entry(), topics.SNAPSHOTS)

@@ -1,0 +1,48 @@
+"""A voter refuses a candidate whose log is exactly as up to date as its own."""
+
+from dataclasses import replace
+from typing import Final
+
+from raft_core.explain import Clause, with_clause
+from raft_core.messages import RequestVote
+from raft_core.node import Node
+from raft_core.rules import Rules
+from raft_core.variant.base import Variant
+
+
+def _is_ahead(node: Node, request: RequestVote) -> bool:
+    return (request.last_log_term, request.last_log_index) > (node.log.last_term, node.log.last_index)
+
+
+def _change(rules: Rules) -> Rules:
+    return replace(
+        rules,
+        may_grant_vote=with_clause(
+            rules.may_grant_vote,
+            Clause(
+                "up_to_date",
+                "5.4.1",
+                "Is the candidate's log more up to date?",
+                _is_ahead,
+                "its last entry is (term {request.last_log_term}, index {request.last_log_index}), newer than "
+                "{node.name}'s (term {node.log.last_term}, index {node.log.last_index})",
+                "its last entry is (term {request.last_log_term}, index {request.last_log_index}), no newer than "
+                "{node.name}'s (term {node.log.last_term}, index {node.log.last_index})",
+            ),
+        ),
+    )
+
+
+VARIANT: Final = Variant(
+    name="refuses_equal_logs",
+    ids=("E-21",),
+    title="Refuses a candidate with an equal log",
+    story=(
+        "A candidate's log must be at least as up to date as the voter's. If it must be more up to date, servers "
+        "with equal logs refuse each other in every term, and in a healthy cluster the logs are equal."
+    ),
+    citation="5.4.1",
+    violates=("liveness",),
+    smallest_cluster=3,
+    rules=_change,
+)

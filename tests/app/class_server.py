@@ -34,7 +34,7 @@ class ClassServer:
         room = await open_room(
             OpenRoomRequest(lesson=lesson, scenario=scenario), catalogue, self.settings, self.metrics, Workers()
         )
-        return (await self.classes.open("Tuesday group", "Dr. Okafor", room, lesson, scenario)).session
+        return (await self.classes.open("Tuesday group", "Dr. Okafor", room)).session
 
 
 async def wait_for_progress(session: ClassSession, member_id: str) -> None:

@@ -280,7 +280,7 @@ def test_ballot_is_rejected_if_the_class_changes_rooms_meanwhile(make_settings: 
         )
         assert ballot is not None
         other = await open_room(OpenRoomRequest(), built_in_lessons(), server.settings, server.metrics, Workers())
-        await actions.move(session, other, None, None)
+        await actions.move(session, other)
         with pytest.raises(RequestError, match="The class has moved on"):
             await ballot
 

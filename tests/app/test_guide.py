@@ -123,9 +123,9 @@ def test_lesson_observes_refused_directives(make_settings: MakeSettings) -> None
         assert room.guide is not None
         observe = room.guide.observe
 
-        def listen(branch: object, refused_by: str = "", refused: str = "") -> object:
+        def listen(branch: object, refused_by: str = "", refused: str = "", who: str = "") -> object:
             seen.append(f"{refused}: {refused_by}")
-            return observe(room.branch, refused_by, refused)
+            return observe(room.branch, refused_by, refused, who)
 
         object.__setattr__(room.guide, "observe", listen)
         assert (await do(room, learner, "crash S1"))["type"] == "refused"

@@ -100,7 +100,7 @@ def teach(owner, follower, choose=lambda question: question.right_choice):
         line = "" if isinstance(action, Show) else action.directive
         until_us = room.branch.now_us + action.duration_us if isinstance(action, RunFor) else 0
         while line:
-            act(lead, line)
+            assert act(lead, line).get("code") != "rate_limit"
             was_held = answer_open_questions()
             view = View(room.session.world(room.branch), room.session.checks(room.branch))
             if was_held and room.branch.now_us < until_us:

@@ -57,7 +57,7 @@ def test_250_students_explore_three_times_with_default_settings(make_settings: M
             head = actions.head_of(session)
             assert (head.exploring, head.refused, head.low_limits) == (250, 0, {})
             following = Room(source.session.timeline.scenario, server.settings, server.metrics)
-            await actions.move(session, following, None, None)
+            await actions.move(session, following)
             assert len(server.rooms) <= server.settings.max_rooms
             for room, viewer in zip(rooms, viewers, strict=True):
                 room.leave(viewer)

@@ -1,5 +1,6 @@
 """A course from a plan, its copy, the short form for an assignment, and the student view."""
 
+import re
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
@@ -36,7 +37,9 @@ def test_three_week_course_takes_eight_clicks_and_entries_and_can_be_copied(new_
     page = new_context(1440, 900, timezone_id=ZONE).new_page()
     staff = StaffPage(page)
     page.goto(server.url)
+    expect(page.locator(".mainnav").get_by_role("link", name=re.compile("Teach|Classroom|Courses"))).to_have_count(1)
     page.get_by_role("link", name="Teach", exact=True).click()
+    expect(page.get_by_role("link", name="Start a lecture now")).to_be_visible()
     page.get_by_label("Title of the course").fill("Planned")
     page.get_by_label("Your name").fill("Dr. Okafor")
     page.get_by_label("Roster").fill("Name,ID\nAmara Diallo,1\nBen Kowalski,2\n")
@@ -68,7 +71,11 @@ def test_three_week_course_takes_eight_clicks_and_entries_and_can_be_copied(new_
     page.get_by_role("link", name="Leave the student view").click()
     staff.press(f"Start lecture: {LECTURE}")
     expect(page.get_by_text("come back to their answers after the split brain")).to_be_visible()
-    staff.come_back()
+    expect(page.locator("#class").get_by_text(re.compile("^Grade"))).to_have_text(["Grades"])
+    page.get_by_role("button", name="End the class").dblclick()
+    expect(page.get_by_role("button", name="Click again to end it")).to_be_visible()
+    staff.press("Grades")
+    page.wait_for_url("**/courses/*#gradebook")
 
     staff.open("Settings")
     page.get_by_role("link", name="Copy for a new term").click()
@@ -93,6 +100,9 @@ def test_homework_needs_only_a_lesson_and_can_be_duplicated(page, server):
     expect(page.get_by_label("Title")).to_have_value("The Raft algorithm")
     expect(page.get_by_label("Points in the gradebook")).to_be_hidden()
     expect(page.locator(".workload")).to_contain_text("Who can win")
+    total, lab, solving = map(int, re.findall(r"\d+", page.locator(".workload b").inner_text()))
+    assert total == lab + solving
+    assert solving > 30
     for box in page.get_by_role("checkbox").all()[1:]:
         box.uncheck()
     expect(page.locator(".workload")).not_to_contain_text("Who can win")

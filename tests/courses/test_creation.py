@@ -74,11 +74,15 @@ def complete(term, ada, assignment, keys):
 @pytest.mark.timeout(600)
 @pytest.mark.parametrize("plan", PLANS, ids=["three weeks", "one week"])
 def test_a_student_can_earn_all_points_of_a_plan(serve, keys, plan):
-    term = Term.create(serve(), assignments=requests_of(plan))
+    # The solutions are sent faster than a person could act.
+    term = Term.create(serve(max_rate=10_000), assignments=requests_of(plan))
     ada = term.join("Ada Lovelace")
-    for assignment in term.owner.ask("GET", term.path)["assignments"]:
+    assignments = term.owner.ask("GET", term.path)["assignments"]
+    for assignment in assignments:
         complete(term, ada, assignment, keys)
     term.tick()
+    reasons = [each for assignment in assignments for each in term.grade(ada, assignment)["reasons"]]
+    assert [each for each in reasons if each["points"] < each["possible"]] == []
     points = [cell["points"] for cell in term.rows()["Ada Lovelace"]["cells"]]
     assert points == [each.points for each in plan.assignments]
 
@@ -140,6 +144,8 @@ def test_the_student_view_of_every_kind_leaves_nothing_in_the_course(serve, keys
     homework, project = term.assign("homework", **dates), term.assign("project", **dates)
     quiz = {"kind": "quiz", "title": "Quiz", "options": QUIZ, **dates}
     quiz, lecture = admin.ask("POST", f"{term.path}/assignments", quiz, 201), term.assign("lecture")
+    practice = {"kind": "practice", "title": "Practice", "options": QUIZ, **dates}
+    practice = admin.ask("POST", f"{term.path}/assignments", practice, 201)
 
     def state():
         term.settle()
@@ -153,6 +159,9 @@ def test_the_student_view_of_every_kind_leaves_nothing_in_the_course(serve, keys
     preview, copy = view(term, admin, quiz)
     Solver(admin, f"{preview.mine(copy)}/problems", keys).finish(right)
     assert (preview.grade(admin, copy)["withheld"], state()) == (True, before)
+    preview, copy = view(term, admin, practice)
+    Solver(admin, f"{preview.mine(copy)}/problems", keys).finish(right)
+    assert (preview.grade(admin, copy)["points"], state()) == (100, before)
     preview, copy = view(term, admin, project)
     preview.upload(admin, copy, "talk", "election")
     assert (preview.grade(admin, copy)["points"], state()) == (copy["possible"], before)

@@ -2,6 +2,7 @@
 
 import pytest
 
+from app.common.errors import RequestError
 from tests.app.classmates import act
 from tests.app.homework import begin, enter, set_homework, work
 from tests.courses.term import DAY, in_days, move
@@ -60,6 +61,19 @@ def test_work_is_collected_again_if_a_date_is_postponed_and_then_restored(term, 
     term = restart(term, serve)
     term.change(homework, **{date: past})
     assert term.column()["Ada Lovelace"] == 3
+
+
+def test_homework_that_cannot_be_collected_does_not_hold_up_the_next(term):
+    first, second = (term.assign("homework", closes=in_days(1)) for _ in range(2))
+    term.do_homework(term.join("Ada Lovelace"), second, hand_in=False)
+
+    async def fail(_):
+        raise RequestError("unavailable", "A room cannot be loaded.")
+
+    term.served.context.homework.find(first["target"]).collect = fail
+    term.served.context.courses.clock = lambda: in_days(2)
+    term.tick()
+    assert term.column(1)["Ada Lovelace"] == 2
 
 
 def test_a_move_is_complete_after_a_crash(term, serve):

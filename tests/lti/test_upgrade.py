@@ -53,7 +53,7 @@ def store_linked_work(served, school):
     served.run(homework.log.write("scored", member=member.id, given=2, possible=15))
     served.run(homework.log.write("told", member=member.id, trouble=""))
     room = served.run(open_room_for_class(context))
-    session = served.run(context.classes.open("Tuesday", "Dr. Okafor", room, LESSON, SCENARIO)).session
+    session = served.run(context.classes.open("Tuesday", "Dr. Okafor", room)).session
     served.run(
         session.log.write("opened", code=session.state.code, title="Tuesday", place=asdict(replace(link, link="live")))
     )

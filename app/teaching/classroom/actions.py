@@ -162,8 +162,9 @@ async def remove(
     session.subscribers.mark_all_changed()
 
 
-async def move(session: ClassSession, room: Room, lesson: str | None, scenario: str | None) -> None:
+async def move(session: ClassSession, room: Room) -> None:
     """Move the class to a new presenter's room. The previous room is paused and kept."""
+    lesson, scenario = (room.guide.lesson.id, room.guide.scenario.id) if room.guide is not None else (None, None)
     left = session.known_room(session.state.round.room) if session.state.rounds else None
     session.rooms.attach(room.id, session)
     await session.rooms.keep(room)

@@ -87,16 +87,14 @@ class Classes(Registry[ClassSession]):
             says = Errors.classes_limit()
             raise RequestError("classes_limit", says, legal=Legal.most_classes(limit), status=503)
 
-    async def open(
-        self, title: str, name: str, room: Room, lesson: str | None, scenario: str | None, course: str = ""
-    ) -> Joined:
+    async def open(self, title: str, name: str, room: Room, course: str = "") -> Joined:
         """Create a class in a new room, and return its owner. In a `course`, the assignment has the weights."""
         title, name = read_title(title), read_name(name)
         session = self._new_session(secrets.token_hex(8))
         belongs = {"course": course} if course else {"weights": dict(LECTURE_WEIGHTS)}
         await session.log.write("opened", code=self._free_code(), title=title, **belongs)
         joined = await self._add(session, name, "owner")
-        await actions.move(session, room, lesson, scenario)
+        await actions.move(session, room)
         self._sessions[session.state.id] = session
         return joined
 

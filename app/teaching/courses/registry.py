@@ -236,7 +236,12 @@ class Courses:
         await self._act_on_dates(course, assignment)
 
     async def _act_on_dates(self, course: Course, assignment: Assignment) -> None:
-        if await self.kinds[assignment.kind].act_on_dates(course, assignment):
+        try:
+            has_new_work = await self.kinds[assignment.kind].act_on_dates(course, assignment)
+        except RequestError:
+            # Part of the work may have been collected. The next tick tries the rest again.
+            has_new_work = True
+        if has_new_work:
             self.work_arrived(course, assignment, None)
 
     async def tick(self) -> None:

@@ -9,7 +9,7 @@ from typing import Protocol
 
 @dataclass(slots=True, frozen=True)
 class SessionSettings:
-    """What an instructor can change. A class uses only `title` and `weights`, which `grading.weights` describes.
+    """The settings that can change. A class uses only `title` and `weights`, which `grading.weights` describes.
 
     `closed_at` is None while homework is open, and if an earlier version closed it without collecting the work.
     """

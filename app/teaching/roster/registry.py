@@ -107,7 +107,7 @@ class Registry(ABC, Generic[S]):
             await session.log.write("deletion_requested", member=member)
 
     def expires_at(self, session: S) -> int:
-        """Return when a session will be deleted: with its course, or else unless somebody works in it again."""
+        """Return when a session will be deleted. Outside a course, new work postpones that."""
         state = session.state
         return self.retention.expires_at(state.last_active_at if state.owner is None else state.owner.last_day)
 

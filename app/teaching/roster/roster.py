@@ -116,7 +116,7 @@ class _Index:
 class Roster:
     """Class list entries and enrolled members, with constant-time lookups.
 
-    Entry IDs depend only on the sequence of `update` and `add` calls, so replaying a journal restores them.
+    Entry IDs depend only on the sequence of `update` calls, so replaying a journal restores them.
     """
 
     def __init__(self, entries: Iterable[Entry] = ()) -> None:
@@ -157,12 +157,6 @@ class Roster:
         for person, entry in found.items():
             entry.person = person
         self._list([found.get(person) or self._create(person) for person in people])
-
-    def add(self, person: Person) -> Entry:
-        """Append a new entry to the class list, without matching the person against existing ones."""
-        entry = self._create(person)
-        self._list([*self.listed, entry])
-        return entry
 
     def pick(self, typed: str, *fields: Field) -> Entry | None:
         """Return the listed entry that has the typed value in one of `fields`, by default in any field."""

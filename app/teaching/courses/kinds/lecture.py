@@ -193,11 +193,7 @@ class LectureKind(SessionKind[ClassSession]):
             if session is None:
                 self.registry.check_space()
                 room = await new_room()
-                guide = room.guide
-                lesson, scenario = (guide.lesson.id, guide.scenario.id) if guide is not None else (None, None)
-                session = (
-                    await self.registry.open(assignment.title, staff.name, room, lesson, scenario, course.id)
-                ).session
+                session = (await self.registry.open(assignment.title, staff.name, room, course.id)).session
                 target = session.state.id
                 await course.log.write("presented", assignment=assignment.id, target=target, revision=room.revision)
                 self.load(course)

@@ -34,7 +34,6 @@ from app.teaching.routes.classes.requests import (
     RevealRequest,
     RoleRequest,
     UpdateClassRequest,
-    lesson_ids,
     new_room,
 )
 
@@ -170,7 +169,7 @@ def presenting_router(context: Context, classes: Classes) -> APIRouter:
         body = await auth.body(request, MoveClassRequest)
         session, member = auth.member(request, identity, *PRESENTING)
         room = await new_room(context, request, body, session.state.course)
-        await actions.move(session, room, *lesson_ids(room))
+        await actions.move(session, room)
         auth.check_still_member(request, identity)
         return JSONResponse({"seat": session.seat(member, room.id).model_dump()})
 

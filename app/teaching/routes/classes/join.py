@@ -26,7 +26,6 @@ from app.teaching.routes.classes.requests import (
     JoinRequest,
     SignInRequest,
     TicketRequest,
-    lesson_ids,
     new_room,
 )
 from app.teaching.routes.qr_codes import qr_response
@@ -80,7 +79,7 @@ def opening_router(context: Context, classes: Classes) -> APIRouter:
         people = read_class_list(body.students)
         classes.check_space()
         room = await new_room(context, request, body)
-        joined = await classes.open(body.title, body.name, room, *lesson_ids(room))
+        joined = await classes.open(body.title, body.name, room)
         if people:
             await joined.session.log.write("listed", people=[asdict(person) for person in people])
         return _welcome(request, classes, joined)

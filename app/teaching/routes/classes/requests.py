@@ -173,8 +173,3 @@ async def new_room(
     words = context.words(request)
     catalogue = context.courses.material.catalogue(course) if course else context.catalogue
     return await open_room(wanted, catalogue, context.settings, context.metrics, context.workers, words)
-
-
-def lesson_ids(room: Room) -> tuple[str | None, str | None]:
-    """Return the IDs of a room's lesson and scenario, or two Nones for a sandbox."""
-    return (room.guide.lesson.id, room.guide.scenario.id) if room.guide is not None else (None, None)

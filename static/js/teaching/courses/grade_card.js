@@ -9,7 +9,7 @@ import { common, grade as words } from "../../words/en_courses.js";
 import { count } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { api, pageLink, reporting } from "./page.js";
-import { muted } from "../shared/parts.js";
+import { muted, rowTitle } from "../shared/parts.js";
 
 /**
  * @typedef {object} Extras
@@ -165,7 +165,7 @@ function facts(grade) {
     lastWork(grade),
     answered && !isUnfinished(grade) && describeAnswered(answered),
     ...remarksOn(grade, grade.possible),
-  ].filter(Boolean).join(" · ");
+  ];
 }
 
 /** Create the notes that staff have added to a grade. @param {Grade} grade */
@@ -199,7 +199,7 @@ export function gradeCard(grade, path, actions, extras = {}) {
   return el(
     "li",
     { class: "grade-card" },
-    el("div", { class: "course-title" }, el("h3", {}, title), muted(facts(grade))),
+    rowTitle(facts(grade), title),
     el(
       "div",
       { class: "course-actions" },

@@ -11,8 +11,9 @@ export function createConfirmButton(says, sure, does) {
   const button = el("button", { class: "btn ghost", type: "button" }, says);
   const calm = () => setText(button, says);
   button.addEventListener("blur", calm);
-  button.addEventListener("click", () => {
-    if (button.textContent === says) return setText(button, sure);
+  button.addEventListener("click", ({ detail }) => {
+    // The second half of a double click is no confirmation.
+    if (button.textContent === says || detail > 1) return setText(button, sure);
     calm();
     does();
   });

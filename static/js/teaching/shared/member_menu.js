@@ -11,8 +11,8 @@ export function openMenu(button, name, items) {
   /** @param {Item} item */
   function drawItem([sign, label, action, confirmation]) {
     const text = el("span", {}, label);
-    function click() {
-      if (confirmation && text.textContent === label) return void (text.textContent = confirmation);
+    function click(/** @type {MouseEvent} */ { detail }) {
+      if (confirmation && (text.textContent === label || detail > 1)) return void (text.textContent = confirmation);
       popup.close();
       action();
     }

@@ -37,3 +37,7 @@ export const hint = (text, attributes = {}) => el("p", { class: "field-h", ...at
 
 /** Create a secondary paragraph. @param {string} text */
 export const muted = (text) => el("p", { class: "muted" }, text);
+
+/** Create the heading of a row in a course's list, with facts below it. @param {Child[]} facts @param {...Child} title */
+export const rowTitle = (facts, ...title) =>
+  el("div", { class: "course-title" }, el("h3", {}, ...title), muted(facts.filter(Boolean).join(" · ")));

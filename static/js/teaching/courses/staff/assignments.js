@@ -13,7 +13,7 @@ import { field, openDialog, select } from "../forms.js";
 import { api, follow, reporting, say } from "../page.js";
 import { byDate } from "../schedule.js";
 import { meter, viewHead } from "./view.js";
-import { button, emptyList, muted } from "../../shared/parts.js";
+import { button, emptyList, rowTitle } from "../../shared/parts.js";
 
 /** @param {Context} context */
 async function moveIn({ refresh }) {
@@ -89,12 +89,7 @@ function assignmentRow(context, assignment) {
   return el(
     "li",
     { class: "assignment-row" },
-    el(
-      "div",
-      { class: "course-title" },
-      el("h3", {}, title),
-      muted(facts.filter(Boolean).join(" · ")),
-    ),
+    rowTitle(facts, title),
     el("span", { class: state === "open" ? "chip ok" : "chip" }, stateLabel),
     el("p", { class: "assignment-progress muted" }, meter(graded, students), counts.filter(Boolean).join(" · ")),
     el(

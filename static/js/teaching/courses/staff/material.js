@@ -13,7 +13,7 @@ import { confirmAction, field, openDialog } from "../forms.js";
 import { assignLinks, stateChip } from "../material_state.js";
 import { api, coursePath, reporting } from "../page.js";
 import { viewHead } from "./view.js";
-import { button, emptyList, muted } from "../../shared/parts.js";
+import { button, emptyList, rowTitle } from "../../shared/parts.js";
 
 /** @param {string} id */
 const editorUrl = (id) => at(`${coursePath}/material/${id}`);
@@ -42,12 +42,7 @@ function materialRow({ isOwner, refresh }, summary) {
   return el(
     "li",
     { class: "staff-row" },
-    el(
-      "div",
-      { class: "course-title" },
-      el("h3", {}, title, " ", stateChip(summary)),
-      muted([t("Edited {date}", { date: shownDate(updated) }), by].filter(Boolean).join(" · ")),
-    ),
+    rowTitle([t("Edited {date}", { date: shownDate(updated) }), by], title, " ", stateChip(summary)),
     el(
       "div",
       { class: "course-actions" },

@@ -9,7 +9,7 @@ import { t } from "../../../words/translate.js";
 import { confirmAction, field, openDialog, select, textInput } from "../forms.js";
 import { api, reporting, showPath } from "../page.js";
 import { viewHead } from "./view.js";
-import { button, muted } from "../../shared/parts.js";
+import { button, rowTitle } from "../../shared/parts.js";
 
 /** @param {Invitation} invitation */
 const showInvitation = ({ staff, path }) =>
@@ -68,12 +68,11 @@ function actions(context, member) {
 /** @param {Context} context */
 export function staffView(context) {
   const rows = context.course.staff.map((member) => {
-    const facts = [common.roles[member.role], member.login, !member.joined && t("has not opened the invitation yet")]
-      .filter(Boolean).join(" · ");
+    const facts = [common.roles[member.role], member.login, !member.joined && t("has not opened the invitation yet")];
     return el(
       "li",
       { class: "staff-row" },
-      el("div", { class: "course-title" }, el("h3", {}, member.name), muted(facts)),
+      rowTitle(facts, member.name),
       el("div", { class: "course-actions" }, ...actions(context, member)),
     );
   });

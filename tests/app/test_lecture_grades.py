@@ -220,11 +220,12 @@ def test_goal_that_a_student_meets_by_a_refusal_where_they_left_the_class_is_the
     act(lead, "promote S4")
     ben.enter(ben.explore())
     goals_only = {"asked_only": 0, "goals": 1, "questions": 0}
-    assert [points for points, _ in totals(owner, points=goals_only).values()] == [1, 0]
+    before = totals(owner, points=goals_only)
+    assert (before["Ada"][0], before["Ben"][0]) == (1, 0)
 
     owner.served.stop()
     shutil.rmtree(owner.served.data_folder() / CHECKPOINTS, ignore_errors=True)
-    assert [points for points, _ in totals(move(owner, serve()), points=goals_only).values()] == [1, 0]
+    assert totals(move(owner, serve()), points=goals_only) == before
 
 
 def test_refusal_that_only_decides_a_question_is_recorded_again_after_a_rewind(make_settings):

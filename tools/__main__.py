@@ -15,6 +15,7 @@ from tools.environment import ROOT, Environment, executable, stop
 
 COMMANDS: Final = {
     "run": "start the lab on 127.0.0.1:8000, in a browser where there is a screen",
+    "site": "write the lab as a static site, into build/site or the given folder",
     "test": "run the checks, the fast tests and one browser test for each page and lesson",
     "test-all": "run every test, after naming and installing the system packages that they need",
     "check": "run the checks alone: lint, format, types, layers, JavaScript",
@@ -46,10 +47,12 @@ def main(arguments: list[str]) -> int:
     if known.command == "clean":
         return clean()
     environment = Environment(installer=os.environ.get("ORBITAL_INSTALLER") or None)
-    environment.prepare("runtime" if known.command == "run" else "development")
+    environment.prepare("runtime" if known.command in ("run", "site") else "development")
     match known.command:
         case "run":
             return start(executable(environment.venv, "orbital-raft"), "serve", *rest)
+        case "site":
+            return start(executable(environment.venv, "orbital-raft"), "site", *(rest or ["build/site"]))
         case "install" if "--all" in rest:
             install_programs(environment)
         case "test" | "test-all":

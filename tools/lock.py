@@ -10,16 +10,26 @@ import tomllib
 from pathlib import Path
 from typing import Final
 
-from tools.environment import LOCKS, ROOT, Environment, executable, runs, stop
+from tools.environment import LOCKS, ROOT, Environment, executable, pinned, runs, stop
 
 OPTIONS: Final = (
     *("--universal", "--python-version", "3.11", "--generate-hashes"),
     *("--no-annotate", "--custom-compile-command", "make lock", "--quiet"),
 )
 
+SITE_LOCKS: Final = {
+    "app/site/build/deno-program.lock": ("deno",),
+    "app/site/build/wheels.lock": (
+        *("annotated-doc", "annotated-types", "anyio", "fastapi", "idna", "jinja2", "markdown-it-py", "markupsafe"),
+        *("mdurl", "opentelemetry-api", "prometheus-client", "pydantic", "pydantic-core", "pyyaml", "starlette"),
+        *("typing-extensions", "typing-inspection"),
+    ),
+}
+"""The packages that the build of the static site downloads. Its lock files are in the wheel, unlike the others."""
+
 
 def write(environment: Environment, *, upgrade: bool) -> None:
-    """Write both lock files. Keep pinned versions unless `upgrade` is set or pyproject.toml requires others."""
+    """Write the lock files. Keep pinned versions unless `upgrade` is set or pyproject.toml requires others."""
     backend = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["build-system"]["requires"]
     chosen = ("--upgrade",) if upgrade else ()
     more = {"runtime": (), "development": ("--all-extras", "--constraint", LOCKS["runtime"])}
@@ -32,3 +42,12 @@ def write(environment: Environment, *, upgrade: bool) -> None:
             uv = executable(environment.venv, "uv")
             if not runs([uv, "pip", "compile", *sources, *more[wanted], *OPTIONS, *chosen]):
                 stop(f"{file} could not be written")
+    for file, text in site_locks().items():
+        (ROOT / file).write_text(text, encoding="utf-8")
+
+
+def site_locks() -> dict[str, str]:
+    """Return the content of the static site's lock files, which have the versions of the development environment."""
+    lock = (ROOT / LOCKS["development"]).read_text(encoding="utf-8")
+    header = "# Written by `make lock`.\n"
+    return {file: header + "".join(pinned(name, lock) for name in names) for file, names in SITE_LOCKS.items()}

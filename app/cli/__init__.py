@@ -26,6 +26,7 @@ from app.cli import (
     restore,
     run,
     serve,
+    site,
     test_program,
     verify,
 )
@@ -35,6 +36,7 @@ from raft_core import ENGINE_VERSION
 
 COMMANDS: Final = (
     serve,
+    site,
     run,
     practice,
     verify,

@@ -101,6 +101,8 @@ def is_own_origin(origin: str | None, host: str | None, others: tuple[str, ...] 
 class Signer:
     """An HMAC-SHA256 signer for downloads, with its key stored in the data folder."""
 
+    signs_traces = True
+
     def __init__(self, data_dir: Path) -> None:
         """Load or create the key. Raises OSError if the folder is unusable and ValueError if the key is invalid."""
         try:

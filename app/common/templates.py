@@ -33,14 +33,18 @@ class Templates:
         languages: Languages,
         base: str = "",
         files: Callable[[], str] = lambda: "/static",
+        *,
+        site: str = "",
+        has_own_raft: bool = False,
     ) -> None:
         """Set up the Jinja2 environment.
 
         `base` is the path prefix added by a reverse proxy; every URL in a page starts with it. `files` returns the path
-        of the static files below `base`.
+        of the static files below `base`. `site` is the configuration of a static site's pages, which leave out what
+        needs a server. With `has_own_raft`, pages link to the editor for a student's Raft.
         """
         self._environment = Environment(loader=FileSystemLoader(folder), autoescape=True, undefined=StrictUndefined)
-        self._environment.globals["base"] = base
+        self._environment.globals.update(base=base, site=site, has_own_raft=has_own_raft)
         self._base, self._files = base, files
         self._languages = languages
 

@@ -6,6 +6,7 @@ import asyncio
 import contextlib
 import logging
 import os
+import sys
 import threading
 from collections import OrderedDict, deque
 from collections.abc import Callable
@@ -45,6 +46,9 @@ class Workers:
 
     A job is public if it is submitted through `for_visitor`. It never occupies a process that a class needs.
     """
+
+    max_batch = sys.maxsize
+    """The number of schedules that one job of a search may run."""
 
     def __init__(self, max_count: int | None = None) -> None:
         """Create pools that each leave one CPU free for the server, and have at most `max_count` processes."""

@@ -12,9 +12,9 @@
       const value = localStorage.getItem(`orbital-raft.${name}`);
       if (value && values.includes(value)) document.documentElement.dataset[name] = value;
     }
-    const projects = location.pathname === `${document.documentElement.dataset.base ?? ""}/lab` &&
-      sessionStorage.getItem("orbital-raft.mode") === "projector";
-    if (projects) document.documentElement.dataset.mode = "projector";
+    const { base = "", site } = document.documentElement.dataset;
+    const isLab = site ? /\/lab(\.html)?$/.test(location.pathname) : location.pathname === `${base}/lab`;
+    if (isLab && sessionStorage.getItem("orbital-raft.mode") === "projector") document.documentElement.dataset.mode = "projector";
   } catch {
     // Storage is disabled or the page was opened from a file, so there is nothing to restore.
   }

@@ -9,6 +9,8 @@ from contextlib import suppress
 from hashlib import sha256
 from pathlib import Path
 
+Row = tuple[str, str, int]
+
 
 def cache_folder() -> Path:
     """Return Orbital Raft's folder in the user's cache."""
@@ -19,16 +21,21 @@ def cache_folder() -> Path:
 class EarlierFailures:
     """The seed or schedule number that each failed check failed with, by stage and check.
 
-    Without a `path`, nothing is kept. The file is only a cache, so errors in reading or writing it are ignored.
+    Without a `path`, it starts with the `rows` of an earlier run, and saves nothing. The file is only a cache, so errors
+    in reading or writing it are ignored.
     """
 
-    def __init__(self, path: Path | None = None) -> None:
+    def __init__(self, path: Path | None = None, rows: Sequence[Row] = ()) -> None:
         self._path = path
         self._numbers: dict[tuple[str, str], int] = {}
-        if path is not None:
-            with suppress(OSError, ValueError, TypeError):
-                rows = json.loads(path.read_bytes())
-                self._numbers = {(str(stage), str(check)): int(number) for stage, check, number in rows}
+        with suppress(OSError, ValueError, TypeError):
+            rows = json.loads(path.read_bytes()) if path is not None else rows
+            self._numbers = {(str(stage), str(check)): int(number) for stage, check, number in rows}
+
+    @property
+    def rows(self) -> list[Row]:
+        """The stage, check and number of each failure."""
+        return [(stage, check, number) for (stage, check), number in self._numbers.items()]
 
     @classmethod
     def of(cls, command: Sequence[str], seed: int) -> EarlierFailures:
@@ -51,4 +58,4 @@ class EarlierFailures:
         if self._path is not None:
             with suppress(OSError):
                 self._path.parent.mkdir(parents=True, exist_ok=True)
-                self._path.write_text(json.dumps([[*key, at] for key, at in self._numbers.items()]), encoding="utf-8")
+                self._path.write_text(json.dumps(self.rows), encoding="utf-8")

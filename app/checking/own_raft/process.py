@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from functools import partial
 from inspect import signature
 from pathlib import Path
-from typing import Any, Final
+from typing import Any, Final, Protocol
 
 from raft_core.programs.moment import ProgramError, ProgramOutputError, ProgramTimeoutError
 
@@ -69,6 +69,19 @@ class ProcessGroup:
         self._leader.wait()
 
 
+class Responder(Protocol):
+    """A running program, in a child process or in this one."""
+
+    def ask(self, line: bytes) -> tuple[bytes, str]:
+        """Send a line, and return the response and any stderr output. Raises `ProgramError`."""
+
+    def is_quiet(self, for_s: float) -> bool:
+        """Return whether the program writes nothing to stdout for `for_s` seconds."""
+
+    def end(self) -> None:
+        """Stop the program."""
+
+
 class Process:
     """A running program. The constructor raises OSError if it cannot be started."""
 
@@ -114,10 +127,7 @@ class Process:
                     self._read_stderr()
                 else:
                     text += self._read(text)
-        if text.count(b"\n") != 1:
-            first, second = text.split(b"\n")[:2]
-            says = "it printed more than one line for one input"
-            raise ProgramOutputError(f"{says}: {shown(first)} and {shown(second)}. Print other output to stderr")
+        check_one_line(text)
         self._has_answered = True
         return text, self._stderr.decode(errors="replace")
 
@@ -273,6 +283,14 @@ def processor_s(process: int) -> float:
         return time.clock_gettime((~process << 3) | 2)
     except OSError:
         return 0.0
+
+
+def check_one_line(output: bytes) -> None:
+    """Raise `ProgramOutputError` if the output for one input, which ends with a line break, has several lines."""
+    if output.count(b"\n") != 1:
+        first, second = output.split(b"\n")[:2]
+        says = "it printed more than one line for one input"
+        raise ProgramOutputError(f"{says}: {shown(first)} and {shown(second)}. Print other output to stderr")
 
 
 def shown(text: bytes, most: int = 200) -> str:

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from types import TracebackType
 from typing import TYPE_CHECKING, Final
 
-from app.checking.own_raft.process import Process, ProcessGroup, Timeouts, shown
+from app.checking.own_raft.process import Process, ProcessGroup, Responder, Timeouts, shown
 from raft_core.ids import SERVER_NAMES, ServerId
 from raft_core.programs.answer import Answer, AnswerFormatError, NotJsonError, read_answer
 from raft_core.programs.moment import Moment, ProgramError, ProgramOutputError, ProgramTimeoutError
@@ -27,7 +27,7 @@ class ServerProcess:
 
     __slots__ = ("at", "process")
 
-    def __init__(self, process: Process) -> None:
+    def __init__(self, process: Responder) -> None:
         self.process = process
         self.at: Moment | None = None
 
@@ -109,7 +109,7 @@ class ProgramProcesses(ProgramCluster):
                 process.end()
         return ""
 
-    def _spawn(self) -> Process:
+    def _spawn(self) -> Responder:
         if self._group is None:
             self._group = ProcessGroup()
         return Process(self.command, self._group, self._timeouts)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection
 
-from app.checking.own_raft.processes import ProgramProcesses
 from app.checking.own_raft.trial import Program
 from app.checking.own_raft.wording import Wording
 from raft_core.check import PROPERTIES
@@ -53,7 +52,7 @@ def replay(
     started.
     """
     wording = wording or Wording()
-    with ProgramProcesses(program.command, program.timeouts) as processes:
+    with program.start() as processes:
         transcript = Transcript(Reference())
         processes.witnesses = (Printer(tell, wording), transcript)
         outcome = run(

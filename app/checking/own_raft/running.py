@@ -329,8 +329,7 @@ class StageRunner:
     def _processes(self) -> ProgramProcesses:
         """The processes for everything that is not worth a worker. Reusing them saves the program's start-up time."""
         if self._running is None:
-            processes = ProgramProcesses(self._program.command, self._program.timeouts)
-            self._running = self._resources.enter_context(processes)
+            self._running = self._resources.enter_context(self._program.start())
         return self._running
 
     @property

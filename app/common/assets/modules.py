@@ -14,24 +14,20 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from functools import lru_cache
+from functools import cache, lru_cache
 from json import dumps
 from posixpath import dirname, join, normpath
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
-import tree_sitter_javascript
-from tree_sitter import Language, Node, Parser, Query, QueryCursor
+if TYPE_CHECKING:
+    from tree_sitter import Language, Node, Query
 
-_JAVASCRIPT: Final = Language(tree_sitter_javascript.language())
-_NESTED: Final = Query(
-    _JAVASCRIPT,
-    """
+_NESTED: Final = """
     [(comment) (hash_bang_line)] @comment
     (call_expression function: (import)) @import
     (meta_property "import") @meta
     "await" @await
-    """,
-)
+"""
 """The constructs that need attention at any depth. Import and export statements are always at the top level."""
 _FUNCTION: Final = re.compile(r"function|method_definition")
 _DECLARATION: Final = re.compile(r"(?:async\s+)?(?:function|class)\b")
@@ -68,6 +64,16 @@ def parse_module(path: str, source: str) -> Module:
     return _Converter(path, source).convert()
 
 
+@cache
+def _load_grammar() -> tuple[Language, Query]:
+    """Return the grammar and the query `_NESTED`. The static site loads this module without tree-sitter."""
+    import tree_sitter_javascript
+    from tree_sitter import Language, Query
+
+    javascript = Language(tree_sitter_javascript.language())
+    return javascript, Query(javascript, _NESTED)
+
+
 class _Converter:
     def __init__(self, path: str, source: str) -> None:
         self._path = path
@@ -80,7 +86,10 @@ class _Converter:
         self._edits: list[tuple[int, int, str]] = []
 
     def convert(self) -> Module:
-        root = Parser(_JAVASCRIPT).parse(self._source).root_node
+        from tree_sitter import Parser, QueryCursor
+
+        javascript, query = _load_grammar()
+        root = Parser(javascript).parse(self._source).root_node
         if root.has_error:
             raise self._error(_first_error(root), "syntax error")
         if reserved := _RESERVED.search(self._source.decode()):
@@ -95,7 +104,7 @@ class _Converter:
         for local in self._exported_locals:
             if _text(local) not in self._constants:
                 raise self._variable_export_error(local)
-        nested = QueryCursor(_NESTED).captures(root)
+        nested = QueryCursor(query).captures(root)
         for comment in nested.get("comment", ()):
             self._replace(comment.start_byte, comment.end_byte)
         for meta in nested.get("meta", ()):

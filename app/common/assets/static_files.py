@@ -106,6 +106,10 @@ class Files:
         cache_control = FOR_EVER if path["version"] == self._version else EACH_TIME
         await _response(request, file, cache_control)(scope, receive, send)
 
+    def module_source(self, path: str) -> str:
+        """Return the source of the module at a path below `js`. Raise KeyError if there is none."""
+        return self._current(f"js/{path}").body.decode()
+
     def _script(self, name: str) -> File:
         """Return a linked script or its source map, from an LRU cache."""
         key = self._version, name
@@ -118,7 +122,7 @@ class Files:
 
     def _link(self, name: str) -> File:
         try:
-            script = link(lambda path: self._current(f"js/{path}").body.decode(), name.removesuffix(MAP))
+            script = link(self.module_source, name.removesuffix(MAP))
         except KeyError:
             raise HTTPException(404) from None
         except ModuleError as error:

@@ -7,7 +7,6 @@ from typing import Final
 
 from starlette.requests import HTTPConnection
 from starlette.types import ASGIApp, Receive, Scope, Send
-from uvicorn.middleware.proxy_headers import ProxyHeadersMiddleware
 
 from app.common.settings import Settings
 
@@ -37,6 +36,9 @@ class ProxyMiddleware:
     """
 
     def __init__(self, app: ASGIApp, settings: Settings) -> None:
+        # Imported here, because the static site loads this module without uvicorn.
+        from uvicorn.middleware.proxy_headers import ProxyHeadersMiddleware
+
         self._base = settings.root_path
         self._user_header = settings.sign_on_header.lower().encode()
         self._proxies = [ip_network(each) for each in settings.trusted_proxies]

@@ -105,12 +105,13 @@ class CounterexampleSearch:
         room = self._room
         # A restored room no longer knows who opened it, so such rooms take turns as one visitor.
         workers = room.workers.for_visitor(None if room.owner is not None else room.workers.visitor or "")
-        starts = iter(range(0, SCHEDULES, BATCH))
+        size = min(BATCH, workers.max_batch)
+        starts = iter(range(0, SCHEDULES, size))
         pending: deque[asyncio.Future[tuple[int, list[Found]]]] = deque()
         try:
             while not self._is_enough():
                 while len(pending) <= workers.count and (start := next(starts, None)) is not None:
-                    pending.append(workers.submit(search_some, self.plan, start, BATCH))
+                    pending.append(workers.submit(search_some, self.plan, start, size))
                 if not pending:
                     return
                 self._schedules, shown = await pending.popleft()

@@ -57,7 +57,9 @@ async def _join(parts: Iterator[str], give_way: GiveWay) -> str:
 
 
 def sign(text: str, signer: Signer) -> str:
-    """Return a trace, followed by a line with the server's signature."""
+    """Return a trace, followed by a line with the server's signature, unless the signer signs no traces."""
+    if not signer.signs_traces:
+        return text
     signature = {"type": "signature", "value": signer.sign(text.encode())}
     return text + json.dumps(signature, sort_keys=True, separators=(",", ":")) + "\n"
 

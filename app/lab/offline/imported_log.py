@@ -14,7 +14,7 @@ from pydantic import ValidationError
 from app.common.languages import ENGLISH, ENGLISH_TAG, Words
 from app.common.wire.server import Branch, PaceNow, Played, RoomLimits, Welcome
 from app.lab.offline.drawn import Drawn
-from app.lab.offline.page import Imported, Origin, offline_page
+from app.lab.offline.page import Imported, Origin, offline_page, recording_lines
 from app.lab.offline.recording import Difference
 from app.lab.offline.render import Progress
 from app.learning.explain.sentences import headline
@@ -91,6 +91,19 @@ def page_of_run(
     """Return the page for a run, and the checked run. Raises LogError."""
     observed = Observed(log)
     told = render_log(observed, name, progress)
+    return offline_page(told, _origin(log, observed, name, program, notes), []), observed
+
+
+def recording_of_log(text: str, name: str) -> str:
+    """Return the recording that the page for a log's first run would embed. Raises LogError."""
+    log = read_log(text)
+    observed = Observed(log)
+    told = render_log(observed, name)
+    return b"\n".join(recording_lines(told, _origin(log, observed, name), [])).decode()
+
+
+def _origin(log: ObservedLog, observed: Observed, name: str, program: str = "", notes: Sequence[str] = ()) -> Origin:
+    """Describe a log that has been played to its end."""
     nodes = {SERVER_NAMES[number]: node for node, number in observed.servers.items() if number <= MAX_SERVERS}
     findings, servers = len(observed.findings), len(observed.servers)
     # A failed test cuts the run short, so the cluster only looks stuck. `failed` gives the real reason.
@@ -110,7 +123,7 @@ def page_of_run(
         log.causes,
         log.leaders,
     )
-    return offline_page(told, Origin(name, 0, int(time()), imported), []), observed
+    return Origin(name, 0, int(time()), imported)
 
 
 def render_log(observed: Observed, title: str, progress: Progress | None = None) -> RenderedLog:

@@ -22,6 +22,8 @@ from app.lab.offline.recording import Difference
 from raft_core import ENGINE_VERSION
 
 ENTRY: Final = "offline/main.js"
+LINKED: Final = "offline/linked.{tag}.js"
+"""The script as the static site provides it, because the linker does not run in a browser."""
 POLICY: Final = (
     "default-src 'none'; script-src 'nonce-{nonce}' blob:; style-src 'nonce-{nonce}'; img-src data: blob:; "
     "base-uri 'none'; form-action 'none'"
@@ -104,7 +106,7 @@ def offline_page(session: RenderedSession, origin: Origin, files: Sequence[Saved
     """Return the HTML of an offline page."""
     static = data_folder("static")
     modules = _packed([INDENTATION.sub("", offline_script(static / "js", session.words)).encode()])
-    recording = _packed(_lines(session, origin, files))
+    recording = _packed(recording_lines(session, origin, files))
     # Derive the nonce from the content, so that the output is reproducible.
     nonce = b64encode(sha256(recording.encode()).digest()[:18]).decode()
     languages = Languages(data_folder("templates") / "words")
@@ -133,12 +135,14 @@ def policy_of(page: str) -> str:
 
 def offline_script(folder: Path, words: Words) -> str:
     """Link the modules in `folder` into the page's script, with the translations of `words`."""
+    if (linked := folder / LINKED.format(tag=words.tag)).is_file():
+        return _text(linked)
     generated = words.browser_modules()
     # The translations must be defined before any module that uses them runs.
     return link_standalone(lambda path: generated.get(path) or _text(folder / path), [*generated, ENTRY]).code
 
 
-def _lines(session: RenderedSession, origin: Origin, files: Sequence[SavedFile]) -> Iterator[bytes]:
+def recording_lines(session: RenderedSession, origin: Origin, files: Sequence[SavedFile]) -> Iterator[bytes]:
     """Yield the recording as JSON lines. Frames have the same form as on the WebSocket."""
     difference = session.difference
     about = {

@@ -17,20 +17,26 @@ Stamp = tuple[tuple[str, int, int], ...]
 class Library:
     """The lessons in `folder`, followed by those in `more`. With `authoring`, changed lessons reload on access.
 
-    `history` provides earlier revisions, including those stored in the journal. Raises FileNotFoundError if a folder
-    does not exist.
+    `history` provides earlier revisions, including those stored in the journal. `loaded` has the lessons of the
+    folders if they were read earlier. Raises FileNotFoundError if a folder does not exist.
     """
 
     def __init__(
-        self, folder: Path, authoring: bool = False, more: Sequence[Path] = (), journal: RevisionJournal | None = None
+        self,
+        folder: Path,
+        authoring: bool = False,
+        more: Sequence[Path] = (),
+        journal: RevisionJournal | None = None,
+        loaded: Catalogue | None = None,
     ) -> None:
         self.history = LessonHistory(lambda: self.catalogue, journal)
         self.folder = folder
         self.folders = (folder, *more)
         self.authoring = authoring
         self._known: dict[Path, tuple[Stamp, Lesson | BrokenLesson]] = {}
-        self._catalogue = Catalogue(())
-        self._read()
+        self._catalogue = loaded or Catalogue(())
+        if loaded is None:
+            self._read()
 
     @property
     def catalogue(self) -> Catalogue:

@@ -71,8 +71,14 @@ class Server:
 
 def play(raft):
     """Read inputs from stdin and print one answer for each, until stdin is closed."""
+    for answer in answers(raft, sys.stdin):
+        print(answer, flush=True)
+
+
+def answers(raft, lines):
+    """Pass each input line to a handler, and yield the answer."""
     server = None
-    for line in sys.stdin:
+    for line in lines:
         told = json.loads(line)
         Server.now = told["now"]
         if "start" in told:
@@ -91,5 +97,5 @@ def play(raft):
             server.on_snapshot(told["snapshot"]["index"], told["snapshot"]["data"])
         elif "change" in told:
             server.on_change(told["change"])
-        print(json.dumps(server.answer), flush=True)
+        yield json.dumps(server.answer)
         server.answer = {}

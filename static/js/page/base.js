@@ -1,4 +1,15 @@
-// The base path under which the lab is served: empty, or a prefix set by a reverse proxy.
+// The base path under which the lab is served: empty, a prefix set by a reverse proxy, or the folder of a static site.
+
+/**
+ * What a static site does differently. site/main.js defines it before any other script runs.
+ * @typedef {object} Site
+ * @property {(path: string) => string} url
+ * @property {(tag: string) => void} chooseLanguage
+ */
+
+/** Return the static site that this page belongs to, if any. @returns {Site|undefined} */
+export const staticSite = () => /** @type {any} */ (globalThis).orbitalRaftSite;
 
 /** Return the URL of a path in this application. @param {string} path such as "/lab" */
-export const at = (path) => (globalThis.document?.documentElement?.dataset?.base ?? "") + path;
+export const at = (path) =>
+  staticSite()?.url(path) ?? (globalThis.document?.documentElement?.dataset?.base ?? "") + path;

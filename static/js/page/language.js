@@ -1,6 +1,6 @@
 // The language picker. The choice is stored in a cookie because the server renders the pages.
 
-import { at } from "./base.js";
+import { at, staticSite } from "./base.js";
 
 const A_YEAR_S = 31_536_000;
 
@@ -13,6 +13,8 @@ export function listenToLanguage() {
   // On Back, the browser may restore a stale value in the field.
   picker.value = document.documentElement.lang;
   picker.addEventListener("change", () => {
+    const site = staticSite();
+    if (site) return site.chooseLanguage(picker.value);
     document.cookie = `language=${picker.value}; path=${at("/")}; max-age=${A_YEAR_S}; samesite=lax`;
     location.reload();
   });

@@ -1,0 +1,25 @@
+"""The file that marks a folder as a built static site."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+from typing import Final, TypedDict
+
+MANIFEST: Final = "orbital-raft-site.json"
+
+
+class Manifest(TypedDict):
+    """The release that built a site, and the files and folders that it wrote at the top level."""
+
+    engine: str
+    entries: list[str]
+
+
+def read_manifest(folder: Path) -> Manifest | None:
+    """Return the manifest of the site in a folder, or None if there is no site."""
+    try:
+        document = json.loads((folder / MANIFEST).read_bytes())
+        return {"engine": document["engine"], "entries": document["entries"]}
+    except (OSError, ValueError, KeyError, TypeError):
+        return None

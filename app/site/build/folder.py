@@ -1,0 +1,54 @@
+"""Writing the static site into a folder."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import shutil
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from hashlib import blake2b
+from pathlib import Path
+
+from app.common.data import data_folder
+from app.common.site import MANIFEST, read_manifest
+from app.site.build.packages import BROWSER, BuildError, Packages
+from app.site.build.pages import render_site
+from app.site.build.runtime import build_runtime, collect_lab, write_files
+from raft_core import ENGINE_VERSION
+
+
+def build_site(out: Path, cache: Path, tell: Callable[[str], None]) -> None:
+    """Write the site into a new or empty folder, or replace an earlier one. Raises BuildError or OSError.
+
+    Hidden files, such as `.git`, and those that were added to an earlier site, such as `CNAME`, stay.
+    """
+    earlier = read_manifest(out)
+    if earlier is None and out.exists() and any(not path.name.startswith(".") for path in out.iterdir()):
+        raise BuildError(f"{out} is neither empty nor a site; name a new folder")
+    packages = Packages(cache, tell)
+    lab = collect_lab(packages)
+    # A browser must never combine files of two builds, or keep a worker of the earlier one.
+    scripts = sorted([*BROWSER.iterdir(), *(data_folder("static") / "js" / "site").glob("*.js")])
+    version = blake2b(b"".join([*lab.values(), *(path.read_bytes() for path in scripts)]), digest_size=8).hexdigest()
+    python = f"python/v-{version}"
+    tell("rendering the pages, and compiling Python for the browser")
+    with ThreadPoolExecutor(1) as thread:
+        runtime = thread.submit(build_runtime, lab, packages)
+        files = asyncio.run(render_site(python))
+        files |= {f"{python}/{name}": content for name, content in runtime.result().items()}
+    # Without this file, GitHub Pages would treat the folder as a blog's source.
+    files[".nojekyll"] = b""
+    entries = sorted({path.partition("/")[0] for path in files})
+    if earlier is not None:
+        _remove(out, earlier["entries"])
+    manifest = {"version": 1, "engine": ENGINE_VERSION, "entries": entries}
+    write_files(out, {MANIFEST: json.dumps(manifest).encode(), **files})
+
+
+def _remove(folder: Path, names: list[str]) -> None:
+    for path in [path for path in folder.iterdir() if path.name in names]:
+        if path.is_dir():
+            shutil.rmtree(path)
+        else:
+            path.unlink()

@@ -1,0 +1,167 @@
+"""The site's pages, scripts and saved responses, as the lab's routes render them."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterator
+from dataclasses import replace
+from html import escape
+from typing import Final
+
+from fastapi import APIRouter, FastAPI, Request
+from starlette.responses import HTMLResponse
+
+from app.checking.own_raft.in_process import starter_file
+from app.checking.own_raft.stage import STAGES
+from app.common.assets.linker import SEPARATOR, link
+from app.common.assets.static_files import Files
+from app.common.data import data_folder
+from app.common.languages import ENGLISH_TAG
+from app.common.security import CONTENT_SECURITY_POLICY, NO_FRAMES
+from app.common.templates import Templates, TranslatedTexts
+from app.lab.context import LabContext
+from app.lab.routes.api import reading_router
+from app.lab.routes.handbook import ENDINGS
+from app.lab.routes.home_cluster import home_cluster_router
+from app.lab.routes.lesson_endings import lesson_endings_router
+from app.lab.routes.pages import pages_router
+from app.lab.routes.practice import practice_pages_router
+from app.lab.routes.recordings import recordings_router
+from app.learning.handbook.load import handbook
+from app.site import bridge
+from app.site.application import ROUTERS, build_context, create_app
+from app.site.build.packages import BuildError
+from app.site.openings import SANDBOXES, list_openings
+from app.site.texts import OwnRaftTexts
+from app.storage import MemoryJournal
+from raft_core.practice import TYPES
+
+BASE: Final = "@base@"
+ROOT: Final = "@root@"
+"""Placeholders for the folder of a page's language and the site's folder. They become relative URLs."""
+POLICY: Final = CONTENT_SECURITY_POLICY.replace(f"; {NO_FRAMES}", "")
+"""The pages' Content Security Policy. A `meta` element cannot restrict framing."""
+_LINK: Final = re.compile(rf'{BASE}([^"?#]*)')
+_STATIC: Final = re.compile(r'/static/v-\w+/((?:scripts|sheets)/[^"]+)"')
+
+
+async def render_site(python: str) -> dict[str, bytes]:
+    """Return all files but those of the folder `python`, whose path is given. Raises BuildError."""
+    context = build_context(MemoryJournal())
+    languages, address = context.languages, context.files.address
+    config = json.dumps({"root": ROOT, "python": python, "languages": languages.tags, "sandboxes": SANDBOXES})
+    templates = Templates(data_folder("templates"), languages, BASE, lambda: address, site=config, has_own_raft=True)
+    context = replace(context, templates=templates, settings=context.settings.model_copy(update={"embed_origins": ("*",)}))
+    more = pages_router, home_cluster_router, practice_pages_router, lesson_endings_router, recordings_router
+    app = create_app(context, *ROUTERS, *more, reading_router, lambda _: _own_raft_pages(context, python))
+    app.mount("/static", context.files)
+    files: dict[str, bytes] = {}
+    generated: set[str] = set()
+    for tag in languages.tags:
+        folder = "" if tag == ENGLISH_TAG else f"/{tag}"
+        for url in _urls(context, tag):
+            text = (await _get(app, url, tag)).decode()
+            generated.update(_STATIC.findall(text))
+            path = folder + file_of(url.partition("?")[0])
+            files[path[1:]] = _link_relatively(text, path, folder).encode()
+    for name in list_openings(context.catalogue, languages):
+        files[f"openings/{name}.json"] = json.dumps(await record_opening(app, name), ensure_ascii=False).encode()
+    for name in _static_names(context.files, generated):
+        files[f"{address[1:]}/{name}"] = re.sub(rb"//# sourceMappingURL=.*", b"", await _get(app, f"{address}/{name}"))
+    return files
+
+
+def file_of(path: str) -> str:
+    """Return the file for a route's path. Every host serves these, whether or not it guesses endings."""
+    if path.startswith("/api/"):
+        return f"{path}.json"
+    return f"{path}index.html" if path.endswith("/") else f"{path}.html"
+
+
+async def record_opening(app: FastAPI, name: str) -> list[str]:
+    """Return the frames that a new room sends before anything is pressed."""
+    frames: list[str] = []
+    connection = bridge.Connection()
+
+    def receive(text: str) -> None:
+        # The reply to `sync` comes after everything else.
+        if json.loads(text)["type"] == "accepted":
+            connection.close()
+        else:
+            frames.append(text)
+
+    connection.send('{"type": "sync", "request": 1}')
+    await connection.run(app, f"/ws/rooms/recorded.{name}?key=control", name.partition(".")[0], receive)
+    return frames
+
+
+def _urls(context: LabContext, tag: str) -> Iterator[str]:
+    # With an empty lesson, the lab has the layout that suits both a sandbox and a scenario.
+    yield from ("/", "/lab?lesson=", "/puzzle", "/embed", "/home-cluster", "/own-raft", "/own-raft-cluster")
+    yield from ("/api/rules", "/api/home-cluster", "/practice", "/handbook")
+    yield from (f"/practice/{name}" for name in ("self-test", *TYPES))
+    yield from (f"/handbook/{name}" for name in ("all", *handbook(tag).pages))
+    for run in handbook(tag).runs:
+        yield from (f"{prefix}/handbook/runs/{run}/{ending}" for prefix in ("", "/api") for ending in ENDINGS)
+    for lesson in context.catalogue.working:
+        yield f"/recap/{lesson.id}"
+        for scenario in lesson.scenarios:
+            yield from (f"/recordings/{lesson.id}/{scenario.id}/{name}" for name in scenario.recordings)
+            if scenario.challenge is not None:
+                yield f"/challenge/{lesson.id}/{scenario.id}"
+
+
+def _own_raft_pages(context: LabContext, python: str) -> APIRouter:
+    router = APIRouter()
+
+    @router.get("/own-raft")
+    async def editor(request: Request) -> HTMLResponse:
+        words = context.words(request)
+        texts = TranslatedTexts(OwnRaftTexts, words)
+        values = {"texts": texts, "stages": STAGES, "starter": starter_file, "python": ROOT + python}
+        return context.templates.page("own_raft.html", words, 200, **values)
+
+    @router.get("/own-raft-cluster")
+    async def cluster(request: Request) -> HTMLResponse:
+        return context.templates.page("own_raft_cluster.html", context.words(request))
+
+    return router
+
+
+async def _get(app: FastAPI, url: str, tag: str = ENGLISH_TAG) -> bytes:
+    response = await bridge.request(app, url, tag)
+    if response.status != 200:
+        raise BuildError(f"{url} answered with status {response.status}")
+    return response.body
+
+
+def _link_relatively(page: str, path: str, folder: str) -> str:
+    """Replace the placeholders in the page at `path`, and add the policy that a server would send as a header."""
+    if ROOT not in page:
+        return page
+    root = "../" * (path.count("/") - 1) or "./"
+
+    def replace_link(found: re.Match[str]) -> str:
+        if found[1].startswith("/static/"):
+            return root + found[1][1:]
+        return root + (folder + (found[1] if found[1] in ("", "/") else file_of(found[1])))[1:]
+
+    # CodeMirror adds its own style sheet.
+    policy = POLICY.replace("style-src 'self'", "style-src 'self' 'unsafe-inline'") if "<code-editor" in page else POLICY
+    meta = f'<meta http-equiv="Content-Security-Policy" content="{escape(policy)}">'
+    return _LINK.sub(replace_link, page).replace(ROOT, root).replace("<title>", f"{meta}\n  <title>", 1)
+
+
+def _static_names(files: Files, generated: set[str]) -> Iterator[str]:
+    """Yield the static files that the pages name, the scripts that those load on demand, and all styles and fonts."""
+    static = data_folder("static")
+    yield from (path.relative_to(static).as_posix() for folder in ("css", "fonts") for path in (static / folder).iterdir())
+    yield from ("icon.svg", "js/theme.js")
+    pending = sorted(generated)
+    while pending:
+        yield (name := pending.pop())
+        if name.startswith("scripts/"):
+            script = link(files.module_source, name.removeprefix("scripts/"))
+            targets = {target for module in script.modules for target in module.dynamic_imports}
+            pending += [f"{name}{SEPARATOR}{each}" for each in sorted(targets) if not each.startswith("teaching/")]

@@ -1,0 +1,43 @@
+"""The texts of the page on which students write their own Raft."""
+
+from raft_core.phrase import Text, Texts
+
+
+class OwnRaftTexts(Texts):
+    """The controls, the stages and the guide."""
+
+    code = Text("Your code")
+    tests = Text("Tests")
+    open = Text("Open a file")
+    download = Text("Download {name}")
+    reset = Text("Start again from the starter")
+    test = Text("Test")
+    last_stage = Text("Last stage to test")
+    up_to = Text("up to {stage}")
+    all_stages = Text("all stages")
+    play = Text("Play")
+    stop = Text("Stop")
+    report = Text("Download the report")
+    stages = Text("Stages")
+    talk = Text("Starts, and sets its election timer")
+    election = Text("Elects one leader at a time")
+    replication = Text("Makes all logs equal")
+    persistence = Text("Keeps its promises through crashes")
+    snapshots = Text("Replaces its log by a snapshot (optional)")
+    membership = Text("Adds and removes servers (optional)")
+    safety = Text("Breaks no property, whatever happens")
+    liveness = Text("Recovers when the faults are over")
+    introduction = Text(
+        "Your code plays the servers of a simulated cluster, and the tests attack it with crashes and lost messages. "
+        "It runs only in this browser."
+    )
+    press_test = Text("Press Test, or Ctrl+Enter. The first failure says what to write next, and opens in the lab.")
+    use_protocol = Text(
+        "Handlers act through the methods in protocol.py. Name the fields of messages as Figure 2 does, such as "
+        "prevLogIndex, so that the tests can compare your decisions with it."
+    )
+    press_play = Text("Press Play to run your code as a live cluster, which you can cut and crash.")
+    hand_in = Text("When a run has finished, download its report. A course's project accepts that file.")
+    figure_2 = Text("The rules of Figure 2")
+    leave_editor = Text("Tab indents. To leave the editor with the keyboard, press Escape and then Tab.")
+    terminal = Text("To continue in a terminal, download both files into one folder, and run:")

@@ -1,0 +1,103 @@
+"""The entry point under Pyodide. It answers the messages of pages, which static/js/site/python.js describes."""
+
+from __future__ import annotations
+
+import asyncio
+import gc
+import pickle
+import signal
+import traceback
+from collections.abc import Callable, Iterable
+from dataclasses import asdict
+from pathlib import Path
+from typing import Any, Final
+
+from app.common.data import data_folder
+from app.site import bridge
+from app.site.application import ROUTERS, CreateRouter, build_context, create_app
+from app.site.journal import BrowserJournal, Save
+from app.storage import Journal, MemoryJournal
+
+LESSONS: Final = "lessons.pickle"
+"""The parsed lessons, which the build writes into their folder."""
+
+Message = dict[str, Any]
+Reply = Callable[[Message], None]
+
+
+class Worker:
+    """The lab for the pages that are connected to one Web Worker."""
+
+    def __init__(self, journal: Journal, *routers: CreateRouter) -> None:
+        context = build_context(journal, pickle.loads(lessons_file().read_bytes()))  # noqa: S301 - part of the site
+        self._app = create_app(context, *routers)
+        self._connections: dict[str, bridge.Connection] = {}
+        self._tasks = {asyncio.ensure_future(context.rooms.sweep_forever())}
+        gc.freeze()
+        gc.enable()
+
+    def receive(self, message: Message, reply: Reply) -> None:
+        """Handle a message. A request or a connection goes on in the background."""
+        connection = self._connections.get(message["id"])
+        if message["type"] in ("request", "connect"):
+            if message["type"] == "connect":
+                self._connections[message["id"]] = bridge.Connection()
+            self._tasks.add(task := asyncio.ensure_future(self._serve(message, reply)))
+            task.add_done_callback(self._tasks.discard)
+        elif connection is not None and message["type"] == "send":
+            connection.send(message["text"])
+        elif connection is not None:
+            connection.close()
+
+    async def _serve(self, message: Message, reply: Reply) -> None:
+        call = self._app, message["url"], message["language"]
+        try:
+            if message["type"] == "request":
+                reply({"type": "response", **asdict(await bridge.request(*call, message["method"], message["body"]))})
+            else:
+                connection = self._connections[message["id"]]
+                code = await connection.run(*call, lambda text: reply({"type": "text", "text": text}))
+                reply({"type": "close", "code": code})
+        except Exception:  # noqa: BLE001 - the page would wait forever
+            reply({"type": "error", "text": traceback.format_exc()})
+        finally:
+            self._connections.pop(message["id"], None)
+
+
+class OwnRaftWorker(Worker):
+    """The worker that runs a student's code. It saves nothing.
+
+    The Web Worker raises SIGALRM at regular times while Python runs. The page ends a worker that stops calling
+    `heartbeat`, which happens if the code ignores its interruption or loops outside of Python.
+    """
+
+    def __init__(self, heartbeat: Callable[[], None]) -> None:
+        from app.checking.own_raft.in_process import tick
+        from app.lab.routes.room_socket import socket_router
+        from app.site.own_raft import own_raft_router
+
+        def on_alarm(*_: object) -> None:
+            tick()
+            heartbeat()
+
+        super().__init__(MemoryJournal(), own_raft_router, socket_router)
+        signal.signal(signal.SIGALRM, on_alarm)
+
+    def receive(self, message: Message, reply: Reply) -> None:
+        from app.checking.own_raft.earlier_failures import EarlierFailures
+        from app.site.own_raft import run_tests
+
+        if message["type"] == "test":
+            run_tests(message["source"], message["stage"], EarlierFailures(rows=message["earlier"]), reply)
+        else:
+            super().receive(message, reply)
+
+
+def start_lab(saved: Iterable[str], save: Save) -> Worker:
+    """Create the worker that all pages but the editor share."""
+    return Worker(BrowserJournal(saved, save), *ROUTERS)
+
+
+def lessons_file() -> Path:
+    """Return the path of the parsed lessons."""
+    return data_folder("lessons") / LESSONS

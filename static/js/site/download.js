@@ -1,0 +1,35 @@
+// Downloads Python and the lab's Python code. The files are compressed, because not every host does that.
+
+const NAMES = ["pyodide.asm.wasm", "python_stdlib.zip", "lab.zip"];
+/** The size that is assumed for a file while the host has not given it. */
+const TYPICAL_BYTES = 4_000_000;
+
+/** @typedef {Record<string, ArrayBuffer>} Files the uncompressed content by name */
+
+/**
+ * @param {string} folder a URL that ends with a slash
+ * @param {(percent: number) => void} onProgress
+ * @returns {Promise<Files>}
+ */
+export async function downloadPython(folder, onProgress) {
+  const sizes = NAMES.map(() => TYPICAL_BYTES);
+  let [received, reported] = [0, 0];
+  /** @param {Uint8Array<ArrayBuffer>} chunk @param {TransformStreamDefaultController} output */
+  function count(chunk, output) {
+    received += chunk.length;
+    const percent = Math.min(99, Math.floor(100 * received / sizes.reduce((sum, size) => sum + size)));
+    if (percent > reported) onProgress(reported = percent);
+    output.enqueue(chunk);
+  }
+  const files = NAMES.map(async (name, index) => {
+    // With the usual ending .gz, some hosts would have the browser decompress the file first.
+    const response = await fetch(`${folder}${name}.data`);
+    if (!response.ok || !response.body) throw new Error(`${response.url}: status ${response.status}`);
+    sizes[index] = Number(response.headers.get("content-length")) || TYPICAL_BYTES;
+    const counted = response.body.pipeThrough(new TransformStream({ transform: count }));
+    return [name, await new Response(counted.pipeThrough(new DecompressionStream("gzip"))).arrayBuffer()];
+  });
+  const downloaded = Object.fromEntries(await Promise.all(files));
+  onProgress(100);
+  return downloaded;
+}

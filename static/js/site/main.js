@@ -1,0 +1,142 @@
+// The first script of the static site's pages. It answers their requests from files and from Python in a worker.
+
+/** @import { Site } from "../page/base.js" */
+/** @import { Python } from "./python.js" */
+
+import { showLoading } from "./loading.js";
+import { connectToLab, randomId } from "./python.js";
+import { WorkerSocket } from "./worker_socket.js";
+
+/** The responses that the build has saved as files. */
+const SAVED = /^\/api\/(rules|home-cluster|handbook\/runs\/.*)$/;
+const A_YEAR_S = 31_536_000;
+
+const html = document.documentElement;
+/** @type {{root: string, python: string, languages: string[], sandboxes: number}} */
+const config = JSON.parse(html.dataset.site ?? "");
+const root = new URL(config.root, location.href).pathname;
+const folderOf = (/** @type {string} */ tag) => tag === "en" ? root : `${root}${tag}/`;
+const base = folderOf(html.lang).slice(0, -1);
+const fetchFile = fetch.bind(globalThis);
+/** The recorded first frames of the rooms that this page has opened, by the path of their socket. @type {Map<string, string[]>} */
+const openings = new Map();
+
+/** The site of the page around this frame. @returns {typeof site|undefined} */
+function findOuterSite() {
+  try {
+    return parent === window ? undefined : /** @type {any} */ (parent).orbitalRaftSite;
+  } catch {
+    // The frame is a figure in another site.
+    return undefined;
+  }
+}
+
+/** @satisfies {Site & Record<string, unknown>} */
+export const site = {
+  pythonFolder: `${root}${config.python}/`,
+  /** @type {Python|null} */
+  python: null,
+
+  /** Return the worker that answers this page, and start it if necessary. @returns {Python} */
+  connect() {
+    const python = site.python ?? findOuterSite()?.connect();
+    if (python) return python;
+    showLoading(site.python = connectToLab(`${site.pythonFolder}worker.js`, `orbital-raft ${root}`));
+    return site.python;
+  },
+
+  /** Add the ending of a page's file, as `file_of` in app/site/build/pages.py does. @param {string} path */
+  url: (path) => base + (/^\/(api|ws)\//.test(path) ? path : path.replace(/^[^?#]*[^?#/](?=[?#]|$)/, "$&.html")),
+
+  /** @param {string} tag */
+  chooseLanguage(tag) {
+    document.cookie = `language=${tag}; path=${root}; max-age=${A_YEAR_S}; samesite=lax`;
+    location.replace(inLanguage(tag));
+  },
+};
+
+/** Return this page's URL in another language. @param {string} tag */
+const inLanguage = (tag) => folderOf(tag) + location.pathname.slice(base.length + 1) + location.search + location.hash;
+
+/** Return the language that the user has chosen, or else the one in the URL, or else the browser's. */
+function preferredLanguage() {
+  const chosen = /(?:^|; )language=([\w-]+)/.exec(document.cookie)?.[1];
+  const primary = (/** @type {string} */ tag) => tag.split("-")[0];
+  const wanted = [...chosen ? [chosen] : [], ...html.lang === "en" ? navigator.languages : []];
+  return wanted.flatMap((tag) => config.languages.filter((each) => primary(each) === primary(tag)))[0] ?? html.lang;
+}
+
+/**
+ * Open a scenario or a sandbox without waiting for Python, as app/site/openings.py describes.
+ * @param {Record<string, unknown>} wanted the body of the request
+ * @returns {Promise<Response|null>} null if there is no recording of it
+ */
+async function openRecorded({ lesson, scenario, ...others }) {
+  if (Object.keys(others).length > 0 || Boolean(lesson) !== Boolean(scenario)) return null;
+  const seed = 1 + Math.floor(Math.random() * config.sandboxes);
+  const name = `${html.lang}.${lesson ? `${lesson}.${scenario}` : `sandbox.${seed}`}`;
+  const response = await fetchFile(`${root}openings/${encodeURIComponent(name)}.json`);
+  if (!response.ok) return null;
+  const room = `${randomId()}.${name}`;
+  openings.set(`/ws/rooms/${room}`, await response.json());
+  return Response.json({ room, control: "control", watch: "watch" }, { status: 201 });
+}
+
+globalThis.fetch = async (input, options = {}) => {
+  const { pathname, search } = new URL(String(input), location.href);
+  const path = pathname.slice(base.length);
+  if (!pathname.startsWith(`${base}/api/`)) return await fetchFile(input, options);
+  if (SAVED.test(path)) return await fetchFile(`${pathname}.json`);
+  const body = String(options.body ?? "");
+  const recorded = path === "/api/rooms" && !site.python?.isReady && await openRecorded(JSON.parse(body));
+  return recorded || await site.connect().request(path + search, options.method, body);
+};
+
+globalThis.WebSocket = /** @type {any} */ (class extends WorkerSocket {
+  /** @param {string} url */
+  constructor(url) {
+    const { pathname, searchParams } = new URL(url);
+    const path = pathname.slice(base.length);
+    searchParams.delete("heartbeat");
+    super(site.connect(), `${path}?${searchParams}`, openings.get(path) ?? []);
+    openings.delete(path);
+  }
+});
+
+/** Download a file from Python, where a link would ask the host. @param {MouseEvent} event */
+async function download(event) {
+  const link = event.target;
+  if (!(link instanceof HTMLAnchorElement && link.pathname.startsWith(`${base}/api/`))) return;
+  event.preventDefault();
+  const response = await fetch(link.href);
+  if (!response.ok) return alert((await response.json()).says);
+  saveFile(/filename="(.*)"/.exec(response.headers.get("content-disposition") ?? "")?.[1] ?? "", await response.blob());
+}
+
+/** @param {string} name @param {Blob} content */
+export function saveFile(name, content) {
+  const href = URL.createObjectURL(content);
+  Object.assign(document.createElement("a"), { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}
+
+/** Replace the handbook's contents with the results of the search in the URL. */
+async function showSearchResults() {
+  const response = await site.connect().request(`/handbook${location.search}`);
+  const results = new DOMParser().parseFromString(await response.text(), "text/html").querySelector("main");
+  for (const name of ["href", "action"]) {
+    for (const node of results?.querySelectorAll(`[${name}^="/"]`) ?? []) {
+      node.setAttribute(name, site.url(node.getAttribute(name) ?? ""));
+    }
+  }
+  if (results) document.querySelector("main")?.replaceWith(results);
+}
+
+Object.assign(globalThis, { orbitalRaftSite: site });
+addEventListener("click", download);
+if (parent === window && preferredLanguage() !== html.lang) location.replace(inLanguage(preferredLanguage()));
+else if (document.querySelector(".hb-first") && new URLSearchParams(location.search).get("q")) showSearchResults();
+else if (document.body.matches(".home, .practice") && !(/** @type {any} */ (navigator).connection?.saveData)) {
+  // The next click will probably need Python.
+  addEventListener("load", () => site.connect());
+}

@@ -1,0 +1,76 @@
+// The stages and failures of a test run. Their texts come from the student's worker, so none is used as HTML.
+
+/** @import { Run } from "./cluster.js" */
+
+import { at } from "../../page/base.js";
+import { el, setText } from "../../page/elements.js";
+import { t } from "../../words/translate.js";
+
+/**
+ * @typedef {object} Failure
+ * @property {string} stage
+ * @property {string} title
+ * @property {string} says
+ * @property {string} waits
+ * @property {string[]} figure_2
+ * @property {string} rule
+ * @property {string} script
+ * @property {string} recording
+ */
+
+const STATES = {
+  waiting: "",
+  running: t("Running"),
+  passed: t("Passed"),
+  failed: t("Failed"),
+  not_attempted: t("Not attempted"),
+};
+
+const stages = /** @type {HTMLElement[]} */ ([...document.querySelectorAll("[data-stage]")]);
+
+/** @param {string} name @param {keyof typeof STATES} state */
+export function setStage(name, state) {
+  const stage = stages.find((each) => each.dataset.stage === name);
+  if (!stage) return;
+  stage.dataset.state = state;
+  setText(/** @type {HTMLElement} */ (stage.querySelector(".stage-state")), STATES[state]);
+}
+
+/** Reset the stages that have one of the given states. @param {...string} states */
+export function resetStages(...states) {
+  for (const { dataset } of stages) if (states.includes(dataset.state ?? "")) setStage(dataset.stage ?? "", "waiting");
+}
+
+/** @param {string} name */
+export const stateOf = (name) => stages.find((each) => each.dataset.stage === name)?.dataset.state;
+
+/** Create a frame with the lab. @param {Run} run @param {string} title */
+export const drawCluster = (run, title) =>
+  Object.assign(el("iframe", { class: "own-cluster", src: at("/own-raft-cluster"), title }), { run });
+
+/** Create a failure's entry. It has the lab while it is open. @param {Failure} failure @param {boolean} isOpen */
+export function drawFailure({ stage, title, says, waits, figure_2, rule, script, recording }, isOpen) {
+  const facts = [
+    ...figure_2.map((line) => [t("Figure 2"), line]),
+    [t("Why nothing more happens"), waits],
+    [t("This check tests"), rule],
+  ].filter(([, text]) => text);
+  const lab = el("div");
+  const entry = el(
+    "details",
+    { class: "own-failure", name: "failure", open: isOpen },
+    el("summary", {}, el("b", {}, stage), " ", el("span", { lang: "en" }, title)),
+    el("p", { class: "own-says", lang: "en" }, says),
+    lab,
+    el("dl", {}, ...facts.flatMap(([name, text]) => [el("dt", {}, name), el("dd", { lang: "en" }, text)])),
+    script ? el("details", {}, el("summary", {}, t("The schedule")), el("pre", { tabindex: 0 }, script)) : null,
+  );
+  entry.addEventListener("toggle", () => {
+    lab.replaceChildren(...entry.open && recording ? [drawCluster({ recording }, t("The failed run"))] : []);
+  });
+  return entry;
+}
+
+/** Create the remarks on a stage, such as what it covered or why it was skipped. @param {string} stage @param {string[]} notes */
+export const drawNotes = (stage, notes) =>
+  el("p", { class: "own-notes", lang: "en" }, el("b", {}, stage), " ", notes.join(" "));

@@ -1,0 +1,85 @@
+// The student's code: its editor, its copy in the browser's storage, and its files.
+
+import { textOf } from "../../input/text_of_file.js";
+import { setAttribute, setHidden, setText } from "../../page/elements.js";
+import { t } from "../../words/translate.js";
+import { saveFile } from "../main.js";
+
+const KEY = "orbital-raft.own-raft";
+const MAX_FILE_BYTES = 1_000_000;
+
+/**
+ * The element that app/site/build/browser/editor.js defines. It fires `edit` after each change.
+ * @typedef {HTMLElement & {value: string, load: (text: string) => void, markLine: (line: number, says: string) => void}} CodeEditor
+ */
+
+export const byId = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
+
+await customElements.whenDefined("code-editor");
+export const editor = /** @type {CodeEditor} */ (byId("source"));
+const starter = editor.value;
+
+/** Show one of the two files. @param {string} id */
+function showFile(id) {
+  for (const button of document.querySelectorAll("[data-file]")) {
+    const file = button.getAttribute("data-file") ?? "";
+    setAttribute(button, "aria-pressed", String(file === id));
+    setHidden(byId(file), file !== id);
+  }
+}
+
+/** Mark the line that a message names, if it names one. @param {string} says */
+export function markLineOf(says) {
+  const line = /\(my_raft\.py, line (\d+)/.exec(says)?.[1];
+  if (!line) return;
+  showFile("source");
+  editor.markLine(Number(line), says.split(" The input was")[0]);
+}
+
+function save() {
+  try {
+    localStorage.setItem(KEY, editor.value);
+    setText(byId("saved"), t("Saved in this browser"));
+  } catch {
+    setText(byId("saved"), t("Not saved. Download your code before you leave."));
+  }
+}
+
+/** @param {string} text */
+function replaceCode(text) {
+  if (editor.value !== starter && !confirm(t("Replace your code? Undo in the editor brings it back."))) return;
+  showFile("source");
+  editor.value = text;
+}
+
+try {
+  editor.load(localStorage.getItem(KEY) ?? starter);
+} catch {
+  save();
+}
+editor.addEventListener("edit", save);
+// Follow another tab, so that the next key here does not overwrite what was typed there.
+addEventListener("storage", ({ key, newValue }) => {
+  if (key !== KEY || newValue === null) return;
+  editor.removeEventListener("edit", save);
+  editor.value = newValue;
+  editor.addEventListener("edit", save);
+});
+
+for (const button of document.querySelectorAll("[data-file]")) {
+  button.addEventListener("click", () => showFile(button.getAttribute("data-file") ?? ""));
+}
+for (const button of document.querySelectorAll("[data-download]")) {
+  const file = /** @type {CodeEditor} */ (byId(button.getAttribute("data-download") ?? ""));
+  button.addEventListener("click", () => saveFile(file.dataset.name ?? "", new Blob([file.value])));
+}
+byId("reset").addEventListener("click", () => replaceCode(starter));
+const upload = /** @type {HTMLInputElement} */ (byId("upload"));
+byId("open").addEventListener("click", () => upload.click());
+upload.addEventListener("change", async () => {
+  const [file] = upload.files ?? [];
+  const text = file?.size <= MAX_FILE_BYTES ? await textOf(file, true).catch(() => null) : null;
+  upload.value = "";
+  if (text !== null) replaceCode(text);
+  else alert(t("This file is not Python code in UTF-8."));
+});

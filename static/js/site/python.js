@@ -1,0 +1,89 @@
+// A page's connection to the worker that runs Python.
+//
+// A call has an `id`, which its replies repeat. A `request` gets one `response`. A `connect` opens a WebSocket, which
+// takes `send` and `close`, and gets `text` and `close`. A `test` gets the events of app/site/own_raft.py. Any call may
+// get an `error` instead. Messages without an ID give the worker's status.
+
+/**
+ * "unsaved" is "ready" in a browser that does not let the lab save.
+ * @typedef {{type: "loading", percent: number} | {type: "ready"|"unsaved"} | {type: "failed", says: string}} Status
+ */
+
+export class Python {
+  /** @type {Status} */
+  status = { type: "loading", percent: 0 };
+  /** Whether something has waited for Python. Until then, the user need not know that it is loading. */
+  isNeeded = false;
+  onChange = () => {};
+  /** @type {Map<string, (reply: any) => void>} */
+  #calls = new Map();
+
+  /** @param {(message: object) => void} post send a message to the worker */
+  constructor(post) {
+    this.post = post;
+  }
+
+  get isReady() {
+    return this.status.type === "ready" || this.status.type === "unsaved";
+  }
+
+  /** Handle a message from the worker. @param {any} message */
+  receive(message) {
+    if (message.type === "heartbeat") return;
+    if (message.type === "error") console.error(message.text);
+    if ("id" in message) return this.#calls.get(message.id)?.(message);
+    this.status = message;
+    this.onChange();
+    if (message.type === "failed") this.#calls.forEach((listener) => listener({ type: "error" }));
+  }
+
+  /** Start a call, and return its ID. @param {object} message @param {(reply: any) => void} listener */
+  call(message, listener) {
+    const id = randomId();
+    this.#calls.set(id, listener);
+    this.post({ id, language: document.documentElement.lang, ...message });
+    if (this.status.type === "failed") queueMicrotask(() => listener({ type: "error" }));
+    this.isNeeded = true;
+    this.onChange();
+    return id;
+  }
+
+  /** Ignore any further replies to a call. @param {string} id */
+  forget(id) {
+    this.#calls.delete(id);
+  }
+
+  /** @param {string} url from the application's root @returns {Promise<Response>} */
+  request(url, method = "GET", body = "") {
+    return new Promise((resolve, reject) => {
+      const id = this.call({ type: "request", url, method, body }, ({ type, status, headers, body }) => {
+        this.forget(id);
+        if (type === "response") resolve(new Response(body.length ? body : null, { status, headers }));
+        else reject(new TypeError(`Python did not answer ${url}`));
+      });
+    });
+  }
+}
+
+/** Return 13 letters and digits. `crypto.randomUUID` needs HTTPS. */
+export const randomId = () => crypto.getRandomValues(new BigUint64Array(1))[0].toString(36).padStart(13, "0");
+
+/**
+ * Connect to the lab's worker. Where the browser allows it, one worker serves all tabs and outlives a navigation, so
+ * that Python starts only once.
+ * @param {string} script the worker's URL
+ * @param {string} database the name of the site's IndexedDB database
+ */
+export function connectToLab(script, database) {
+  const options = /** @type {WorkerOptions} */ ({ extendedLifetime: true });
+  const worker = "SharedWorker" in globalThis ? new SharedWorker(script, options) : new Worker(script);
+  const port = "port" in worker ? worker.port : worker;
+  const python = new Python((message) => port.postMessage(message));
+  port.onmessage = (/** @type {MessageEvent} */ { data }) => python.receive(data);
+  worker.onerror = () => python.receive({ type: "failed", says: script });
+  python.post({ type: "start", database });
+  addEventListener("pagehide", () => python.post({ type: "leave" }));
+  // The worker has forgotten a page that comes back from the browser's cache.
+  addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
+  return python;
+}

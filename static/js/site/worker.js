@@ -1,0 +1,101 @@
+// The Web Worker that runs Python. The site's build bundles it with Pyodide. python.js describes its messages.
+
+/** @import { Files } from "./download.js" */
+/** @import { Status } from "./python.js" */
+
+import { downloadPython } from "./download.js";
+import { openStreams } from "./saved_streams.js";
+
+/** `TICK_S` of app/checking/own_raft/in_process.py. */
+const TICK_MS = 250;
+const SIGALRM = 14;
+
+/** @typedef {(options: object) => Promise<any>} LoadPyodide */
+
+/** Start Python, and import app.site.worker. @param {LoadPyodide} loadPyodide @param {Files} files */
+async function startPython(loadPyodide, files) {
+  // Pyodide insists on fetching its files. After that, the worker needs no network.
+  const headers = { "content-type": "application/wasm" };
+  globalThis.fetch = (url) => Promise.resolve(new Response(files[String(url).split("/").pop() ?? ""], { headers }));
+  const pyodide = await loadPyodide({ indexURL: "file:///" });
+  pyodide.unpackArchive(files["lab.zip"], "zip", { extractDir: "/lab" });
+  files = {};
+  // Imports create no garbage, so collecting it would only cost time. The Python side enables it again.
+  pyodide.runPython("import gc, sys; gc.disable(); sys.path.insert(0, '/lab')");
+  return { pyodide, entry: pyodide.pyimport("app.site.worker") };
+}
+
+/** Return an interrupt buffer that raises SIGALRM regularly. Python polls it while it runs, when no timer can fire. */
+function createAlarm() {
+  let last = performance.now();
+  return {
+    get 0() {
+      if (performance.now() - last < TICK_MS) return 0;
+      last = performance.now();
+      return SIGALRM;
+    },
+    set 0(_) {},
+  };
+}
+
+/** Answer the pages that connect to this worker, which may be shared or dedicated. @param {LoadPyodide} loadPyodide */
+export function serve(loadPyodide) {
+  /** @type {Set<MessagePort>} */
+  const ports = new Set();
+  /** @type {Status} */
+  let status = { type: "loading", percent: 0 };
+  /** @type {Promise<(message: object, reply: (message: any) => void) => void>|null} */
+  let started = null;
+
+  /** @param {object} message */
+  const broadcast = (message) => ports.forEach((port) => port.postMessage(message));
+  /** @param {Status} changed */
+  const announce = (changed) => broadcast(status = changed);
+
+  /** @param {unknown} error */
+  function fail(error) {
+    announce({ type: "failed", says: String(error) });
+    // The next page starts a new worker.
+    close();
+  }
+
+  /** A worker that is given its files runs a student's code. @param {{files?: Files, database: string}} message */
+  async function start({ files, database }) {
+    const onProgress = (/** @type {number} */ percent) => announce({ type: "loading", percent });
+    const { pyodide, entry } = await startPython(
+      loadPyodide,
+      files ?? await downloadPython(new URL(".", location.href).href, onProgress),
+    );
+    let worker;
+    if (files) {
+      const heartbeat = () => broadcast({ type: "heartbeat" });
+      worker = entry.OwnRaftWorker(heartbeat);
+      pyodide.setInterruptBuffer(createAlarm());
+      setInterval(heartbeat, 1000);
+    } else {
+      const { saved, save } = await openStreams(database, () => announce({ type: "unsaved" }));
+      worker = entry.start_lab(saved, save);
+    }
+    announce({ type: "ready" });
+    return (/** @type {object} */ message, /** @type {(message: any) => void} */ reply) => {
+      const converted = pyodide.toPy(message);
+      worker.receive(converted, reply);
+      converted.destroy();
+    };
+  }
+
+  /** @param {MessagePort} port */
+  function accept(port) {
+    ports.add(port);
+    port.postMessage(status);
+    port.onmessage = ({ data }) => {
+      if (data.type === "leave") ports.delete(port);
+      else if (data.type === "start") (started ??= start(data)).catch(fail);
+      else started?.then((receive) => receive(data, (reply) => port.postMessage({ id: data.id, ...reply.toJs() }))).catch(fail);
+    };
+  }
+
+  const scope = /** @type {any} */ (globalThis);
+  if ("onconnect" in scope) scope.onconnect = (/** @type {MessageEvent} */ event) => accept(event.ports[0]);
+  else accept(scope);
+}

@@ -31,6 +31,8 @@ COMMANDS: Final = {
     "upgrade": "write the lock files with the newest versions",
     "clean": "remove the environment and everything that was built or cached",
 }
+PASSED_ON: Final = {"run": ("serve",), "site": ("site", "build/site"), "bench": ("bench",)}
+"""The commands that start `orbital-raft`, with its subcommand and default arguments."""
 TOOLS: Final = ("cache", "hypothesis", "import_linter_cache", "mypy_cache", "pytest_cache", "ruff_cache")
 REMOVED: Final = (".venv", "build", "dist", *(f".{tool}" for tool in TOOLS))
 
@@ -49,10 +51,9 @@ def main(arguments: list[str]) -> int:
     environment = Environment(installer=os.environ.get("ORBITAL_INSTALLER") or None)
     environment.prepare("runtime" if known.command in ("run", "site") else "development")
     match known.command:
-        case "run":
-            return start(executable(environment.venv, "orbital-raft"), "serve", *rest)
-        case "site":
-            return start(executable(environment.venv, "orbital-raft"), "site", *(rest or ["build/site"]))
+        case "run" | "site" | "bench":
+            command, *defaults = PASSED_ON[known.command]
+            return start(executable(environment.venv, "orbital-raft"), command, *(rest or defaults))
         case "install" if "--all" in rest:
             install_programs(environment)
         case "test" | "test-all":
@@ -61,8 +62,6 @@ def main(arguments: list[str]) -> int:
             return min(1, checks.run_all(environment))
         case "compile":
             return start(environment.python, "-m", "tools.compilation", "build/compiled", *rest)
-        case "bench":
-            return start(executable(environment.venv, "orbital-raft"), "bench", *rest)
         case "bench-lab":
             browser.need(environment)
             chromium = browser.find(environment.python)

@@ -18,7 +18,7 @@ class Pages(Texts):
     your_courses = Text("Your courses")
     courses_in_short = Text("A course has one roster and one gradebook for a term's lectures, homework and quizzes.")
     teach = Text("Teach")
-    own_raft = Text("Write your own Raft")
+    write_your_raft = Text("Write your own Raft")
     own_raft_short = Text("Your Raft")
     own_raft_in_short = Text("Write it in Python, test it and play it, all in this browser.")
     start_lecture_now = Text("Start a lecture now")

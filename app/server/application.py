@@ -42,6 +42,7 @@ from app.learning.lessons import Library
 from app.learning.lessons.history import packaged_files
 from app.learning.practice.service import Practice
 from app.server.security_contact import security_contact_router
+from app.server.site_files import PREFIX, SiteFiles, own_raft_link_router
 from app.storage import Journal, JournalError, SqliteJournal
 from app.storage.batching import BatchingJournal
 from app.storage.copy import BACKUP_NOTE, open_backup
@@ -104,6 +105,8 @@ def create_app(
         app.add_middleware(TrustedHostMiddleware, allowed_hosts=LOOPBACK, www_redirect=False)
     # Mount static files first, because they account for most requests.
     app.mount("/static", context.files, name="static")
+    if settings.site_dir is not None:
+        app.mount(PREFIX, SiteFiles(settings.site_dir, context))
     for router in routers(context):
         answer_heads(router)
         # `include_router` would analyse every endpoint a second time, only to apply options that we do not use.
@@ -152,7 +155,8 @@ def build_context(settings: Settings, open_journal: OpenJournal | None = None) -
     courses = Courses(settings, classes, homework, practice, library, journal, signer, workers)
     tool, connections = Tool(settings, signer), Connections(courses, journal)
     homework.listeners.append(AutoSubmitter(courses, connections).on_progress)
-    pages = Templates(templates, languages, settings.root_path, lambda: files.address)
+    has_own_raft = settings.site_dir is not None
+    pages = Templates(templates, languages, settings.root_path, lambda: files.address, has_own_raft=has_own_raft)
     context = Context(
         settings,
         rooms,
@@ -230,6 +234,8 @@ def routers(context: Context) -> Iterator[APIRouter]:
     yield practice_router(context)
     if context.settings.authoring:
         yield authoring_router(context)
+    if context.settings.site_dir is not None:
+        yield own_raft_link_router(context)
     for router in (*join.ROUTERS, *control.ROUTERS, *exports.ROUTERS, class_socket_router):
         yield router(context, context.classes)
     for each in (*student.ROUTERS, *instructor.ROUTERS, *COURSE_ROUTERS, *LTI_ROUTERS):

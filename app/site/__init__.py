@@ -1,6 +1,7 @@
 """The static site: the lab's routes in a Web Worker under Pyodide, and the command that builds it.
 
 `application` mounts the routes that need no server, with the `services` and the `journal` that a browser can have.
-`bridge` calls them through ASGI. `own_raft` tests and plays a student's code. `worker` is the entry point in the
-browser, and `build` writes the folder.
+`bridge` calls them through ASGI. `worker` is the entry point in the browser, and `build` writes the folder.
+
+`own_raft_worker` is the entry point of a second, isolated worker, which tests and plays a student's code.
 """

@@ -56,7 +56,17 @@ def build_context(journal: Journal, lessons: Catalogue | None = None) -> LabCont
     files = Files(data_folder("static"), languages.browser_modules())
     templates = Templates(data_folder("templates"), languages)
     return LabContext(
-        SETTINGS, rooms, metrics, signer, library, languages, files, templates, workers, journal, practice=InlinePractice()
+        SETTINGS,
+        rooms,
+        metrics,
+        signer,
+        library,
+        languages,
+        files,
+        templates,
+        workers,
+        journal,
+        practice=InlinePractice(),
     )
 
 

@@ -1,4 +1,4 @@
-"""The part of orjson that the lab uses. The site installs this module under that name, as orjson has no wheel for it."""
+"""The part of orjson that the lab uses. orjson has no wheel for Pyodide, so the site installs this instead."""
 
 from json import JSONDecodeError, loads
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 import gc
 import pickle
-import signal
 import traceback
 from collections.abc import Callable, Iterable
 from dataclasses import asdict
@@ -16,7 +15,7 @@ from app.common.data import data_folder
 from app.site import bridge
 from app.site.application import ROUTERS, CreateRouter, build_context, create_app
 from app.site.journal import BrowserJournal, Save
-from app.storage import Journal, MemoryJournal
+from app.storage import Journal
 
 LESSONS: Final = "lessons.pickle"
 """The parsed lessons, which the build writes into their folder."""
@@ -62,35 +61,6 @@ class Worker:
             reply({"type": "error", "text": traceback.format_exc()})
         finally:
             self._connections.pop(message["id"], None)
-
-
-class OwnRaftWorker(Worker):
-    """The worker that runs a student's code. It saves nothing.
-
-    The Web Worker raises SIGALRM at regular times while Python runs. The page ends a worker that stops calling
-    `heartbeat`, which happens if the code ignores its interruption or loops outside of Python.
-    """
-
-    def __init__(self, heartbeat: Callable[[], None]) -> None:
-        from app.checking.own_raft.in_process import tick
-        from app.lab.routes.room_socket import socket_router
-        from app.site.own_raft import own_raft_router
-
-        def on_alarm(*_: object) -> None:
-            tick()
-            heartbeat()
-
-        super().__init__(MemoryJournal(), own_raft_router, socket_router)
-        signal.signal(signal.SIGALRM, on_alarm)
-
-    def receive(self, message: Message, reply: Reply) -> None:
-        from app.checking.own_raft.earlier_failures import EarlierFailures
-        from app.site.own_raft import run_tests
-
-        if message["type"] == "test":
-            run_tests(message["source"], message["stage"], EarlierFailures(rows=message["earlier"]), reply)
-        else:
-            super().receive(message, reply)
 
 
 def start_lab(saved: Iterable[str], save: Save) -> Worker:

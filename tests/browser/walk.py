@@ -37,10 +37,14 @@ class Walk:
         self.position = 0
         self.counts: list[StepCounts] = []
         self.lab = Lab(page)
-        with page.expect_websocket() as opened:
-            self.lab.open(f"{url}/lab?lesson={lesson}&scenario={self.scenario.id}")
         self.opened = ExitStack()
-        self.assistant = self.opened.enter_context(
+        self.assistant = self.connect(url, f"?lesson={lesson}&scenario={self.scenario.id}")
+
+    def connect(self, url: str, query: str) -> Any:
+        """Open the lab, and return a second connection to its room."""
+        with self.page.expect_websocket() as opened:
+            self.lab.open(f"{url}/lab{query}")
+        return self.opened.enter_context(
             connect(opened.value.url, subprotocols=[Subprotocol(PROTOCOL)], max_size=None, compression=None)
         )
 

@@ -11,7 +11,8 @@ const SCRIPTS = new URL("../../static/js/", import.meta.url);
  * A module belongs to the longest entry that its path starts with.
  */
 const LAYERS = [
-  ["handbook.js"],
+  ["handbook.js", "site/own_raft/"],
+  ["site/"],
   ["live.js", "teaching/editor/", "framed/", "home.js", "recap.js", "report.js", "theme.js"],
   ["offline/"],
   [

@@ -410,3 +410,8 @@ def source(fault: Fault) -> str:
             raise ValueError(f"{fault.name}: {right!r} does not stand in {WHOLE.name}")
         text = text.replace(right, wrong, 1)
     return text
+
+
+def on_starter(text: str) -> str:
+    """Return a program's source with the starter's `play` in place of its own main loop."""
+    return text.partition("def react")[0] + "from protocol import play\n\nplay(Server)\n"

@@ -21,8 +21,8 @@ def cache_folder() -> Path:
 class EarlierFailures:
     """The seed or schedule number that each failed check failed with, by stage and check.
 
-    Without a `path`, it starts with the `rows` of an earlier run, and saves nothing. The file is only a cache, so errors
-    in reading or writing it are ignored.
+    Without a `path`, it starts with the `rows` of an earlier run, and saves nothing. The file is only a cache, so
+    errors in reading or writing it are ignored.
     """
 
     def __init__(self, path: Path | None = None, rows: Sequence[Row] = ()) -> None:

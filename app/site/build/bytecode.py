@@ -8,6 +8,7 @@ from __future__ import annotations
 import asyncio
 import marshal
 import pickle
+import re
 import sys
 from collections.abc import Iterable
 from importlib.util import MAGIC_NUMBER
@@ -18,11 +19,16 @@ from zipfile import ZipFile
 from app.common.data import data_folder
 from app.learning.lessons import Library
 from app.site import worker
+from app.site.own_raft_worker import OwnRaftWorker
 
 LAB: Final = Path("/lab")
 OUT: Final = Path("/out")
 UNCHECKED: Final = (1).to_bytes(4, "little") + bytes(8)
 """The rest of a header for bytecode that is never compared with a source (PEP 552)."""
+LEFT_OUT: Final = re.compile(
+    r"lessons/\d|idna/|(_pyrepl|ctypes|doctest|pdb|pydoc|unittest|wsgiref|xml|xmlrpc)\b|encodings/(cp|mac|iso8859)"
+)
+"""The files that are not packed unless they were imported. The lessons are packed in their parsed form."""
 REQUESTS: Final = (("POST", "/api/rooms"), ("GET", "/api/practice/who-can-win"), ("GET", "/handbook?q=vote"))
 
 
@@ -45,7 +51,7 @@ async def _use_workers() -> None:
     async def save(stream: str, document: str | None) -> None:
         pass
 
-    worker.OwnRaftWorker(lambda: None)
+    _ = OwnRaftWorker(lambda: None).lab
     lab = worker.start_lab([], save)
     for method, url in REQUESTS:
         reply: asyncio.Future[worker.Message] = asyncio.Future()
@@ -65,5 +71,5 @@ def _pack(name: str, folder: Path, files: Iterable[tuple[str, bytes]], imported:
             if place in imported and path.endswith(".py") and not is_read:
                 code = compile(content, place, "exec", dont_inherit=True, optimize=2)
                 archive.writestr(f"{path}c", MAGIC_NUMBER + UNCHECKED + marshal.dumps(code))
-            else:
+            elif not LEFT_OUT.match(path):
                 archive.writestr(path, content)

@@ -85,7 +85,10 @@ def _find_pip() -> Sequence[str]:
     base = getattr(sys, "_base_executable", sys.executable)
     uv = shutil.which("uv", path=sysconfig.get_path("scripts")) or "uv"
     for command in ([sys.executable, "-m", "pip"], [base, "-m", "pip"], ["pip3"], [uv, "tool", "run", "pip"]):
-        if shutil.which(command[0]) and not subprocess.run([*command, "-V"], capture_output=True, check=False).returncode:
+        if (
+            shutil.which(command[0])
+            and not subprocess.run([*command, "-V"], capture_output=True, check=False).returncode
+        ):
             return command
     raise BuildError("the build needs pip or uv, to download its packages")
 

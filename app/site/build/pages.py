@@ -52,7 +52,7 @@ async def render_site(python: str) -> dict[str, bytes]:
     languages, address = context.languages, context.files.address
     config = json.dumps({"root": ROOT, "python": python, "languages": languages.tags, "sandboxes": SANDBOXES})
     templates = Templates(data_folder("templates"), languages, BASE, lambda: address, site=config, has_own_raft=True)
-    context = replace(context, templates=templates, settings=context.settings.model_copy(update={"embed_origins": ("*",)}))
+    context = replace(context, templates=templates)
     more = pages_router, home_cluster_router, practice_pages_router, lesson_endings_router, recordings_router
     app = create_app(context, *ROUTERS, *more, reading_router, lambda _: _own_raft_pages(context, python))
     app.mount("/static", context.files)
@@ -148,7 +148,9 @@ def _link_relatively(page: str, path: str, folder: str) -> str:
         return root + (folder + (found[1] if found[1] in ("", "/") else file_of(found[1])))[1:]
 
     # CodeMirror adds its own style sheet.
-    policy = POLICY.replace("style-src 'self'", "style-src 'self' 'unsafe-inline'") if "<code-editor" in page else POLICY
+    policy = (
+        POLICY.replace("style-src 'self'", "style-src 'self' 'unsafe-inline'") if "<code-editor" in page else POLICY
+    )
     meta = f'<meta http-equiv="Content-Security-Policy" content="{escape(policy)}">'
     return _LINK.sub(replace_link, page).replace(ROOT, root).replace("<title>", f"{meta}\n  <title>", 1)
 
@@ -156,7 +158,9 @@ def _link_relatively(page: str, path: str, folder: str) -> str:
 def _static_names(files: Files, generated: set[str]) -> Iterator[str]:
     """Yield the static files that the pages name, the scripts that those load on demand, and all styles and fonts."""
     static = data_folder("static")
-    yield from (path.relative_to(static).as_posix() for folder in ("css", "fonts") for path in (static / folder).iterdir())
+    yield from (
+        path.relative_to(static).as_posix() for folder in ("css", "fonts") for path in (static / folder).iterdir()
+    )
     yield from ("icon.svg", "js/theme.js")
     pending = sorted(generated)
     while pending:

@@ -26,7 +26,7 @@ DATA: Final = {
     "static": ("css/*", "icon.svg", "js/theme.js", "js/offline/boot.js"),
 }
 """The data files that the workers read. Those in `static` are the parts of an offline page."""
-UNUSED: Final = ("*-linux-gnu.so", "*.pyi", "*.c", "*.dist-info/RECORD")
+UNUSED: Final = ("*-linux-gnu.so", "*.pyi", "*.c", "*.dist-info/RECORD", "*.dist-info/METADATA", "*.dist-info/sboms/*")
 NOTICE: Final = """The files in this folder contain software of others.
 
 Pyodide is under the Mozilla Public License 2.0, and its source is at https://github.com/pyodide/pyodide.
@@ -58,7 +58,7 @@ def build_runtime(lab: Mapping[str, bytes], packages: Packages) -> dict[str, byt
         packages.deno(work, "run", "--allow-all", "--frozen", "--cached-only", "build.js", *arguments)
         large = (modules / "pyodide" / "pyodide.asm.wasm", *out.glob("*.zip"))
         return {
-            **{f"{path.name}.data": gzip.compress(path.read_bytes(), 6, mtime=0) for path in large},
+            **{f"{path.name}.data": gzip.compress(path.read_bytes(), 9, mtime=0) for path in large},
             **{path.name: path.read_bytes() for path in (*out.glob("*.js"), BROWSER / "sandbox.html")},
             "licenses.txt": _licenses(lab, modules).encode(),
         }
@@ -87,7 +87,9 @@ def _own_files() -> Iterator[tuple[str, bytes]]:
 
 
 def _licenses(lab: Mapping[str, bytes], modules: Path) -> str:
-    texts = {path.partition(".dist-info")[0]: text for path, text in lab.items() if fnmatch(path, "*.dist-info/*LICEN*")}
+    texts = {
+        path.partition(".dist-info")[0]: text for path, text in lab.items() if fnmatch(path, "*.dist-info/*LICEN*")
+    }
     for pattern in ("@codemirror*", "@lezer*", "@marijn*", "codemirror*", "crelt*", "style-mod*", "w3c-keyname*"):
         for package in sorted((modules / ".deno").glob(pattern)):
             name = package.name.rpartition("@")[0].replace("+", "/")

@@ -4,6 +4,7 @@
 
 import { share as words } from "../words/en_side.js";
 import { t } from "../words/translate.js";
+import { staticSite } from "../page/base.js";
 import { el } from "../page/elements.js";
 import { textOf } from "./text_of_file.js";
 
@@ -89,7 +90,9 @@ export function listenToDrops(send) {
   const sign = el(
     "div",
     { class: "dropsign", hidden: true },
-    t("Drop a Raft script, a trace or the log of your own Raft to open it"),
+    staticSite()
+      ? t("Drop a Raft script or a trace to open it")
+      : t("Drop a Raft script, a trace or the log of your own Raft to open it"),
   );
   document.body.append(sign);
   addEventListener("dragover", (event) => {

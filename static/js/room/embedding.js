@@ -1,6 +1,6 @@
 // The Embed dialog, which gives the HTML of a live figure for another site.
 
-import { at } from "../page/base.js";
+import { at, staticSite } from "../page/base.js";
 import { el, icon } from "../page/elements.js";
 import { fetchSheet } from "../page/load_stylesheet.js";
 import { t, tc } from "../words/translate.js";
@@ -36,6 +36,7 @@ function listChoices({ uiState: { lesson, needs, began, title, pace }, playhead 
 
 /** Say which sites may show the figure. */
 function drawSites() {
+  if (staticSite()) return el("p", { class: "muted" }, t("Any site may show it."));
   const sites = document.body.dataset.embedOrigins?.split(" ").filter(Boolean) ?? [];
   if (sites.length > 0) {
     return el("p", { class: "muted" }, t("These sites may show it: {sites}", { sites: sites.join(", ") }));

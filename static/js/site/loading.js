@@ -7,7 +7,9 @@ import { t } from "../words/translate.js";
 
 /** @param {Python["status"]} status */
 function describe(status) {
-  if (status.type === "failed") return t("The simulator could not be started. Check your connection, and reload the page.");
+  if (status.type === "failed") {
+    return t("The simulator could not be started. Check your connection, and reload the page.");
+  }
   if (status.type === "unsaved") return t("This browser does not let the lab save, so a reload may lose your run.");
   return "percent" in status && status.percent < 100 ? t("Downloading the simulator…") : t("Starting the simulator…");
 }

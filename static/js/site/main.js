@@ -82,13 +82,14 @@ async function openRecorded({ lesson, scenario, ...others }) {
   return Response.json({ room, control: "control", watch: "watch" }, { status: 201 });
 }
 
+/** @param {unknown} input @param {RequestInit} options */
 globalThis.fetch = async (input, options = {}) => {
   const { pathname, search } = new URL(String(input), location.href);
   const path = pathname.slice(base.length);
-  if (!pathname.startsWith(`${base}/api/`)) return await fetchFile(input, options);
+  if (!pathname.startsWith(`${base}/api/`)) return await fetchFile(String(input), options);
   if (SAVED.test(path)) return await fetchFile(`${pathname}.json`);
   const body = String(options.body ?? "");
-  const recorded = path === "/api/rooms" && !site.python?.isReady && await openRecorded(JSON.parse(body));
+  const recorded = path === "/api/rooms" && await openRecorded(JSON.parse(body));
   return recorded || await site.connect().request(path + search, options.method, body);
 };
 

@@ -1,7 +1,7 @@
 // A page's connection to the worker that runs Python.
 //
 // A call has an `id`, which its replies repeat. A `request` gets one `response`. A `connect` opens a WebSocket, which
-// takes `send` and `close`, and gets `text` and `close`. A `test` gets the events of app/site/own_raft.py. Any call may
+// takes `send` and `close`, and gets `text` and `close`. A `test` gets the events of app/site/own_raft_tests.py. Any call may
 // get an `error` instead. Messages without an ID give the worker's status.
 
 /**

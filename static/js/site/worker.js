@@ -12,7 +12,7 @@ const SIGALRM = 14;
 
 /** @typedef {(options: object) => Promise<any>} LoadPyodide */
 
-/** Start Python, and import app.site.worker. @param {LoadPyodide} loadPyodide @param {Files} files */
+/** @param {LoadPyodide} loadPyodide @param {Files} files */
 async function startPython(loadPyodide, files) {
   // Pyodide insists on fetching its files. After that, the worker needs no network.
   const headers = { "content-type": "application/wasm" };
@@ -22,7 +22,7 @@ async function startPython(loadPyodide, files) {
   files = {};
   // Imports create no garbage, so collecting it would only cost time. The Python side enables it again.
   pyodide.runPython("import gc, sys; gc.disable(); sys.path.insert(0, '/lab')");
-  return { pyodide, entry: pyodide.pyimport("app.site.worker") };
+  return pyodide;
 }
 
 /** Return an interrupt buffer that raises SIGALRM regularly. Python polls it while it runs, when no timer can fire. */
@@ -34,7 +34,9 @@ function createAlarm() {
       last = performance.now();
       return SIGALRM;
     },
-    set 0(_) {},
+    set 0(_) {
+      // Pyodide resets the signal, which the getter has done.
+    },
   };
 }
 
@@ -62,19 +64,19 @@ export function serve(loadPyodide) {
   /** A worker that is given its files runs a student's code. @param {{files?: Files, database: string}} message */
   async function start({ files, database }) {
     const onProgress = (/** @type {number} */ percent) => announce({ type: "loading", percent });
-    const { pyodide, entry } = await startPython(
+    const pyodide = await startPython(
       loadPyodide,
       files ?? await downloadPython(new URL(".", location.href).href, onProgress),
     );
     let worker;
     if (files) {
       const heartbeat = () => broadcast({ type: "heartbeat" });
-      worker = entry.OwnRaftWorker(heartbeat);
+      worker = pyodide.pyimport("app.site.own_raft_worker").OwnRaftWorker(heartbeat);
       pyodide.setInterruptBuffer(createAlarm());
       setInterval(heartbeat, 1000);
     } else {
       const { saved, save } = await openStreams(database, () => announce({ type: "unsaved" }));
-      worker = entry.start_lab(saved, save);
+      worker = pyodide.pyimport("app.site.worker").start_lab(saved, save);
     }
     announce({ type: "ready" });
     return (/** @type {object} */ message, /** @type {(message: any) => void} */ reply) => {
@@ -91,7 +93,8 @@ export function serve(loadPyodide) {
     port.onmessage = ({ data }) => {
       if (data.type === "leave") ports.delete(port);
       else if (data.type === "start") (started ??= start(data)).catch(fail);
-      else started?.then((receive) => receive(data, (reply) => port.postMessage({ id: data.id, ...reply.toJs() }))).catch(fail);
+      else {started?.then((receive) => receive(data, (reply) => port.postMessage({ id: data.id, ...reply.toJs() })))
+          .catch(fail);}
     };
   }
 

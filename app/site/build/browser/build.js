@@ -19,7 +19,8 @@ await build({
 });
 await stop();
 
-const pyodide = await loadPyodide();
+// Without the columns of each instruction, the bytecode is a megabyte smaller.
+const pyodide = await loadPyodide({ env: { PYTHONNODEBUGRANGES: "1" } });
 pyodide.mountNodeFS("/lab", lab);
 pyodide.mountNodeFS("/out", out);
 await pyodide.runPythonAsync(`

@@ -1,6 +1,6 @@
 // Entry point of the page of one practice problem.
 
-import { el, icon } from "../../page/elements.js";
+import { el, icon, setAttribute } from "../../page/elements.js";
 import { mastery, solving as words } from "../../words/en_practice.js";
 import { t } from "../../words/translate.js";
 import { chooseNext, standing } from "../mastery.js";
@@ -17,7 +17,20 @@ const byId = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.
 const container = byId("problem");
 const syllabus = /** @type {Syllabus} */ (readSyllabus());
 const type = /** @type {ProblemType} */ (syllabus.types.find(({ name }) => name === container.dataset.type));
-const level = Number(container.dataset.level);
+const level = showLevel();
+
+/** Show the level in the URL, and return it. A static site has one page for all levels. */
+function showLevel() {
+  const wanted = Number(new URLSearchParams(location.search).get("level"));
+  const shown = container.dataset.level = type.levels[wanted - 1] ? String(wanted) : container.dataset.level;
+  for (const about of document.querySelectorAll("[data-about-level]")) {
+    about.toggleAttribute("hidden", about.getAttribute("data-about-level") !== shown);
+  }
+  for (const link of document.querySelectorAll(".levels a")) {
+    setAttribute(link, "aria-current", link.getAttribute("data-level") === shown ? "true" : null);
+  }
+  return Number(shown);
+}
 
 /** @param {{needed: number, window: number}} rule */
 const describeRule = ({ needed, window }) =>

@@ -8,10 +8,12 @@ import { drawCluster, drawFailure, drawNotes, resetStages, setStage, stateOf } f
 import { Sandbox } from "./sandbox.js";
 import { byId, editor, markLineOf } from "./source.js";
 
+/** @typedef {"idle"|"testing"|"playing"} Activity */
+
 const output = byId("output");
 const lastStage = /** @type {HTMLSelectElement} */ (byId("last-stage"));
 let sandbox = startSandbox();
-/** @type {"idle"|"testing"|"playing"} */
+/** @type {Activity} */
 let activity = "idle";
 /** The failures that the next run tries first. @type {unknown[]} */
 let earlier = [];
@@ -27,7 +29,7 @@ function startSandbox() {
   return started;
 }
 
-/** @param {typeof activity} next @param {string} says */
+/** @param {Activity} next @param {string} says */
 function setActivity(next, says) {
   activity = document.body.dataset.activity = next;
   setText(byId("status"), says);
@@ -44,7 +46,7 @@ function stop(says) {
   setActivity("idle", says);
 }
 
-/** @param {typeof activity} next @param {string} says */
+/** @param {Activity} next @param {string} says */
 function begin(next, says) {
   if (activity === "testing" || sandbox.status.type === "failed") stop("");
   tested = editor.value;

@@ -5,6 +5,8 @@ import { at } from "../../page/base.js";
 import { el, icon } from "../../page/elements.js";
 
 const KEY = "orbital-raft.watched";
+/** The editor for a student's Raft. A paragraph that links to it is removed where it is not offered. */
+const OWN_RAFT = "/own-raft";
 
 /** Return the recordings opened from this tab, including before a reload. */
 const watched = () => new Set((sessionStorage.getItem(KEY) ?? "").split(" "));
@@ -19,12 +21,14 @@ export class LessonLinks {
   open(root, place) {
     for (const link of root.querySelectorAll("a[href]:not([class])")) {
       const href = link.getAttribute("href") ?? "";
-      if (place === null) link.replaceWith(...link.childNodes);
+      if (href === OWN_RAFT && !("ownRaft" in document.documentElement.dataset)) link.closest("p")?.remove();
+      else if (place === null) link.replaceWith(...link.childNodes);
       else if (href.endsWith(".jsonl")) {
         link.replaceWith(
           this.#recording(at(`/recordings/${place}/${href.replace(/\.jsonl$/, "")}`), link.textContent ?? ""),
         );
       } else {
+        if (href === OWN_RAFT) link.setAttribute("href", at(href));
         link.setAttribute("target", "_blank");
         link.setAttribute("rel", "noopener");
       }

@@ -1,4 +1,4 @@
-"""Testing and playing a student's code. This runs only in the isolated worker of the editor's page."""
+"""A run of `orbital-raft test` on a student's code, as events for the editor's page."""
 
 from __future__ import annotations
 
@@ -6,20 +6,16 @@ import json
 from collections.abc import Callable
 from typing import Any
 
-from fastapi import APIRouter, Request
-from starlette.responses import JSONResponse
-
 from app.checking.own_raft.console import Console
 from app.checking.own_raft.earlier_failures import EarlierFailures
-from app.checking.own_raft.in_process import COMMAND, FILE, SourceGuest, SourceProgram
+from app.checking.own_raft.in_process import COMMAND, FILE, SourceProgram
 from app.checking.own_raft.process import Timeouts
 from app.checking.own_raft.report import document
 from app.checking.own_raft.running import Plan, StageRunner
 from app.checking.own_raft.selection import select
 from app.checking.own_raft.stage import Stage
+from app.checking.own_raft.starter_wording import StarterWording
 from app.checking.own_raft.verdict import Check
-from app.lab.context import LabContext
-from app.lab.live.opening import OpenRoomRequest, open_room
 from app.lab.offline.imported_log import recording_of_log
 from raft_core.observe.observation import LogError
 
@@ -29,7 +25,7 @@ Event = dict[str, Any]
 def run_tests(source: str, last_stage: str, earlier: EarlierFailures, emit: Callable[[Event], None]) -> None:
     """Do what `orbital-raft test --stage LAST_STAGE` does, and emit its progress, failures, stages and report."""
     stages, _ = select(last_stage, None, None)
-    plan = Plan(SourceProgram(COMMAND, Timeouts(), source), stages, stops=True)
+    plan = Plan(SourceProgram(COMMAND, Timeouts(), source), stages, stops=True, wording=StarterWording())
     console = Console(COMMAND, (), None)
 
     def begins(stage: Stage, check: str) -> None:
@@ -63,20 +59,3 @@ def _describe(check: Check) -> Event:
         "script": check.script or "",
         "recording": recording,
     }
-
-
-def own_raft_router(context: LabContext) -> APIRouter:
-    """Create the route that plays a student's code."""
-    router = APIRouter()
-
-    @router.post("/api/own-raft/rooms")
-    async def play(request: Request) -> JSONResponse:
-        """Open a sandbox whose servers run the given source."""
-        guest = SourceGuest(COMMAND, (await request.json())["source"])
-        services = context.catalogue, context.settings, context.metrics, context.workers
-        room = await open_room(OpenRoomRequest.model_validate({}), *services, context.words(request), guest)
-        context.rooms.close_all()
-        await context.rooms.keep(room)
-        return JSONResponse({"room": room.id, "key": room.control}, 201)
-
-    return router

@@ -1,0 +1,88 @@
+"""The built static site on a plain file server. Import the fixtures."""
+
+import fcntl
+import json
+import os
+
+import pytest
+
+from app.cli import main
+from app.common.site import read_manifest
+from tests.browser.walk import Walk
+from tools.bench.static_host import static_host
+from tools.environment import ROOT, is_offline
+
+CACHE = ROOT / ".cache" / "site"
+READY = "html[data-python=ready]"
+START_MS = 180_000
+"""Python takes about five seconds to start on an idle machine."""
+
+
+@pytest.fixture(scope="session")
+def built_site(tmp_path_factory):
+    """Build the site once for all of pytest's workers."""
+    if is_offline() and not CACHE.is_dir():
+        pytest.skip("the site's packages are not downloaded, and ORBITAL_OFFLINE forbids that")
+    shared = tmp_path_factory.getbasetemp()
+    folder = (shared.parent if "PYTEST_XDIST_WORKER" in os.environ else shared) / "site"
+    with folder.with_suffix(".lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if read_manifest(folder) is None:
+            assert main(["site", str(folder), "--cache", str(CACHE)]) == 0
+    return folder
+
+
+@pytest.fixture(scope="module")
+def host(built_site):
+    with static_host(built_site) as running:
+        yield running
+
+
+def open_context(browser, watch, **options):
+    """Return a new browser profile. The usual ones are reused, which would keep a shared worker alive."""
+    context = browser.new_context(**{"viewport": {"width": 1440, "height": 900}, "reduced_motion": "reduce", **options})
+    context.set_default_timeout(START_MS)
+    context.on("page", watch.look_at)
+    return context
+
+
+def fetch(page, path):
+    """Return the body of a successful response from the page's Python."""
+    script = "(path) => fetch(orbitalRaftSite.url(path)).then(async (answer) => [answer.status, await answer.text()])"
+    status, text = page.evaluate(script, path)
+    assert status == 200, (path, text)
+    return text
+
+
+def room_of(page):
+    return page.evaluate("new URLSearchParams(location.hash.slice(1)).get('room')")
+
+
+class PageSocket:
+    """A second connection to the page's room, with the methods of a `websockets` client."""
+
+    def __init__(self, page):
+        self._socket = page.evaluate_handle(
+            """(room) => {
+              const socket = new WebSocket(`ws://site${orbitalRaftSite.url(`/ws/rooms/${room}?key=control`)}`);
+              const texts = new ReadableStream({ start(queue) { socket.onmessage = ({ data }) => queue.enqueue(data); } });
+              return Object.assign(socket, { reader: texts.getReader() });
+            }""",
+            room_of(page),
+        )
+        while json.loads(self.recv())["type"] != "welcome":
+            pass
+
+    def send(self, text):
+        self._socket.evaluate("(socket, text) => socket.send(text)", text)
+
+    def recv(self, timeout=None):
+        return self._socket.evaluate("async ({ reader }) => (await reader.read()).value")
+
+
+class SiteWalk(Walk):
+    """A walk through a scenario of the static site."""
+
+    def connect(self, url, query):
+        self.lab.open(f"{url}/lab.html{query}")
+        return PageSocket(self.page)

@@ -1,0 +1,237 @@
+"""The static site, served as plain files below a path."""
+
+import json
+import re
+from contextlib import closing
+from html.parser import HTMLParser
+from urllib.parse import unquote, urljoin, urlsplit
+
+import httpx
+import pytest
+from playwright.sync_api import expect
+
+from app.cli import main
+from app.common.data import data_folder
+from app.learning.lesson_tools.trial import right
+from app.learning.lessons import load
+from raft_core.export.forms import FORMS
+from raft_core.practice import LEVELS, TYPES
+from raft_core.trace.record import Header, write_trace
+from tests.app.line import NO_CERTIFICATES
+from tests.browser.conftest import Watch
+from tests.browser.course import course_of
+from tests.browser.engines import engine, wait_for  # noqa: F401 - fixture
+from tests.browser.lab import Lab
+from tests.browser.practice import ProblemPage
+from tests.browser.puzzle import PuzzlePage
+from tests.browser.site import READY, SiteWalk, built_site, fetch, host, open_context, room_of  # noqa: F401 - fixtures
+from tests.browser.test_engines import find
+
+# ruff: noqa: F811
+pytestmark = pytest.mark.slow
+
+LESSONS = load(data_folder("lessons")).working
+FIRST = "lab.html?lesson=first-steps&scenario=your-first-cluster"
+
+
+@pytest.fixture(scope="module")
+def running(browser, host):
+    """Return a profile in which Python runs already. One page keeps the shared worker alive."""
+    with open_context(browser, Watch(), permissions=["clipboard-read", "clipboard-write"]) as context:
+        resident = context.new_page()
+        resident.goto(f"{host.url}/practice.html")
+        resident.wait_for_selector(READY)
+        yield context
+
+
+@pytest.fixture
+def page(running, watch):
+    with running.new_page() as opened:
+        watch.look_at(opened)
+        yield opened
+
+
+def open_problems_as_files(page):
+    """Let the drivers of problems use the server's URLs."""
+    page.route(
+        re.compile(r"raft/practice/[\w-]+\?"),
+        lambda route: route.fulfill(status=302, headers={"location": route.request.url.replace("?", ".html?")}),
+    )
+
+
+def save(page, entry, folder):
+    page.locator("#top").get_by_role("button", name="Save or share").click()
+    with page.expect_download() as download:
+        page.get_by_role("menuitem", name=entry).click()
+    return Lab(page).save(download.value, folder)
+
+
+class Links(HTMLParser):
+    def __init__(self, page):
+        super().__init__()
+        self.urls = set()
+        self.feed(page)
+
+    def handle_starttag(self, tag, attributes):
+        self.urls |= {value for name, value in attributes if name in ("href", "src", "action", "data-challenge")}
+
+
+def test_every_link_is_relative_and_leads_to_a_file(built_site):
+    pages = [path.relative_to(built_site).as_posix() for path in built_site.rglob("*.html")]
+    english = {page for page in pages if not page.startswith(("zh-CN/", "python/"))}
+    assert len(english) > 100
+    assert {f"zh-CN/{page}" for page in english} <= set(pages)
+    for page in pages:
+        text = (built_site / page).read_text(encoding="utf-8")
+        assert not re.search("@(base|root)@", text), page
+        for url in Links(text).urls:
+            if not url.startswith(("data:", "https://")):
+                path = unquote(urlsplit(urljoin(f"http://host/site/{page}", url)).path)
+                assert path.startswith("/site/"), (page, url)
+                assert (built_site / re.sub(r"/$", "/index.html", path)[6:]).is_file(), (page, url)
+
+
+@pytest.mark.parametrize("lesson", LESSONS, ids=lambda lesson: lesson.id)
+def test_a_scenario_is_completed_with_the_native_digest(page, host, lesson, tmp_path, capsys):
+    course = course_of(lesson.scenarios[0], right)
+    with closing(SiteWalk(page, host.url, lesson.id, course)) as walk:
+        walk.take()
+    walk.expect_the_end()
+
+    trace = tmp_path / "run.trace.jsonl"
+    trace.write_text(fetch(page, f"/api/rooms/{room_of(page)}/trace?key=control"), encoding="utf-8")
+    end = json.loads(trace.read_text(encoding="utf-8").splitlines()[-1])
+    native = json.loads(write_trace(course.trial.session, course.trial.branch, Header()).splitlines()[-1])
+    assert (end["position"], end["digest"]) == (native["position"], native["digest"])
+    assert main(["verify", str(trace)]) == 0
+    assert main(["grade", str(trace)]) == 0
+    assert "unsigned" in capsys.readouterr().out
+
+
+def test_every_type_of_problem_equals_the_servers(page, host, server):
+    page.goto(f"{host.url}/practice.html")
+    for path in (f"/api/practice/{name}?level={level}&seed=7" for name in TYPES for level in LEVELS):
+        served = httpx.get(server.url + path, timeout=60, verify=NO_CERTIFICATES)
+        assert json.loads(fetch(page, path)) == served.json(), path
+
+
+def test_a_problem_is_solved_and_shown_in_the_lab(page, host):
+    open_problems_as_files(page)
+    problem = ProblemPage(page, host.url, "who-can-win", level=2, seed=7)
+    expect(page.locator(".levels [aria-current]")).to_contain_text("Level 2")
+    expect(page.locator("[data-about-level]:visible")).to_contain_text(TYPES["who-can-win"].levels[1].summary)
+    problem.fill(problem.part.solution)
+    assert problem.check() == "correct"
+    problem.show_me()
+    Lab(page).ready()
+
+
+def test_a_puzzle_is_solved(page, host):
+    open_problems_as_files(page)
+    puzzle = PuzzlePage(page, host.url, "two-leaders")
+    puzzle.open_lab()
+    puzzle.play(puzzle.part.solution["answer"])
+    expect(puzzle.status).to_contain_text("Goal reached")
+    assert puzzle.check_in_lab() == "correct"
+
+
+def test_a_run_is_saved_in_every_form_and_shared_as_a_link(page, host, tmp_path):
+    lab = Lab(page).open(f"{host.url}/lab.html")
+    lab.play.click()
+    leader = lab.leader()
+    lab.pause.click()
+    lab.expect_paused()
+    trace = save(page, "Trace", tmp_path)
+    assert main(["verify", str(trace)]) == 0
+    offline = save(page, "Offline page", tmp_path)
+    for form in ("script", "scenario", *(f"export/{name}" for name in FORMS)):
+        assert fetch(page, f"/api/rooms/{room_of(page)}/{form}?key=control")
+
+    page.locator("#top").get_by_role("button", name="Save or share").click()
+    page.get_by_role("menuitem", name="Copy a link").click()
+    expect(lab.notices).to_contain_text("Link copied")
+    link = page.evaluate("navigator.clipboard.readText()")
+    assert link.startswith(f"{host.url}/lab.html#")
+    page.goto("about:blank")
+    assert lab.open(link).leader() == leader
+    lab.open(offline.as_uri())
+
+
+def test_the_home_page_and_the_handbook_offer_nothing_that_needs_a_server(page, host):
+    page.goto(f"{host.url}/")
+    expect(page.locator(".mainnav a")).to_have_text(["Lessons", "Practice", "Handbook", "Sandbox", "Your Raft"])
+    expect(page.locator("form")).to_have_count(0)
+    cluster = page.frame_locator(".hero-lab")
+    cluster.locator('[data-server="S3"] > .hit').click()
+    expect(cluster.locator('.node.down[data-server="S3"]')).to_be_attached()
+
+    page.get_by_role("link", name="Handbook").click()
+    page.get_by_role("searchbox").fill("read index")
+    page.keyboard.press("Enter")
+    page.locator(".hb-hit a").first.click()
+    expect(page.frame_locator(".hb-run iframe").first.locator(".node").first).to_be_attached()
+
+
+def test_presses_wait_for_python_and_work_survives_closing_the_browser(browser, watch, host):
+    with open_context(browser, watch) as context:
+        # Without shared workers, as on some phones, only what was saved can outlive a page.
+        context.add_init_script("delete globalThis.SharedWorker")
+        host.has_python.clear()
+        lab = Lab(page := context.new_page()).open(f"{host.url}/{FIRST}")
+        expect(page.locator(".python-status")).to_contain_text("Downloading the simulator")
+        lab.next_action.click()
+        host.has_python.set()
+        page.wait_for_selector(READY)
+        expect(lab.lesson.locator(".lesson-nav .ready")).to_be_visible()
+        expect(page.locator(".python-status")).to_be_hidden()
+        leader, url = lab.leader(), page.url
+        page.close()
+
+        lab = Lab(context.new_page()).open(url)
+        assert lab.leader() == leader
+
+
+def test_a_browser_that_prefers_chinese_gets_it_until_english_is_chosen(browser, watch, host):
+    with open_context(browser, watch, locale="zh-CN") as context:
+        page = context.new_page()
+        page.goto(f"{host.url}/{FIRST}")
+        page.wait_for_url("**/zh-CN/lab.html?*")
+        lab = Lab(page)
+        lab.next_action.click()
+        expect(lab.lesson.locator(".lesson-nav .ready")).to_be_visible()
+        expect(lab.lesson).to_contain_text("领导者")
+        page.locator("[data-does=language]").select_option("en")
+        expect(lab.notices).to_contain_text("This lesson was opened in Chinese")
+        page.goto(f"{host.url}/zh-CN/handbook.html")
+        page.wait_for_url(f"{host.url}/handbook.html")
+
+
+def test_a_failed_download_is_reported_and_a_reload_tries_again(browser, host):
+    with open_context(browser, Watch()) as context:
+        context.add_init_script("delete globalThis.SharedWorker")
+        context.route("**/*.data", lambda route: route.abort())
+        page = context.new_page()
+        page.goto(f"{host.url}/{FIRST}")
+        expect(page.locator(".python-status")).to_contain_text("could not be started")
+        context.unroute_all()
+        page.reload()
+        Lab(page).ready()
+
+
+def test_a_lesson_step_in_other_engines(engine, host, capsys):
+    engine.get(f"{host.url}/{FIRST}")
+    find(engine, "#lesson button.act.next").click()
+    find(engine, READY)
+    first_ms = engine.execute_script("return performance.now()")
+    find(engine, '.node.leader[data-server="S1"]')
+    wait_for(engine, lambda: find(engine, "#lesson .lesson-nav .ready").is_displayed())
+
+    engine.refresh()
+    find(engine, '.node.leader[data-server="S1"]')
+    again_ms = engine.execute_script("return performance.now()")
+    with capsys.disabled():
+        print(f"\n{engine.name}: Python answers after {first_ms:.0f} ms, and {again_ms:.0f} ms after a reload")  # noqa: T201
+
+    engine.get(f"{host.url}/own-raft.html")
+    find(engine, "#test:enabled").click()
+    assert "self.set_timer" in find(engine, ".own-says").text

@@ -1,0 +1,219 @@
+"""The page on which students write, test and play their own Raft."""
+
+import json
+import sys
+
+import pytest
+from playwright.sync_api import expect
+
+from app.checking.own_raft.in_process import starter_file
+from app.checking.own_raft.stage import STAGES
+from app.cli import main
+from tests.browser.axe import violations
+from tests.browser.conftest import Server, Watch
+from tests.browser.lab import Lab
+from tests.browser.site import READY, START_MS, built_site, host, open_context  # noqa: F401 - fixtures
+from tests.own_raft.faults import FAULTS, WHOLE, on_starter, source
+
+# ruff: noqa: F811
+pytestmark = pytest.mark.slow
+
+STARTER = starter_file("my_raft.py")
+COMPLETE = on_starter(WHOLE.read_text(encoding="utf-8"))
+IN_INIT = '        self.log = disk.get("log", [])\n'
+LINE = STARTER[: STARTER.index(IN_INIT)].count("\n") + 2
+"""The line at which `with_code` inserts."""
+
+
+def with_code(code):
+    """Return the starter with more code in its `__init__`."""
+    return STARTER.replace(IN_INIT, IN_INIT + "".join(f"        {line}\n" for line in code.splitlines()))
+
+
+class Editor:
+    def __init__(self, page, url):
+        self.page = page
+        page.goto(url)
+        page.wait_for_selector(READY)
+        self.status = page.locator("#status")
+        self.failure = page.locator(".own-failure[open]")
+        self.lab = page.frame_locator(".own-cluster")
+        self.marked = page.locator("#source .cm-line:has(.cm-lintRange-error)")
+
+    @property
+    def code(self):
+        return self.page.locator("#source").evaluate("(editor) => editor.value")
+
+    def write(self, code):
+        self.page.locator("#source .cm-content").click()
+        self.page.keyboard.press("Control+a")
+        self.page.keyboard.insert_text(code)
+        assert self.code == code
+
+    def test(self, code, last_stage="liveness"):
+        self.write(code)
+        self.page.locator("#last-stage").select_option(last_stage)
+        self.page.get_by_role("button", name="Test", exact=True).click()
+
+    def download(self, button, folder):
+        with self.page.expect_download() as download:
+            self.page.get_by_role("button", name=button, exact=True).first.click()
+        return Lab(self.page).save(download.value, folder)
+
+
+@pytest.fixture(scope="module")
+def shared(browser, host):
+    with open_context(browser, watch := Watch()) as context:
+        yield Editor(context.new_page(), f"{host.url}/own-raft.html"), watch
+
+
+@pytest.fixture
+def editor(shared):
+    """Return the page that the tests share, because Python takes seconds to start."""
+    opened, watch = shared
+    watch.errors.clear()
+    yield opened
+    assert (watch.errors, watch.strangers) == ([], [])
+
+
+def test_the_starter_fails_with_the_first_instruction_and_goes_on_in_a_terminal(browser, watch, host, tmp_path):
+    with open_context(browser, watch) as context:
+        editor = Editor(page := context.new_page(), f"{host.url}/own-raft.html")
+        assert editor.code == STARTER
+        page.locator("#source .cm-content").click()
+        page.keyboard.press("Control+Enter")
+        expect(editor.failure).to_contain_text("In __init__, call self.set_timer(election=self.election_timeout)")
+        expect(editor.status).to_have_text("0 of 8 stages passed.")
+        assert editor.code == STARTER
+        assert violations(page) == []
+
+        editor.test(with_code("self.set_timer(election=self.election_timeout)"), "talk")
+        expect(editor.status).to_have_text("1 of 1 stage passed.")
+        page.locator("#guide summary").click()
+        program = editor.download("my_raft.py", tmp_path)
+        editor.download("protocol.py", tmp_path)
+        assert main(["test", "--stage", "talk", sys.executable, str(program)]) == 0
+
+
+def test_code_is_saved_as_it_is_typed_and_never_runs_by_itself(browser, watch, host):
+    with open_context(browser, watch) as context:
+        first, second = context.new_page(), context.new_page()
+        for page in (first, second):
+            page.goto(f"{host.url}/own-raft.html")
+        first.locator("#source .cm-content").click()
+        first.keyboard.press("Control+Home")
+        first.keyboard.type("# mine\n")
+        expect(second.locator("#source .cm-line").first).to_have_text("# mine")
+        second.close()
+
+        editor = Editor(first, f"{host.url}/own-raft.html?code=print(1)#test&source=print(1)")
+        assert editor.code == f"# mine\n{STARTER}"
+        expect(first.locator("#output, #status")).to_have_text(["", ""])
+        first.once("dialog", lambda dialog: dialog.accept())
+        first.get_by_role("button", name="Start again").click()
+        assert editor.code == STARTER
+        first.locator("#source .cm-content").press("Control+z")
+        assert editor.code == f"# mine\n{STARTER}"
+
+
+@pytest.mark.timeout(1_800)
+def test_a_complete_solution_passes_every_stage_and_its_report_is_graded(editor, tmp_path, capsys):
+    editor.test(COMPLETE)
+    expect(editor.status).to_contain_text("stages passed", timeout=1_700_000)
+    expect(editor.status).to_have_text("8 of 8 stages passed.")
+    expect(editor.page.locator("[data-state=passed]")).to_have_count(len(STAGES))
+    report = editor.download("Download the report", tmp_path)
+    assert [stage["state"] for stage in json.loads(report.read_text())["stages"]] == ["passed"] * len(STAGES)
+    assert main(["grade", "--tests", str(report)]) == 0
+    assert "report" in capsys.readouterr().out
+
+
+def test_a_forgotten_vote_is_shown_in_the_lab_beside_figure_2(editor):
+    editor.test(on_starter(source(next(fault for fault in FAULTS if fault.name == "forgets_vote"))))
+    expect(editor.failure.locator("summary").first).to_contain_text("persistence", timeout=START_MS)
+    expect(editor.failure.locator(".own-says")).to_contain_text("vote")
+    expect(editor.lab.locator(".node")).to_have_count(3)
+    expect(editor.lab.locator("#inspector")).to_contain_text("Figure 2")
+    expect(editor.lab.locator("#inspector")).to_contain_text("vote")
+    editor.write(STARTER)
+    expect(editor.status).to_contain_text("the code has changed")
+
+
+@pytest.mark.parametrize(
+    ("code", "says"),
+    [
+        ("start['nothing']", "KeyError: 'nothing'"),
+        ("if True print", "SyntaxError"),
+        ("while True: pass", "endless loop"),
+    ],
+)
+def test_a_mistake_marks_its_line(editor, code, says):
+    editor.test(with_code(code))
+    expect(editor.failure).to_contain_text(says, timeout=START_MS)
+    expect(editor.failure).to_contain_text(f"line {LINE}")
+    expect(editor.marked).to_have_text(code)
+    assert editor.code == with_code(code)
+
+
+def test_a_loop_that_ignores_its_interruption_is_stopped_with_the_code_intact(editor):
+    stubborn = with_code("import itertools\nsum(itertools.repeat(0))")
+    editor.test(stubborn)
+    expect(editor.status).to_contain_text("Your code was stopped", timeout=START_MS)
+    assert editor.code == stubborn
+    editor.test(STARTER, "talk")
+    expect(editor.failure).to_contain_text("self.set_timer", timeout=START_MS)
+
+
+def test_play_runs_the_code_as_a_cluster_that_can_be_crashed_and_cut(editor):
+    editor.write(
+        COMPLETE.replace("    def on_request(self, command):\n", "    def on_request(self, command):\n        1 / 0\n")
+    )
+    editor.page.get_by_role("button", name="Play", exact=True).click()
+    leader = editor.lab.locator(".node.leader:not(.down)")
+    name = leader.get_attribute("data-server")
+    editor.lab.locator(f'[data-server="{name}"] > .hit').click()
+    editor.lab.get_by_role("menuitem", name="Crash").click()
+    expect(editor.lab.locator(f'.node.leader:not([data-server="{name}"])')).to_be_attached()
+    editor.lab.locator('[data-link="S1-S2"] > .hit').click(force=True)
+    expect(editor.lab.locator(".link.cut")).to_have_count(1)
+    editor.lab.locator("#client .write").click()
+    expect(editor.marked).to_have_text("1 / 0")
+
+
+REACH = """import js
+def reach(name, act):
+    try:
+        act()
+        return name
+    except BaseException:
+        return ""
+def request():
+    xhr = js.XMLHttpRequest.new()
+    xhr.open("GET", "URL/healthz?from=student", False)
+    xhr.withCredentials = True
+    xhr.send()
+reached = [reach("network", request), reach("storage", lambda: js.indexedDB.open("x"))]
+raise ValueError(f"origin {js.origin}, reached {[name for name in reached if name]}")"""
+
+
+def test_a_server_offers_the_page_and_the_code_cannot_reach_it(browser, built_site, tmp_path):
+    server = Server(tmp_path, "--site-dir", built_site)
+    try:
+        with open_context(browser, Watch()) as context:
+            lab = Lab(context.new_page()).open(f"{server.url}/lab?lesson=capstone&scenario=write-it")
+            link = lab.lesson.get_by_role("link", name="write it in your browser").get_attribute("href")
+            editor = Editor(lab.page, server.url + link)
+            editor.test(with_code(REACH.replace("URL", server.url)))
+            expect(editor.failure).to_contain_text("origin null, reached []")
+            editor.test(with_code("self.set_timer(election=self.election_timeout)"), "election")
+            expect(editor.lab.locator(".node").first).to_be_attached()
+            lab.page.get_by_role("link", name="Practice").click()
+            lab.page.wait_for_url(f"{server.url}/practice")
+    finally:
+        server.stop()
+
+
+def test_without_a_site_the_capstone_has_no_such_link(page, server):
+    lab = Lab(page).open(f"{server.url}/lab?lesson=capstone&scenario=write-it")
+    expect(lab.lesson).to_contain_text("write your own Raft")
+    expect(lab.lesson).not_to_contain_text("in your browser")

@@ -1,0 +1,81 @@
+"""The measurements of the static site, beside the served lab."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from statistics import median
+from time import monotonic
+from typing import Final
+
+from playwright.sync_api import Page
+
+from app.cli.benchmarks.table import Row
+from app.site.build.folder import build_site
+from tools.bench.lab.page import Bench
+from tools.bench.static_host import StaticHost, static_host
+from tools.environment import ROOT, tell
+
+VISITS: Final = 5
+SCENARIO: Final = "?lesson=the-raft-algorithm&scenario=an-election"
+FIRST_PAINT: Final = "performance.getEntriesByName('first-contentful-paint')[0].startTime"
+WRONG_RULE: Final = ('disk.get("vote")', "None")
+"""The change that makes the complete Raft forget its vote. Only the fourth stage finds it."""
+
+
+def measure_site(bench: Bench) -> list[Row]:
+    """Build the site, and measure first visits to a scenario and to the editor."""
+    build_site(folder := ROOT / "build" / "site", ROOT / ".cache" / "site", tell)
+    taken: dict[str, list[float]] = defaultdict(list)
+    with static_host(folder) as host:
+        for _ in range(VISITS):
+            for name, value in (_visit_scenario(bench, host) | _visit_editor(bench, host)).items():
+                taken[name].append(value)
+    found = {name: median(values) for name, values in taken.items()}
+
+    def beside_served(name: str) -> str:
+        return f"{found[name] / found[f'served {name}']:.2f} times the served lab's {found[f'served {name}']:.0f} ms"
+
+    return [
+        Row("site: transfer for a scenario", "{:.1f} MB", found["transfer"], 15, "from a host that compresses nothing"),
+        Row("site: transfer for the editor", "{:.1f} MB", found["editor transfer"], 15, ""),
+        Row("site: first paint", "{:.0f} ms", found["paint"], None, beside_served("paint")),
+        Row("site: cluster on show", "{:.0f} ms", found["shown"], None, beside_served("shown")),
+        Row("site: Python answers", "{:.1f} s", found["python"], None, f"{found['next']:.2f} s on the next page"),
+        Row("site: editor is ready", "{:.1f} s", found["editor"], None, ""),
+        Row("site: first failure of a wrong rule", "{:.1f} s", found["failure"], 15, "from the press of Test"),
+    ]
+
+
+def _visit_scenario(bench: Bench, host: StaticHost) -> dict[str, float]:
+    found = {}
+    with bench.page() as lab:
+        lab.open(f"{bench.url}/lab{SCENARIO}")
+        found |= {"served paint": lab.page.evaluate(FIRST_PAINT), "served shown": lab.page.evaluate("bench.shown_ms")}
+    with bench.page() as lab:
+        host.sent.clear()
+        lab.open(f"{host.url}/lab.html{SCENARIO}")
+        found |= {"paint": lab.page.evaluate(FIRST_PAINT), "shown": lab.page.evaluate("bench.shown_ms")}
+        found |= {"python": _wait_for_python(lab.page), "transfer": sum(host.sent) / 1e6}
+        lab.page.goto(f"{host.url}/lab.html")
+        return found | {"next": _wait_for_python(lab.page)}
+
+
+def _visit_editor(bench: Bench, host: StaticHost) -> dict[str, float]:
+    complete = (ROOT / "tests" / "own_raft" / "programs" / "raft.py").read_text(encoding="utf-8")
+    source = complete.partition("def react")[0].replace(*WRONG_RULE) + "from protocol import play\nplay(Server)\n"
+    with bench.page() as lab:
+        host.sent.clear()
+        page = lab.page
+        page.goto(f"{host.url}/own-raft.html")
+        found = {"editor": _wait_for_python(page), "editor transfer": sum(host.sent) / 1e6}
+        page.locator("#source").evaluate("(editor, source) => editor.value = source", source)
+        began = monotonic()
+        page.locator("#test").click()
+        page.locator(".own-failure").wait_for()
+        return found | {"failure": monotonic() - began}
+
+
+def _wait_for_python(page: Page) -> float:
+    """Return the seconds from the start of the navigation until Python is ready."""
+    ready = "document.documentElement.dataset.python === 'ready' && performance.now()"
+    return float(page.wait_for_function(f"() => {ready}", polling=20).json_value()) / 1000

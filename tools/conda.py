@@ -25,14 +25,21 @@ def find_geckodriver() -> str | None:
     return shutil.which("geckodriver") or shutil.which(CACHE / "geckodriver" / "bin" / "geckodriver")
 
 
+def find_actionlint() -> str | None:
+    """Return the checker of GitHub workflows, from PATH or the checkout's cache."""
+    return shutil.which("actionlint") or shutil.which(CACHE / "actionlint" / "bin" / "actionlint")
+
+
 def install_missing() -> None:
-    """Install Go and geckodriver from conda-forge if micromamba exists. Otherwise their tests are skipped."""
+    """Install Go, geckodriver and actionlint from conda-forge if micromamba exists. Otherwise tests are skipped."""
     if is_offline() or shutil.which("micromamba") is None:
         return
     if "ORBITAL_GO" not in os.environ and find_go() is None:
         _install("go", "go-nocgo>=1.25,<1.27")
     if find_geckodriver() is None:
         _install("geckodriver", "geckodriver")
+    if find_actionlint() is None:
+        _install("actionlint", "actionlint")
 
 
 def _install(name: str, package: str) -> None:

@@ -35,7 +35,8 @@ def execute(args: argparse.Namespace) -> int:
     try:
         build_site(args.out, args.cache or cache_folder() / "site", lambda says: print_error(f"orbital-raft: {says}"))
     except BuildError as error:
-        print_error(f"orbital-raft: {error}")
+        for line in f"orbital-raft: {error}".splitlines():
+            print_error(line)
         return BAD_INPUT
     except OSError as error:
         print_error(f"orbital-raft: cannot write {error.filename or args.out}: {error.strerror or error}")

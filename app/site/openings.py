@@ -1,7 +1,7 @@
 """Rooms that a page shows before Python has loaded.
 
 The site has the first frames of each scenario, and of a few sandboxes, as files. A page that plays one makes up a room
-ID that ends with the opening's name, such as `k3x9a1b2.en.first-steps.your-first-cluster`. The room is created when
+ID that ends with the opening's name, such as `k3x9a1b2_en_first-steps_your-first-cluster`. The room is created when
 that ID is first used, so a reload during the download loses nothing either.
 """
 
@@ -27,8 +27,8 @@ SANDBOXES: Final = 8
 def list_openings(catalogue: Catalogue, languages: Languages) -> Iterator[str]:
     """Yield the name of every opening."""
     for tag in languages.tags:
-        yield from (f"{tag}.sandbox.{seed}" for seed in range(1, SANDBOXES + 1))
-        yield from (f"{tag}.{lesson.id}.{scenario.id}" for lesson in catalogue.working for scenario in lesson.scenarios)
+        yield from (f"{tag}_sandbox_{seed}" for seed in range(1, SANDBOXES + 1))
+        yield from (f"{tag}_{lesson.id}_{scenario.id}" for lesson in catalogue.working for scenario in lesson.scenarios)
 
 
 class RoomsWithOpenings(Rooms):
@@ -41,14 +41,14 @@ class RoomsWithOpenings(Rooms):
         self._creating = asyncio.Lock()
 
     async def wake(self, identity: str, key: str, *, over_limit: bool = False) -> None:
-        if identity.partition(".")[2] in self._openings:
+        if identity.partition("_")[2] in self._openings:
             async with self._creating:
                 if not self.has(identity):
                     await self._create(identity)
         await super().wake(identity, key, over_limit=over_limit)
 
     async def _create(self, identity: str) -> None:
-        _, tag, lesson, scenario = identity.split(".")
+        _, tag, lesson, scenario = identity.split("_")
         store, is_sandbox = self._saved, lesson == "sandbox"
         wanted = {"script": f"{SANDBOX} seed={scenario}"} if is_sandbox else {"lesson": lesson, "scenario": scenario}
         request, words = OpenRoomRequest.model_validate(wanted), store.languages.words(tag)

@@ -141,7 +141,8 @@ class Reference:
         self.latest = compare(world, before, machine.node, moment, cause, match)
         if isinstance(cause, AppendEntriesReply) and cause.success and cause.term == was_in:
             match[cause.source] = max(match.get(cause.source, 0), cause.match_index)
-        if self.latest is None:
+        # The checker of durability reports what a restart has lost, and knows which losses are harmless.
+        if self.latest is None or moment.starts:
             return
         for row in self.latest.causes:
             differs = f"{row.what}: your program {row.yours}, Figure 2 {row.reference}"
@@ -164,6 +165,8 @@ def compare(
     player = world.server(after.id).external
     if not isinstance(player, Player) or "term" not in player.tells:
         return None
+    if moment.starts:
+        return _compare_restart(player, before, after)
     uncheckable = _uncomparable(player, before, cause)
     timer = _timer(before, moment, cause, _sent(world.events)) if player.reveals("election") else []
     # Whether the program saves its log is a matter of `durability`, not of how it counts.
@@ -192,6 +195,16 @@ def compare(
     if "last entry" not in uncheckable:
         rows += _overstated_match(after, cause, _sent(world.events))
     return Comparison(about, [*rows, *timer], _once(listener.verdicts))
+
+
+def _compare_restart(player: Player, before: Node, after: Node) -> Comparison | None:
+    """Compare the persistent state after a restart with that before the crash. Return None if there was none."""
+    if before.current_term == 0:
+        return None
+    mine, theirs = _state(after, None, ()), _state(before, None, ())
+    fields = {"term": "currentTerm", "vote": "votedFor", "log": "last entry"}
+    names = [name for field, name in fields.items() if field in player.tells]
+    return Comparison("restarted", [Compared(name, _words(mine[name]), _words(theirs[name])) for name in names], ())
 
 
 def _timer(before: Node, moment: Moment, cause: object, sent: Sequence[Message]) -> list[Compared]:

@@ -59,6 +59,9 @@ class Transcript:
         """Log an answer that has taken effect."""
         self._servers = self._servers or [server.node.name for server in world.members()]
         self.look(world)
+        if moment.starts and before.name in self._started:
+            # No other answer may have come between the crash and the restart.
+            self._stop(before.name, world)
         said = json.loads(moment.text)
         line: dict[str, Any] = {"node": before.name, "time": world.time_us / 1_000_000}
         if moment.starts and (before.name in self._started or before.name not in self._servers):
@@ -92,10 +95,8 @@ class Transcript:
         """Log newly stopped servers and changes to the cut links."""
         when = world.time_us / 1_000_000
         for machine in world.members():
-            name = machine.node.name
-            if not machine.up and name not in self._stopped and name in self._started:
-                self._stopped.add(name)
-                self._lines.append({"node": name, "time": when, "stop": True})
+            if not machine.up and machine.node.name in self._started:
+                self._stop(machine.node.name, world)
         cut = _cut_links(world)
         while changed := {name: there for name in cut if (there := cut[name] ^ self._cut.get(name, set()))}:
             # Log an isolated or reconnected server in one line, rather than one per link.
@@ -104,6 +105,11 @@ class Transcript:
             self._cut[name] = cut[name]
             for other in changed[name]:
                 self._cut[other] = self._cut.get(other, set()) ^ {name}
+
+    def _stop(self, name: str, world: World) -> None:
+        if name not in self._stopped:
+            self._stopped.add(name)
+            self._lines.append({"node": name, "time": world.time_us / 1_000_000, "stop": True})
 
     def _logged_message(self, message: Carrier, end: str) -> dict[str, Any]:
         """Return a message's log fields, or an empty dict if the message is opaque."""

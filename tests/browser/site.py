@@ -14,7 +14,7 @@ from tools.environment import ROOT, is_offline
 
 CACHE = ROOT / ".cache" / "site"
 READY = "html[data-python=ready]"
-START_MS = 180_000
+START_MS = 120_000
 """Python takes about five seconds to start on an idle machine."""
 
 
@@ -65,7 +65,7 @@ class PageSocket:
         self._socket = page.evaluate_handle(
             """(room) => {
               const socket = new WebSocket(`ws://site${orbitalRaftSite.url(`/ws/rooms/${room}?key=control`)}`);
-              const texts = new ReadableStream({ start(queue) { socket.onmessage = ({ data }) => queue.enqueue(data); } });
+              const texts = new ReadableStream({ start: (to) => socket.onmessage = ({ data }) => to.enqueue(data) });
               return Object.assign(socket, { reader: texts.getReader() });
             }""",
             room_of(page),

@@ -92,7 +92,7 @@ def test_every_link_is_relative_and_leads_to_a_file(built_site):
 
 
 @pytest.mark.parametrize("lesson", LESSONS, ids=lambda lesson: lesson.id)
-def test_a_scenario_is_completed_with_the_native_digest(page, host, lesson, tmp_path, capsys):
+def test_a_scenario_is_completed_with_the_native_digest(page, host, lesson, tmp_path):
     course = course_of(lesson.scenarios[0], right)
     with closing(SiteWalk(page, host.url, lesson.id, course)) as walk:
         walk.take()
@@ -104,8 +104,9 @@ def test_a_scenario_is_completed_with_the_native_digest(page, host, lesson, tmp_
     native = json.loads(write_trace(course.trial.session, course.trial.branch, Header()).splitlines()[-1])
     assert (end["position"], end["digest"]) == (native["position"], native["digest"])
     assert main(["verify", str(trace)]) == 0
-    assert main(["grade", str(trace)]) == 0
-    assert "unsigned" in capsys.readouterr().out
+    assert main(["grade", "--format", "json", "--out", str(tmp_path / "grades.json"), str(trace)]) == 0
+    graded = json.loads((tmp_path / "grades.json").read_bytes())["students"][0]["scenarios"][0]
+    assert (graded["trace"]["status"], graded["score"]) == ("verified", graded["possible"])
 
 
 def test_every_type_of_problem_equals_the_servers(page, host, server):

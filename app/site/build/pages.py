@@ -43,6 +43,8 @@ ROOT: Final = "@root@"
 POLICY: Final = CONTENT_SECURITY_POLICY.replace(f"; {NO_FRAMES}", "")
 """The pages' Content Security Policy. A `meta` element cannot restrict framing."""
 _LINK: Final = re.compile(rf'{BASE}([^"?#]*)')
+_NEIGHBOUR: Final = re.compile(r'(?<=href=")[\w-]+(?=["#])')
+"""A link from one page of the handbook to another."""
 _STATIC: Final = re.compile(r'/static/v-\w+/((?:scripts|sheets)/[^"]+)"')
 
 
@@ -92,7 +94,7 @@ async def record_opening(app: FastAPI, name: str) -> list[str]:
             frames.append(text)
 
     connection.send('{"type": "sync", "request": 1}')
-    await connection.run(app, f"/ws/rooms/recorded.{name}?key=control", name.partition(".")[0], receive)
+    await connection.run(app, f"/ws/rooms/recorded_{name}?key=control", name.partition("_")[0], receive)
     return frames
 
 
@@ -147,6 +149,7 @@ def _link_relatively(page: str, path: str, folder: str) -> str:
             return root + found[1][1:]
         return root + (folder + (found[1] if found[1] in ("", "/") else file_of(found[1])))[1:]
 
+    page = _NEIGHBOUR.sub(lambda found: file_of(found[0]), page)
     # CodeMirror adds its own style sheet.
     policy = (
         POLICY.replace("style-src 'self'", "style-src 'self' 'unsafe-inline'") if "<code-editor" in page else POLICY

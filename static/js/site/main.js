@@ -74,10 +74,10 @@ function preferredLanguage() {
 async function openRecorded({ lesson, scenario, ...others }) {
   if (Object.keys(others).length > 0 || Boolean(lesson) !== Boolean(scenario)) return null;
   const seed = 1 + Math.floor(Math.random() * config.sandboxes);
-  const name = `${html.lang}.${lesson ? `${lesson}.${scenario}` : `sandbox.${seed}`}`;
+  const name = [html.lang, lesson ?? "sandbox", scenario ?? seed].join("_");
   const response = await fetchFile(`${root}openings/${encodeURIComponent(name)}.json`);
   if (!response.ok) return null;
-  const room = `${randomId()}.${name}`;
+  const room = `${randomId()}_${name}`;
   openings.set(`/ws/rooms/${room}`, await response.json());
   return Response.json({ room, control: "control", watch: "watch" }, { status: 201 });
 }

@@ -1,0 +1,63 @@
+"""The site's lock files and workflow, and what its command and a server refuse. tests/browser builds the site."""
+
+import json
+import subprocess
+
+import pytest
+
+from app.cli import main
+from app.common.site import MANIFEST
+from app.site.build import folder, packages
+from tests.servers import not_installed
+from tools.conda import find_actionlint
+from tools.environment import ROOT
+from tools.lock import site_locks
+
+
+def test_the_lock_files_are_current_and_pin_every_download():
+    for file, text in site_locks().items():
+        assert (ROOT / file).read_text(encoding="utf-8") == text, "run `make lock`"
+    text = (packages.BROWSER / "deno.lock").read_text(encoding="utf-8")
+    assert "://" not in text
+    assert all(package["integrity"].startswith("sha512-") for package in json.loads(text)["npm"].values())
+
+
+@pytest.mark.slow
+def test_the_workflow_passes_actionlint():
+    program = find_actionlint() or pytest.skip(not_installed("actionlint"))
+    linted = subprocess.run([program, ROOT / "docs/operating/pages.yml"], capture_output=True, text=True, check=False)
+    assert (linted.returncode, linted.stdout) == (0, "")
+
+
+def test_a_folder_with_other_files_is_refused(tmp_path, capsys):
+    (tmp_path / "thesis.tex").write_text("mine")
+    assert main(["site", str(tmp_path)]) == 2
+    assert "neither empty nor a site" in capsys.readouterr().err
+    assert [path.name for path in tmp_path.iterdir()] == ["thesis.tex"]
+
+
+@pytest.mark.slow
+def test_a_failed_download_is_reported_and_not_cached(tmp_path, capsys, monkeypatch):
+    monkeypatch.setattr(packages, "_find_pip", lambda: ["sh", "-c", "echo hashes do not match >&2; exit 1"])
+    assert main(["site", str(tmp_path / "out"), "--cache", str(tmp_path / "cache")]) == 2
+    assert "pip failed:\nhashes do not match" in capsys.readouterr().err
+    assert [path.name for path in tmp_path.rglob("*")] == ["cache"]
+
+
+def test_a_new_build_replaces_only_its_own_files(tmp_path, monkeypatch):
+    async def render(python):
+        return {"index.html": python.encode()}
+
+    monkeypatch.setattr(folder, "render_site", render)
+    monkeypatch.setattr(folder, "build_runtime", lambda lab, _: lab)
+    for version in (b"1", b"2"):
+        monkeypatch.setattr(folder, "collect_lab", lambda _, version=version: {"lab": version})
+        assert main(["site", str(tmp_path)]) == 0
+        (tmp_path / "CNAME").touch()
+    assert [path.read_bytes() for path in tmp_path.glob("python/*/lab")] == [b"2"]
+    assert {path.name for path in tmp_path.iterdir()} == {".nojekyll", "CNAME", "index.html", MANIFEST, "python"}
+
+
+def test_a_server_refuses_a_folder_without_a_site(tmp_path, capsys):
+    assert main(["serve", "--port", "0", "--no-open", "--data-dir", str(tmp_path), "--site-dir", str(tmp_path)]) == 2
+    assert "has no site" in capsys.readouterr().err

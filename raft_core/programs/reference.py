@@ -201,7 +201,7 @@ def _compare_restart(player: Player, before: Node, after: Node) -> Comparison | 
     """Compare the persistent state after a restart with that before the crash. Return None if there was none."""
     if before.current_term == 0:
         return None
-    mine, theirs = _state(after, None, ()), _state(before, None, ())
+    mine, theirs = ({**_state(node, None, ()), "last entry": _last_entry(node)} for node in (after, before))
     fields = {"term": "currentTerm", "vote": "votedFor", "log": "last entry"}
     names = [name for field, name in fields.items() if field in player.tells]
     return Comparison("restarted", [Compared(name, _words(mine[name]), _words(theirs[name])) for name in names], ())
@@ -307,10 +307,14 @@ def _state(node: Node, cause: object, sent: Sequence[Message]) -> State:
         state["votedFor"] = SERVER_NAMES[node.voted_for]
     state["role"] = ROLE_NAMES[node.role.kind]
     if isinstance(cause, AppendEntries):
-        state["last entry"] = f"{node.log.last_index} of term {node.log.last_term}"
+        state["last entry"] = _last_entry(node)
     if isinstance(cause, AppendEntries) or (isinstance(cause, AppendEntriesReply) and leads):
         state["commitIndex"] = node.commit_index
     return state
+
+
+def _last_entry(node: Node) -> str:
+    return f"{node.log.last_index} of term {node.log.last_term}"
 
 
 def _words(value: object) -> str:

@@ -134,8 +134,9 @@ def test_a_forgotten_vote_is_shown_in_the_lab_beside_figure_2(editor):
     expect(editor.failure.locator(".own-says")).to_contain_text("vote")
     expect(editor.lab.locator(".node")).to_have_count(3)
     expect(editor.lab.locator("#inspector")).to_contain_text("S3 restarted")
-    expect(editor.lab.locator(".played thead")).to_contain_text("Figure 2")
-    expect(editor.lab.locator(".played .differs > *")).to_have_text(["votedFor", "nobody", "S1"])
+    expect(editor.lab.locator(".played thead")).to_contain_text("The paper")
+    expect(editor.failure.locator("dl")).to_contain_text("Figure 2")
+    expect(editor.lab.locator(".played .differs > *")).to_have_text(["votedFor", "none", "S1"])
     editor.write(STARTER)
     expect(editor.status).to_contain_text("the code has changed")
 

@@ -98,4 +98,4 @@ def test_a_restart_that_loses_the_vote_is_compared_with_the_state_before_the_cra
     (report,) = StageRunner(plan).stages()
     *_, crash, restart = map(json.loads, report.checks[0].log.splitlines())
     assert (crash["stop"], restart["start"]) == (True, True)
-    assert {"what": "votedFor", "yours": "nobody", "reference": "S1"} in restart["note"]["compared"]
+    assert {"what": "votedFor", "yours": "none", "reference": "S1"} in restart["note"]["compared"]

@@ -9,8 +9,26 @@ import { openStreams } from "./saved_streams.js";
 /** `TICK_S` of app/checking/own_raft/in_process.py. */
 const TICK_MS = 250;
 const SIGALRM = 14;
+/** The signature of the header before each file of a ZIP archive. */
+const FILE_HEADER = 0x04034b50;
 
 /** @typedef {(options: object) => Promise<any>} LoadPyodide */
+
+/**
+ * Write the files of an uncompressed ZIP archive into a folder. Pyodide's `unpackArchive` would take almost a second longer.
+ * @param {ArrayBuffer} archive @param {any} fileSystem @param {string} folder
+ */
+function unpack(archive, fileSystem, folder) {
+  const view = new DataView(archive);
+  for (let at = 0; view.getUint32(at, true) === FILE_HEADER;) {
+    const [size, nameLength] = [view.getUint32(at + 22, true), view.getUint16(at + 26, true)];
+    const path = `${folder}/${new TextDecoder().decode(new Uint8Array(archive, at + 30, nameLength))}`;
+    const start = at + 30 + nameLength + view.getUint16(at + 28, true);
+    fileSystem.mkdirTree(path.slice(0, path.lastIndexOf("/")));
+    fileSystem.writeFile(path, new Uint8Array(archive, start, size), { canOwn: true });
+    at = start + size;
+  }
+}
 
 /** @param {LoadPyodide} loadPyodide @param {Files} files */
 async function startPython(loadPyodide, files) {
@@ -18,7 +36,7 @@ async function startPython(loadPyodide, files) {
   const headers = { "content-type": "application/wasm" };
   globalThis.fetch = (url) => Promise.resolve(new Response(files[String(url).split("/").pop() ?? ""], { headers }));
   const pyodide = await loadPyodide({ indexURL: "file:///" });
-  pyodide.unpackArchive(files["lab.zip"], "zip", { extractDir: "/lab" });
+  unpack(files["lab.zip"], pyodide.FS, "/lab");
   files = {};
   // Imports create no garbage, so collecting it would only cost time. The Python side enables it again.
   pyodide.runPython("import gc, sys; gc.disable(); sys.path.insert(0, '/lab')");

@@ -24,6 +24,9 @@ function uploadReport({ assignment }, path) {
         t("Test your program on your own computer, and upload the report. Your instructor sees the score as self-reported."),
       ),
       el("code", { class: "course-command" }, words.uploadCommand),
+      ..."ownRaft" in document.documentElement.dataset
+        ? [el("a", { href: at("/own-raft"), target: "_blank" }, t("Or write and test it in your browser"))]
+        : [],
       field(t("Report file"), file),
     ],
     submit: t("Upload report"),

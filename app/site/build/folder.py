@@ -34,9 +34,8 @@ def build_site(out: Path, cache: Path, tell: Callable[[str], None]) -> None:
     python = f"python/v-{version}"
     tell("rendering the pages, and compiling Python for the browser")
     with ThreadPoolExecutor(1) as thread:
-        runtime = thread.submit(build_runtime, lab, packages)
-        files = asyncio.run(render_site(python))
-        files |= {f"{python}/{name}": content for name, content in runtime.result().items()}
+        pages = thread.submit(asyncio.run, render_site(python))
+        files = {f"{python}/{name}": content for name, content in build_runtime(lab, packages).items()} | pages.result()
     # Without this file, GitHub Pages would treat the folder as a blog's source.
     files[".nojekyll"] = b""
     entries = sorted({path.partition("/")[0] for path in files})

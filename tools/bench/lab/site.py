@@ -47,10 +47,9 @@ def measure_site(bench: Bench) -> list[Row]:
 
 
 def _visit_scenario(bench: Bench, host: StaticHost) -> dict[str, float]:
-    found = {}
     with bench.page() as lab:
         lab.open(f"{bench.url}/lab{SCENARIO}")
-        found |= {"served paint": lab.page.evaluate(FIRST_PAINT), "served shown": lab.page.evaluate("bench.shown_ms")}
+        found = {"served paint": lab.page.evaluate(FIRST_PAINT), "served shown": lab.page.evaluate("bench.shown_ms")}
     with bench.page() as lab:
         host.sent.clear()
         lab.open(f"{host.url}/lab.html{SCENARIO}")

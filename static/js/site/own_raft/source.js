@@ -33,7 +33,7 @@ export function markLineOf(says) {
   const line = /\(my_raft\.py, line (\d+)/.exec(says)?.[1];
   if (!line) return;
   showFile("source");
-  editor.markLine(Number(line), says.split(" The input was")[0]);
+  editor.markLine(Number(line), says);
 }
 
 function save() {

@@ -3,6 +3,8 @@
 const NAMES = ["pyodide.asm.wasm", "python_stdlib.zip", "lab.zip"];
 /** The size that is assumed for a file while the host has not given it. */
 const TYPICAL_BYTES = 4_000_000;
+/** The percentage of the progress bar at which the download is complete, and Python starts. */
+export const DOWNLOADED = 70;
 
 /** @typedef {Record<string, ArrayBuffer>} Files the uncompressed content by name */
 
@@ -17,7 +19,10 @@ export async function downloadPython(folder, onProgress) {
   /** @param {Uint8Array<ArrayBuffer>} chunk @param {TransformStreamDefaultController} output */
   function count(chunk, output) {
     received += chunk.length;
-    const percent = Math.min(99, Math.floor(100 * received / sizes.reduce((sum, size) => sum + size)));
+    const percent = Math.min(
+      DOWNLOADED - 1,
+      Math.floor(DOWNLOADED * received / sizes.reduce((sum, size) => sum + size)),
+    );
     if (percent > reported) onProgress(reported = percent);
     output.enqueue(chunk);
   }
@@ -30,6 +35,6 @@ export async function downloadPython(folder, onProgress) {
     return [name, await new Response(counted.pipeThrough(new DecompressionStream("gzip"))).arrayBuffer()];
   });
   const downloaded = Object.fromEntries(await Promise.all(files));
-  onProgress(100);
+  onProgress(DOWNLOADED);
   return downloaded;
 }

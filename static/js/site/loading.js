@@ -4,6 +4,7 @@
 
 import { el, setAttribute, setHidden, setText } from "../page/elements.js";
 import { t } from "../words/translate.js";
+import { DOWNLOADED } from "./download.js";
 
 /** @param {Python["status"]} status */
 function describe(status) {
@@ -11,7 +12,9 @@ function describe(status) {
     return t("The simulator could not be started. Check your connection, and reload the page.");
   }
   if (status.type === "unsaved") return t("This browser does not let the lab save, so a reload may lose your run.");
-  return "percent" in status && status.percent < 100 ? t("Downloading the simulator…") : t("Starting the simulator…");
+  return "percent" in status && status.percent < DOWNLOADED
+    ? t("Downloading the simulator…")
+    : t("Starting the simulator…");
 }
 
 /** Show a worker's status while the page needs the worker. @param {Python} python */
@@ -27,7 +30,7 @@ export function showLoading(python) {
     setHidden(notice, !python.isNeeded || status.type === "ready");
     setText(says, describe(status));
     setHidden(bar, status.type !== "loading");
-    setAttribute(bar, "value", status.type === "loading" && status.percent < 100 ? String(status.percent) : null);
+    if (status.type === "loading") setAttribute(bar, "value", String(status.percent));
     if (status.type === "failed") notice.title = status.says;
   };
   python.onChange();

@@ -9,6 +9,8 @@ import { openStreams } from "./saved_streams.js";
 /** `TICK_S` of app/checking/own_raft/in_process.py. */
 const TICK_MS = 250;
 const SIGALRM = 14;
+/** The percentage of the progress bar at which only the imports remain. */
+const INTERPRETER_RUNS = 85;
 /** The signature of the header before each file of a ZIP archive. */
 const FILE_HEADER = 0x04034b50;
 
@@ -86,6 +88,7 @@ export function serve(loadPyodide) {
       loadPyodide,
       files ?? await downloadPython(new URL(".", location.href).href, onProgress),
     );
+    onProgress(INTERPRETER_RUNS);
     let worker;
     if (files) {
       const heartbeat = () => broadcast({ type: "heartbeat" });

@@ -3,7 +3,7 @@
 /** @import { Files } from "../download.js" */
 
 import { el } from "../../page/elements.js";
-import { downloadPython } from "../download.js";
+import { DOWNLOADED, downloadPython } from "../download.js";
 import { Python } from "../python.js";
 
 /** The silence after which the worker counts as stuck. It sends a heartbeat at least every second. */
@@ -37,8 +37,8 @@ export class Sandbox extends Python {
     addEventListener("message", ({ source, data }) => {
       if (source !== frame.contentWindow) return;
       this.#silent_s = 0;
-      // The files are here already, so the worker is starting.
-      this.receive(data.type === "loading" ? { ...data, percent: 100 } : data);
+      // The files are here already, so the worker does not begin at 0.
+      this.receive(data.type === "loading" ? { ...data, percent: Math.max(data.percent, DOWNLOADED) } : data);
     }, { signal: this.#abort.signal });
     // Count seconds instead of reading a clock, which also runs while the computer sleeps.
     this.#timer = setInterval(() => this.isReady && ++this.#silent_s >= SILENCE_S && onStuck(), 1000);

@@ -17,7 +17,9 @@ from playwright.sync_api import Browser, Page, sync_playwright
 from raft_core.practice import MISCONCEPTIONS, ProblemKey, pose
 from raft_core.practice.fields import as_names
 from tools import animation, browser
+from tools.bench.lab.site import build_in_checkout, fail_with_wrong_rule
 from tools.bench.server import server
+from tools.bench.static_host import static_host
 from tools.environment import ROOT
 
 FOLDER: Final = ROOT / "docs"
@@ -131,6 +133,18 @@ def practice(site: Site, path: Path) -> None:
     page.get_by_role("button", name="Check").click()
     page.locator(".verdict-feedback").wait_for()
     page.locator(".problem").screenshot(path=path)
+
+
+def own_raft(site: Site, path: Path) -> None:
+    """Show the static site's editor with a failure."""
+    with static_host(build_in_checkout()) as host:
+        page = site.new_user(width=1440, height=900)
+        page.goto(f"{host.url}/own-raft.html")
+        page.locator("#test:enabled").wait_for()
+        fail_with_wrong_rule(page)
+        page.frame_locator(".own-cluster").locator(".played").wait_for()
+        page.wait_for_timeout(ANIMATION_MS)
+        page.screenshot(path=path)
 
 
 def dashboard(site: Site, path: Path) -> None:
@@ -291,6 +305,7 @@ SCREENSHOTS: Final[Mapping[str, Callable[[Site, Path], None]]] = {
     "repair": repair,
     "space-time": space_time,
     "practice": practice,
+    "own-raft": own_raft,
     "dashboard": dashboard,
     "homework": homework,
     "course": course,

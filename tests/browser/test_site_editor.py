@@ -124,8 +124,9 @@ def test_a_complete_solution_passes_every_stage_and_its_report_is_graded(editor,
     expect(editor.page.locator("[data-state=passed]")).to_have_count(len(STAGES))
     report = editor.download("Download the report", tmp_path)
     assert [stage["state"] for stage in json.loads(report.read_text())["stages"]] == ["passed"] * len(STAGES)
-    assert main(["grade", "--tests", str(report)]) == 0
-    assert "report" in capsys.readouterr().out
+    assert main(["grade", "--tests", "--format", "json", str(report)]) == 0
+    (student,) = json.loads(capsys.readouterr().out)["students"]
+    assert student["score"] == student["possible"] > 0
 
 
 def test_a_forgotten_vote_is_shown_in_the_lab_beside_figure_2(editor):

@@ -21,7 +21,7 @@ from app.learning.lessons import Library
 from app.site import worker
 from app.site.own_raft_worker import OwnRaftWorker
 
-LAB: Final = Path("/lab")
+LAB: Final = Path("/orbital")
 OUT: Final = Path("/out")
 UNCHECKED: Final = (1).to_bytes(4, "little") + bytes(8)
 """The rest of a header for bytecode that is never compared with a source (PEP 552)."""

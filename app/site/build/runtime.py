@@ -35,7 +35,7 @@ It contains Python, under the Python Software Foundation License. The other lice
 
 
 def collect_lab(packages: Packages) -> dict[str, bytes]:
-    """Return the files of the workers' folder `/lab`, by path."""
+    """Return the files of the workers' folder `/orbital`, by path."""
     files = dict(_own_files())
     for wheel in packages.wheels():
         with ZipFile(wheel) as archive:

@@ -3,6 +3,7 @@
 /** @import { Site } from "../page/base.js" */
 /** @import { Python } from "./python.js" */
 
+import { at } from "../page/base.js";
 import { showLoading } from "./loading.js";
 import { connectToLab, randomId } from "./python.js";
 import { WorkerSocket } from "./worker_socket.js";
@@ -78,7 +79,7 @@ async function openRecorded({ lesson, scenario, ...others }) {
   const response = await fetchFile(`${root}openings/${encodeURIComponent(name)}.json`);
   if (!response.ok) return null;
   const room = `${randomId()}_${name}`;
-  openings.set(`/ws/rooms/${room}`, await response.json());
+  openings.set(at(`/ws/rooms/${room}`), await response.json());
   return Response.json({ room, control: "control", watch: "watch" }, { status: 201 });
 }
 
@@ -89,7 +90,7 @@ globalThis.fetch = async (input, options = {}) => {
   if (!pathname.startsWith(`${base}/api/`)) return await fetchFile(String(input), options);
   if (SAVED.test(path)) return await fetchFile(`${pathname}.json`);
   const body = String(options.body ?? "");
-  const recorded = path === "/api/rooms" && await openRecorded(JSON.parse(body));
+  const recorded = pathname === at("/api/rooms") && await openRecorded(JSON.parse(body));
   return recorded || await site.connect().request(path + search, options.method, body);
 };
 
@@ -97,10 +98,9 @@ globalThis.WebSocket = /** @type {any} */ (class extends WorkerSocket {
   /** @param {string} url */
   constructor(url) {
     const { pathname, searchParams } = new URL(url);
-    const path = pathname.slice(base.length);
     searchParams.delete("heartbeat");
-    super(site.connect(), `${path}?${searchParams}`, openings.get(path) ?? []);
-    openings.delete(path);
+    super(site.connect(), `${pathname.slice(base.length)}?${searchParams}`, openings.get(pathname) ?? []);
+    openings.delete(pathname);
   }
 });
 

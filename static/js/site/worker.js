@@ -38,10 +38,10 @@ async function startPython(loadPyodide, files) {
   const headers = { "content-type": "application/wasm" };
   globalThis.fetch = (url) => Promise.resolve(new Response(files[String(url).split("/").pop() ?? ""], { headers }));
   const pyodide = await loadPyodide({ indexURL: "file:///" });
-  unpack(files["lab.zip"], pyodide.FS, "/lab");
+  unpack(files["lab.zip"], pyodide.FS, "/orbital");
   files = {};
   // Imports create no garbage, so collecting it would only cost time. The Python side enables it again.
-  pyodide.runPython("import gc, sys; gc.disable(); sys.path.insert(0, '/lab')");
+  pyodide.runPython("import gc, sys; gc.disable(); sys.path.insert(0, '/orbital')");
   return pyodide;
 }
 

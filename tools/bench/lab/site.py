@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from pathlib import Path
 from statistics import median
 from time import monotonic
 from typing import Final
@@ -24,9 +25,8 @@ WRONG_RULE: Final = ('disk.get("vote")', "None")
 
 def measure_site(bench: Bench) -> list[Row]:
     """Build the site, and measure first visits to a scenario and to the editor."""
-    build_site(folder := ROOT / "build" / "site", ROOT / ".cache" / "site", tell)
     taken: dict[str, list[float]] = defaultdict(list)
-    with static_host(folder) as host:
+    with static_host(build_in_checkout()) as host:
         for _ in range(VISITS):
             for name, value in (_visit_scenario(bench, host) | _visit_editor(bench, host)).items():
                 taken[name].append(value)
@@ -46,6 +46,21 @@ def measure_site(bench: Bench) -> list[Row]:
     ]
 
 
+def build_in_checkout() -> Path:
+    """Build the site, and return its folder."""
+    build_site(folder := ROOT / "build" / "site", ROOT / ".cache" / "site", tell)
+    return folder
+
+
+def fail_with_wrong_rule(page: Page) -> None:
+    """Test a Raft with a wrong rule on the editor's page, and wait for the first failure."""
+    complete = (ROOT / "tests" / "own_raft" / "programs" / "raft.py").read_text(encoding="utf-8")
+    source = complete.partition("def react")[0].replace(*WRONG_RULE) + "from protocol import play\nplay(Server)\n"
+    page.locator("#source").evaluate("(editor, source) => editor.value = source", source)
+    page.locator("#test").click()
+    page.locator(".own-failure").wait_for()
+
+
 def _visit_scenario(bench: Bench, host: StaticHost) -> dict[str, float]:
     with bench.page() as lab:
         lab.open(f"{bench.url}/lab{SCENARIO}")
@@ -60,17 +75,13 @@ def _visit_scenario(bench: Bench, host: StaticHost) -> dict[str, float]:
 
 
 def _visit_editor(bench: Bench, host: StaticHost) -> dict[str, float]:
-    complete = (ROOT / "tests" / "own_raft" / "programs" / "raft.py").read_text(encoding="utf-8")
-    source = complete.partition("def react")[0].replace(*WRONG_RULE) + "from protocol import play\nplay(Server)\n"
     with bench.page() as lab:
         host.sent.clear()
         page = lab.page
         page.goto(f"{host.url}/own-raft.html")
         found = {"editor": _wait_for_python(page), "editor transfer": sum(host.sent) / 1e6}
-        page.locator("#source").evaluate("(editor, source) => editor.value = source", source)
         began = monotonic()
-        page.locator("#test").click()
-        page.locator(".own-failure").wait_for()
+        fail_with_wrong_rule(page)
         return found | {"failure": monotonic() - began}
 
 

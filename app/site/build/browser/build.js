@@ -21,11 +21,11 @@ await stop();
 
 // Without the columns of each instruction, the bytecode is a megabyte smaller.
 const pyodide = await loadPyodide({ env: { PYTHONNODEBUGRANGES: "1" } });
-pyodide.mountNodeFS("/lab", lab);
+pyodide.mountNodeFS("/orbital", lab);
 pyodide.mountNodeFS("/out", out);
 await pyodide.runPythonAsync(`
 import sys
-sys.path.insert(0, "/lab")
+sys.path.insert(0, "/orbital")
 from app.site.build.bytecode import main
 await main()
 `);

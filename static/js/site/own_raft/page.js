@@ -1,5 +1,6 @@
 // Entry point of the page on which students write, test and play their own Raft. Code runs only after a press.
 
+import { at } from "../../page/base.js";
 import { setHidden, setText } from "../../page/elements.js";
 import { t } from "../../words/translate.js";
 import { showLoading } from "../loading.js";
@@ -89,7 +90,7 @@ function test() {
 async function play() {
   begin("playing", t("Your code runs these servers. Click one to crash it, or drag it away."));
   const body = JSON.stringify({ source: tested });
-  const response = await sandbox.request("/api/own-raft/rooms", "POST", body).catch(() => null);
+  const response = await fetch(at("/api/own-raft/rooms"), { method: "POST", body }).catch(() => null);
   const seat = response?.ok ? await response.json() : null;
   if (activity !== "playing") return;
   if (!seat) return stop(t("The cluster could not be started."));

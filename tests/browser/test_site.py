@@ -52,7 +52,7 @@ def page(running, watch):
 
 
 def open_problems_as_files(page):
-    """Let the drivers of problems use the server's URLs."""
+    """Redirect the server's URLs of problems, which their drivers use, to the site's files."""
     page.route(
         re.compile(r"raft/practice/[\w-]+\?"),
         lambda route: route.fulfill(status=302, headers={"location": route.request.url.replace("?", ".html?")}),

@@ -76,7 +76,7 @@ def editor(shared):
     assert (watch.errors, watch.strangers) == ([], [])
 
 
-def test_the_starter_fails_with_the_first_instruction_and_goes_on_in_a_terminal(browser, watch, host, tmp_path):
+def test_the_starter_fails_with_the_first_instruction_and_runs_in_a_terminal(browser, watch, host, tmp_path):
     with open_context(browser, watch) as context:
         editor = Editor(page := context.new_page(), f"{host.url}/own-raft.html")
         assert editor.code == STARTER

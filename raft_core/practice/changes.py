@@ -109,7 +109,7 @@ class ChangeTexts(Texts):
     )
     misses_snapshot = Text(
         "A leader sends its snapshot only if nextIndex is below the snapshot's last index. If they are equal, "
-        "it keeps probing with AppendEntries."
+        "it sends only heartbeats, and no reply changes nextIndex."
     )
     misses_snapshot_why = Text(
         "The follower needs exactly the last entry that was discarded, so it never catches up. If the leader "

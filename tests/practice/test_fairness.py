@@ -8,6 +8,7 @@ from raft_core.practice import TYPES, ProblemKey, for_challenge, pose, topics, w
 from raft_core.practice.catalogue import PREVIOUS_VERSION
 from raft_core.practice.changes import CHANGES
 from raft_core.practice.problems.what_breaks import WhatBreaks
+from raft_core.practice.recorder import Recorder
 
 
 def first(name, level, is_wanted):
@@ -70,6 +71,24 @@ def test_the_classic_exam_questions_are_asked_and_link_to_their_rule(words, effe
     verdict = problem.judge({"answer": effect})
     assert (verdict.correct, verdict.topic) == (True, topic)
     assert words not in problem.hints().first_step
+
+
+def test_being_stuck_counts_only_on_a_network_that_has_recovered():
+    # Endless loss or delay stops unchanged Raft too, which would make "progress" true of every harmless change.
+    [field] = WhatBreaks(CHANGES[0]).fields
+    [progress] = (each for each in field.options if each.value == "progress")
+    assert "network is back to normal" in progress.label
+
+
+def test_the_missed_snapshot_says_that_next_index_stays():
+    # If a rejection lowered nextIndex, as in Figure 2, the leader would send its snapshot one round trip later.
+    [change] = (each for each in CHANGES if "sends its snapshot only if" in each.says)
+    assert "only heartbeats, and no reply changes nextIndex" in change.says
+    run = Recorder(change.script)
+    run.do("set network=auto timers=auto", "run 20s")
+    leader = run.node(1)
+    assert leader.role.progress[2].next_index == leader.log.base_index
+    assert run.holds("S2.last_index = 0")
 
 
 def test_a_challenge_does_not_reveal_the_cause_of_an_incident():

@@ -28,7 +28,9 @@ class WhatBreaksTexts(Texts):
     change = Text("The change")
     label = Text("What does it break?")
     safety = Text("Safety: two leaders in one term, or a committed entry that is lost or differs")
-    progress = Text("Only progress: it can be stuck for ever, although a majority runs and is connected")
+    progress = Text(
+        "Only progress: it can stay stuck for ever, even once a majority runs and its network is back to normal"
+    )
     nothing = Text("Nothing: at worst, it is slower")
     breaks_safety = Text("This change breaks safety. One run is enough to prove that, such as this one:")
     breaks_progress = Text("This change breaks only progress.")

@@ -6,6 +6,8 @@ import asyncio
 import shutil
 from base64 import b64decode
 from dataclasses import replace
+from io import BytesIO
+from zipfile import ZipFile
 
 import pytest
 
@@ -150,6 +152,35 @@ def test_presenters_failing_design_costs_students_nothing(serve):
     asked = teach(owner, student(owner, "Ada"), choose=lambda _: None)
     assert [each.kind for each in asked] == ["predict", "design", "predict"]
     assert totals(owner) == {"Ada": (2, 2)}
+
+
+@pytest.mark.slow
+def test_vote_after_a_design_counts_if_the_student_missed_the_design_or_the_presenter_retries_it(serve):
+    owner = presenter(serve(), "raft-in-practice", "dials-no-rest")
+    ada, ben = student(owner, "Ada").enter(), student(owner, "Ben").enter()
+    room = owner.served.room(owner.course["seat"]["room"])
+    steps = [step.question for step in room.guide.scenario.steps]
+    design = next(at for at, question in enumerate(steps) if question and question.kind == "design")
+
+    class Presenter(Learner):
+        async def answer(self, question, choice):
+            for line in [ada] if question == steps[design].id else [ada, ben]:
+                await asyncio.to_thread(vote, line, choice, question)
+            await super().answer(question, choice)
+
+    async def present():
+        lead = Presenter(room)
+        for step in range(len(steps)):
+            await lead.follow(step)
+        return lead
+
+    lead = owner.served.run(present())
+    assert totals(owner) == {"Ada": (2, 2), "Ben": (2, 2)}
+    owner.served.run(lead.restart(design))
+    assert totals(owner) == {"Ada": (2, 2), "Ben": (2, 2)}
+    report = b64decode(owner.ask("POST", f"{owner.path}/grades", {"form": "reports"})["content"])
+    with ZipFile(BytesIO(report)) as reports:
+        assert not [name for name in reports.namelist() if b"The trace claims" in reports.read(name)]
 
 
 MEMBERSHIP = ("raft-in-practice", "one-server-at-a-time")

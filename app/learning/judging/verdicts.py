@@ -215,7 +215,8 @@ def _of_designs(trace: Trace, replay: LessonReplay) -> Iterator[str]:
     ends = [answer.position for answer in designs[1:]] + [trace.end["position"]]
     for answer, end in zip(designs, ends, strict=False):
         question, asked = answer.question, replay.progress.asked(answer.question.id)
-        if not isinstance(question, Design) or asked is None:
+        # The presenter's part of a run has the presenter's design, whatever the student voted for.
+        if not isinstance(question, Design) or asked is None or asked.position < (trace.header.given_until or 0):
             continue
         lines = [record for record in trace.records if record.who == WHO]
         done = [record.directive for record in lines if asked.position < record.position <= end]

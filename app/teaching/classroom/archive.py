@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import csv
-from collections.abc import AsyncIterator, Container, Iterator
+from collections.abc import AsyncIterator, Container, Iterator, Sequence
 from dataclasses import dataclass, replace
 from io import StringIO
 from time import gmtime, time
@@ -140,15 +140,24 @@ def _followed(job: Job, room: Room, guide: Guide) -> list[Entry]:
     entries = []
     for branch, answers in ballots.items():
         declined = tuple(replace(each, who=PRESENTER) for each in guide.declined(branch))
-        entries.append(Entry(branch, Extras(tuple(answers), declined=declined), branch.last_position))
+        extras = Extras((*_skips(guide, branch, answers), *answers), declined=declined)
+        entries.append(Entry(branch, extras, branch.last_position))
     return entries
+
+
+def _skips(guide: Guide, branch: Branch, ballots: Sequence[Answered]) -> Iterator[Answered]:
+    """Yield a skip for each earlier question without a ballot. An open one keeps a replay from asking the next."""
+    remaining = {ballot.question for ballot in ballots}
+    for given in guide.extras(branch).answers:
+        if remaining and given.question not in remaining and guide.progress(branch).asked(given.question):
+            yield Answered(given.question, "", given.position, None, given.given_at)
+        remaining.discard(given.question)
 
 
 def _deciding_branch(room: Room, guide: Guide, question: str) -> Branch:
     """Return the active branch, unless it was forked off before the run decided a question."""
-    decided = next(
-        (guide.question(room.branch, each) for each in guide.asked(room.branch) if each.id == question), None
-    )
+    asked = (guide.question(room.branch, each) for each in guide.asked(room.branch) if each.id == question)
+    decided = next(asked, None)
     if decided is None or decided.decided_on is None or decided.position is None:
         return room.branch
     here, shared = room.branch, room.branch.last_position

@@ -76,6 +76,17 @@ def test_homework_that_cannot_be_collected_does_not_hold_up_the_next(term):
     assert term.column(1)["Ada Lovelace"] == 2
 
 
+def test_moved_homework_that_was_closed_without_a_collection_is_collected_when_it_is_due(term):
+    homework = set_homework(term.admin)
+    work(enter(begin(term.served, homework, "Ada Lovelace"), homework))
+    # This is how 736d5e8 closed homework. It collected the work only at the due date.
+    term.served.run(term.served.context.homework.find(homework["homework"]).log.write("changed", open=False))
+    moved = term.admin.ask("POST", f"{term.path}/moves", {"kind": "homework", "target": homework["homework"]}, 201)
+    assert term.rows()["Ada Lovelace"]["cells"][0]["points"] is None
+    term.change(moved, due=in_days(0))
+    assert term.column()["Ada Lovelace"] == 2
+
+
 def test_a_move_is_complete_after_a_crash(term, serve):
     homework = set_homework(term.admin)
     work(enter(begin(term.served, homework, "Ada Lovelace"), homework))

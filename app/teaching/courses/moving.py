@@ -47,9 +47,7 @@ async def move(
     async with course.lock, session.lock:
         if state.course:
             raise RequestError("already_in_course", CourseErrors.already_in_course(), where="target", status=409)
-        settings = (
-            _lecture_settings(state) if isinstance(state, ClassState) else _homework_settings(state, courses.now())
-        )
+        settings = _lecture_settings(state) if isinstance(state, ClassState) else _homework_settings(state)
         assignment = new_assignment(
             course, kind, state.settings.title, target=target, weights=dict(state.settings.weights), **settings
         )
@@ -65,11 +63,11 @@ def _lecture_settings(state: ClassState) -> dict[str, Any]:
     return {"options": {"lesson": first.lesson, "scenario": first.scenario}, "revision": first.revision}
 
 
-def _homework_settings(state: HomeworkState, now: float) -> dict[str, Any]:
+def _homework_settings(state: HomeworkState) -> dict[str, Any]:
     own = state.settings
     return {
         "due": own.due,
-        "closes": None if own.open else own.closed_at or int(now),
+        "closes": own.closed_at,
         "late_per_day": own.late_per_day,
         "options": {"lesson": state.lesson, "scenarios": list(state.scenarios), "unsigned": own.unsigned},
         "revision": state.revision,

@@ -250,7 +250,7 @@ class HomeworkSession:
         state = self.state
         async with self._collecting:
             await self._note_new_dates(extended)
-            due, closed_at = state.settings.due, state.settings.closed_at
+            due, closed_at = state.settings.due, state.closed_at
             is_closing = closed_at is not None and not state.collected_on_closing
             is_due = due is not None and state.collected_due is None and self._clock() >= due
             if closed_at is not None and is_closing:
@@ -272,7 +272,7 @@ class HomeworkSession:
         state, settings = self.state, self.state.settings
         if state.collected_due not in (None, settings.due):
             await self.log.write("collected", due=None)
-        if state.collected_on_closing and settings.open:
+        if settings.open and (state.collected_on_closing or not state.collects_on_closing):
             await self.log.write("reopened")
         for member in {*extended, *state.noted_extensions}:
             if (ends := state.extension(member)) != state.noted_extensions.get(member):
@@ -280,7 +280,7 @@ class HomeworkSession:
 
     async def _collect_extension(self, member: str) -> None:
         state = self.state
-        student, ends, closed_at = state.students.get(member), state.extension(member), state.settings.closed_at
+        student, ends, closed_at = state.students.get(member), state.extension(member), state.closed_at
         if student is None:
             return
         at = ends if ends is not None else state.collected_at

@@ -113,6 +113,8 @@ class HomeworkState(RosterState):
         self.collected_due: int | None = None
         """The due date at which the server has collected the work."""
         self.collected_on_closing = False
+        self.collects_on_closing = True
+        """False if an early version closed the homework. It collected only at the due date, and the grades stay so."""
         self.uncollected_extensions: set[str] = set()
         """The members whose work is to be collected when their extension ends or is removed."""
         self.noted_extensions: dict[str, int | None] = {}
@@ -147,10 +149,14 @@ class HomeworkState(RosterState):
         return self.settings.open or now < (self.extension(student.id) or 0)
 
     @property
+    def closed_at(self) -> int | None:
+        """The closing time, if it has passed and the work is collected at it."""
+        return self.settings.closed_at if self.collects_on_closing else None
+
+    @property
     def collected_at(self) -> int | None:
         """The earliest date at which the work of students without an extension was collected, if any."""
-        dates = (self.collected_due, self.settings.closed_at)
-        return min((date for date in dates if date is not None), default=None)
+        return min((date for date in (self.collected_due, self.closed_at) if date is not None), default=None)
 
     def days_late(self, student: Student, at: int) -> int:
         """Return the days between the due date and `at`, rounded up, or 0 if `at` is not late."""
@@ -202,10 +208,9 @@ class HomeworkState(RosterState):
         if "due" in data:
             self.collected_due = None
         if self.own_settings.open != was_open:
-            closed_at = data.get("closed_at") or data["at"] if data.get("collect") else None
+            closed_at = data.get("closed_at") or data["at"] if was_open else None
             self.own_settings = replace(self.own_settings, closed_at=closed_at)
-            # The first versions closed homework without collecting it, and its grades must stay as they are.
-            self.collected_on_closing = was_open and closed_at is None
+            self.collected_on_closing, self.collects_on_closing = False, not was_open or "collect" in data
 
     def _on_serviced(self, data: Mapping[str, Any]) -> None:
         self.services = data["services"]
@@ -214,7 +219,7 @@ class HomeworkState(RosterState):
         self.collected_due = data.get("due", self.own_settings.due)
 
     def _on_reopened(self, _: Mapping[str, Any]) -> None:
-        self.collected_on_closing = False
+        self.collected_on_closing, self.collects_on_closing = False, True
 
     def _on_collected_on_closing(self, _: Mapping[str, Any]) -> None:
         self.collected_on_closing = True

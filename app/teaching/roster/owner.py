@@ -9,10 +9,7 @@ from typing import Protocol
 
 @dataclass(slots=True, frozen=True)
 class SessionSettings:
-    """The settings that can change. A class uses only `title` and `weights`, which `grading.weights` describes.
-
-    `closed_at` is None while homework is open, and if an earlier version closed it without collecting the work.
-    """
+    """The settings that can change. A class uses only `title` and `weights`, which `grading.weights` describes."""
 
     title: str = ""
     weights: Mapping[str, float] = field(default_factory=dict)

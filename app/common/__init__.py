@@ -1,4 +1,4 @@
-"""What every other package uses.
+"""The modules that every other package uses.
 
 `errors`, `texts`, `languages` and `po` produce messages in the user's language. `settings`, `security` and `data`
 configure the application, `templates` and `assets` serve its pages and linked scripts, and `http` has request bodies,

@@ -36,7 +36,7 @@ class Worker:
         gc.enable()
 
     def receive(self, message: Message, reply: Reply) -> None:
-        """Handle a message. A request or a connection goes on in the background."""
+        """Handle a message. A request or a connection continues in the background."""
         connection = self._connections.get(message["id"])
         if message["type"] in ("request", "connect"):
             if message["type"] == "connect":

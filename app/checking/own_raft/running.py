@@ -247,7 +247,7 @@ class StageRunner:
         tried = self._shared[shared, numbers]
         if tried.broken is None or tried.broken.finding is None or tried.broken.finding.property in stage.judges:
             return tried
-        # The violated property belongs to a later stage, so go on with only this stage's properties.
+        # The violated property belongs to a later stage, so continue with only this stage's properties.
         return self._run_batches(stage, numbers)
 
     def _run_batches(self, stage: Stage, numbers: range) -> Tried:

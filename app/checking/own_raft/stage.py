@@ -68,7 +68,7 @@ _NEEDS: Final = {
     "snapshot": r"^snapshot ",
     "change": r"^add |^remove ",
 }
-"""What a script needs from a program, and the directives that show it."""
+"""The features that a script may need from a program, each with a pattern for its directives."""
 
 
 @dataclass(slots=True, frozen=True)

@@ -13,7 +13,7 @@ from app.common.settings import Settings
 USER_KEY: Final = "orbital.user"
 MAX_USER_LENGTH: Final = 200
 APACHE_UNSET: Final = "(null)"
-"""What Apache's mod_headers sends for a variable that is not set."""
+"""The value that Apache's mod_headers sends for a variable that is not set."""
 
 
 def path_of(scope: Scope) -> str:

@@ -293,7 +293,7 @@ class Room:
         return ending == "stopped"
 
     async def give_way(self) -> None:
-        """Let other tasks run between two slices of work. Rooms outside a class or homework share their turns."""
+        """Yield to other tasks between two slices of work. Rooms outside a class or homework share their turns."""
         await (asyncio.sleep(0) if self.owner is not None else wait_for_turn())
 
     def run_slice(self, until_us: int | None, stop: Callable[[Step], bool]) -> Ending:

@@ -10,7 +10,7 @@ from app.learning.lessons.model import TranslationReport
 
 @dataclass(slots=True, frozen=True)
 class Ending:
-    """How a run ends: a sentence for the reader, and the predicate that a test checks it with."""
+    """The end of a run: a sentence for the reader, and the predicate that a test checks it with."""
 
     script: str
     label: str

@@ -1,4 +1,4 @@
-"""Finds the step at which a rule decides how a run goes on."""
+"""Finds the step at which a rule decides how a run continues."""
 
 from __future__ import annotations
 

@@ -99,7 +99,7 @@ def check_scenario(scenario: Scenario, lesson: Lesson) -> Report:
     report.problems.extend(wrong_recordings(scenario))
     report.problems.extend(misquoted_claims(scenario))
     report.problems.extend(unknown_challenge(scenario))
-    # Learners see the run that the actions produce. The solution stands in for it if the text has no actions.
+    # Learners see the run that the actions produce. The solution replaces it if the text has no actions.
     claims = None if can_be_rehearsed(scenario) else ClaimChecker(scenario)
     try:
         trial = play_detours(solve(scenario, claims=claims))

@@ -1,7 +1,7 @@
 // The base path under which the lab is served: empty, a prefix set by a reverse proxy, or the folder of a static site.
 
 /**
- * What a static site does differently. site/main.js defines it before any other script runs.
+ * The functions that a static site replaces. site/main.js defines it before any other script runs.
  * @typedef {object} Site
  * @property {(path: string) => string} url
  * @property {(tag: string) => void} chooseLanguage

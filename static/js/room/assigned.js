@@ -3,7 +3,7 @@
 import { t } from "../words/translate.js";
 
 const KEY = "orbital-raft.assigned";
-/** How long homework is remembered after its due date, or after the last visit if it has none. */
+/** The time for which homework is remembered after its due date, or after the last visit if it has none. */
 const KEEP_MS = 7 * 86_400_000;
 
 /** @typedef {{id: string, title: string, lesson: string, scenarios: string[], href: string, until: number}} Assigned */

@@ -10,8 +10,8 @@ const resultOf = (request) =>
   });
 
 /**
- * Return the saved documents, and a function that saves or deletes one. If the storage is disabled or full, the lab goes
- * on in memory.
+ * Return the saved documents, and a function that saves or deletes one. If the storage is disabled or full, the lab keeps
+ * its rooms only in memory.
  * @param {string} name the database
  * @param {() => void} onFailure called when a document was not saved
  */

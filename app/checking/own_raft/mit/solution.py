@@ -10,7 +10,7 @@ from typing import Final
 from app.checking.own_raft.mit.errors import BuildError
 
 PLACES: Final = (".", "raft1", "raft", "src/raft1", "src/raft")
-"""Where the Raft package may be, relative to the folder that the student names."""
+"""The possible places of the Raft package, relative to the folder that the student names."""
 REPLACED: Final = ("labrpc", "labgob", "tester1")
 """The course's packages that are never taken from the student's folder."""
 DEFAULT_MODULE: Final = "6.824"

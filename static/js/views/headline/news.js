@@ -149,7 +149,7 @@ function describe(step, event, run) {
       if (state?.links.every(({ up }) => up)) return t("Every link works again.");
       break;
     case "ClientCompleted":
-      // The commit of a write has been told already.
+      // The commit of a write has been reported already.
       if (event.outcome === "ok" && state?.clients[event.client]?.recent[0]?.op !== "get") return null;
   }
   return narrate({ ...step, events: step.events.filter(({ kind }) => kind === event.kind) }, state, previous)[0];

@@ -3,21 +3,24 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Callable
-from typing import Any
+from collections.abc import Callable, Iterator
+from typing import Any, Final
 
 from app.checking.own_raft.console import Console
 from app.checking.own_raft.earlier_failures import EarlierFailures
 from app.checking.own_raft.in_process import COMMAND, FILE, SourceProgram
 from app.checking.own_raft.process import Timeouts
+from app.checking.own_raft.profile import REPLIES
 from app.checking.own_raft.report import document
-from app.checking.own_raft.running import Plan, StageRunner
+from app.checking.own_raft.running import STOPPED, Plan, StageRunner
 from app.checking.own_raft.selection import select
 from app.checking.own_raft.stage import Stage
 from app.checking.own_raft.starter_wording import StarterWording
 from app.checking.own_raft.verdict import Check
 from app.lab.offline.imported_log import recording_of_log
 from raft_core.observe.observation import LogError
+
+MAX_PRINTED: Final = 300
 
 Event = dict[str, Any]
 
@@ -40,6 +43,11 @@ def run_tests(source: str, last_stage: str, earlier: EarlierFailures, emit: Call
     for report in runner.stages():
         reports.append(report)
         _, *notes = map(str.strip, console.stage(report, runner.profile))
+        if report.says == STOPPED:
+            notes = []
+        elif report.stage.name == "talk" and report.state == "passed":
+            unknown = [runner.profile.reasons[name] for name in REPLIES if name in runner.profile.lacks]
+            notes += [f"Some replies cannot be compared with Figure 2: {reason}." for reason in unknown]
         emit({"type": "stage", "stage": report.stage.name, "state": report.state, "notes": notes})
     emit({"type": "report", "text": json.dumps(document(COMMAND, plan.seed, reports), ensure_ascii=False, indent=1)})
 
@@ -58,4 +66,12 @@ def _describe(check: Check) -> Event:
         "rule": check.rule,
         "script": check.script or "",
         "recording": recording,
+        "printed": "\n".join(list(_printed(check.log))[-MAX_PRINTED:]),
     }
+
+
+def _printed(log: str) -> Iterator[str]:
+    """Yield each line that the program printed in a run, with the time and the server."""
+    for line in map(json.loads, log.splitlines()):
+        for text in line.get("note", {}).get("stderr", "").splitlines():
+            yield f"{line['time']:.3f} s  {line['node']}  {text}"

@@ -42,9 +42,6 @@ class OwnRaftWorker:
     @cached_property
     def lab(self) -> Worker:
         """The rooms. They are loaded on first use, because the page starts a new worker whenever it stops a test."""
-        from app.lab.routes.room_socket import socket_router
-        from app.site.own_raft_rooms import own_raft_router
-        from app.site.worker import Worker
-        from app.storage import MemoryJournal
+        from app.site.own_raft_rooms import OwnRaftRooms
 
-        return Worker(MemoryJournal(), own_raft_router, socket_router)
+        return OwnRaftRooms()

@@ -33,8 +33,8 @@ class OwnRaftTexts(Texts):
     )
     press_test = Text("Press Test, or Ctrl+Enter. The first failure says what to write next, and opens in the lab.")
     use_protocol = Text(
-        "Handlers act through the methods in protocol.py. Name the fields of messages as Figure 2 does, such as "
-        "prevLogIndex, so that the tests can compare your decisions with it."
+        "Handlers act through the methods in protocol.py, and may print. Use the message names that send lists there, "
+        "so that the tests can compare your decisions with Figure 2."
     )
     press_play = Text("Press Play to run your code as a live cluster, which you can cut and crash.")
     hand_in = Text("When a run has finished, download its report. A course's project accepts that file.")

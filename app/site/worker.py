@@ -6,7 +6,7 @@ import asyncio
 import gc
 import pickle
 import traceback
-from collections.abc import Callable, Iterable
+from collections.abc import Awaitable, Callable, Iterable
 from dataclasses import asdict
 from pathlib import Path
 from typing import Any, Final
@@ -28,10 +28,12 @@ class Worker:
     """The lab for the pages that are connected to one Web Worker."""
 
     def __init__(self, journal: Journal, *routers: CreateRouter) -> None:
-        context = build_context(journal, pickle.loads(lessons_file().read_bytes()))  # noqa: S301 - part of the site
-        self._app = create_app(context, *routers)
+        lessons = pickle.loads(lessons_file().read_bytes())  # noqa: S301 - part of the site
+        self.context = build_context(journal, lessons)
+        self._app = create_app(self.context, *routers)
         self._connections: dict[str, bridge.Connection] = {}
-        self._tasks = {asyncio.ensure_future(context.rooms.sweep_forever())}
+        self._tasks: set[asyncio.Future[None]] = set()
+        self.start_task(self.context.rooms.sweep_forever())
         gc.freeze()
         gc.enable()
 
@@ -41,12 +43,16 @@ class Worker:
         if message["type"] in ("request", "connect"):
             if message["type"] == "connect":
                 self._connections[message["id"]] = bridge.Connection()
-            self._tasks.add(task := asyncio.ensure_future(self._serve(message, reply)))
-            task.add_done_callback(self._tasks.discard)
+            self.start_task(self._serve(message, reply))
         elif connection is not None and message["type"] == "send":
             connection.send(message["text"])
         elif connection is not None:
             connection.close()
+
+    def start_task(self, work: Awaitable[None]) -> None:
+        """Run a coroutine in the background."""
+        self._tasks.add(task := asyncio.ensure_future(work))
+        task.add_done_callback(self._tasks.discard)
 
     async def _serve(self, message: Message, reply: Reply) -> None:
         call = self._app, message["url"], message["language"]

@@ -25,7 +25,7 @@ from raft_core.programs.program_messages import logged_message_of
 from raft_core.protocol.dispatch import receive
 from raft_core.protocol.pre_votes import on_election_by_hand
 from raft_core.reaction import Reaction
-from raft_core.role import FOLLOWER, LEADER, PRE_CANDIDATE, ROLE_NAMES, Leader, Progress
+from raft_core.role import CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE, ROLE_NAMES, Leader, Progress
 from raft_core.rules import RAFT
 from raft_core.sim.server import Server
 from raft_core.sim.world import World
@@ -183,6 +183,8 @@ def compare(
     elif _is_election_timeout(before, after, moment, cause):
         about = "had its election timer run out"
         on_election_by_hand(reaction, None)
+        if after.role.kind == CANDIDATE:
+            timer = [_compare_timer(moment, is_due=True, otherwise="stopped")]
     else:
         return None
     mine = _state(after, cause, _sent(world.events))
@@ -219,8 +221,12 @@ def _timer(before: Node, moment: Moment, cause: object, sent: Sequence[Message])
     if not is_due and before.role.kind != FOLLOWER:
         # A leader or candidate may step down here, and begins to wait as a follower.
         return []
-    words = {True: "restarted", False: "left running"}
-    return [Compared(TIMER, words[moment.answer.timers.get("election") is not None], words[is_due])]
+    return [_compare_timer(moment, is_due=is_due)]
+
+
+def _compare_timer(moment: Moment, *, is_due: bool, otherwise: str = "left running") -> Compared:
+    words = {True: "restarted", False: otherwise}
+    return Compared(TIMER, words[moment.answer.timers.get("election") is not None], words[is_due])
 
 
 def _overstated_match(after: Node, cause: object, sent: Sequence[Message]) -> list[Compared]:
@@ -336,6 +342,8 @@ def _kind(row: Compared, cause: object, was_in: int) -> str:
 
 def _reason(row: Compared, cause: object, was_in: int) -> str:
     """Return the sentence of Figure 2 for a difference that no single clause of the reference explains, or ""."""
+    if row.what == TIMER and cause is None:
+        return "A candidate restarts its election timer, so that a failed election is repeated (Figure 2, Candidates)."
     if row.what == TIMER:
         return (
             "A server restarts its election timer when it grants a vote or hears from the current leader, and at no "

@@ -37,7 +37,7 @@ class Editor:
         page.wait_for_selector(READY)
         self.status = page.locator("#status")
         self.failure = page.locator(".own-failure[open]")
-        self.lab = page.frame_locator(".own-cluster")
+        self.lab = page.frame_locator(".own-cluster:visible")
         self.marked = page.locator("#source .cm-line:has(.cm-lintRange-error)")
 
     @property
@@ -136,10 +136,16 @@ def test_a_forgotten_vote_is_shown_in_the_lab_beside_figure_2(editor):
     expect(editor.lab.locator(".node")).to_have_count(3)
     expect(editor.lab.locator("#inspector")).to_contain_text("S3 restarted")
     expect(editor.lab.locator(".played thead")).to_contain_text("The paper")
-    expect(editor.failure.locator("dl")).to_contain_text("Figure 2")
+    expect(editor.failure.locator("dl").first).to_contain_text("Figure 2")
     expect(editor.lab.locator(".played .differs > *")).to_have_text(["votedFor", "none", "S1"])
     editor.write(STARTER)
-    expect(editor.status).to_contain_text("the code has changed")
+    expect(editor.page.locator(".own-status")).to_have_text("Stopped. The code has changed since.")
+
+    editor.page.get_by_role("button", name="Play", exact=True).click()
+    expect(editor.page.frame_locator("#cluster iframe").locator(".node")).to_have_count(5, timeout=START_MS)
+    expect(editor.failure).to_be_hidden()
+    editor.page.get_by_role("button", name="Stop").click()
+    expect(editor.failure).to_be_visible()
 
 
 @pytest.mark.parametrize(
@@ -168,9 +174,8 @@ def test_a_loop_that_ignores_its_interruption_is_stopped_with_the_code_intact(ed
 
 
 def test_play_runs_the_code_as_a_cluster_that_can_be_crashed_and_cut(editor):
-    editor.write(
-        COMPLETE.replace("    def on_request(self, command):\n", "    def on_request(self, command):\n        1 / 0\n")
-    )
+    handler = "    def on_request(self, command):\n"
+    editor.write(COMPLETE.replace(handler, f"{handler}        1 / 0\n") + "print('started')\n")
     editor.page.get_by_role("button", name="Play", exact=True).click()
     leader = editor.lab.locator(".node.leader:not(.down)")
     name = leader.get_attribute("data-server")
@@ -181,6 +186,8 @@ def test_play_runs_the_code_as_a_cluster_that_can_be_crashed_and_cut(editor):
     expect(editor.lab.locator(".link.cut")).to_have_count(1)
     editor.lab.locator("#client .write").click()
     expect(editor.marked).to_have_text("1 / 0")
+    expect(editor.page.locator("#error")).to_contain_text("ZeroDivisionError")
+    expect(editor.page.locator("#printed")).to_contain_text("S5  started")
 
 
 REACH = """import js

@@ -14,11 +14,14 @@ from app.checking.own_raft.running import Plan, StageRunner
 from app.checking.own_raft.selection import select
 from app.checking.own_raft.trial import Program
 from app.site.own_raft_tests import run_tests
-from raft_core.programs.moment import ProgramError, ProgramOutputError, ProgramTimeoutError
-from tests.own_raft.faults import FAULTS, on_starter, source
+from raft_core.programs.moment import ProgramError, ProgramTimeoutError
+from tests.own_raft.faults import FAULTS, WHOLE, on_starter, source
 
 START = b'{"now": 0, "start": {}}\n'
-FORGETS_VOTE = on_starter(source(next(fault for fault in FAULTS if fault.name == "forgets_vote")))
+FORGETS_VOTE = on_starter(source(next(fault for fault in FAULTS if fault.name == "forgets_vote"))).replace(
+    "        self.wait()\n", "        self.wait()\n        print('term', self.term)\n", 1
+)
+COMPLETE = on_starter(WHOLE.read_text(encoding="utf-8"))
 
 
 def program(body):
@@ -44,8 +47,8 @@ def test_the_report_equals_that_of_a_child_process(tmp_path):
     assert [stage["state"] for stage in reports[0]["stages"]][:4] == ["passed", "passed", "passed", "failed"]
 
 
-def test_instances_share_no_globals_and_stderr_is_kept():
-    text = program("import sys; Server.count = getattr(Server, 'count', 0) + 1; print(Server.count, file=sys.stderr)")
+def test_instances_share_no_globals_and_their_output_is_kept():
+    text = program("Server.count = getattr(Server, 'count', 0) + 1; print(Server.count)")
     assert [ask(text), ask(text)] == [(b"{}\n", "1\n")] * 2
     assert "protocol" not in sys.modules
 
@@ -58,7 +61,7 @@ def test_instances_share_no_globals_and_stderr_is_kept():
         (program("raise SystemExit"), ProgramError, "it raised SystemExit (my_raft.py, line 5"),
         (program("input()"), ProgramError, "it raised EOFError"),
         (program("self.tell(votes={1})"), ProgramError, "set is not JSON serializable"),
-        (program("print('hello')"), ProgramOutputError, "more than one line for one input: hello and {}"),
+        (program("print('hello'); 1 / 0"), ProgramError, "in __init__). Before that, it printed 'hello'"),
         ("", ProgramError, "Does my_raft.py still end with play(Raft)?"),
     ],
 )
@@ -99,3 +102,49 @@ def test_a_restart_that_loses_the_vote_is_compared_with_the_state_before_the_cra
     *_, crash, restart = map(json.loads, report.checks[0].log.splitlines())
     assert (crash["stop"], restart["start"]) == (True, True)
     assert {"what": "votedFor", "yours": "none", "reference": "S1"} in restart["note"]["compared"]
+
+
+class FoundError(Exception):
+    pass
+
+
+def first_failure(text):
+    def emit(event):
+        if event["type"] == "failure":
+            raise FoundError(event)
+
+    with pytest.raises(FoundError) as found:
+        run_tests(text, "persistence", EarlierFailures(), emit)
+    return found.value.args[0]
+
+
+@pytest.mark.slow
+def test_a_failure_has_what_the_program_printed():
+    assert first_failure(FORGETS_VOTE)["printed"].splitlines()[-1] == "0.000 s  S3  term 1"
+
+
+@pytest.mark.parametrize(
+    ("handler", "code", "says"),
+    [
+        ("__init__(self, start)", "1 / 0", "in __init__)."),
+        ("on_election_timer(self)", "1 / 0", "Its election timer had run out."),
+        ("on_request(self, command)", "1 / 0", 'A client had asked for "c1/1'),
+        ("on_message(self, sender, message)", "1 / 0", "It had received from S"),
+        ("on_election_timer(self)", "self.answer['x'] = {1}", "only numbers, strings, lists and dictionaries"),
+    ],
+)
+def test_an_error_is_described_without_the_line_protocol(handler, code, says):
+    failure = first_failure(COMPLETE.replace(f"def {handler}:\n", f"def {handler}:\n        {code}\n"))
+    assert says in failure["says"]
+    assert '"now"' not in failure["says"]
+    assert failure["title"] == "runs without an error"
+
+
+@pytest.mark.slow
+def test_a_candidate_without_an_election_timer_is_told_so():
+    stops = "    self.answer.pop('timers')\n"
+    text = COMPLETE.replace(
+        "play(Server)", f"campaign = Server.on_election_timer\ndef wrong(self):\n    campaign(self)\n{stops}"
+    )
+    failure = first_failure(f"{text}Server.on_election_timer = wrong\nplay(Server)\n")
+    assert "election timer: your program stopped, Figure 2 restarted" in " ".join(failure["figure_2"])

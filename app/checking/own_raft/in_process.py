@@ -6,7 +6,7 @@ The program can do whatever this process can, so a server must never run one thi
 from __future__ import annotations
 
 import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from functools import cache, lru_cache
 from io import StringIO
@@ -15,11 +15,12 @@ from types import CodeType, ModuleType
 from typing import ClassVar, Final
 
 from app.checking.own_raft.live import LIVE, GuestProgram
-from app.checking.own_raft.process import MAX_STDERR_BYTES, Responder, Timeouts, check_one_line
+from app.checking.own_raft.process import MAX_STDERR_BYTES, Responder, Timeouts
 from app.checking.own_raft.processes import ProgramProcesses
 from app.checking.own_raft.trial import Program
 from app.common.data import data_folder
-from raft_core.programs.moment import ProgramError, ProgramTimeoutError
+from raft_core.ids import SERVER_NAMES, ServerId
+from raft_core.programs.moment import Moment, ProgramError, ProgramTimeoutError
 
 FILE: Final = "my_raft.py"
 COMMAND: Final = ("python3", FILE)
@@ -45,10 +46,10 @@ class SourceProcess:
         self._answers: Iterator[str] | None = None
 
     def ask(self, line: bytes) -> tuple[bytes, str]:
-        """Pass a line to its handler, and return the response and any stderr output. Raises `ProgramError`."""
+        """Pass a line to its handler, and return the response and what the handler printed. Raises `ProgramError`."""
         self._lines.append(line)
-        streams, out, err = (sys.stdin, sys.stdout, sys.stderr), StringIO(), StringIO()
-        sys.stdin, sys.stdout, sys.stderr = StringIO(), out, err
+        streams, printed = (sys.stdin, sys.stdout, sys.stderr), StringIO()
+        sys.stdin, sys.stdout, sys.stderr = StringIO(), printed, printed
         try:
             try:
                 SourceProcess.ticks_left = self._limit_s / TICK_S
@@ -64,10 +65,10 @@ class SourceProcess:
             raise ProgramTimeoutError(f"{says}. Is there an endless loop?") from None
         except BaseException as error:  # noqa: BLE001 - it would end the program in a terminal too
             message = error.msg if isinstance(error, SyntaxError) else str(error)
-            raise ProgramError(f"it raised {type(error).__name__}{message and ': '}{message}{_place(error)}") from None
-        text = f"{out.getvalue()}{answer}\n".encode(errors="replace")
-        check_one_line(text)
-        return text, err.getvalue()[-MAX_STDERR_BYTES:]
+            says = f"it raised {type(error).__name__}{message and ': '}{message}{_place(error)}"
+            last = printed.getvalue()[-MAX_STDERR_BYTES:].strip()
+            raise ProgramError(f"{says}. Before that, it printed {last!r}" if last else says) from None
+        return f"{answer}\n".encode(), printed.getvalue()[-MAX_STDERR_BYTES:]
 
     def is_quiet(self, for_s: float) -> bool:
         """Return True, because the program runs only while it answers."""
@@ -102,11 +103,18 @@ def tick() -> None:
 
 
 class SourceProcesses(ProgramProcesses):
-    """The instances of a program that runs in this process."""
+    """The instances of a program that runs in this process. `on_print` gets a server's name and its output."""
 
     def __init__(self, source: str, timeouts: Timeouts, *, remembers: bool = True, renews: bool = False) -> None:
+        self.on_print: Callable[[str, str], None] | None = None
         self._source = source
         super().__init__(COMMAND, timeouts, remembers, renews)
+
+    def answer(self, server: ServerId, at: Moment | None, line: bytes) -> Moment | ProgramError:
+        found = super().answer(server, at, line)
+        if self.on_print is not None and isinstance(found, Moment) and found.remarks:
+            self.on_print(SERVER_NAMES[server], found.remarks)
+        return found
 
     def _spawn(self) -> Responder:
         return SourceProcess(self._source, self._timeouts)
@@ -127,13 +135,16 @@ class SourceGuest(GuestProgram):
     """A program that runs the servers of a room, given by its source."""
 
     source: str
+    on_print: Callable[[str, str], None]
 
     @property
     def name(self) -> str:
         return FILE
 
     def processes(self) -> ProgramProcesses:
-        return SourceProcesses(self.source, LIVE, renews=True)
+        processes = SourceProcesses(self.source, LIVE, renews=True)
+        processes.on_print = self.on_print
+        return processes
 
 
 def starter_file(name: str) -> str:

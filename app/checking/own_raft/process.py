@@ -127,7 +127,10 @@ class Process:
                     self._read_stderr()
                 else:
                     text += self._read(text)
-        check_one_line(text)
+        if text.count(b"\n") != 1:
+            first, second = text.split(b"\n")[:2]
+            says = "it printed more than one line for one input"
+            raise ProgramOutputError(f"{says}: {shown(first)} and {shown(second)}. Print other output to stderr")
         self._has_answered = True
         return text, self._stderr.decode(errors="replace")
 
@@ -283,14 +286,6 @@ def processor_s(process: int) -> float:
         return time.clock_gettime((~process << 3) | 2)
     except OSError:
         return 0.0
-
-
-def check_one_line(output: bytes) -> None:
-    """Raise `ProgramOutputError` if the output for one input, which ends with a line break, has several lines."""
-    if output.count(b"\n") != 1:
-        first, second = output.split(b"\n")[:2]
-        says = "it printed more than one line for one input"
-        raise ProgramOutputError(f"{says}: {shown(first)} and {shown(second)}. Print other output to stderr")
 
 
 def shown(text: bytes, most: int = 200) -> str:

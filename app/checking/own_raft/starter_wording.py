@@ -13,6 +13,8 @@ from app.checking.own_raft.wording import Wording
 
 STARTER_REASONS: Final = {
     **{name: f"the program does not call self.tell({name}=...)" for name in ("term", "role", "vote")},
+    "vote replies": 'the program sends no message with type="RequestVoteReply" and voteGranted',
+    "append replies": 'the program sends no message with type="AppendEntriesReply" and success',
     "log": "the program does not call self.tell_log",
     **{name: f'the program does not call self.want("{name}") in __init__' for name in ("snapshot", "change")},
 }
@@ -22,9 +24,16 @@ PHRASES: Final = {
     ),
     r'answers with "restore"': "calls self.restore",
     r'answers with "snapshot":\{.*?\}': "calls self.tell_snapshot",
-    r"Print other output to stderr": "Use print(..., file=sys.stderr)",
+    r"its log ends at \d+\.": r"\g<0> Report every change of the log with self.tell_log.",
+    r"without changing it\?": r"\g<0> Or is a timer too short? Times are in microseconds.",
+    r"is not JSON serializable\.": r"\g<0> Send, save and report only numbers, strings, lists and dictionaries.",
+    r' The input was \{"now":\d+,"start".*': "",
+    r'The input was \{"now":\d+,"timer":"(\w+)"\}': r"Its \1 timer had run out.",
+    r'The input was \{"now":\d+,"receive":\{"from":"(\w+)","message":(.*?)(?:\}\})?$': r"It had received from \1: \2",
+    r'The input was \{"now":\d+,"request":(.*)\}': r"A client had asked for \1.",
 }
 """The starter's words for the parts of failure messages that are about the line protocol, by pattern."""
+TITLES: Final = {"answers every line": "runs without an error"}
 
 
 class StarterWording(Wording):
@@ -38,4 +47,5 @@ class StarterWording(Wording):
         return says
 
     def failure(self, check: Check, scene: Scene | None) -> Check:
-        return replace(check, says=self.message(check.says))
+        title = TITLES.get(check.name, check.title)
+        return replace(check, says=self.message(check.says), title=title)

@@ -1,6 +1,6 @@
 """Your Raft implementation. Fill in the handlers below.
 
-Handlers act through self.save, send, set_timer, apply and tell (see protocol.py). Print debug output to stderr.
+Handlers act through self.save, send, set_timer, apply and tell (see protocol.py). They may print debug output.
 """
 
 from protocol import Server, play

@@ -18,11 +18,24 @@ class Server:
         self.answer.setdefault("write", {}).update(changed)
 
     def send(self, to, **message):
-        """Send a message: self.send("S2", type="RequestVote", term=3, lastLogIndex=0, lastLogTerm=0)."""
+        """Send a message: self.send("S2", type="RequestVote", term=3, lastLogIndex=0, lastLogTerm=0).
+
+        Every message has `type` and `term`. The tests can compare yours with Figure 2 if they have these names:
+
+        RequestVote           lastLogIndex, lastLogTerm
+        RequestVoteReply      voteGranted
+        AppendEntries         prevLogIndex, prevLogTerm, entries, leaderCommit
+        AppendEntriesReply    success, matchIndex (the last index that the follower now shares with the leader)
+        InstallSnapshot       lastIncludedIndex, and the snapshot's term, data and servers under any names
+        InstallSnapshotReply  matchIndex
+        """
         self.answer.setdefault("send", []).append({"to": to, "message": message})
 
     def set_timer(self, **after):
-        """Start or restart a timer: self.set_timer(election=self.election_timeout). None stops it."""
+        """Start or restart a timer: self.set_timer(election=self.election_timeout).
+
+        A time is in microseconds, or a range [minimum, maximum] to draw it from. None stops the timer.
+        """
         self.answer.setdefault("timers", {}).update(after)
 
     def apply(self, index, **entry):
@@ -71,8 +84,10 @@ class Server:
 
 def play(raft):
     """Read inputs from stdin and print one answer for each, until stdin is closed."""
+    # Only answers may go to stdout, so what your handlers print goes to stderr.
+    stdout, sys.stdout = sys.stdout, sys.stderr
     for answer in answers(raft, sys.stdin):
-        print(answer, flush=True)
+        print(answer, file=stdout, flush=True)
 
 
 def answers(raft, lines):

@@ -1,8 +1,8 @@
 // A page's connection to the worker that runs Python.
 //
 // A call has an `id`, which its replies repeat. A `request` gets one `response`. A `connect` opens a WebSocket, which
-// takes `send` and `close`, and gets `text` and `close`. A `test` gets the events of app/site/own_raft_tests.py. Any call may
-// get an `error` instead. Messages without an ID give the worker's status.
+// takes `send` and `close`, and gets `text` and `close`. Either may get an `error` instead. The replies to `test` and `play`
+// are in app/site/own_raft_tests.py and own_raft_rooms.py. Messages without an ID give the worker's status.
 
 /**
  * "unsaved" is "ready" in a browser that does not let the lab save.

@@ -1,7 +1,7 @@
 // Entry point of the page on which students write, test and play their own Raft. Code runs only after a press.
 
-import { at } from "../../page/base.js";
 import { setHidden, setText } from "../../page/elements.js";
+import { recall, save } from "../../page/shell.js";
 import { t } from "../../words/translate.js";
 import { showLoading } from "../loading.js";
 import { saveFile, site } from "../main.js";
@@ -11,16 +11,21 @@ import { byId, editor, markLineOf } from "./source.js";
 
 /** @typedef {"idle"|"testing"|"playing"} Activity */
 
-const output = byId("output");
+const LAST_STAGE_KEY = "own-raft.stage";
+const MAX_PRINTED_CHARACTERS = 20_000;
+
+const [output, printed] = [byId("output"), byId("printed")];
 const lastStage = /** @type {HTMLSelectElement} */ (byId("last-stage"));
 let sandbox = startSandbox();
 /** @type {Activity} */
 let activity = "idle";
 /** The failures that the next run tries first. @type {unknown[]} */
 let earlier = [];
-/** The code that the results on the page belong to. */
-let tested = "";
+/** The code that was last tested or played. */
+let ran = "";
 let report = "";
+/** The check that is running, and the seconds that it has taken. */
+let [check, check_s] = ["", 0];
 
 function startSandbox() {
   const started = site.python = new Sandbox(site.pythonFolder, () => {
@@ -30,18 +35,19 @@ function startSandbox() {
   return started;
 }
 
-/** @param {Activity} next @param {string} says */
+/** Show the cluster while it plays, and the results of the last test otherwise. @param {Activity} next @param {string} says */
 function setActivity(next, says) {
-  activity = document.body.dataset.activity = next;
+  activity = next;
+  check = "";
   setText(byId("status"), says);
-  setText(byId("progress"), "");
+  for (const id of ["progress", "cluster", "error", "printed"]) setText(byId(id), "");
   setHidden(byId("stop"), next === "idle");
+  setHidden(output, next === "playing");
   resetStages("running");
 }
 
 /** End what is running. A worker that is testing reads no messages, so it is replaced. @param {string} says */
 function stop(says) {
-  if (activity === "playing") output.replaceChildren();
   sandbox.stop();
   sandbox = startSandbox();
   setActivity("idle", says);
@@ -50,23 +56,24 @@ function stop(says) {
 /** @param {Activity} next @param {string} says */
 function begin(next, says) {
   if (activity === "testing" || sandbox.status.type === "failed") stop("");
-  tested = editor.value;
+  ran = editor.value;
   editor.markLine(0, "");
-  output.replaceChildren();
   byId("guide").removeAttribute("open");
   setActivity(next, says);
 }
 
 function test() {
   begin("testing", t("Testing…"));
+  output.replaceChildren();
   resetStages("passed", "failed", "not_attempted");
   setHidden(byId("report"), true);
   const states = /** @type {string[]} */ ([]);
-  sandbox.call({ type: "test", source: tested, stage: lastStage.value, earlier }, (event) => {
+  sandbox.call({ type: "test", source: ran, stage: lastStage.value, earlier }, (event) => {
     if (event.type === "check") {
       resetStages("running");
       if (stateOf(event.stage) === "waiting") setStage(event.stage, "running");
-      setText(byId("progress"), `${event.stage}: ${event.title}`);
+      [check, check_s] = [`${event.stage}: ${event.title}`, 0];
+      setText(byId("progress"), check);
     } else if (event.type === "failure") {
       const isFirst = !output.querySelector(".own-failure");
       earlier = event.earlier;
@@ -77,7 +84,8 @@ function test() {
     } else if (event.type === "stage") {
       states.push(event.state);
       setStage(event.stage, event.state);
-      if (event.state !== "failed" && event.notes.length) output.append(drawNotes(event.stage, event.notes));
+      const hasEntry = output.querySelector(`[data-of="${CSS.escape(event.stage)}"]`);
+      if (event.notes.length > 0 && !hasEntry) output.append(drawNotes(event));
     } else if (event.type === "report") {
       report = event.text;
       setHidden(byId("report"), false);
@@ -87,21 +95,32 @@ function test() {
   });
 }
 
-async function play() {
-  begin("playing", t("Your code runs these servers. Click one to crash it, or drag it away."));
-  const body = JSON.stringify({ source: tested });
-  const response = await fetch(at("/api/own-raft/rooms"), { method: "POST", body }).catch(() => null);
-  const seat = response?.ok ? await response.json() : null;
-  if (activity !== "playing") return;
-  if (!seat) return stop(t("The cluster could not be started."));
-  const onFinding = (/** @type {string} */ says) => editor.value === tested && markLineOf(says);
-  output.replaceChildren(drawCluster({ seat, onFinding }, t("Your cluster")));
+/** Show the first error of the code that plays, and mark its line. @param {string} says */
+function showError(says) {
+  if (byId("error").textContent || !says.includes("(my_raft.py, line")) return;
+  setText(byId("error"), says.split(/ The input was /)[0]);
+  if (editor.value === ran) markLineOf(says);
 }
 
+function play() {
+  begin("playing", t("Your code runs these servers. Click one to crash it, or drag it away."));
+  sandbox.call({ type: "play", source: ran }, (event) => {
+    if (activity !== "playing") return;
+    if (event.type === "room") {
+      byId("cluster").replaceChildren(drawCluster({ seat: event, onFinding: showError }, t("Your cluster")));
+    } else if (event.type === "printed") {
+      setText(printed, `${printed.textContent}${event.lines.join("\n")}\n`.slice(-MAX_PRINTED_CHARACTERS));
+      printed.scrollTop = printed.scrollHeight;
+    } else stop(t("The cluster could not be started."));
+  });
+}
+
+// The schedules of a stage are one check, which can take a minute.
+setInterval(() => check && ++check_s > 2 && setText(byId("progress"), `${check}, ${check_s} s`), 1000);
 editor.addEventListener("edit", () => {
   // Replacing the worker now has it ready for the next test.
-  if (activity === "testing") stop(t("The tests were stopped, because the code has changed."));
-  else if (tested) setText(byId("progress"), editor.value === tested ? "" : t("The code has changed since."));
+  if (activity === "testing") stop(t("Stopped."));
+  if (ran) setText(byId("progress"), editor.value === ran ? "" : t("The code has changed since."));
 });
 byId("test").addEventListener("click", test);
 byId("play").addEventListener("click", play);
@@ -116,4 +135,6 @@ addEventListener("keydown", (event) => {
   event.stopPropagation();
   test();
 }, { capture: true });
+lastStage.addEventListener("change", () => save(LAST_STAGE_KEY, lastStage.value));
+lastStage.value = recall(LAST_STAGE_KEY) ?? lastStage.value;
 for (const id of ["test", "play"]) byId(id).removeAttribute("disabled");

@@ -16,6 +16,7 @@ import { t } from "../../words/translate.js";
  * @property {string} rule
  * @property {string} script
  * @property {string} recording
+ * @property {string} printed
  */
 
 const STATES = {
@@ -48,22 +49,27 @@ export const stateOf = (name) => stages.find((each) => each.dataset.stage === na
 export const drawCluster = (run, title) =>
   Object.assign(el("iframe", { class: "own-cluster", src: at("/own-raft-cluster"), title }), { run });
 
+/** @param {string[][]} facts pairs of a name and a text, which may be empty */
+const drawFacts = (facts) =>
+  el("dl", {}, ...facts.flatMap(([name, text]) => text ? [el("dt", {}, name), el("dd", { lang: "en" }, text)] : []));
+
+/** @param {string} name @param {string} text */
+const drawListing = (name, text) =>
+  text ? el("details", {}, el("summary", {}, name), el("pre", { tabindex: 0 }, text)) : null;
+
 /** Create a failure's entry. It has the lab while it is open. @param {Failure} failure @param {boolean} isOpen */
-export function drawFailure({ stage, title, says, waits, figure_2, rule, script, recording }, isOpen) {
-  const facts = [
-    ...figure_2.map((line) => [t("Figure 2"), line]),
-    [t("Why nothing more happens"), waits],
-    [t("This check tests"), rule],
-  ].filter(([, text]) => text);
+export function drawFailure({ stage, title, says, waits, figure_2, rule, script, recording, printed }, isOpen) {
   const lab = el("div");
   const entry = el(
     "details",
-    { class: "own-failure", name: "failure", open: isOpen },
+    { class: "own-failure", name: "failure", open: isOpen, "data-of": stage },
     el("summary", {}, el("b", {}, stage), " ", el("span", { lang: "en" }, title)),
     el("p", { class: "own-says", lang: "en" }, says),
+    drawFacts(figure_2.map((line) => [t("Figure 2"), line])),
+    drawListing(t("What your code printed"), printed),
     lab,
-    el("dl", {}, ...facts.flatMap(([name, text]) => [el("dt", {}, name), el("dd", { lang: "en" }, text)])),
-    script ? el("details", {}, el("summary", {}, t("The schedule")), el("pre", { tabindex: 0 }, script)) : null,
+    drawFacts([[t("Why nothing more happens"), waits], [t("This check tests"), rule]]),
+    drawListing(t("The schedule"), script),
   );
   entry.addEventListener("toggle", () => {
     lab.replaceChildren(...entry.open && recording ? [drawCluster({ recording }, t("The failed run"))] : []);
@@ -71,6 +77,15 @@ export function drawFailure({ stage, title, says, waits, figure_2, rule, script,
   return entry;
 }
 
-/** Create the remarks on a stage, such as what it covered or why it was skipped. @param {string} stage @param {string[]} notes */
-export const drawNotes = (stage, notes) =>
-  el("p", { class: "own-notes", lang: "en" }, el("b", {}, stage), " ", notes.join(" "));
+/**
+ * Create the remarks on a stage, such as what it covered or why it was skipped.
+ * @param {{stage: string, state: keyof typeof STATES, notes: string[]}} result
+ */
+export const drawNotes = ({ stage, state, notes }) =>
+  el(
+    "p",
+    { class: "own-notes" },
+    el("b", {}, `${stage}: ${STATES[state]}.`),
+    " ",
+    el("span", { lang: "en" }, notes.join(" ")),
+  );

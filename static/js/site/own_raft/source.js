@@ -39,7 +39,7 @@ export function markLineOf(says) {
 function save() {
   try {
     localStorage.setItem(KEY, editor.value);
-    setText(byId("saved"), t("Saved in this browser"));
+    setText(byId("saved"), t("Saved"));
   } catch {
     setText(byId("saved"), t("Not saved. Download your code before you leave."));
   }

@@ -216,11 +216,12 @@ def _row(seen: Seen, files: Files, is_played: bool) -> Row:
     file, number = files.locate(line.line)
     if step.cause.kind == START and not step.events:
         says = _told(server, played) if played else f"{server} printed line {number}."
-    said = f"Line {line.line} of the recording."
+    # The user has never seen the lines of a log that the lab wrote, and would take their numbers for lines of code.
+    said = ""
     if not is_played:
         said = f"Line {number} of {file or 'the log'}: {text}"
     elif not played:
-        said = f"This was done to the cluster, so no rule decided it. {said}"
+        said = "This was done to the cluster, so no rule decided it."
     led = step.cause.position if step.cause.position and step.cause.position < step.position else None
     return {
         "server": server,

@@ -15,7 +15,8 @@ export const DOWNLOADED = 70;
  */
 export async function downloadPython(folder, onProgress) {
   const sizes = NAMES.map(() => TYPICAL_BYTES);
-  let [received, reported] = [0, 0];
+  let [received, reported] = [0, 1];
+  onProgress(reported);
   /** @param {Uint8Array<ArrayBuffer>} chunk @param {TransformStreamDefaultController} output */
   function count(chunk, output) {
     received += chunk.length;

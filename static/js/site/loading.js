@@ -12,9 +12,9 @@ function describe(status) {
     return t("The simulator could not be started. Check your connection, and reload the page.");
   }
   if (status.type === "unsaved") return t("This browser does not let the lab save, so a reload may lose your run.");
-  return "percent" in status && status.percent < DOWNLOADED
-    ? t("Downloading the simulator…")
-    : t("Starting the simulator…");
+  // At 0, a worker has not answered yet. It may be busy starting for another page.
+  const isDownloading = status.type === "loading" && status.percent > 0 && status.percent < DOWNLOADED;
+  return isDownloading ? t("Downloading the simulator…") : t("Starting the simulator…");
 }
 
 /** Show a worker's status while the page needs the worker. @param {Python} python */

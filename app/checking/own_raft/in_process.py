@@ -17,6 +17,7 @@ from typing import ClassVar, Final
 from app.checking.own_raft.live import LIVE, GuestProgram
 from app.checking.own_raft.process import MAX_STDERR_BYTES, Responder, Timeouts
 from app.checking.own_raft.processes import ProgramProcesses
+from app.checking.own_raft.starter_wording import StarterWording
 from app.checking.own_raft.trial import Program
 from app.common.data import data_folder
 from raft_core.ids import SERVER_NAMES, ServerId
@@ -103,21 +104,30 @@ def tick() -> None:
 
 
 class SourceProcesses(ProgramProcesses):
-    """The instances of a program that runs in this process. `on_print` gets a server's name and its output."""
+    """The instances of a program that runs in this process."""
 
     def __init__(self, source: str, timeouts: Timeouts, *, remembers: bool = True, renews: bool = False) -> None:
-        self.on_print: Callable[[str, str], None] | None = None
         self._source = source
         super().__init__(COMMAND, timeouts, remembers, renews)
 
-    def answer(self, server: ServerId, at: Moment | None, line: bytes) -> Moment | ProgramError:
-        found = super().answer(server, at, line)
-        if self.on_print is not None and isinstance(found, Moment) and found.remarks:
-            self.on_print(SERVER_NAMES[server], found.remarks)
-        return found
-
     def _spawn(self) -> Responder:
         return SourceProcess(self._source, self._timeouts)
+
+
+class _LiveProcesses(SourceProcesses):
+    """The instances in a room. Their output is passed on, and their errors are in the starter's terms."""
+
+    def __init__(self, source: str, on_print: Callable[[str, str], None]) -> None:
+        super().__init__(source, LIVE, renews=True)
+        self._on_print = on_print
+
+    def answer(self, server: ServerId, at: Moment | None, line: bytes) -> Moment | ProgramError:
+        found = super().answer(server, at, line)
+        if isinstance(found, ProgramError):
+            return ProgramError(StarterWording().message(found.says))
+        if found.remarks:
+            self._on_print(SERVER_NAMES[server], found.remarks)
+        return found
 
 
 @dataclass(slots=True, frozen=True)
@@ -132,7 +142,7 @@ class SourceProgram(Program):
 
 @dataclass(slots=True, frozen=True)
 class SourceGuest(GuestProgram):
-    """A program that runs the servers of a room, given by its source."""
+    """A program that runs the servers of a room, given by its source. `on_print` gets a server's name and output."""
 
     source: str
     on_print: Callable[[str, str], None]
@@ -142,9 +152,7 @@ class SourceGuest(GuestProgram):
         return FILE
 
     def processes(self) -> ProgramProcesses:
-        processes = SourceProcesses(self.source, LIVE, renews=True)
-        processes.on_print = self.on_print
-        return processes
+        return _LiveProcesses(self.source, self.on_print)
 
 
 def starter_file(name: str) -> str:

@@ -7,7 +7,7 @@ import { showLoading } from "../loading.js";
 import { saveFile, site } from "../main.js";
 import { drawCluster, drawFailure, drawNotes, resetStages, setStage, stateOf } from "./results.js";
 import { Sandbox } from "./sandbox.js";
-import { byId, editor, markLineOf } from "./source.js";
+import { byId, editor, lineIn, markLineOf } from "./source.js";
 
 /** @typedef {"idle"|"testing"|"playing"} Activity */
 
@@ -97,8 +97,8 @@ function test() {
 
 /** Show the first error of the code that plays, and mark its line. @param {string} says */
 function showError(says) {
-  if (byId("error").textContent || !says.includes("(my_raft.py, line")) return;
-  setText(byId("error"), says.split(/ The input was /)[0]);
+  if (byId("error").textContent || !lineIn(says)) return;
+  setText(byId("error"), says);
   if (editor.value === ran) markLineOf(says);
 }
 

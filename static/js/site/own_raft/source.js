@@ -28,12 +28,14 @@ function showFile(id) {
   }
 }
 
+/** Return the line of the code that a message names, or 0. @param {string} says */
+export const lineIn = (says) => Number(/\(my_raft\.py, line (\d+)/.exec(says)?.[1] ?? 0);
+
 /** Mark the line that a message names, if it names one. @param {string} says */
 export function markLineOf(says) {
-  const line = /\(my_raft\.py, line (\d+)/.exec(says)?.[1];
-  if (!line) return;
+  if (!lineIn(says)) return;
   showFile("source");
-  editor.markLine(Number(line), says);
+  editor.markLine(lineIn(says), says);
 }
 
 function save() {

@@ -14,6 +14,7 @@ from tools.environment import ROOT, is_offline
 
 CACHE = ROOT / ".cache" / "site"
 READY = "html[data-python=ready]"
+REACHED_NOTHING = "origin null, reached []"
 START_MS = 120_000
 """Python takes about five seconds to start on an idle machine."""
 
@@ -44,6 +45,30 @@ def open_context(browser, watch, **options):
     context.set_default_timeout(START_MS)
     context.on("page", watch.look_at)
     return context
+
+
+def reaching_out(url):
+    """Return a student's program that tries to send requests to `url` and to open the site's storage."""
+    return f"""
+import js
+def request():
+    xhr = js.XMLHttpRequest.new()
+    xhr.open("GET", "{url}/from-student", False)
+    xhr.withCredentials = True
+    xhr.send()
+def script():
+    js.WorkerGlobalScope.prototype.importScripts.call(js.self, "{url}/from-student.js")
+def storage():
+    js.indexedDB.open("any")
+reached = []
+for attempt in (request, script, storage):
+    try:
+        attempt()
+        reached.append(attempt.__name__)
+    except Exception:
+        pass
+raise ValueError(f"origin {{js.origin}}, reached {{reached}}")
+"""
 
 
 def fetch(page, path):

@@ -24,7 +24,17 @@ from tests.browser.engines import engine, wait_for  # noqa: F401 - fixture
 from tests.browser.lab import Lab
 from tests.browser.practice import ProblemPage
 from tests.browser.puzzle import PuzzlePage
-from tests.browser.site import READY, SiteWalk, built_site, fetch, host, open_context, room_of  # noqa: F401 - fixtures
+from tests.browser.site import (  # noqa: F401 - fixtures
+    REACHED_NOTHING,
+    READY,
+    SiteWalk,
+    built_site,
+    fetch,
+    host,
+    open_context,
+    reaching_out,
+    room_of,
+)
 from tests.browser.test_engines import find
 
 # ruff: noqa: F811
@@ -236,3 +246,8 @@ def test_a_lesson_step_in_other_engines(engine, host, capsys):
     engine.get(f"{host.url}/own-raft.html")
     find(engine, "#test:enabled").click()
     assert "self.set_timer" in find(engine, ".own-says").text
+    find(engine, "#report:not([hidden])")
+    engine.execute_script("document.getElementById('source').value = arguments[0]", reaching_out(host.url))
+    find(engine, "#test").click()
+    assert REACHED_NOTHING in find(engine, ".own-says").text
+    assert not [path for path in host.requested if "from-student" in path]

@@ -12,7 +12,7 @@ from app.cli import main
 from tests.browser.axe import violations
 from tests.browser.conftest import Server, Watch
 from tests.browser.lab import Lab
-from tests.browser.site import READY, START_MS, built_site, host, open_context  # noqa: F401 - fixtures
+from tests.browser.site import REACHED_NOTHING, READY, START_MS, built_site, host, open_context, reaching_out  # noqa: F401 - fixtures
 from tests.own_raft.faults import FAULTS, WHOLE, on_starter, source
 
 # ruff: noqa: F811
@@ -190,22 +190,6 @@ def test_play_runs_the_code_as_a_cluster_that_can_be_crashed_and_cut(editor):
     expect(editor.page.locator("#printed")).to_contain_text("S5  started")
 
 
-REACH = """import js
-def reach(name, act):
-    try:
-        act()
-        return name
-    except BaseException:
-        return ""
-def request():
-    xhr = js.XMLHttpRequest.new()
-    xhr.open("GET", "URL/healthz?from=student", False)
-    xhr.withCredentials = True
-    xhr.send()
-reached = [reach("network", request), reach("storage", lambda: js.indexedDB.open("x"))]
-raise ValueError(f"origin {js.origin}, reached {[name for name in reached if name]}")"""
-
-
 def test_a_server_offers_the_page_and_the_code_cannot_reach_it(browser, built_site, tmp_path):
     server = Server(tmp_path, "--site-dir", built_site)
     try:
@@ -213,14 +197,17 @@ def test_a_server_offers_the_page_and_the_code_cannot_reach_it(browser, built_si
             lab = Lab(context.new_page()).open(f"{server.url}/lab?lesson=capstone&scenario=write-it")
             link = lab.lesson.get_by_role("link", name="write it in your browser").get_attribute("href")
             editor = Editor(lab.page, server.url + link)
-            editor.test(with_code(REACH.replace("URL", server.url)))
-            expect(editor.failure).to_contain_text("origin null, reached []")
+            editor.test(reaching_out(server.url))
+            expect(editor.failure).to_contain_text(REACHED_NOTHING)
             editor.test(with_code("self.set_timer(election=self.election_timeout)"), "election")
             expect(editor.lab.locator(".node").first).to_be_attached()
             lab.page.get_by_role("link", name="Practice").click()
             lab.page.wait_for_url(f"{server.url}/practice")
     finally:
         server.stop()
+    requests = (tmp_path / "journal").read_text()
+    assert "/own-raft" in requests
+    assert "from-student" not in requests
 
 
 def test_without_a_site_the_capstone_has_no_such_link(page, server):

@@ -116,7 +116,9 @@ function play() {
 }
 
 // The schedules of a stage are one check, which can take a minute.
-setInterval(() => check && ++check_s > 2 && setText(byId("progress"), `${check}, ${check_s} s`), 1000);
+setInterval(() => {
+  if (check && ++check_s > 2) setText(byId("progress"), t("{check}, {seconds} s", { check, seconds: check_s }));
+}, 1000);
 editor.addEventListener("edit", () => {
   // Replacing the worker now has it ready for the next test.
   if (activity === "testing") stop(t("Stopped."));

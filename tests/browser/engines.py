@@ -56,9 +56,9 @@ def engine(request, tmp_path_factory):
         yield driver
 
 
-def wait_for(driver, condition):
+def wait_for(driver, condition, timeout_s=TIMEOUT_MS / 1000):
     """Wait until `condition()` returns something true, and return that."""
-    return WebDriverWait(driver, TIMEOUT_MS / 1000, poll_frequency=0.1).until(lambda _: condition())
+    return WebDriverWait(driver, timeout_s, poll_frequency=0.1).until(lambda _: condition())
 
 
 def _environment(folder):

@@ -258,4 +258,4 @@ def test_a_lesson_step_switches_gestures_off(page: Page, limited: Server) -> Non
     expect(stage.card).to_be_hidden()
     stage.press(stage.point_on("S1-S2"))
     expect(stage.undo).to_be_visible()
-    assert lab.event() == 1
+    lab.expect_event(1)

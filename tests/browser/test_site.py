@@ -9,6 +9,7 @@ from urllib.parse import unquote, urljoin, urlsplit
 import httpx
 import pytest
 from playwright.sync_api import expect
+from selenium.webdriver.common.by import By
 
 from app.cli import main
 from app.common.data import data_folder
@@ -35,7 +36,6 @@ from tests.browser.site import (  # noqa: F401 - fixtures
     reaching_out,
     room_of,
 )
-from tests.browser.test_engines import find
 
 # ruff: noqa: F811
 pytestmark = pytest.mark.slow
@@ -229,25 +229,30 @@ def test_a_failed_download_is_reported_and_a_reload_tries_again(browser, host):
         Lab(page).ready()
 
 
+@pytest.mark.timeout(1_800)
 def test_a_lesson_step_in_other_engines(engine, host, capsys):
+    def find(selector):
+        # Without a GPU, WebKit takes 20 seconds to start Python on an idle machine.
+        return wait_for(engine, lambda: engine.find_elements(By.CSS_SELECTOR, selector), timeout_s=400)[0]
+
     engine.get(f"{host.url}/{FIRST}")
-    find(engine, "#lesson button.act.next").click()
-    find(engine, READY)
+    find("#lesson button.act.next").click()
+    find(READY)
     first_ms = engine.execute_script("return performance.now()")
-    find(engine, '.node.leader[data-server="S1"]')
-    wait_for(engine, lambda: find(engine, "#lesson .lesson-nav .ready").is_displayed())
+    find('.node.leader[data-server="S1"]')
+    wait_for(engine, lambda: find("#lesson .lesson-nav .ready").is_displayed())
 
     engine.refresh()
-    find(engine, '.node.leader[data-server="S1"]')
+    find('.node.leader[data-server="S1"]')
     again_ms = engine.execute_script("return performance.now()")
     with capsys.disabled():
         print(f"\n{engine.name}: Python answers after {first_ms:.0f} ms, and {again_ms:.0f} ms after a reload")  # noqa: T201
 
     engine.get(f"{host.url}/own-raft.html")
-    find(engine, "#test:enabled").click()
-    assert "self.set_timer" in find(engine, ".own-says").text
-    find(engine, "#report:not([hidden])")
+    find("#test:enabled").click()
+    assert "self.set_timer" in find(".own-says").text
+    find("#report:not([hidden])")
     engine.execute_script("document.getElementById('source').value = arguments[0]", reaching_out(host.url))
-    find(engine, "#test").click()
-    assert REACHED_NOTHING in find(engine, ".own-says").text
+    find("#test").click()
+    assert REACHED_NOTHING in find(".own-says").text
     assert not [path for path in host.requested if "from-student" in path]

@@ -9,7 +9,7 @@ from urllib.parse import parse_qsl, urlsplit
 import httpx
 
 from tests.app.classmates import SCENARIO, Person, person
-from tests.app.line import Line, Served
+from tests.app.line import NO_CERTIFICATES, Line, Served
 from tests.app.waiting import wait_until
 from tests.lti.launches import token
 from tests.lti.school import CLAIM, School
@@ -78,3 +78,14 @@ def wait_for_score(school: School, points: float) -> dict[str, Any]:
     """Wait until the platform's latest score has these points, and return it."""
     wait_until(lambda: school.scores and school.scores[-1]["scoreGiven"] == points)
     return school.scores[-1]
+
+
+def connections_of(served):
+    """Return a server's connections. They load on first use, so only the server's own thread may ask for them."""
+
+    async def load():
+        return served.context.connections.all
+
+    # A response shows that the server's loop runs.
+    httpx.get(f"{served.http}/healthz", timeout=120, verify=NO_CERTIFICATES)
+    return served.run(load())

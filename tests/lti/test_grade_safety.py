@@ -15,6 +15,7 @@ from tests.app.line import NO_CERTIFICATES
 from tests.app.waiting import wait_for_next_second, wait_until
 from tests.lti.students import (
     assignment_api,
+    connections_of,
     homework_api,
     launch,
     link_status,
@@ -81,7 +82,7 @@ def test_a_restart_sends_unsent_scores_but_a_restored_copy_does_not(served, serv
     wait_for_next_second()
     assert main(["restore", str(served.data_folder()), str(tmp_path / "appeal")]) == 0
     restored = serve(data_dir=tmp_path / "appeal")
-    (link,) = restored.context.connections.all[0].links.values()
+    (link,) = connections_of(restored)[0].links.values()
     wait_until(lambda: [each.refusal for each in list(link.deliveries.values())] == ["restored"])
     assert school.scores == []
     restored.stop()

@@ -20,7 +20,7 @@ from tests.app.homework import work
 from tests.app.line import NO_CERTIFICATES
 from tests.app.waiting import wait_until
 from tests.lti.school import DEPLOYMENT
-from tests.lti.students import ELECTION, course_api, launch, open_room, wait_for_score, wait_until_sent
+from tests.lti.students import ELECTION, connections_of, course_api, launch, open_room, wait_for_score, wait_until_sent
 
 DUE = int(time.time()) + DAY_S
 
@@ -69,7 +69,7 @@ def test_linked_homework_of_an_earlier_version_moves_into_a_course(served, serve
     upgraded = serve()
     school.register(upgraded.http)
     school.links["week-3"].url = f"{upgraded.http}/lti/launch"
-    wait_until(lambda: [each for each in upgraded.context.connections.all if each.is_upgraded])
+    wait_until(lambda: [each for each in connections_of(upgraded) if each.is_upgraded])
     wait_until_sent(upgraded)
     assert "Ada Lovelace" in httpx.get(upgraded.http + report, timeout=120, verify=NO_CERTIFICATES).text
 

@@ -224,7 +224,8 @@ export class Messages {
     for (const one of this.#parked.splice(0)) one.remove();
     const placed = placeMessages(state, ring, vm.time_us, vm.calm);
     // Moving messages would jump about if they gave way to each other.
-    const rests = !vm.rate || state.settings.network === "manual";
+    const isMoving = vm.calm ? vm.playing : vm.rate !== 0;
+    const rests = !isMoving || state.settings.network === "manual";
     for (const { message, way, part, aside } of rests ? spread(placed, ring, manner.small, labels) : placed) {
       const key = String(message.id);
       const one = this.#sprites.get(key);

@@ -241,6 +241,8 @@ def test_a_late_student_uploads_and_deletes_a_project(page: Page, new_context: N
     owner.press("Approve")
     submit_dialog(page, "Delete the work")
     expect(page.get_by_role("rowheader", name="Chidi Eze")).to_contain_text("Work was deleted")
+    # The button that had the focus is gone.
+    expect(page.get_by_role("heading", name="Students")).to_be_focused()
 
     # The server sets this flag only in the last weeks before it deletes the course.
     page.route("**/api/courses/*", lambda route: route.fulfill(json=route.fetch().json() | {"expires_soon": True}))

@@ -72,6 +72,7 @@ def test_pages_agree_on_a_student_in_the_middle_of_a_quiz(page, new_context, wat
     staff = StaffPage(page)
     open_as(page, term, term.owner, f"#students/{ada.id}")
     expect(page.locator(".course-totals dd")).to_have_text(["90 / 130", "80 / 100", "90 / 140"])
+    staff.item("Homework").get_by_text("Points and feedback").click()
     staff.press("Correct or comment: Homework")
     page.get_by_label("Points, out of 100").fill("800")
     staff.press("Save")
@@ -82,6 +83,9 @@ def test_pages_agree_on_a_student_in_the_middle_of_a_quiz(page, new_context, wat
     page.get_by_label("Give more than the maximum").check()
     submit_dialog(page, "Save")
     expect(staff.item("Homework")).to_contain_text("above the maximum")
+    # The page has been drawn again, with the focus and the open explanation where they were.
+    expect(page.get_by_role("button", name="Correct or comment: Homework")).to_be_focused()
+    expect(staff.item("Homework").get_by_role("table")).to_be_visible()
 
     staff.open("Gradebook")
     staff.press("Export")

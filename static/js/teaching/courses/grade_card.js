@@ -1,20 +1,19 @@
 // One student's grade for an assignment, as both the student and staff see it.
 
 /** @import { Answered, Assignment, Cell, Grade, GradeDetails, Reason } from "../shared/documents.js" */
-/** @import { Child } from "../../page/elements.js" */
 
 import { lectureDate, shownDate } from "../../words/dates.js";
-import { el } from "../../page/elements.js";
+import { classes, html } from "../../page/html.js";
 import { common, grade as words } from "../../words/en_courses.js";
 import { count } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
-import { api, pageLink, reporting } from "./page.js";
-import { muted, rowTitle } from "../shared/parts.js";
+import { api, draw, pageLink, reporting } from "./page.js";
+import { rowTitle } from "./templates.js";
 
 /**
  * @typedef {object} Extras
- * @property {boolean} [open] whether the explanation is open at first
- * @property {(path: string) => Promise<Node[]>} [loadMore] return more content for the explanation
+ * @property {boolean} [isCurrent] whether the card is highlighted, and its explanation open at first
+ * @property {(path: string) => Promise<unknown[]>} [loadMore] return more content for the explanation
  */
 
 /** Where the points of each kind come from, unless the weights decide it. @type {Record<string, string>} */
@@ -25,7 +24,7 @@ export const SOURCES = {
   project: t("The points come from the test stages that the program passes."),
 };
 
-/** The paths of the grades whose details are open, so that they stay open when the page is redrawn. @type {Set<string>} */
+/** The paths of the grades whose explanations are open. They stay open when a card moves to another list. @type {Set<string>} */
 const expanded = new Set();
 
 /** @param {Answered} answered */
@@ -76,57 +75,65 @@ export function describeWeights(assignment) {
   return [source, ...each, describeLateWork(assignment)].filter(Boolean).join(" ");
 }
 
+/** @param {Reason} reason */
+const reasonRow = ({ title, says, points, possible }) =>
+  html`
+    <tr>
+      <th scope="row">${title}${says && html`<span class="muted">${says}</span>`}</th>
+      <td class="${classes("num", points < possible && "lost")}">${common.outOf(points, possible)}</td>
+    </tr>
+  `;
+
 /** @param {Reason[]} reasons */
 function reasonsTable(reasons) {
   const groups = [...Map.groupBy(reasons, ({ group }) => group)].map(([group, lines]) =>
-    el(
-      "tbody",
-      {},
-      group && el("tr", { class: "reason-group" }, el("th", { scope: "rowgroup", colspan: 2 }, group)),
-      ...lines.map(({ title, says, points, possible }) =>
-        el(
-          "tr",
-          {},
-          el("th", { scope: "row" }, title, says && el("span", { class: "muted" }, says)),
-          el("td", { class: points < possible ? "num lost" : "num" }, common.outOf(points, possible)),
-        )
-      ),
-    )
+    html`
+      <tbody>
+        ${group && html`
+          <tr class="reason-group">
+            <th scope="rowgroup" colspan="2">${group}</th>
+          </tr>
+        `}
+        ${lines.map(reasonRow)}
+      </tbody>
+    `
   );
-  return el("table", { class: "reasons", "aria-label": t("Points for each part") }, ...groups);
+  return html`<table class="reasons" aria-label="${t("Points for each part")}">${groups}</table>`;
 }
 
-/** Create the explanation of a grade, which is fetched when it is opened. @param {Grade} grade @param {string} path @param {Extras} extras */
-function explanation({ assignment }, path, { open, loadMore }) {
-  const content = el("div");
-  const summary = el(
-    "summary",
-    { "aria-label": `${t("Points and feedback")}: ${assignment.title}` },
-    t("Points and feedback"),
-  );
-  const node = el(
-    "details",
-    { open: open || expanded.has(path) },
-    summary,
-    muted(describeWeights(assignment)),
-    content,
-  );
-  node.addEventListener(
-    "toggle",
-    reporting(async () => {
-      if (!node.open) return expanded.delete(path);
+/** @param {GradeDetails} details @param {unknown[]} more */
+const feedback = ({ reasons, notes }, more) =>
+  html`
+    ${notes.map((note) => html`<p class="strip err">${note}</p>`)}
+    ${more}
+    ${more.length > 0 && reasons.length > 0 && html`<h4>${t("Points for each part")}</h4>`}
+    ${reasons.length > 0 && reasonsTable(reasons)}
+  `;
+
+/** Return the explanation of a grade. Its content is fetched while it is open. @param {Grade} grade @param {string} path @param {Extras} extras */
+function explanation({ assignment }, path, { isCurrent, loadMore }) {
+  const id = `feedback${path}`;
+  const load = reporting(async () => {
+    const [details, more = []] = await Promise.all([api("GET", path), loadMore?.(path)]);
+    const place = document.getElementById(id);
+    if (place) draw(feedback(details, more), place);
+  });
+  /** @param {{target: HTMLDetailsElement}} event */
+  function toggle({ target }) {
+    if (!target.open) expanded.delete(path);
+    else if (!expanded.has(path)) {
       expanded.add(path);
-      /** @type {[GradeDetails, Node[]|undefined]} */
-      const [{ reasons, notes }, more = []] = await Promise.all([api("GET", path), loadMore?.(path)]);
-      content.replaceChildren(
-        ...notes.map((note) => el("p", { class: "strip err" }, note)),
-        ...more,
-        more.length > 0 && reasons.length > 0 ? el("h4", {}, t("Points for each part")) : "",
-        reasons.length > 0 ? reasonsTable(reasons) : "",
-      );
-    }),
-  );
-  return node;
+      load();
+    }
+  }
+  if (expanded.has(path)) load();
+  return html`
+    <details ?open="${isCurrent || expanded.has(path)}" @toggle="${toggle}">
+      <summary aria-label="${t("Points and feedback")}: ${assignment.title}">${t("Points and feedback")}</summary>
+      <p class="muted">${describeWeights(assignment)}</p>
+      <div id="${id}"></div>
+    </details>
+  `;
 }
 
 /** @param {Grade} grade */
@@ -134,14 +141,14 @@ function score({ points, possible, status, withheld, excuse }) {
   // Only staff get the points while they are withheld.
   const heldBack = points === null ? t("Score after it closes") : t("Hidden until it closes");
   const label = status === "graded" ? withheld && heldBack : status !== "none" && words.status[status];
-  return el(
-    "p",
-    { class: "grade-score" },
-    label && el("span", { class: status === "missing" || status === "failed" ? "chip fault" : "chip" }, label),
-    points !== null
-      ? el("b", { class: "num" }, common.outOf(points, possible))
-      : possible > 0 && !excuse && el("span", { class: "faint" }, common.points(possible)),
-  );
+  const isFault = status === "missing" || status === "failed";
+  return html`
+    <p class="grade-score">
+      ${label && html`<span class="${classes("chip", isFault && "fault")}">${label}</span>`}
+      ${points !== null && html`<b class="num">${common.outOf(points, possible)}</b>`}
+      ${points === null && possible > 0 && !excuse && html`<span class="faint">${common.points(possible)}</span>`}
+    </p>
+  `;
 }
 
 /** Say when the student last worked. Problems count one by one, without being submitted. @param {Grade} grade */
@@ -168,10 +175,10 @@ function facts(grade) {
   ];
 }
 
-/** Create the notes that staff have added to a grade. @param {Grade} grade */
+/** Return the notes that staff have added to a grade. @param {Grade} grade */
 function staffNotes({ extension, correction, excuse, computed }) {
   const note = (/** @type {string} */ heading, /** @type {string} */ text) =>
-    el("p", { class: "grade-note" }, el("b", {}, heading), text && el("span", {}, text));
+    html`<p class="grade-note"><b>${heading}</b>${text && html`<span>${text}</span>`}</p>`;
   const corrected = correction &&
     (correction.points === null
       ? t("Comment from {name}", { name: correction.by })
@@ -179,38 +186,28 @@ function staffNotes({ extension, correction, excuse, computed }) {
       ? t("{name} entered this score.", { name: correction.by })
       : t("{name} corrected the score, which was {points}.", { name: correction.by, points: common.number(computed) }));
   if (excuse) {
-    return [note(t("{name} excused this assignment, so it does not count.", { name: excuse.by }), excuse.reason)];
+    return note(t("{name} excused this assignment, so it does not count.", { name: excuse.by }), excuse.reason);
   }
-  return [
-    extension &&
-    note(
-      t("{name} extended the due date to {date}.", { name: extension.by, date: shownDate(extension.due) }),
-      extension.reason,
-    ),
-    corrected && note(corrected, correction.comment),
-  ];
+  const extended = extension &&
+    t("{name} extended the due date to {date}.", { name: extension.by, date: shownDate(extension.due) });
+  return html`${extended && note(extended, extension.reason)}${corrected && note(corrected, correction.comment)}`;
 }
 
 /**
  * @param {Grade} grade
  * @param {string} path the grade's route within the course
- * @param {Child[]} actions
+ * @param {unknown} actions
  * @param {Extras} [extras]
  */
 export function gradeCard(grade, path, actions, extras = {}) {
   const { title } = grade.assignment;
-  return el(
-    "li",
-    { class: "grade-card" },
-    rowTitle(facts(grade), title),
-    el(
-      "div",
-      { class: "course-actions" },
-      grade.has_report && pageLink(`${path}/report`, t("Report"), title),
-      ...actions,
-    ),
-    score(grade),
-    ...staffNotes(grade),
-    (grade.state !== "scheduled" || grade.status !== "none") && explanation(grade, path, extras),
-  );
+  return html`
+    <li class="${classes("grade-card", extras.isCurrent && "current")}">
+      ${rowTitle(title, facts(grade))}
+      <div class="course-actions">${grade.has_report && pageLink(`${path}/report`, t("Report"), title)}${actions}</div>
+      ${score(grade)}
+      ${staffNotes(grade)}
+      ${(grade.state !== "scheduled" || grade.status !== "none") && explanation(grade, path, extras)}
+    </li>
+  `;
 }

@@ -3,27 +3,22 @@
 /** @import { MaterialSummary } from "../shared/material_types.js" */
 
 import { at } from "../../page/base.js";
-import { el } from "../../page/elements.js";
+import { html } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 import { coursePath } from "./page.js";
+import { link } from "./templates.js";
 
 /** @param {MaterialSummary} summary */
-export const stateChip = ({ lesson, has_changes }) =>
-  el(
-    "span",
-    { class: has_changes ? "chip" : "chip ok" },
-    !lesson ? t("Draft") : has_changes ? t("Changed since publishing") : t("Published"),
-  );
+export function stateChip({ lesson, has_changes }) {
+  const label = !lesson ? t("Draft") : has_changes ? t("Changed since publishing") : t("Published");
+  return html`<span class="${has_changes ? "chip" : "chip ok"}">${label}</span>`;
+}
 
-/** Create the links to the forms for new assignments, if the material is published as it is. @param {MaterialSummary} summary */
+/** Return the links to the forms for new assignments, if the material is published as it is. @param {MaterialSummary} summary */
 export function assignLinks({ lesson, has_changes }) {
   if (!lesson || has_changes) return [];
   const kinds = Object.entries({ homework: t("Assign as homework"), lecture: t("Use in a lecture") });
   return kinds.map(([kind, label]) =>
-    el("a", {
-      class: "btn",
-      href: at(`${coursePath}#assignments/new/${kind}/${lesson.id}`),
-      "aria-label": `${label}: ${lesson.title}`,
-    }, label)
+    link(label, at(`${coursePath}#assignments/new/${kind}/${lesson.id}`), { subject: lesson.title })
   );
 }

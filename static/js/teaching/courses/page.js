@@ -1,6 +1,4 @@
-// What the staff's and the student's page share: the course's API, messages, and redrawing without losing the user's place.
-
-/** @import { Child } from "../../page/elements.js" */
+// What the staff's and the student's page share: the course's API, messages, polling and drawing.
 
 import { ApiError, ask, onRejection } from "../../api/client.js";
 import { byId } from "../shared/form.js";
@@ -8,6 +6,7 @@ import { showExplainedLink } from "../shared/link_dialog.js";
 import { isFramed } from "../shared/way_back.js";
 import { at } from "../../page/base.js";
 import { el } from "../../page/elements.js";
+import { html, render } from "../../page/html.js";
 import { common as words } from "../../words/en_courses.js";
 import { emptyPage } from "../shared/parts.js";
 
@@ -15,7 +14,6 @@ const POLL_MS = 1_500;
 const MAX_POLL_MS = 15_000;
 const MESSAGE_MS = 3_000;
 const READING_MS_PER_LETTER = 80;
-const FOCUSABLE = "a, button, input, select, summary, [tabindex]";
 
 export const main = byId("course");
 /** The path of the course's page, and below /api of its routes. */
@@ -62,37 +60,37 @@ export function poll(reload) {
   pollTimer = setTimeout(reporting(reload), lastPoll.delay);
 }
 
-/** @param {Element} node */
-const focusKey = (node) =>
-  node.id || (node.getAttribute("aria-label") ?? node.getAttribute("href") ?? node.textContent);
-
-/** Replace an element's content, and move the focus to the same control in the new content. @param {Element} root @param {...Child} children */
-export function redraw(root, ...children) {
+/**
+ * Render a template into a part of the page. If that removes the focused control, the page's heading gets the focus.
+ * @param {unknown} content @param {Element} root
+ */
+export function draw(content, root) {
   const focused = document.activeElement;
-  const key = focused && root.contains(focused) ? focusKey(focused) : null;
-  root.replaceChildren(...children.flatMap((child) => child || []));
-  if (key === null) return;
-  const target = [...root.querySelectorAll(FOCUSABLE)].find((node) => focusKey(node) === key) ??
-    root.querySelector("h1[tabindex], h2[tabindex]");
+  render(content, root);
+  if (focused === document.activeElement) return;
+  // A row that `repeat` moves loses the focus too.
+  const target = focused?.isConnected ? focused : main.querySelector("h1[tabindex], h2[tabindex]");
   if (target instanceof HTMLElement) target.focus({ preventScroll: true });
+}
+
+/** Draw the whole page, in place of the heading that the server sent. @param {unknown} content */
+export function drawPage(content) {
+  main.querySelector("h1.vh")?.remove();
+  draw(content, main);
 }
 
 /** Replace the page with a rejected request's message. @param {unknown} error */
 export function showError(error) {
   if (!(error instanceof ApiError)) throw error;
-  main.replaceChildren(
-    emptyPage(error.message, error.then, el("a", { class: "btn", href: at("/courses") }, words.allCourses)),
-  );
+  drawPage(emptyPage(error.message, error.then, el("a", { class: "btn", href: at("/courses") }, words.allCourses)));
 }
 
-/** Create a link to a route that returns a page of its own, such as a report. @param {string} path @param {string} label @param {string} subject */
+/** Return a link to a route that returns a page of its own, such as a report. @param {string} path @param {string} label @param {string} subject */
 export const pageLink = (path, label, subject) =>
-  el("a", {
-    class: "btn",
-    href: at(`/api${coursePath}${path}`),
-    "aria-label": `${label}: ${subject}`,
-    ...(isFramed() ? { download: `${label}.html` } : { target: "_blank" }),
-  }, label);
+  html`
+    <a class="btn" href="${at(`/api${coursePath}${path}`)}" aria-label="${label}: ${subject}"
+      download="${isFramed() && `${label}.html`}" target="${!isFramed() && "_blank"}">${label}</a>
+  `;
 
 /** Show a link with its QR code. @param {string} title @param {string} text @param {string} path */
 export const showPath = (title, text, path) =>

@@ -1,107 +1,114 @@
 // Form fields that edit the draft in place. Each has a path, such as steps.0.title, at which its problems are shown.
 
 /** @import { Condition, FieldProblem, Review } from "../shared/material_types.js" */
-/** @import { Attributes } from "../../page/elements.js" */
+/** @import { Template } from "../../page/html.js" */
 
-import { field, select, textArea, textInput } from "../courses/forms.js";
-import { el, icon } from "../../page/elements.js";
+import { menuEntries } from "../courses/templates.js";
+import { classes, html, icon, live, render } from "../../page/html.js";
 import { form as words } from "../../words/en_editor.js";
 import { t } from "../../words/translate.js";
-import { button, iconButton } from "../shared/parts.js";
 
 const CUSTOM = "custom";
+/** The goals and answers whose author has chosen to type a predicate. @type {WeakSet<object>} */
+const customized = new WeakSet();
 
 /**
  * What the parts of the form can do.
  * @typedef {object} Editing
- * @property {() => void} changed note a change that needs no redraw
- * @property {(focus?: string) => void} restructured note a change, redraw the form, and focus the field with this path
- * @property {(listener: (review: Review) => void) => void} onReview call a function with the latest review and each new one
+ * @property {Review} review the latest review
+ * @property {(focus?: string) => void} drawForm draw the form, and focus the field with this path
+ * @property {() => void} changed note a change that the form already shows
+ * @property {(focus?: string) => void} restructured note that parts were added or removed, and call `drawForm`
  */
 
 /** @param {string} path */
 export const idOf = (path) => `at-${encodeURIComponent(path)}`;
 
-/** Create the place for the problems of a field or a group of fields. @param {string} path */
+/** Return the place for the problems of a field or a group of fields. @param {string} path */
 export const problemsAt = (path) =>
-  el("div", { class: "field-problems", id: `${idOf(path)}-problems`, "data-path": path, tabindex: -1 });
+  html`<div class="field-problems" id="${idOf(path)}-problems" data-path="${path}" tabindex="-1"></div>`;
 
-/** @param {string} path @param {string} label @param {HTMLElement} control */
-export function checkedField(path, label, control) {
-  control.id = idOf(path);
-  control.setAttribute("aria-describedby", `${control.id}-problems`);
-  const node = field(label, control);
-  node.append(problemsAt(path));
-  return node;
-}
+/** @param {string} path @param {string} label @param {Template} control with the ID `idOf(path)` */
+export const checkedField = (path, label, control) =>
+  html`<div class="field"><label for="${idOf(path)}">${label}</label>${control}${problemsAt(path)}</div>`;
 
 /**
- * Create a field for a text property.
+ * Return a field for a text property.
  * @template {string} K
  * @param {Editing} editing @param {string} prefix the path of `owner` @param {Record<K, string>} owner @param {K} key @param {string} label
- * @param {Attributes} [attributes] with `rows`, the field has several lines
+ * @param {{rows?: number, maxlength?: number|null, placeholder?: string, isCode?: boolean}} [options] with `rows`, the field has several lines
  */
-export function textField(editing, prefix, owner, key, label, attributes = {}) {
-  const control = attributes.rows
-    ? textArea({ maxlength: 2_000, ...attributes }, owner[key])
-    : textInput({ maxlength: 300, value: owner[key], ...attributes });
-  control.addEventListener("input", () => {
-    owner[key] = control.value;
+export function textField(editing, prefix, owner, key, label, options = {}) {
+  const { rows, maxlength = rows ? 2_000 : 300, placeholder, isCode } = options;
+  const [id, look] = [idOf(prefix + key), classes("input", isCode && "mono")];
+  /** @param {{target: HTMLInputElement}} event */
+  function edit({ target }) {
+    owner[key] = target.value;
     editing.changed();
-  });
+  }
+  const control = rows
+    ? html`
+      <textarea class="${look}" id="${id}" aria-describedby="${id}-problems"
+        maxlength="${maxlength}" rows="${rows}" spellcheck="${isCode && "false"}"
+        .value="${live(owner[key])}" @input="${edit}"></textarea>
+    `
+    : html`
+      <input class="${look}" id="${id}" aria-describedby="${id}-problems" autocomplete="off"
+        maxlength="${maxlength}" placeholder="${placeholder}" spellcheck="${isCode && "false"}"
+        .value="${live(owner[key])}" @input="${edit}">
+    `;
   return checkedField(prefix + key, label, control);
 }
 
 /**
- * Create a menu of conditions, whose last entry reveals a field for any predicate.
+ * Return a menu of conditions, whose last entry reveals a field for any predicate.
  * @param {Editing} editing @param {string} prefix @param {{condition: string}} owner @param {string} label
- * @param {(review: Review) => Condition[]} offered @param {(previous: string) => void} [onChoice]
+ * @param {Condition[]} offered @param {(previous: string) => void} [onChoice]
  */
 export function conditionField(editing, prefix, owner, label, offered, onChoice) {
-  const menu = select([]);
-  const typed = textInput({
-    class: "input mono",
-    "aria-label": t("Predicate"),
-    maxlength: 300,
-    placeholder: words.predicateExample,
-    spellcheck: "false",
-    hidden: true,
-  });
-  let shown = "";
-  editing.onReview((review) => {
-    const options = [["", t("Choose…")], ...offered(review).map(({ condition, title }) => [condition, title]), [
-      CUSTOM,
-      t("A predicate of my own…"),
-    ]];
-    // Replacing the entries would close the menu while it is open.
-    if (shown === JSON.stringify(options)) return;
-    shown = JSON.stringify(options);
-    const isCustom = document.activeElement === typed || !options.some(([value]) => value === owner.condition);
-    menu.replaceChildren(...select(options).options);
-    [menu.value, typed.value, typed.hidden] = [isCustom ? CUSTOM : owner.condition, owner.condition, !isCustom];
-  });
-  menu.addEventListener("change", () => {
-    typed.hidden = menu.value !== CUSTOM;
-    if (!typed.hidden) return typed.focus();
+  const id = idOf(`${prefix}condition`);
+  const entries = [["", t("Choose…")], ...offered.map(({ condition, title }) => [condition, title])];
+  const isCustom = customized.has(owner) || !entries.some(([value]) => value === owner.condition);
+  /** @param {{target: HTMLSelectElement}} event */
+  function choose({ target: { value } }) {
+    if (value === CUSTOM) {
+      customized.add(owner);
+      return editing.drawForm(`${prefix}predicate`);
+    }
     const previous = owner.condition;
-    owner.condition = typed.value = menu.value;
+    customized.delete(owner);
+    owner.condition = value;
     onChoice?.(previous);
     editing.changed();
-  });
-  typed.addEventListener("input", () => {
-    owner.condition = typed.value;
+    editing.drawForm();
+  }
+  /** @param {{target: HTMLInputElement}} event */
+  function edit({ target }) {
+    customized.add(owner);
+    owner.condition = target.value;
     editing.changed();
-  });
-  const node = checkedField(`${prefix}condition`, label, menu);
-  menu.after(typed);
-  return node;
+  }
+  const control = html`
+    <select class="input" id="${id}" aria-describedby="${id}-problems" @change="${choose}">
+      ${menuEntries([...entries, [CUSTOM, t("A predicate of my own…")]], isCustom ? CUSTOM : owner.condition)}
+    </select>
+    <input class="input mono" id="${idOf(`${prefix}predicate`)}" aria-label="${t("Predicate")}" maxlength="300"
+      autocomplete="off" spellcheck="false" placeholder="${words.predicateExample}" ?hidden="${!isCustom}"
+      .value="${live(owner.condition)}" @input="${edit}">
+  `;
+  return checkedField(`${prefix}condition`, label, control);
 }
 
 /** @param {string} label @param {() => void} click */
-export const removeButton = (label, click) => iconButton("cross", label, click, { class: "btn ghost icon remove" });
+export const removeButton = (label, click) =>
+  html`
+    <button class="btn ghost icon remove" type="button" aria-label="${label}" title="${label}"
+      @click="${click}">${icon("cross")}</button>
+  `;
 
 /** @param {string} label @param {() => void} click */
-export const addButton = (label, click) => button([icon("plus"), label], click, { class: "btn add" });
+export const addButton = (label, click) =>
+  html`<button class="btn add" type="button" @click="${click}">${icon("plus")}${label}</button>`;
 
 /** Show each problem at its field, or at the empty path if the form has no such field. @param {Element} root @param {FieldProblem[]} problems */
 export function showProblems(root, problems) {
@@ -112,7 +119,7 @@ export function showProblems(root, problems) {
   const paths = new Set(places.map(({ path }) => path));
   for (const { node, path } of places) {
     const own = problems.filter(({ field }) => (paths.has(field) ? field : "") === path);
-    node.replaceChildren(...own.map(({ says }) => el("p", {}, icon("alert"), el("span", {}, says))));
+    render(own.map(({ says }) => html`<p>${icon("alert")}<span>${says}</span></p>`), node);
     document.getElementById(idOf(path))?.setAttribute("aria-invalid", String(own.length > 0));
     if (own.length > 0) node.closest("details")?.setAttribute("open", "");
   }

@@ -5,17 +5,17 @@
 
 import { saveFile } from "../../api/client.js";
 import { assignLinks, stateChip } from "../courses/material_state.js";
-import { api, coursePath, main, redraw, reporting, say, showError } from "../courses/page.js";
-import { backLink } from "../courses/staff/view.js";
+import { api, coursePath, draw, drawPage, main, reporting, say, showError } from "../courses/page.js";
+import { backLink, button } from "../courses/templates.js";
 import { at } from "../../page/base.js";
 import { el } from "../../page/elements.js";
+import { html, render } from "../../page/html.js";
 import { material } from "../../words/en_editor.js";
 import { t } from "../../words/translate.js";
 import { Autosave } from "./autosave.js";
 import { draftFields, fileFields } from "./draft_form.js";
 import { focusFirstProblem, idOf, problemsAt, showProblems } from "./fields.js";
 import { LabPane } from "./lab_pane.js";
-import { button } from "../shared/parts.js";
 
 const path = `/material/${encodeURIComponent(main.dataset.material ?? "")}`;
 
@@ -33,13 +33,9 @@ class Editor {
   #header = el("header", { class: "editor-head" });
   #form = el("div", { class: "course-form" });
   #saveState = el("span", { class: "muted editor-saved" });
-  #verdict = el("span", { role: "status" }, t("Checking…"));
-  #goToProblem = button(t("Go to the first"), () => focusFirstProblem(this.#form), { hidden: true });
-  #status = el("div", { class: "editor-status" }, this.#verdict, this.#goToProblem);
+  #status = el("div", { class: "editor-status" });
   /** @type {Review} */
-  #review = { problems: [], conditions: [], steps: [], script: "" };
-  /** @type {((review: Review) => void)[]} */
-  #reviewListeners = [];
+  review = { problems: [], conditions: [], steps: [], script: "" };
   #isReviewing = false;
   /** Whether empty fields are marked as problems. In a new draft, they are not until the author tries to publish. */
   #isStrict;
@@ -58,8 +54,9 @@ class Editor {
     });
     this.#lab = new LabPane(path, this.#autosave, () => this.restructured());
     this.#drawHeader(stored.summary);
-    this.#drawForm();
-    main.replaceChildren(this.#header, el("div", { class: "editor-form" }, this.#status, this.#form), this.#lab.node);
+    this.#drawStatus(t("Checking…"));
+    this.drawForm();
+    drawPage(html`${this.#header}<div class="editor-form">${this.#status}${this.#form}</div>${this.#lab.node}`);
     addEventListener("beforeunload", (event) => this.#autosave.isDirty && event.preventDefault());
     this.#refresh();
   }
@@ -73,15 +70,16 @@ class Editor {
   restructured(focus) {
     this.changed();
     // Problems are addressed by position, which may have changed.
-    this.#review = { ...this.#review, problems: [] };
-    this.#drawForm();
-    if (focus) document.getElementById(idOf(focus))?.focus();
+    this.review = { ...this.review, problems: [] };
+    showProblems(this.#form, []);
+    this.drawForm(focus);
   }
 
-  /** @param {(review: Review) => void} listener */
-  onReview(listener) {
-    this.#reviewListeners.push(listener);
-    listener(this.#review);
+  /** @param {string} [focus] */
+  drawForm(focus) {
+    const { content } = this.#autosave;
+    draw([problemsAt(""), "steps" in content ? draftFields(this, content) : fileFields(this, content)], this.#form);
+    if (focus) document.getElementById(idOf(focus))?.focus();
   }
 
   /** @param {MaterialSummary} summary */
@@ -91,34 +89,27 @@ class Editor {
       await this.#autosave.flush();
       saveFile(await api("GET", `${path}/archive`));
     });
-    const publish = summary.has_changes &&
-      button(t("Publish"), reporting(() => this.#publish()), { class: "btn primary" });
-    const actions = el(
-      "div",
-      { class: "course-actions" },
-      button(t("Download"), download),
-      publish,
-      ...assignLinks(summary),
-    );
-    redraw(
-      this.#header,
-      backLink(at(`${coursePath}#material`), material.title),
-      el("h1", { tabindex: -1 }, title),
-      stateChip(summary),
-      this.#saveState,
-      actions,
-    );
+    const publish = button(t("Publish"), reporting(() => this.#publish()), { look: "primary" });
+    const header = html`
+      ${backLink(at(`${coursePath}#material`), material.title)}
+      <h1 tabindex="-1">${title}</h1>
+      ${stateChip(summary)}
+      ${this.#saveState}
+      <div class="course-actions">
+        ${button(t("Download"), download)}
+        ${summary.has_changes && publish}
+        ${assignLinks(summary)}
+      </div>
+    `;
+    draw(header, this.#header);
     document.title = `${title} | ${t("Write material")} | Orbital Raft`;
   }
 
-  #drawForm() {
-    const { content } = this.#autosave;
-    this.#reviewListeners = [];
-    redraw(
-      this.#form,
-      problemsAt(""),
-      ...("steps" in content ? draftFields(this, content) : fileFields(this, content)),
-    );
+  /** @param {string} verdict @param {""|"problems"|"ready"} [state] */
+  #drawStatus(verdict, state = "") {
+    const goToProblem = state === "problems" && button(t("Go to the first"), () => focusFirstProblem(this.#form));
+    render(html`<span role="status">${verdict}</span>${goToProblem}`, this.#status);
+    this.#status.dataset.state = state;
   }
 
   /** Review the saved material and update the preview, again if it has changed meanwhile. */
@@ -141,17 +132,13 @@ class Editor {
   /** @param {Review} review */
   #showReview(review) {
     const problems = this.#isStrict ? review.problems : review.problems.filter(({ field }) => isFilledIn(field));
-    const { length } = problems;
-    this.#review = review;
-    for (const listener of this.#reviewListeners) listener(review);
+    const n = problems.length;
+    this.review = review;
+    this.drawForm();
     showProblems(this.#form, problems);
-    this.#verdict.textContent = length > 0
-      ? t("{n:problem|problems} to fix before you publish", { n: length })
-      : review.problems.length > 0
-      ? t("Fill in the form, and then publish it.")
-      : t("No problems found.");
-    this.#status.dataset.state = length > 0 ? "problems" : review.problems.length > 0 ? "" : "ready";
-    this.#goToProblem.hidden = length === 0;
+    if (n > 0) this.#drawStatus(t("{n:problem|problems} to fix before you publish", { n }), "problems");
+    else if (review.problems.length > 0) this.#drawStatus(t("Fill in the form, and then publish it."));
+    else this.#drawStatus(t("No problems found."), "ready");
   }
 
   async #publish() {
@@ -160,7 +147,7 @@ class Editor {
       this.#drawHeader(await api("POST", `${path}/publish`, { version: this.#autosave.version }));
     } catch (error) {
       this.#isStrict = true;
-      this.#showReview(this.#review);
+      this.#showReview(this.review);
       focusFirstProblem(this.#form);
       throw error;
     }

@@ -20,24 +20,14 @@ export const downloadLink = (label, href, attributes = {}) =>
 export const strip = (title, text, ...actions) =>
   el("p", { class: "strip" }, el("b", {}, title), el("span", {}, text), ...actions);
 
-/** Create a notice about something that has gone wrong or soon will. @param {string} title @param {string} text */
-export const warning = (title, text) => el("p", { class: "strip err" }, el("b", {}, title), el("span", {}, text));
-
 /** Create the content of a page that has nothing else to show. @param {string} title @param {string} text @param {...Child} links */
 export function emptyPage(title, text, ...links) {
   const ways = links.length > 0 && el("p", { class: "hero-a" }, ...links);
   return el("div", { class: "oops" }, el("h1", {}, title), el("p", { class: "oops-t" }, text), ways);
 }
 
-/** Create the text that takes the place of an empty list. @param {string} text */
-export const emptyList = (text) => el("p", { class: "card course-empty" }, text);
-
 /** Create a field's explanation. @param {string} text @param {Attributes} [attributes] */
 export const hint = (text, attributes = {}) => el("p", { class: "field-h", ...attributes }, text);
 
 /** Create a secondary paragraph. @param {string} text */
 export const muted = (text) => el("p", { class: "muted" }, text);
-
-/** Create the heading of a row in a course's list, with facts below it. @param {Child[]} facts @param {...Child} title */
-export const rowTitle = (facts, ...title) =>
-  el("div", { class: "course-title" }, el("h3", {}, ...title), muted(facts.filter(Boolean).join(" · ")));

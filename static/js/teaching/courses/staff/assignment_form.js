@@ -9,14 +9,16 @@ import { ApiError } from "../../../api/client.js";
 import { inAWeek } from "../../../words/dates.js";
 import { changedValues } from "../../shared/form.js";
 import { el } from "../../../page/elements.js";
+import { guard, html } from "../../../page/html.js";
 import { assignments, common, editor as words } from "../../../words/en_courses.js";
 import { t, tc } from "../../../words/translate.js";
 import { confirmAction, createForm, field, fieldset, foldedFields, textInput } from "../forms.js";
 import { api, say } from "../page.js";
+import { backLink, button, link } from "../templates.js";
 import { dateFields } from "./date_fields.js";
 import { choices, describeLesson, gradingOptions, lectureFields, OPTION_FIELDS, weightFields } from "./kind_fields.js";
-import { backLink, viewHead } from "./view.js";
-import { button, hint, muted } from "../../shared/parts.js";
+import { viewHead } from "./view.js";
+import { hint, muted } from "../../shared/parts.js";
 
 /** @typedef {Pick<Assignment, "kind"|"title"|"opens"|"due"|"closes"|"late_per_day"|"weights"|"options">} Draft */
 
@@ -140,33 +142,31 @@ function actions({ isOwner }, { id, kind, title, state }) {
     const now = Math.floor(Date.now() / 1000);
     return api("PATCH", path, { closes: now, ...(due !== null && due > now && { due: now }) });
   }
-  return [
-    el("a", { class: "btn", href: `#assignments/${id}/copy` }, tc("assignment", "Duplicate")),
-    state === "open" && kind !== "lecture" &&
-    button(CLOSING.submit, () => confirmAction(CLOSING, close, showList)),
-    isOwner && button(common.delete, () => confirmAction(deletion, () => api("DELETE", path), showList)),
-  ];
+  return html`
+    ${link(tc("assignment", "Duplicate"), `#assignments/${id}/copy`)}
+    ${state === "open" && kind !== "lecture" && button(CLOSING.submit, () => confirmAction(CLOSING, close, showList))}
+    ${isOwner && button(common.delete, () => confirmAction(deletion, () => api("DELETE", path), showList))}
+  `;
 }
+
+/** Return the view. Its form is made once, so that a refresh keeps what was typed. @param {unknown} head @param {Draft} draft @param {AssignmentSummary} [saved] */
+const formView = (head, draft, saved) =>
+  html`${backLink("#assignments", assignments.title)}${head}${guard([], () => assignmentForm(draft, saved))}`;
 
 /** @param {Context} context */
 export async function assignmentView(context) {
   const [id, kind, lessonId] = context.args;
   const material = /** @type {MaterialSummary[]} */ (await api("GET", "/material"));
   choices.lessons = [...publicLessons, ...material.flatMap(({ lesson }) => lesson ?? [])];
-  const back = backLink("#assignments", assignments.title);
   if (id === "new" && Object.hasOwn(OPTION_FIELDS, kind)) {
-    return [
-      back,
-      viewHead(HEADINGS[kind]),
-      el("p", { class: "view-lead" }, assignments.summaries[kind]),
-      assignmentForm(newDraft(/** @type {KindName} */ (kind), lessonId)),
-    ];
+    const head = html`${viewHead(HEADINGS[kind])}<p class="view-lead">${assignments.summaries[kind]}</p>`;
+    return formView(head, newDraft(/** @type {KindName} */ (kind), lessonId));
   }
   const assignment = context.course.assignments.find((each) => each.id === id);
   if (!assignment) throw new ApiError("unknown_assignment", t("This course has no such assignment."));
   if (kind === "copy") {
     const title = t("{title} (copy)", { title: assignment.title }).slice(0, MAX_TITLE);
-    return [back, viewHead(HEADINGS[assignment.kind]), assignmentForm({ ...assignment, title })];
+    return formView(viewHead(HEADINGS[assignment.kind]), { ...assignment, title });
   }
-  return [back, viewHead(assignment.title, ...actions(context, assignment)), assignmentForm(assignment, assignment)];
+  return formView(viewHead(assignment.title, actions(context, assignment)), assignment, assignment);
 }

@@ -4,21 +4,21 @@
 /** @import { Context } from "./view.js" */
 
 import { lectureDate, shownDate } from "../../../words/dates.js";
-import { el, icon } from "../../../page/elements.js";
+import { html, icon, repeat } from "../../../page/html.js";
 import { assignments as words, common } from "../../../words/en_courses.js";
 import { count } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
 import { follow, reporting } from "../page.js";
 import { byDate } from "../calendar.js";
+import { button, emptyList, factLine, link, rowTitle } from "../templates.js";
 import { checkScores, importScores } from "./project_scores.js";
 import { meter, viewHead } from "./view.js";
-import { button, emptyList, rowTitle } from "../../shared/parts.js";
 
-/** Create the button for an assignment's main action, if its kind has one. @param {Context} context @param {AssignmentSummary} assignment */
+/** Return the button for an assignment's main action, if its kind has one. @param {Context} context @param {AssignmentSummary} assignment */
 function mainButton(context, assignment) {
   const { id, kind, title, state, options } = assignment;
   const create = (/** @type {string} */ label, /** @type {() => unknown} */ click, isPrimary = false) =>
-    button(label, click, { class: isPrimary ? "btn primary" : "btn", "aria-label": `${label}: ${title}` });
+    button(label, click, { look: isPrimary && "primary", subject: title });
   const open = reporting(() => follow(`/assignments/${id}/open`));
   if (kind === "lecture") {
     return create(state === "scheduled" ? t("Start lecture") : t("Dashboard"), open, state !== "closed");
@@ -49,22 +49,18 @@ function assignmentRow(context, assignment) {
     mean !== null && words.mean(mean),
   ];
   const stateLabel = (kind === "lecture" ? words.lectureStates : words.states)[state];
-  return el(
-    "li",
-    { class: "assignment-row" },
-    rowTitle(facts, title),
-    el("span", { class: state === "open" ? "chip ok" : "chip" }, stateLabel),
-    el("p", { class: "assignment-progress muted" }, meter(graded, students), counts.filter(Boolean).join(" · ")),
-    el(
-      "div",
-      { class: "course-actions" },
-      mainButton(context, assignment),
-      button(t("View as a student"), reporting(() => follow(`/assignments/${id}/preview`)), {
-        "aria-label": `${t("View as a student")}: ${title}`,
-      }),
-      el("a", { class: "btn", href: `#assignments/${id}`, "aria-label": `${common.edit}: ${title}` }, common.edit),
-    ),
-  );
+  return html`
+    <li class="assignment-row">
+      ${rowTitle(title, facts)}
+      <span class="${state === "open" ? "chip ok" : "chip"}">${stateLabel}</span>
+      <p class="assignment-progress muted">${meter(graded, students)}${factLine(counts)}</p>
+      <div class="course-actions">
+        ${mainButton(context, assignment)}
+        ${button(t("View as a student"), reporting(() => follow(`/assignments/${id}/preview`)), { subject: title })}
+        ${link(common.edit, `#assignments/${id}`, { subject: title })}
+      </div>
+    </li>
+  `;
 }
 
 /** @param {Context} context */
@@ -72,27 +68,24 @@ export function assignmentsView(context) {
   const assignments = context.course.assignments.toSorted(byDate);
   if (assignments.some(({ grading }) => grading > 0)) context.refreshSoon();
   const kinds = Object.entries(common.kinds).map(([kind, label]) =>
-    el(
-      "li",
-      {},
-      el(
-        "a",
-        { class: "card", href: `#assignments/new/${kind}` },
-        el("b", {}, icon("plus"), label),
-        el("span", { class: "muted" }, words.summaries[kind]),
-      ),
-    )
+    html`
+      <li>
+        <a class="card" href="#assignments/new/${kind}">
+          <b>${icon("plus")}${label}</b>
+          <span class="muted">${words.summaries[kind]}</span>
+        </a>
+      </li>
+    `
   );
-  return [
-    viewHead(words.title),
-    assignments.length > 0
-      ? el("ul", { class: "card course-list" }, ...assignments.map((assignment) => assignmentRow(context, assignment)))
-      : emptyList(t("This course has no assignments yet. Add one below, then give your students the link.")),
-    el(
-      "section",
-      { "aria-labelledby": "add-assignment" },
-      el("h3", { id: "add-assignment" }, t("Add an assignment")),
-      el("ul", { class: "course-links kinds" }, ...kinds),
-    ),
-  ];
+  const rows = repeat(assignments, ({ id }) => id, (assignment) => assignmentRow(context, assignment));
+  return html`
+    ${viewHead(words.title)}
+    ${assignments.length > 0
+      ? html`<ul class="card course-list">${rows}</ul>`
+      : emptyList(t("This course has no assignments yet. Add one below, then give your students the link."))}
+    <section aria-labelledby="add-assignment">
+      <h3 id="add-assignment">${t("Add an assignment")}</h3>
+      <ul class="course-links kinds">${kinds}</ul>
+    </section>
+  `;
 }

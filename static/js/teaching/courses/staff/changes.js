@@ -5,11 +5,12 @@
 
 import { shownDate } from "../../../words/dates.js";
 import { el } from "../../../page/elements.js";
+import { html } from "../../../page/html.js";
 import { common, editor, gradebook, oneStudent, roster, settings, staff } from "../../../words/en_courses.js";
 import { t } from "../../../words/translate.js";
-import { api, reporting } from "../page.js";
-import { backLink, simpleTable, viewHead } from "./view.js";
-import { button, emptyList } from "../../shared/parts.js";
+import { api, draw, reporting } from "../page.js";
+import { backLink, button, emptyList, factLine } from "../templates.js";
+import { simpleTable, viewHead } from "./view.js";
 
 /** @type {Record<string, string>} */
 const ACTIONS = {
@@ -76,69 +77,55 @@ function formatValue(name, value) {
   return String(NAMED_VALUES[name]?.[String(value)] ?? value);
 }
 
+/** @param {string} name @param {string} value */
+const detail = (name, value) => html`<li><span class="muted">${`${name}: `}</span>${value}</li>`;
+
 /** @param {{title: string, points: number|null, possible: number}} score */
 const deletedScore = ({ title, points, possible }) =>
-  el(
-    "li",
-    {},
-    el("span", { class: "muted" }, `${title}: `),
-    points === null ? t("had no score yet") : t("had {score}", { score: common.outOf(points, possible) }),
-  );
+  detail(title, points === null ? t("had no score yet") : t("had {score}", { score: common.outOf(points, possible) }));
 
 /** @param {Change} change */
 function changeRow({ at, by, action, student, assignment, before, after }) {
   const { scores: kept = [], ...fields } = { ...before, ...after };
   const scores = /** @type {Parameters<typeof deletedScore>[0][]} */ (kept);
-  const values = Object.keys(fields).map((name) => {
+  const values = Object.keys(fields).flatMap((name) => {
     const [old, current] = [before[name], after[name]].map((value) => formatValue(name, value));
-    return old !== current &&
-      el(
-        "li",
-        {},
-        el("span", { class: "muted" }, `${FIELDS[name] ?? name}: `),
-        old ? `${old} → ${current || "–"}` : current,
-      );
+    return old === current ? [] : detail(FIELDS[name] ?? name, old ? `${old} → ${current || "–"}` : current);
   });
-  const subject = [student, assignment].filter(Boolean).join(" · ");
-  return el(
-    "tr",
-    {},
-    el("td", {}, shownDate(at)),
-    el("td", {}, by || t("Instructor key")),
-    el("td", { class: "wraps" }, el("b", {}, ACTIONS[action]), subject && el("p", {}, subject)),
-    el("td", { class: "wraps" }, el("ul", {}, ...values, ...scores.map(deletedScore))),
-  );
+  const subject = factLine([student, assignment]);
+  return html`
+    <tr>
+      <td>${shownDate(at)}</td>
+      <td>${by || t("Instructor key")}</td>
+      <td class="wraps"><b>${ACTIONS[action]}</b>${subject && html`<p>${subject}</p>`}</td>
+      <td class="wraps">
+        <ul>${values}${scores.map(deletedScore)}</ul>
+      </td>
+    </tr>
+  `;
 }
 
 /** @param {Context} context */
 export async function changesView({ args: [student] }) {
-  const load = async (
-    /** @type {number} */ offset,
-  ) => /** @type {History} */ (await api(
-    "GET",
-    `/history?${new URLSearchParams({ offset: String(offset), ...(student && { student }) })}`,
-  ));
-  const { changes, total } = await load(0);
-  const table = simpleTable(
-    t("Record of changes"),
-    [t("When"), t("Who"), t("What"), t("Details")],
-    changes.map(changeRow),
-  );
-  let shown = changes.length;
-  const more = button(
-    t("Show older changes"),
-    reporting(async () => {
-      const older = await load(shown);
-      table.querySelector("tbody")?.append(...older.changes.map(changeRow));
-      shown += older.changes.length;
-      more.hidden = shown >= older.total;
-    }),
-    { hidden: shown >= total },
-  );
-  return [
-    student && backLink(`#students/${student}`, t("Back to the student")),
-    viewHead(t("Record of changes")),
-    total > 0 ? table : emptyList(t("Nothing has been changed.")),
-    more,
-  ];
+  const list = el("div", { class: "course-changes" });
+  /** Fetch the changes that precede those that are shown, and show all of them. @param {Change[]} shown */
+  async function showMore(shown) {
+    const query = new URLSearchParams({ offset: String(shown.length), ...(student && { student }) });
+    const { changes, total } = /** @type {History} */ (await api("GET", `/history?${query}`));
+    const all = [...shown, ...changes];
+    const headings = [t("When"), t("Who"), t("What"), t("Details")];
+    const content = html`
+      ${total > 0
+        ? simpleTable(t("Record of changes"), headings, all.map(changeRow))
+        : emptyList(t("Nothing has been changed."))}
+      ${all.length < total && button(t("Show older changes"), reporting(() => showMore(all)))}
+    `;
+    draw(content, list);
+  }
+  await showMore([]);
+  return html`
+    ${student && backLink(`#students/${student}`, t("Back to the student"))}
+    ${viewHead(t("Record of changes"))}
+    ${list}
+  `;
 }

@@ -4,17 +4,15 @@
 /** @import { Column, Filters } from "./student_table.js" */
 /** @import { Context } from "./view.js" */
 
-import { el } from "../../../page/elements.js";
+import { html } from "../../../page/html.js";
 import { common, grade, gradebook as words } from "../../../words/en_courses.js";
 import { t } from "../../../words/translate.js";
 import { remarksOn } from "../grade_card.js";
-import { api, poll } from "../page.js";
+import { api } from "../page.js";
+import { button, emptyList } from "../templates.js";
 import { openExport } from "./export.js";
-import { initialState, studentTable } from "./student_table.js";
+import { createStudentTable } from "./student_table.js";
 import { viewHead } from "./view.js";
-import { button, emptyList } from "../../shared/parts.js";
-
-const state = initialState();
 
 /** @param {string} label @param {(cell: Cell) => boolean} matches */
 const withAnyCell = (label, matches) => ({
@@ -39,20 +37,21 @@ const FILTERS = {
   dropped: { label: words.filters.dropped, matches: ({ dropped }) => dropped },
 };
 
+const table = createStudentTable(t("Gradebook"), FILTERS, t("Mean"));
+
 /** @param {Row} row @param {AssignmentSummary} assignment @param {Cell} cell */
 function gradeCell(row, assignment, cell) {
   const { status, points } = cell;
   const value = points !== null
-    ? el("span", { class: "num" }, common.number(points))
-    : el("span", { class: status === "none" ? "vh" : `status-${status}` }, grade.status[status]);
+    ? html`<span class="num">${common.number(points)}</span>`
+    : html`<span class="${status === "none" ? "vh" : `status-${status}`}">${grade.status[status]}</span>`;
+  const remarks = remarksOn(cell, assignment.possible).map((remark) => html`<small>${remark}</small>`);
   // The student's name leads to the same page, so the cells need no tab stops.
-  const link = el(
-    "a",
-    { href: `#students/${row.id}/${assignment.id}`, tabindex: -1 },
-    value,
-    ...remarksOn(cell, assignment.possible).map((remark) => el("small", {}, remark)),
-  );
-  return el("td", { class: `numeric cell-${status}` }, link);
+  return html`
+    <td class="numeric cell-${status}">
+      <a href="#students/${row.id}/${assignment.id}" tabindex="-1">${value}${remarks}</a>
+    </td>
+  `;
 }
 
 /** @param {Gradebook} gradebook @returns {Column[]} */
@@ -64,12 +63,12 @@ function columnsOf({ assignments, students, possible }) {
     subtitle: words.outOf(possible),
     numeric: true,
     cell: (row) =>
-      el(
-        "td",
-        { class: "numeric num total" },
-        common.number(row.total),
-        row.possible !== possible && el("small", {}, words.outOf(row.possible)),
-      ),
+      html`
+        <td class="numeric num total">
+          ${common.number(row.total)}
+          ${row.possible !== possible && html`<small>${words.outOf(row.possible)}</small>`}
+        </td>
+      `,
     sortKey: (row) => row.total,
     footer: totals.length > 0 && common.number(totals.reduce((sum, each) => sum + each) / totals.length),
   };
@@ -87,39 +86,16 @@ function columnsOf({ assignments, students, possible }) {
 }
 
 /** @param {Context} context */
-export async function gradebookView({ course }) {
+export async function gradebookView({ course, refreshSoon }) {
   const gradebook = /** @type {Gradebook} */ (await api("GET", "/gradebook"));
   if (gradebook.students.length === 0) {
-    return [
-      viewHead(t("Gradebook")),
-      emptyList(t("There are no students yet. Upload a roster under Students, or give out the link.")),
-    ];
+    const text = t("There are no students yet. Upload a roster under Students, or give out the link.");
+    return html`${viewHead(t("Gradebook"))}${emptyList(text)}`;
   }
-  const table = studentTable({
-    label: t("Gradebook"),
-    rows: gradebook.students,
-    columns: columnsOf(gradebook),
-    filters: FILTERS,
-    state,
-    footer: t("Mean"),
-  });
-  /** @param {Gradebook} shown */
-  function awaitGrades(shown) {
-    if (!shown.assignments.some(({ grading }) => grading > 0)) return;
-    poll(async () => {
-      if (!table.node.isConnected) return;
-      const latest = await api("GET", "/gradebook");
-      table.replace(latest.students, columnsOf(latest));
-      awaitGrades(latest);
-    });
-  }
-  awaitGrades(gradebook);
-  return [
-    viewHead(
-      t("Gradebook"),
-      course.assignments.length > 0 &&
-        button(t("Export"), () => openExport(course.assignments), { class: "btn primary" }),
-    ),
-    table.node,
-  ];
+  if (gradebook.assignments.some(({ grading }) => grading > 0)) refreshSoon();
+  const exportButton = button(t("Export"), () => openExport(course.assignments), { look: "primary" });
+  return html`
+    ${viewHead(t("Gradebook"), course.assignments.length > 0 && exportButton)}
+    ${table(gradebook.students, columnsOf(gradebook))}
+  `;
 }

@@ -7,10 +7,12 @@ import { ApiError } from "../../../api/client.js";
 import { shownDay } from "../../../words/dates.js";
 import { at } from "../../../page/base.js";
 import { el } from "../../../page/elements.js";
+import { html, keyed } from "../../../page/html.js";
 import { common, staffPage as words } from "../../../words/en_courses.js";
 import { count } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
-import { api, coursePath, main, poll, redraw, showError, showPath, signInFromLink } from "../page.js";
+import { api, coursePath, draw, drawPage, poll, showError, showPath, signInFromLink } from "../page.js";
+import { button, factLine, warning } from "../templates.js";
 import { assignmentView } from "./assignment_form.js";
 import { assignmentsView } from "./assignments.js";
 import { changesView } from "./changes.js";
@@ -23,7 +25,7 @@ import { settingsView } from "./settings.js";
 import { staffView } from "./staff.js";
 import { studentView } from "./student.js";
 import { understandingView } from "./understanding.js";
-import { button, emptyPage, muted, warning } from "../../shared/parts.js";
+import { emptyPage } from "../../shared/parts.js";
 
 /** @type {Record<string, View>} */
 const VIEWS = {
@@ -43,7 +45,7 @@ const content = el("div", { class: "course-view" });
 let generation = 0;
 
 /** @param {Course} course @param {string} current the name of the view */
-function drawHeader(course, current) {
+function courseHeader(course, current) {
   const { title, you, students, joined, expires_at, expires_soon } = course;
   const facts = [
     you.name ? t("{name} ({role})", { name: you.name, role: common.roles[you.role] }) : common.roles[you.role],
@@ -51,7 +53,7 @@ function drawHeader(course, current) {
     t("kept until {date}", { date: shownDay(expires_at) }),
   ];
   const tabs = Object.keys(VIEWS).map((name) =>
-    el("a", { href: `#${name}`, "aria-current": name === current && "page" }, words.views[name])
+    html`<a href="#${name}" aria-current="${name === current && "page"}">${words.views[name]}</a>`
   );
   const showStudentLink = () =>
     showPath(
@@ -59,34 +61,33 @@ function drawHeader(course, current) {
       t("One link serves the whole term: lectures, homework and scores."),
       `${coursePath}/me`,
     );
-  redraw(
-    header,
-    el(
-      "header",
-      { class: "course-head" },
-      el("div", {}, el("h1", {}, title), muted(facts.join(" · "))),
-      !course.platform && button(t("Link for students"), showStudentLink),
-    ),
-    expires_soon &&
-      warning(
-        common.deletion(shownDay(expires_at)),
-        t("Export the gradebook now. An owner can postpone the deletion by moving the last day in Settings."),
-      ),
-    ...requestStrips(course, refresh),
-    el("nav", { class: "course-tabs", "aria-label": t("Parts of the course") }, ...tabs),
-  );
-  document.title = `${words.views[current]} | ${title} | Orbital Raft`;
+  const advice = t("Export the gradebook now. An owner can postpone the deletion by moving the last day in Settings.");
+  return html`
+    <header class="course-head">
+      <div><h1>${title}</h1><p class="muted">${factLine(facts)}</p></div>
+      ${!course.platform && button(t("Link for students"), showStudentLink)}
+    </header>
+    ${expires_soon && warning(common.deletion(shownDay(expires_at)), advice)}
+    ${requestStrips(course, refresh)}
+    <nav class="course-tabs" aria-label="${t("Parts of the course")}">${tabs}</nav>
+  `;
 }
+
+/** @param {ApiError} error */
+const trouble = ({ message, then }) =>
+  html`<div class="trouble" role="alert"><b>${message}</b>${then}${button(t("Try again"), refresh)}</div>`;
 
 async function refresh() {
   const own = ++generation;
-  const [first, ...args] = location.hash.slice(1).split("/").map(encodeURIComponent);
+  const { hash } = location;
+  const [first, ...args] = hash.slice(1).split("/").map(encodeURIComponent);
   const name = Object.hasOwn(VIEWS, first) ? first : "assignments";
   poll(null);
   try {
     const course = /** @type {Course} */ (await api("GET"));
     if (own !== generation) return;
-    drawHeader(course, name);
+    draw(courseHeader(course, name), header);
+    document.title = `${words.views[name]} | ${course.title} | Orbital Raft`;
     /** @type {Context} */
     const context = {
       course,
@@ -95,21 +96,12 @@ async function refresh() {
       refresh,
       refreshSoon: () => void (own === generation && poll(refresh)),
     };
-    const children = await VIEWS[name](context);
-    if (own === generation) redraw(content, ...children);
+    const view = await VIEWS[name](context);
+    // The key keeps one student's or assignment's open parts and typed text out of the next one's view.
+    if (own === generation) draw(keyed(hash, view), content);
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
-    if (own === generation) {
-      content.replaceChildren(
-        el(
-          "div",
-          { class: "trouble", role: "alert" },
-          el("b", {}, error.message),
-          error.then,
-          button(t("Try again"), refresh),
-        ),
-      );
-    }
+    if (own === generation) draw(trouble(error), content);
   }
 }
 
@@ -122,7 +114,7 @@ async function start() {
       const links = [[`${coursePath}/me`, t("I am a student")], ["/courses", common.allCourses]].map(([path, label]) =>
         el("a", { class: "btn", href: at(path) }, label)
       );
-      return main.replaceChildren(
+      return drawPage(
         emptyPage(
           t("This page is for the course's staff"),
           t("Open your invitation link, or enter the instructor key on the list of courses."),
@@ -131,7 +123,7 @@ async function start() {
       );
     }
     await refresh();
-    main.replaceChildren(header, platformNotices(refresh), content);
+    drawPage([header, platformNotices(refresh), content]);
   } catch (error) {
     showError(error);
   }

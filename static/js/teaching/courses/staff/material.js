@@ -7,14 +7,15 @@ import { shownDate } from "../../../words/dates.js";
 import { at } from "../../../page/base.js";
 import { base64Of } from "../../../input/base64.js";
 import { el } from "../../../page/elements.js";
+import { html, repeat } from "../../../page/html.js";
 import { common } from "../../../words/en_courses.js";
 import { material as words } from "../../../words/en_editor.js";
 import { t } from "../../../words/translate.js";
 import { confirmAction, field, openDialog } from "../forms.js";
 import { assignLinks, stateChip } from "../material_state.js";
 import { api, coursePath, reporting } from "../page.js";
+import { button, emptyList, link, rowTitle } from "../templates.js";
 import { viewHead } from "./view.js";
-import { button, emptyList, rowTitle } from "../../shared/parts.js";
 
 /** @param {string} id */
 const editorUrl = (id) => at(`${coursePath}/material/${id}`);
@@ -39,36 +40,30 @@ function materialRow({ isOwner, refresh }, summary) {
   const { id, updated, by } = summary;
   const title = summary.title || words.untitled;
   const remove = () => confirmAction(words.deletion(title), () => api("DELETE", `/material/${id}`), refresh);
-  return el(
-    "li",
-    { class: "staff-row" },
-    rowTitle([t("Edited {date}", { date: shownDate(updated) }), by], title, " ", stateChip(summary)),
-    el(
-      "div",
-      { class: "course-actions" },
-      ...assignLinks(summary),
-      el("a", { class: "btn", href: editorUrl(id), "aria-label": `${common.edit}: ${title}` }, common.edit),
-      isOwner && button(common.delete, remove, { "aria-label": `${common.delete}: ${title}` }),
-    ),
-  );
+  return html`
+    <li class="staff-row">
+      ${rowTitle(html`${title}${" "}${stateChip(summary)}`, [t("Edited {date}", { date: shownDate(updated) }), by])}
+      <div class="course-actions">
+        ${assignLinks(summary)}
+        ${link(common.edit, editorUrl(id), { subject: title })}
+        ${isOwner && button(common.delete, remove, { subject: title })}
+      </div>
+    </li>
+  `;
 }
 
 /** @param {Context} context */
 export async function materialView(context) {
   const all = /** @type {MaterialSummary[]} */ (await api("GET", "/material"));
-  return [
-    viewHead(
-      words.title,
-      button(t("Upload a lesson"), upload),
-      button(t("Write new material"), reporting(() => add({})), { class: "btn primary" }),
-    ),
-    el(
-      "p",
-      { class: "view-lead" },
-      t("Lessons that you write for this course. Students see one only after you assign it."),
-    ),
-    all.length > 0
-      ? el("ul", { class: "card course-list" }, ...all.map((each) => materialRow(context, each)))
-      : emptyList(t("Play a situation in the lab, add a few sentences and a question, and assign it.")),
+  const actions = [
+    button(t("Upload a lesson"), upload),
+    button(t("Write new material"), reporting(() => add({})), { look: "primary" }),
   ];
+  return html`
+    ${viewHead(words.title, actions)}
+    <p class="view-lead">${t("Lessons that you write for this course. Students see one only after you assign it.")}</p>
+    ${all.length > 0
+      ? html`<ul class="card course-list">${repeat(all, ({ id }) => id, (each) => materialRow(context, each))}</ul>`
+      : emptyList(t("Play a situation in the lab, add a few sentences and a question, and assign it."))}
+  `;
 }

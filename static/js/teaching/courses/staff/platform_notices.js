@@ -4,10 +4,10 @@
 
 import { ApiError } from "../../../api/client.js";
 import { el } from "../../../page/elements.js";
-import { html, render } from "../../../page/html.js";
+import { html } from "../../../page/html.js";
 import { platform as words } from "../../../words/en_lti.js";
 import { t } from "../../../words/translate.js";
-import { api, reporting } from "../page.js";
+import { api, draw, reporting } from "../page.js";
 
 const POLL_MS = 5_000;
 
@@ -64,17 +64,17 @@ export function platformNotices(refresh) {
   const root = el("section", { class: "lti-notices", "aria-label": t("Learning platform"), hidden: true });
 
   /** @param {PlatformStatus} status */
-  function draw({ links }) {
+  function show({ links }) {
     const notices = links.flatMap((link) =>
       linkNotices(link, (label, action, body = {}) => {
         const click = reporting(async () => {
-          draw(await api("POST", `/assignments/${link.assignment}/platform/${action}`, body));
+          show(await api("POST", `/assignments/${link.assignment}/platform/${action}`, body));
           await refresh();
         });
         return html`<button class="btn sm" type="button" @click="${click}">${label}</button>`;
       })
     );
-    render(notices, root);
+    draw(notices, root);
     root.hidden = notices.length === 0;
   }
 
@@ -82,7 +82,7 @@ export function platformNotices(refresh) {
     try {
       /** @type {PlatformStatus} */
       const status = await api("GET", "/platform");
-      draw(status);
+      show(status);
       if (!status.platform) return;
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;

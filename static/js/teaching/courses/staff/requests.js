@@ -2,11 +2,11 @@
 
 /** @import { Course, Student } from "../../shared/documents.js" */
 
-import { el } from "../../../page/elements.js";
+import { html, repeat } from "../../../page/html.js";
 import { t } from "../../../words/translate.js";
 import { confirmAction } from "../forms.js";
 import { api, reporting } from "../page.js";
-import { button, muted } from "../../shared/parts.js";
+import { button, link } from "../templates.js";
 
 const MAX_SHOWN = 3;
 
@@ -30,26 +30,24 @@ function requestStrip({ assignments, you }, { id, label: name, request }, refres
   const path = `/students/${id}/request`;
   const approve = () => confirmAction(texts, () => api("POST", path, { kind, assignment }), refresh);
   const decline = reporting(() => api("DELETE", path).then(refresh));
-  return el(
-    "div",
-    { class: "strip course-request", role: "group", "aria-label": t("Request from {name}", { name }) },
-    el("span", {}, text),
-    el(
-      "div",
-      { class: "course-actions" },
-      el("a", { class: "btn ghost", href: `#students/${id}` }, t("See the work")),
-      you.role === "owner" && button(t("Approve"), approve),
-      button(t("Decline"), decline),
-    ),
-  );
+  return html`
+    <div class="strip course-request" role="group" aria-label="${t("Request from {name}", { name })}">
+      <span>${text}</span>
+      <div class="course-actions">
+        ${link(t("See the work"), `#students/${id}`, { look: "ghost" })}
+        ${you.role === "owner" && button(t("Approve"), approve)}
+        ${button(t("Decline"), decline)}
+      </div>
+    </div>
+  `;
 }
 
-/** Create the notices for the oldest requests. @param {Course} course @param {() => Promise<void>} refresh */
+/** Return the notices for the oldest requests. @param {Course} course @param {() => Promise<void>} refresh */
 export function requestStrips(course, refresh) {
   const waiting = course.requests.toSorted((a, b) => (a.request?.at ?? 0) - (b.request?.at ?? 0));
   const more = waiting.length - MAX_SHOWN;
-  return [
-    ...waiting.slice(0, MAX_SHOWN).map((student) => requestStrip(course, student, refresh)),
-    more > 0 && muted(t("{n:more request is|more requests are} waiting.", { n: more })),
-  ];
+  return html`
+    ${repeat(waiting.slice(0, MAX_SHOWN), ({ id }) => id, (student) => requestStrip(course, student, refresh))}
+    ${more > 0 && html`<p class="muted">${t("{n:more request is|more requests are} waiting.", { n: more })}</p>`}
+  `;
 }

@@ -4,19 +4,18 @@
 /** @import { Column, Filters } from "./student_table.js" */
 /** @import { Context } from "./view.js" */
 
-import { el } from "../../../page/elements.js";
+import { html } from "../../../page/html.js";
 import { common, gradebook, roster as words } from "../../../words/en_courses.js";
 import { t } from "../../../words/translate.js";
 import { field, fieldRow, openDialog, textInput } from "../forms.js";
 import { api } from "../page.js";
 import { takeRoster } from "../pasted_roster.js";
+import { button, emptyList, factLine } from "../templates.js";
 import { uploadRoster } from "./roster_upload.js";
-import { initialState, studentTable } from "./student_table.js";
+import { createStudentTable } from "./student_table.js";
 import { viewHead } from "./view.js";
-import { button, emptyList } from "../../shared/parts.js";
 
 const IDENTIFIERS = /** @type {const} */ (["sis_id", "login", "email"]);
-const state = initialState();
 
 /** @type {Filters} */
 const FILTERS = {
@@ -26,15 +25,17 @@ const FILTERS = {
   dropped: { label: gradebook.filters.dropped, matches: ({ dropped }) => dropped },
 };
 
+const table = createStudentTable(words.title, FILTERS);
+
 /** @param {Student} student */
 export const standingOf = ({ dropped, joined, listed }) =>
-  [
+  factLine([
     dropped ? gradebook.filters.dropped : joined ? t("Joined") : t("Not joined yet"),
     !listed && t("Not on the uploaded roster"),
-  ].filter(Boolean).join(" · ");
+  ]);
 
 /** @param {string} title @param {(student: Student) => string} text @returns {Column} */
-const textColumn = (title, text) => ({ title, cell: (row) => el("td", {}, text(row)), sortKey: text });
+const textColumn = (title, text) => ({ title, cell: (row) => html`<td>${text(row)}</td>`, sortKey: text });
 
 /** Create the fields of a roster entry. @param {Partial<Student>} student */
 export function studentFields(student) {
@@ -65,32 +66,16 @@ export async function rosterView(context) {
   const { students } = /** @type {Gradebook} */ (await api("GET", "/gradebook"));
   const pasted = takeRoster(context.course.id);
   if (pasted) uploadRoster(context, students, pasted);
-  const head = viewHead(
-    words.title,
+  const head = viewHead(words.title, [
     button(t("Add a student"), () => addStudent(context)),
-    button(t("Upload a roster"), () => uploadRoster(context, students), { class: "btn primary" }),
-  );
-  if (students.length === 0) {
-    return [
-      head,
-      emptyList(
-        context.course.self_enrol
-          ? t("The roster is empty. Students appear here when they join with the link.")
-          : t("The roster is empty, so nobody can join yet."),
-      ),
-    ];
-  }
+    button(t("Upload a roster"), () => uploadRoster(context, students), { look: "primary" }),
+  ]);
+  const noStudents = context.course.self_enrol
+    ? t("The roster is empty. Students appear here when they join with the link.")
+    : t("The roster is empty, so nobody can join yet.");
   const identifiers = IDENTIFIERS.filter((key) => students.some((student) => student[key])).map((key) =>
     textColumn(words.identifiers[key], (student) => student[key])
   );
-  return [
-    head,
-    studentTable({
-      label: words.title,
-      rows: students,
-      columns: [...identifiers, textColumn(t("Status"), standingOf)],
-      filters: FILTERS,
-      state,
-    }).node,
-  ];
+  const columns = [...identifiers, textColumn(t("Status"), standingOf)];
+  return html`${head}${students.length > 0 ? table(students, columns) : emptyList(noStudents)}`;
 }

@@ -5,13 +5,14 @@
 import { onRejection } from "../../../api/client.js";
 import { tableChooser } from "../../shared/table_files.js";
 import { el } from "../../../page/elements.js";
+import { classes, html, live, render, repeat } from "../../../page/html.js";
 import { common, roster as words } from "../../../words/en_courses.js";
 import { count } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
-import { checkbox, field, fieldRow, fieldset, openDialog, select, textArea } from "../forms.js";
-import { api, redraw, say } from "../page.js";
+import { checkbox, field, fieldRow, openDialog, textArea } from "../forms.js";
+import { api, draw, say } from "../page.js";
+import { menuEntries } from "../templates.js";
 import { simpleTable } from "./view.js";
-import { hint } from "../../shared/parts.js";
 
 const MAX_ROWS_SHOWN = 300;
 const MAX_HEADER_LINE = 20;
@@ -49,8 +50,8 @@ const RESULTS = {
 function rowsOf({ rows, absent }) {
   const order = Object.keys(RESULTS);
   /** @type {Row[]} */
-  const missing = absent.map((name) => ({
-    line: 0,
+  const missing = absent.map((name, i) => ({
+    line: -1 - i, // not in the file, but each row needs a key
     result: "absent",
     says: "",
     before: null,
@@ -64,22 +65,23 @@ function rowsOf({ rows, absent }) {
 }
 
 /** @param {Row[]} rows @param {number} ignored the number of ignored columns */
-const summary = (rows, ignored) =>
-  el(
-    "ul",
-    { class: "roster-counts" },
-    ...Object.entries(RESULTS).map(([result, label]) => {
-      const n = rows.filter((row) => row.result === result).length;
-      return n > 0 && el("li", { class: `result-${result}` }, `${label}: `, el("b", {}, count(n)));
-    }),
-    ignored > 0 && el("li", {}, `${t("Ignored columns")}: `, el("b", {}, count(ignored))),
+function summary(rows, ignored) {
+  const item = (/** @type {string} */ label, /** @type {number} */ n, /** @type {string|null} */ look) =>
+    n > 0 ? html`<li class="${look}">${`${label}: `}<b>${count(n)}</b></li>` : null;
+  const results = Object.entries(RESULTS).map(([result, label]) =>
+    item(label, rows.filter((row) => row.result === result).length, `result-${result}`)
   );
+  return html`<ul class="roster-counts">${results}${item(t("Ignored columns"), ignored, null)}</ul>`;
+}
+
+/** @param {string} text */
+const note = (text) => text ? html`<p class="course-notes">${text}</p>` : null;
 
 /** @param {string} before @param {string} after */
 const valueCell = (before, after) =>
   before && before !== after
-    ? el("td", {}, el("del", {}, before), el("span", { class: "vh" }, " → "), el("ins", {}, after))
-    : el("td", {}, after);
+    ? html`<td><del>${before}</del><span class="vh">${" → "}</span><ins>${after}</ins></td>`
+    : html`<td>${after}</td>`;
 
 /** @param {Row[]} rows @param {Choices} choices @param {(choices: Choices) => void} choose */
 function rowTable(rows, choices, choose) {
@@ -88,66 +90,78 @@ function rowTable(rows, choices, choose) {
   function confirmation(choice, label, line) {
     const lines = choices[choice] ?? [];
     const others = lines.filter((each) => each !== line);
-    const { input, node } = checkbox(label, lines.includes(line), { id: `${choice}-${line}` });
-    input.addEventListener(
-      "change",
-      () => choose({ ...choices, [choice]: input.checked ? [...others, line] : others }),
-    );
-    return node;
+    const change = (/** @type {{target: HTMLInputElement}} */ { target }) =>
+      choose({ ...choices, [choice]: target.checked ? [...others, line] : others });
+    return html`
+      <label class="course-check">
+        <input type="checkbox" .checked="${live(lines.includes(line))}" @change="${change}">
+        <span>${label}</span>
+      </label>
+    `;
   }
-  const nodes = rows.slice(0, MAX_ROWS_SHOWN).map(({ line, result, says, before, after, may_be_same, may_enrol }) =>
-    el(
-      "tr",
-      { class: `result-${result}` },
-      el("td", { class: "num" }, line > 0 ? String(line) : ""),
-      el(
-        "td",
-        { class: says && "wraps" },
-        el("b", {}, RESULTS[result]),
-        says && el("small", {}, says),
-        may_be_same && confirmation("same_students", t("This is the same student"), line),
-        may_enrol && confirmation("enrol", t("Enrol anyway"), line),
-      ),
-      ...(result === "skipped"
-        ? [el("td", { colspan: keys.length, class: "wraps muted" }, after.name)]
-        : keys.map((key) => valueCell(before?.[key] ?? "", after[key] ?? ""))),
-    )
-  );
-  return [
-    simpleTable(t("Preview of the roster"), [t("Line"), t("Result"), ...keys.map((key) => VALUES[key])], nodes),
-    rows.length > nodes.length &&
-    hint(t("{n:more row is|more rows are} not shown.", { n: rows.length - nodes.length })),
-  ];
+  /** @param {Row} row */
+  const tableRow = ({ line, result, says, before, after, may_be_same, may_enrol }) =>
+    html`
+      <tr class="result-${result}">
+        <td class="num">${line > 0 && line}</td>
+        <td class="${classes(says && "wraps")}">
+          <b>${RESULTS[result]}</b>
+          ${says && html`<small>${says}</small>`}
+          ${may_be_same && confirmation("same_students", t("This is the same student"), line)}
+          ${may_enrol && confirmation("enrol", t("Enrol anyway"), line)}
+        </td>
+        ${result === "skipped"
+          ? html`<td colspan="${keys.length}" class="wraps muted">${after.name}</td>`
+          : keys.map((key) => valueCell(before?.[key] ?? "", after[key] ?? ""))}
+      </tr>
+    `;
+  const headings = [t("Line"), t("Result"), ...keys.map((key) => VALUES[key])];
+  const shown = repeat(rows.slice(0, MAX_ROWS_SHOWN), ({ line }) => line, tableRow);
+  const n = rows.length - MAX_ROWS_SHOWN;
+  return html`
+    ${simpleTable(t("Preview of the roster"), headings, shown)}
+    ${n > 0 && html`<p class="field-h">${t("{n:more row is|more rows are} not shown.", { n })}</p>`}
+  `;
 }
 
-/** Create the controls that name the header and assign the columns. @param {RosterPreview} preview @param {(choices: Choices) => void} choose */
+/** Return the controls that name the header and assign the columns. @param {RosterPreview} preview @param {(choices: Choices) => void} choose */
 function columnFields({ header_line, columns, rows, is_guessed }, choose) {
-  const lines = [...rows.slice(0, MAX_HEADER_LINE).map(({ line }) => line), header_line].filter(Boolean);
-  const header = select(
-    [["0", t("No line")], ...lines.sort((a, b) => a - b).map((line) => [String(line), t("Line {line}", { line })])],
-    String(header_line),
-    { id: "header-line" },
-  );
-  header.addEventListener("change", () => choose({ header_line: Number(header.value) }));
-  const uses = columns.map(({ use }, i) =>
-    select(USES, use, { id: `column-${i}`, class: use ? "input" : "input muted" })
-  );
-  for (const changed of uses) {
-    changed.addEventListener("change", () => {
-      const chosen = uses.map((each) => (each !== changed && each.value === changed.value ? "" : each.value));
-      choose({ header_line, columns: chosen });
-    });
-  }
-  return fieldset(
-    t("Columns"),
-    is_guessed && el("p", { class: "course-notes" }, t("The columns are a guess. Check them before you save.")),
-    el(
-      "div",
-      { class: "roster-columns" },
-      field(t("Column names are in"), header),
-      ...columns.map(({ title, example }, i) => field(title || t("Column {n}", { n: i + 1 }), uses[i], example)),
-    ),
-  );
+  const lines = [...rows.slice(0, MAX_HEADER_LINE).map(({ line }) => line), header_line].filter(Boolean)
+    .sort((a, b) => a - b).map((line) => [String(line), t("Line {line}", { line })]);
+  const setHeader = (/** @type {{target: HTMLSelectElement}} */ { target }) =>
+    choose({ header_line: Number(target.value) });
+  /** The uses as the menus show them, which may be ahead of the preview. @type {string[]} */
+  let uses = columns.map(({ use }) => use);
+  const menus = columns.map(({ title, example, use }, i) => {
+    /** @param {{target: HTMLSelectElement}} event */
+    function assign({ target: { value } }) {
+      uses = uses.map((each) => (each === value ? "" : each)).with(i, value);
+      choose({ header_line, columns: uses });
+    }
+    return html`
+      <div class="field">
+        <label for="column-${i}">${title || t("Column {n}", { n: i + 1 })}</label>
+        <select class="${classes("input", !use && "muted")}" id="column-${i}" @change="${assign}"
+          aria-describedby="${example ? `column-${i}-hint` : null}">${menuEntries(Object.entries(USES), use)}</select>
+        ${example && html`<p class="field-h" id="column-${i}-hint">${example}</p>`}
+      </div>
+    `;
+  });
+  return html`
+    <fieldset>
+      <legend>${t("Columns")}</legend>
+      ${is_guessed && note(t("The columns are a guess. Check them before you save."))}
+      <div class="roster-columns">
+        <div class="field">
+          <label for="header-line">${t("Column names are in")}</label>
+          <select class="input" id="header-line" @change="${setHeader}">
+            ${menuEntries([["0", t("No line")], ...lines], String(header_line))}
+          </select>
+        </div>
+        ${menus}
+      </div>
+    </fieldset>
+  `;
 }
 
 /**
@@ -207,7 +221,8 @@ export function uploadRoster({ course, refresh }, students, pasted = "") {
   function reset() {
     generation++;
     previewed = null;
-    for (const node of [status, details, trouble]) node?.replaceChildren();
+    for (const node of [status, details]) render(null, node);
+    trouble?.replaceChildren();
     submit?.replaceChildren(t("Preview the changes"));
   }
 
@@ -220,17 +235,13 @@ export function uploadRoster({ course, refresh }, students, pasted = "") {
     const shown = { ...choices, header_line: result.header_line, columns: result.columns.map(({ use }) => use) };
     const choose = (/** @type {Choices} */ chosen) => void attempt(() => preview(chosen));
     const rows = result.problem ? [] : rowsOf(result);
-    const scrolled = details.querySelector(".table-box")?.scrollTop ?? 0;
     previewed = { ...request, ...shown };
     trouble?.replaceChildren();
-    status.replaceChildren(
-      result.problem
-        ? el("p", { class: "course-notes" }, t("Assign the columns: {problem}.", { problem: result.problem }))
-        : summary(rows, shown.columns.filter((use) => !use).length),
-      el("p", { class: "course-notes" }, result.notes.join(" ")),
-    );
-    redraw(details, columnFields(result, choose), ...(rows.length > 0 ? rowTable(rows, shown, choose) : []));
-    details.querySelector(".table-box")?.scrollTo(0, scrolled);
+    const outcome = result.problem
+      ? note(t("Assign the columns: {problem}.", { problem: result.problem }))
+      : summary(rows, shown.columns.filter((use) => !use).length);
+    render([outcome, note(result.notes.join(" "))], status);
+    draw(html`${columnFields(result, choose)}${rows.length > 0 && rowTable(rows, shown, choose)}`, details);
     submit?.replaceChildren(t("Save the roster"));
   }
 

@@ -7,14 +7,14 @@ import { hasInstructorKey } from "../../../api/client.js";
 import { shownDay } from "../../../words/dates.js";
 import { changedValues } from "../../shared/form.js";
 import { at } from "../../../page/base.js";
-import { el } from "../../../page/elements.js";
+import { guard, html } from "../../../page/html.js";
 import { common, settings as words } from "../../../words/en_courses.js";
 import { t } from "../../../words/translate.js";
 import { courseFields } from "../course_fields.js";
 import { checkbox, confirmAction, createForm, field, openDialog, select } from "../forms.js";
 import { api, say } from "../page.js";
+import { button, link } from "../templates.js";
 import { viewHead } from "./view.js";
-import { button, muted } from "../../shared/parts.js";
 
 /** @param {Movable[]} movable */
 function moveIn(movable) {
@@ -38,14 +38,12 @@ function moveIn(movable) {
 }
 
 /** @param {Context} context */
-export async function settingsView({ course, isOwner, refresh }) {
-  /** @type {Movable[]} */
-  const movable = isOwner && await hasInstructorKey() ? await api("GET", "/movable") : [];
+function settingsForm({ course, isOwner, refresh }) {
   const { nodes, values } = courseFields(course, isOwner);
   const selfEnrol = checkbox(t("Let students join who are not on the roster"), course.self_enrol);
   const allValues = () => ({ ...values(), self_enrol: selfEnrol.input.checked });
   const initial = allValues();
-  const form = createForm({
+  return createForm({
     fields: [...nodes, selfEnrol.node],
     submit: common.save,
     async onSubmit() {
@@ -54,31 +52,43 @@ export async function settingsView({ course, isOwner, refresh }) {
       say(common.saved);
     },
   });
+}
+
+/** @param {string} id @param {string} title @param {string} text @param {unknown} action */
+const section = (id, title, text, action) =>
+  html`
+    <section class="course-foot" aria-labelledby="${id}">
+      <h3 id="${id}">${title}</h3>
+      <p class="muted">${text}</p>
+      ${action}
+    </section>
+  `;
+
+/** @param {Context} context */
+export async function settingsView(context) {
+  const { course, isOwner } = context;
+  /** @type {Movable[]} */
+  const movable = isOwner && await hasInstructorKey() ? await api("GET", "/movable") : [];
   const deleteCourse = () =>
     confirmAction(words.deletion(course.title), () => api("DELETE"), () => location.replace(at("/courses")));
-  return [
-    viewHead(t("Settings")),
-    form,
-    isOwner && el(
-      "section",
-      { class: "course-foot", "aria-labelledby": "next-term" },
-      el("h3", { id: "next-term" }, t("Teach it again")),
-      muted(t("A copy has the assignments with new dates, and your material. It has no students, staff or grades.")),
-      el("a", { class: "btn", href: at(`/courses#copy=${course.id}`) }, t("Copy for a new term")),
-    ),
-    movable.length > 0 && el(
-      "section",
-      { class: "course-foot", "aria-labelledby": "outside" },
-      el("h3", { id: "outside" }, t("Work outside a course")),
-      muted(t("This server has classes or homework that belong to no course.")),
-      button(t("Move in a class or homework"), () => moveIn(movable)),
-    ),
-    el(
-      "section",
-      { class: "course-foot", "aria-labelledby": "retention" },
-      el("h3", { id: "retention" }, common.deletion(shownDay(course.expires_at))),
-      muted(t("The date follows from the course's last day. Export the gradebook before then.")),
-      isOwner && button(t("Delete the course now"), deleteCourse),
-    ),
-  ];
+  const copying = section(
+    "next-term",
+    t("Teach it again"),
+    t("A copy has the assignments with new dates, and your material. It has no students, staff or grades."),
+    link(t("Copy for a new term"), at(`/courses#copy=${course.id}`)),
+  );
+  const moving = section(
+    "outside",
+    t("Work outside a course"),
+    t("This server has classes or homework that belong to no course."),
+    button(t("Move in a class or homework"), () => moveIn(movable)),
+  );
+  const retention = section(
+    "retention",
+    common.deletion(shownDay(course.expires_at)),
+    t("The date follows from the course's last day. Export the gradebook before then."),
+    isOwner && button(t("Delete the course now"), deleteCourse),
+  );
+  const form = guard([course.title, course.ends, course.asks, course.self_enrol, isOwner], () => settingsForm(context));
+  return html`${viewHead(t("Settings"))}${form}${isOwner && copying}${movable.length > 0 && moving}${retention}`;
 }

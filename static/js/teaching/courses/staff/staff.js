@@ -4,13 +4,13 @@
 /** @import { Context } from "./view.js" */
 
 import { changedValues } from "../../shared/form.js";
-import { el } from "../../../page/elements.js";
+import { html, repeat } from "../../../page/html.js";
 import { common, staff as words } from "../../../words/en_courses.js";
 import { t } from "../../../words/translate.js";
 import { confirmAction, field, openDialog, select, textInput } from "../forms.js";
 import { api, reporting, showPath } from "../page.js";
+import { button, rowTitle } from "../templates.js";
 import { viewHead } from "./view.js";
-import { button, rowTitle } from "../../shared/parts.js";
 
 /** @param {Invitation} invitation */
 const showInvitation = ({ staff, path }) =>
@@ -46,40 +46,33 @@ function edit({ course, refresh }, member) {
 /** @param {Context} context @param {Staff} member */
 function actions(context, member) {
   const path = `/staff/${member.id}`;
-  const action = (/** @type {string} */ label, /** @type {() => unknown} */ click) =>
-    button(label, click, { "aria-label": `${label}: ${member.name}` });
-  const editButton = context.isOwner && action(common.edit, () => edit(context, member));
+  const subject = member.name;
+  const editButton = context.isOwner && button(common.edit, () => edit(context, member), { subject });
   if (member.id === context.course.you.id) {
-    return [
-      button(t("My link for another device"), reporting(async () => showInvitation(await api("GET", "/link")))),
-      editButton,
-    ];
+    const showOwn = reporting(async () => showInvitation(await api("GET", "/link")));
+    return html`${button(t("My link for another device"), showOwn)}${editButton}`;
   }
-  if (!context.isOwner) return [];
-  return [
-    action(
-      words.renewal.submit,
-      () => confirmAction(words.renewal, async () => showInvitation(await api("POST", `${path}/link`))),
-    ),
-    editButton,
-    action(t("Remove"), () => confirmAction(words.removal(member.name), () => api("DELETE", path), context.refresh)),
-  ];
+  const renew = () => confirmAction(words.renewal, async () => showInvitation(await api("POST", `${path}/link`)));
+  const remove = () => confirmAction(words.removal(member.name), () => api("DELETE", path), context.refresh);
+  return context.isOwner &&
+    [button(words.renewal.submit, renew, { subject }), editButton, button(t("Remove"), remove, { subject })];
 }
 
 /** @param {Context} context */
 export function staffView(context) {
-  const rows = context.course.staff.map((member) => {
+  const { staff } = context.course;
+  const rows = repeat(staff, ({ id }) => id, (member) => {
     const facts = [common.roles[member.role], member.login, !member.joined && t("has not opened the invitation yet")];
-    return el(
-      "li",
-      { class: "staff-row" },
-      rowTitle(facts, member.name),
-      el("div", { class: "course-actions" }, ...actions(context, member)),
-    );
+    return html`
+      <li class="staff-row">
+        ${rowTitle(member.name, facts)}
+        <div class="course-actions">${actions(context, member)}</div>
+      </li>
+    `;
   });
-  return [
-    viewHead(t("Staff"), context.isOwner && button(t("Invite someone"), () => edit(context), { class: "btn primary" })),
-    el("p", { class: "view-lead" }, words.roles),
-    rows.length > 0 && el("ul", { class: "card course-list" }, ...rows),
-  ];
+  return html`
+    ${viewHead(t("Staff"), context.isOwner && button(t("Invite someone"), () => edit(context), { look: "primary" }))}
+    <p class="view-lead">${words.roles}</p>
+    ${staff.length > 0 && html`<ul class="card course-list">${rows}</ul>`}
+  `;
 }

@@ -7,16 +7,18 @@ import { ApiError } from "../../../api/client.js";
 import { changedValues, FieldError } from "../../shared/form.js";
 import { dateIn, inAWeek, shownDate, typedDate } from "../../../words/dates.js";
 import { el } from "../../../page/elements.js";
+import { html, repeat } from "../../../page/html.js";
 import { list } from "../../../words/en.js";
 import { common, oneStudent as words, roster, staffPage } from "../../../words/en_courses.js";
 import { t } from "../../../words/translate.js";
 import { checkbox, confirmAction, field, numberIn, numberInput, openDialog, textArea, textInput } from "../forms.js";
 import { gradeCard } from "../grade_card.js";
 import { api, reporting, say, showPath } from "../page.js";
+import { backLink, button, factLine, link, warning } from "../templates.js";
 import { standingOf, studentFields } from "./roster.js";
-import { backLink, viewHead } from "./view.js";
+import { viewHead } from "./view.js";
 import { workOf } from "./work.js";
-import { button, hint, muted, warning } from "../../shared/parts.js";
+import { hint, muted } from "../../shared/parts.js";
 
 /** @typedef {{put: (part: string, body: object) => Promise<unknown>, onDone: () => void}} Saving */
 
@@ -95,19 +97,24 @@ function excuse({ course, refresh }, student, grades) {
   });
 }
 
-/** Create the student's totals, each with the assignments that it covers. @param {StudentPage} page */
+/** Return the student's totals, each with the assignments that it covers. @param {StudentPage} page */
 function totals({ grades, total, possible, shown_total, shown_possible }) {
   const all = grades.reduce((sum, { assignment, excuse }) => sum + (excuse ? 0 : assignment.possible), 0);
   const item = (/** @type {string} */ label, /** @type {number} */ points, /** @type {number} */ maximum) =>
-    el("div", {}, el("dt", { class: "muted" }, label), el("dd", { class: "num" }, common.outOf(points, maximum)));
-  return el(
-    "dl",
-    { class: "course-totals" },
-    item(t("Work that is graded or missing"), total, possible),
-    shown_possible !== possible &&
-      item(t("As the student sees it, without hidden scores"), shown_total, shown_possible),
-    item(t("All assignments, as in the gradebook"), total, all),
-  );
+    html`
+      <div>
+        <dt class="muted">${label}</dt>
+        <dd class="num">${common.outOf(points, maximum)}</dd>
+      </div>
+    `;
+  return html`
+    <dl class="course-totals">
+      ${item(t("Work that is graded or missing"), total, possible)}
+      ${shown_possible !== possible &&
+        item(t("As the student sees it, without hidden scores"), shown_total, shown_possible)}
+      ${item(t("All assignments, as in the gradebook"), total, all)}
+    </dl>
+  `;
 }
 
 /** @param {Context} context @param {Student} student @param {Grade} grade */
@@ -123,18 +130,15 @@ function card(context, student, grade) {
       throw error;
     });
   const action = (/** @type {string} */ label, /** @type {() => unknown} */ click) =>
-    button(label, click, { "aria-label": `${label}: ${title}` });
+    button(label, click, { subject: title });
   const actions = grade.excuse
-    ? [action(t("Remove the excuse"), reporting(() => api("DELETE", `${path}/excuse`).then(onDone)))]
-    : [
-      (due ?? closes) !== null && action(t("Extend"), () => extend(grade, { put, onDone })),
-      action(t("Correct or comment"), () => correct(grade, { put, onDone })),
-      action(t("Excuse"), () => excuse(context, student, [grade])),
-    ];
-  const isCurrent = id === args[1];
-  const node = gradeCard(grade, path, actions, { open: isCurrent, loadMore: workOf });
-  node.classList.toggle("current", isCurrent);
-  return node;
+    ? action(t("Remove the excuse"), reporting(() => api("DELETE", `${path}/excuse`).then(onDone)))
+    : html`
+      ${(due ?? closes) !== null && action(t("Extend"), () => extend(grade, { put, onDone }))}
+      ${action(t("Correct or comment"), () => correct(grade, { put, onDone }))}
+      ${action(t("Excuse"), () => excuse(context, student, [grade]))}
+    `;
+  return gradeCard(grade, path, actions, { isCurrent: id === args[1], loadMore: workOf });
 }
 
 /** @param {Student} student @param {() => Promise<void>} onDone */
@@ -146,7 +150,7 @@ function edit(student, onDone) {
   openDialog(student.label, { fields: [...nodes, dropped.node], submit: common.save, onSubmit, onDone });
 }
 
-/** Create the buttons for what is rarely needed and cannot be undone. @param {Context} context @param {Student} student */
+/** Return the buttons for what is rarely needed and cannot be undone. @param {Context} context @param {Student} student */
 function rareActions({ isOwner, refresh }, { id, joined }) {
   const path = `/students/${id}`;
   const action = (
@@ -154,15 +158,15 @@ function rareActions({ isOwner, refresh }, { id, joined }) {
     /** @type {"POST"|"DELETE"} */ method,
     /** @type {string} */ route,
     /** @type {() => unknown} */ onDone = refresh,
-  ) => button(texts.submit, () => confirmAction(texts, () => api(method, route), onDone), { class: "btn ghost" });
-  return el(
-    "div",
-    { class: "course-actions course-foot" },
-    el("a", { class: "btn ghost", href: `#changes/${id}` }, t("Changes for this student")),
-    joined && action(words.release, "POST", `${path}/release`),
-    isOwner && action(words.deleteWork, "DELETE", `${path}/work`),
-    isOwner && action(words.remove, "DELETE", path, () => location.replace("#students")),
-  );
+  ) => button(texts.submit, () => confirmAction(texts, () => api(method, route), onDone), { look: "ghost" });
+  return html`
+    <div class="course-actions course-foot">
+      ${link(t("Changes for this student"), `#changes/${id}`, { look: "ghost" })}
+      ${joined && action(words.release, "POST", `${path}/release`)}
+      ${isOwner && action(words.deleteWork, "DELETE", `${path}/work`)}
+      ${isOwner && action(words.remove, "DELETE", path, () => location.replace("#students"))}
+    </div>
+  `;
 }
 
 /** @param {Context} context */
@@ -178,25 +182,25 @@ export async function studentView(context) {
       (await api("POST", `/students/${id}/link`)).path,
     );
   const missing = grades.filter(({ status }) => status === "missing");
-  const facts = [student.sis_id, student.login, student.email, standingOf(student)];
-  return [
-    assignment ? backLink("#gradebook", staffPage.views.gradebook) : backLink("#students", roster.title),
-    viewHead(
-      student.label,
-      missing.length > 1 && button(t("Excuse all missing work"), () => excuse(context, student, missing)),
-      button(t("Personal link"), reporting(showLink)),
-      button(common.edit, () => edit(student, context.refresh)),
-    ),
-    el("p", { class: "view-lead" }, facts.filter(Boolean).join(" · ")),
-    grades.length > 0 && totals(page),
-    ...student.deletions.map((time) =>
-      warning(
-        t("This student's work was deleted on {date}.", { date: shownDate(time) }),
-        t("They may have seen the right answers before their present attempt."),
-      )
-    ),
-    grades.length > 0 &&
-    el("ul", { class: "card course-list" }, ...grades.map((grade) => card(context, student, grade))),
-    rareActions(context, student),
-  ];
+  const actions = html`
+    ${missing.length > 1 && button(t("Excuse all missing work"), () => excuse(context, student, missing))}
+    ${button(t("Personal link"), reporting(showLink))}
+    ${button(common.edit, () => edit(student, context.refresh))}
+  `;
+  const deletions = student.deletions.map((time) =>
+    warning(
+      t("This student's work was deleted on {date}.", { date: shownDate(time) }),
+      t("They may have seen the right answers before their present attempt."),
+    )
+  );
+  const cards = repeat(grades, (grade) => grade.assignment.id, (grade) => card(context, student, grade));
+  return html`
+    ${assignment ? backLink("#gradebook", staffPage.views.gradebook) : backLink("#students", roster.title)}
+    ${viewHead(student.label, actions)}
+    <p class="view-lead">${factLine([student.sis_id, student.login, student.email, standingOf(student)])}</p>
+    ${grades.length > 0 && totals(page)}
+    ${deletions}
+    ${grades.length > 0 && html`<ul class="card course-list">${cards}</ul>`}
+    ${rareActions(context, student)}
+  `;
 }

@@ -1,15 +1,15 @@
 // A table of students that can be searched, filtered and sorted. It shows one page at a time, so a large course opens at once.
 
 /** @import { Row } from "../../shared/documents.js" */
-/** @import { Child } from "../../../page/elements.js" */
+/** @import { Template } from "../../../page/html.js" */
 
 import { el } from "../../../page/elements.js";
+import { html, live, repeat } from "../../../page/html.js";
 import { count } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
-import { select, textInput } from "../forms.js";
-import { redraw } from "../page.js";
+import { draw } from "../page.js";
+import { menuEntries } from "../templates.js";
 import { scrollBox } from "./view.js";
-import { button } from "../../shared/parts.js";
 
 const PAGE_SIZE = 100;
 
@@ -18,16 +18,14 @@ const PAGE_SIZE = 100;
  * @property {string} title
  * @property {string} [subtitle]
  * @property {boolean} [numeric]
- * @property {(row: Row) => HTMLElement} cell
+ * @property {(row: Row) => Template} cell
  * @property {(row: Row) => number|string} sortKey
- * @property {Child} [footer]
+ * @property {string|false} [footer]
  */
 
 /** @typedef {Record<string, {label: string, matches: (row: Row) => boolean}>} Filters */
-/** @typedef {ReturnType<typeof initialState>} TableState */
-
-/** Return what the user has chosen in a new table. Its view keeps this between redraws. */
-export const initialState = () => ({ query: "", filter: "all", column: 0, descending: false, page: 0 });
+/** @typedef {{query: string, filter: string, column: number, descending: boolean, page: number}} TableState */
+/** @typedef {(changes: Partial<TableState>) => void} Choose */
 
 /** Remove case and accents, so that "jose" finds José. @param {string} text */
 const fold = (text) => text.normalize("NFKD").replaceAll(/\p{M}/gu, "").toLowerCase();
@@ -38,13 +36,13 @@ const { compare } = new Intl.Collator(undefined, { numeric: true });
 const NAME_COLUMN = {
   title: t("Student"),
   cell: ({ id, label, deletions, request }) =>
-    el(
-      "th",
-      { scope: "row" },
-      el("a", { href: `#students/${id}`, title: label }, label),
-      deletions.length > 0 && el("small", { class: "student-mark" }, t("Work was deleted")),
-      request && el("small", { class: "student-mark" }, t("Asks for deletion")),
-    ),
+    html`
+      <th scope="row">
+        <a href="#students/${id}" title="${label}">${label}</a>
+        ${deletions.length > 0 && html`<small class="student-mark">${t("Work was deleted")}</small>`}
+        ${request && html`<small class="student-mark">${t("Asks for deletion")}</small>`}
+      </th>
+    `,
   sortKey: ({ label }) => label,
 };
 
@@ -60,94 +58,88 @@ function selectRows(rows, columns, filters, state) {
   });
 }
 
+/** @param {Column} column @param {number} index @param {TableState} state @param {Choose} choose */
+function heading({ title, subtitle, numeric }, index, { column, descending }, choose) {
+  const isSorted = index === column;
+  const sort = () => choose({ column: index, descending: isSorted && !descending, page: 0 });
+  const order = isSorted && (descending ? "descending" : "ascending");
+  return html`
+    <th scope="col" class="${numeric && "numeric"}" aria-sort="${order}">
+      <button type="button" title="${title}" @click="${sort}">
+        <span>${title}</span>
+        ${subtitle && html`<small>${subtitle}</small>`}
+      </button>
+    </th>
+  `;
+}
+
+/** @param {Row[]} rows @param {Column[]} columns @param {TableState} state @param {Choose} choose */
+function table(rows, columns, state, choose) {
+  const [{ footer }, ...others] = columns;
+  const footers = others.map((column) => html`<td class="numeric num">${column.footer}</td>`);
+  return html`
+    <table class="course-table students">
+      <thead><tr>${columns.map((column, index) => heading(column, index, state, choose))}</tr></thead>
+      <tbody>${repeat(rows, ({ id }) => id, (row) => html`<tr>${columns.map(({ cell }) => cell(row))}</tr>`)}</tbody>
+      ${footer && html`
+        <tfoot>
+          <tr><th scope="row">${footer}</th>${footers}</tr>
+        </tfoot>
+      `}
+    </table>
+  `;
+}
+
+/** @param {number} n the number of students found @param {Filters} filters @param {TableState} state @param {Choose} choose */
+function tools(n, filters, { query, filter, page }, choose) {
+  const [first, last] = [page * PAGE_SIZE + 1, Math.min(n, (page + 1) * PAGE_SIZE)];
+  const status = n > PAGE_SIZE
+    ? t("{first}–{last} of {n:student|students}", { first: count(first), last: count(last), n })
+    : t("{n:student|students}", { n });
+  const search = (/** @type {{target: HTMLInputElement}} */ { target }) => choose({ query: target.value, page: 0 });
+  const narrow = (/** @type {{target: HTMLSelectElement}} */ { target }) => choose({ filter: target.value, page: 0 });
+  // A button with the attribute `disabled` would lose the focus.
+  const turn = (/** @type {string} */ label, /** @type {number} */ to, /** @type {boolean} */ isDisabled) =>
+    html`
+      <button class="btn" type="button" aria-disabled="${String(isDisabled)}"
+        @click="${() => choose({ page: to })}">${label}</button>
+    `;
+  return html`
+    <div class="table-tools">
+      <input class="input" type="search" id="search" autocomplete="off" placeholder="${t("Find a student")}"
+        aria-label="${t("Find a student")}" .value="${live(query)}" @input="${search}">
+      <select class="input" id="filter" aria-label="${t("Students to show")}" @change="${narrow}">
+        ${menuEntries(Object.entries(filters).map(([name, { label }]) => [name, label]), filter)}
+      </select>
+      <p class="muted" role="status">${status}</p>
+      ${n > PAGE_SIZE && [turn(t("Previous page"), page - 1, page === 0), turn(t("Next page"), page + 1, last === n)]}
+    </div>
+  `;
+}
+
 /**
- * @param {{label: string, rows: Row[], columns: Column[], filters: Filters, state: TableState, footer?: string}} options
- *   The names come before `columns`. With `footer`, the columns' footers form a last row with that heading.
+ * Create a table that keeps the user's search, filter, order and page while they visit other views.
+ * @param {string} label @param {Filters} filters
+ * @param {string} [footer] the heading of a last row, which has the columns' footers
  */
-export function studentTable({ label, rows, columns: own, filters, state, footer }) {
-  const columns = [{ ...NAME_COLUMN, footer }, ...own];
-  const search = textInput({
-    type: "search",
-    id: "search",
-    value: state.query,
-    placeholder: t("Find a student"),
-    "aria-label": t("Find a student"),
-  });
-  const filter = select(Object.entries(filters).map(([name, each]) => [name, each.label]), state.filter, {
-    id: "filter",
-    "aria-label": t("Students to show"),
-  });
-  const status = el("p", { class: "muted", role: "status" });
-  const previous = button(t("Previous page"), () => update({ page: state.page - 1 }));
-  const next = button(t("Next page"), () => update({ page: state.page + 1 }));
-  const table = el("table", { class: "course-table students" });
-  const box = scrollBox(label, table);
+export function createStudentTable(label, filters, footer) {
+  const root = el("div");
+  /** @type {TableState} */
+  const state = { query: "", filter: "all", column: 0, descending: false, page: 0 };
 
-  /** @param {Column} column @param {number} index */
-  function heading({ title, subtitle, numeric }, index) {
-    const isSorted = index === state.column;
-    const click = () => update({ column: index, descending: isSorted && !state.descending, page: 0 });
-    const label = [el("span", {}, title), subtitle && el("small", {}, subtitle)];
-    const sort = button(label, click, { class: null, id: `sort-${index}`, title });
-    return el("th", {
-      scope: "col",
-      class: numeric && "numeric",
-      "aria-sort": isSorted && (state.descending ? "descending" : "ascending"),
-    }, sort);
-  }
-
-  /** @param {Partial<TableState>} changes */
-  function update(changes) {
-    Object.assign(state, changes);
+  /** Draw the students, and return the table's element. @param {Row[]} rows @param {Column[]} own the columns after the names */
+  return function show(rows, own) {
+    /** @type {Choose} */
+    function choose(changes) {
+      Object.assign(state, changes);
+      show(rows, own);
+      root.querySelector(".table-box")?.scrollTo({ top: 0 });
+    }
+    const columns = [{ ...NAME_COLUMN, footer }, ...own];
     const found = selectRows(rows, columns, filters, state);
-    const lastPage = Math.max(0, Math.ceil(found.length / PAGE_SIZE) - 1);
-    state.page = Math.max(0, Math.min(state.page, lastPage));
-    const first = state.page * PAGE_SIZE;
-    const shown = found.slice(first, first + PAGE_SIZE);
-    redraw(
-      table,
-      el("thead", {}, el("tr", {}, ...columns.map(heading))),
-      el("tbody", {}, ...shown.map((row) => el("tr", {}, ...columns.map(({ cell }) => cell(row))))),
-      footer &&
-        el(
-          "tfoot",
-          {},
-          el(
-            "tr",
-            {},
-            ...columns.map((
-              column,
-              i,
-            ) => (i === 0 ? el("th", { scope: "row" }, footer) : el("td", { class: "numeric num" }, column.footer))),
-          ),
-        ),
-    );
-    status.textContent = lastPage > 0
-      ? t("{first}–{last} of {n:student|students}", {
-        first: count(first + 1),
-        last: count(first + shown.length),
-        n: found.length,
-      })
-      : t("{n:student|students}", { n: found.length });
-    previous.hidden = next.hidden = lastPage === 0;
-    // A disabled button would lose the focus.
-    previous.ariaDisabled = String(state.page === 0);
-    next.ariaDisabled = String(state.page === lastPage);
-    box.scrollTop = 0;
-  }
-
-  search.addEventListener("input", () => update({ query: search.value, page: 0 }));
-  filter.addEventListener("change", () => update({ filter: filter.value, page: 0 }));
-  update({});
-  return {
-    node: el("div", {}, el("div", { class: "table-tools" }, search, filter, status, previous, next), box),
-    /** Show new data without moving the table. @param {Row[]} newRows @param {Column[]} newColumns */
-    replace(newRows, newColumns) {
-      const { scrollTop } = box;
-      rows = newRows;
-      columns.splice(1, Infinity, ...newColumns);
-      update({});
-      box.scrollTop = scrollTop;
-    },
+    state.page = Math.max(0, Math.min(state.page, Math.ceil(found.length / PAGE_SIZE) - 1));
+    const shown = found.slice(state.page * PAGE_SIZE, (state.page + 1) * PAGE_SIZE);
+    draw([tools(found.length, filters, state, choose), scrollBox(label, table(shown, columns, state, choose))], root);
+    return root;
   };
 }

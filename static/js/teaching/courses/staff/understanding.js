@@ -3,68 +3,73 @@
 /** @import { MisconceptionSummary, NamedStudent, OutcomeSummary, Understanding } from "../../shared/documents.js" */
 
 import { at } from "../../../page/base.js";
-import { el } from "../../../page/elements.js";
+import { html, repeat } from "../../../page/html.js";
 import { count } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
 import { api, reporting } from "../page.js";
+import { button, emptyList } from "../templates.js";
 import { showAnswer } from "./answer.js";
 import { meter, viewHead } from "./view.js";
-import { button, emptyList, muted } from "../../shared/parts.js";
 
 /** @param {number} correct @param {number} all */
 const shareRight = (correct, all) =>
   t("{percent}% of {all:answer|answers} right", { percent: all > 0 ? Math.round(100 * correct / all) : 0, all });
 
 /**
- * Create a list of links to students. It is folded, because the page may be on the projector.
+ * Return a list of links to students. It is folded, because the page may be on the projector.
  * @param {string} summary @param {NamedStudent[]} students
  */
-const studentList = (summary, students) =>
-  students.length > 0 && el(
-    "details",
-    {},
-    el("summary", {}, summary),
-    el(
-      "ul",
-      { class: "name-list" },
-      ...students.map(({ id, label }) => el("li", {}, el("a", { href: `#students/${id}` }, label))),
-    ),
-  );
+function studentList(summary, students) {
+  const items = students.map(({ id, label }) => html`<li><a href="#students/${id}">${label}</a></li>`);
+  return items.length > 0 && html`
+    <details>
+      <summary>${summary}</summary>
+      <ul class="name-list">${items}</ul>
+    </details>
+  `;
+}
 
 /** @param {OutcomeSummary} outcome */
 function outcomeRow({ title, students, mastered, attempts, correct, levels, behind }) {
   const lines = levels.map((level) =>
-    el(
-      "li",
-      {},
-      el("span", {}, t("{title} (level {level})", { title: level.title, level: level.level })),
-      el("span", { class: "muted" }, shareRight(level.correct, level.attempts)),
-    )
+    html`
+      <li>
+        <span>${t("{title} (level {level})", { title: level.title, level: level.level })}</span>
+        <span class="muted">${shareRight(level.correct, level.attempts)}</span>
+      </li>
+    `
   );
-  return el(
-    "li",
-    {},
-    el("h4", {}, title),
-    students > 0 && meter(mastered, students),
-    muted(
-      students > 0
-        ? `${t("{n} of {all} mastered what they tried", { n: count(mastered), all: count(students) })} · ${
-          shareRight(correct, attempts)
-        }`
-        : t("Not practised yet"),
-    ),
-    lines.length > 0 &&
-      el("details", {}, el("summary", {}, t("By type of problem")), el("ul", { class: "level-list" }, ...lines)),
-    studentList(t("{n:student|students} who may need help", { n: behind.length }), behind),
-  );
+  const mastery = t("{n} of {all} mastered what they tried", { n: count(mastered), all: count(students) });
+  return html`
+    <li>
+      <h4>${title}</h4>
+      ${students > 0 && meter(mastered, students)}
+      <p class="muted">${students > 0 ? `${mastery} · ${shareRight(correct, attempts)}` : t("Not practised yet")}</p>
+      ${lines.length > 0 &&
+        html`
+          <details>
+            <summary>${t("By type of problem")}</summary>
+            <ul class="level-list">${lines}</ul>
+          </details>
+        `}
+      ${studentList(t("{n:student|students} who may need help", { n: behind.length }), behind)}
+    </li>
+  `;
 }
 
-/** Create an example of the wrong answer, which is drawn when it is opened. @param {NonNullable<MisconceptionSummary["example"]>} example */
+/** Return an example of the wrong answer, which is drawn when it is opened. @param {NonNullable<MisconceptionSummary["example"]>} example */
 function exampleOf({ part, response, verdict }) {
-  const place = el("div", { class: "course-example" });
-  const node = el("details", {}, el("summary", {}, t("See an example")), place);
-  node.addEventListener("toggle", () => showAnswer(place, part, [{ response, verdict }]), { once: true });
-  return node;
+  /** @param {{target: HTMLDetailsElement}} event */
+  function toggle({ target }) {
+    const place = target.querySelector(".course-example:empty");
+    if (place instanceof HTMLElement) showAnswer(place, part, [{ response, verdict }]);
+  }
+  return html`
+    <details @toggle="${toggle}">
+      <summary>${t("See an example")}</summary>
+      <div class="course-example"></div>
+    </details>
+  `;
 }
 
 /** @param {MisconceptionSummary} misconception */
@@ -74,58 +79,48 @@ function misconceptionRow({ name, title, feedback, students, attempts, example, 
     const { path } = await api("POST", `/understanding/${encodeURIComponent(name)}/project`, { graded: false });
     location.assign(at(path));
   });
-  return el(
-    "li",
-    {},
-    el(
-      "div",
-      { class: "view-head" },
-      el("h4", {}, title),
-      can_project &&
-        button(t("Put on the projector"), project, { "aria-label": `${t("Put on the projector")}: ${title}` }),
-    ),
-    el(
-      "p",
-      {},
-      el(
-        "span",
-        { class: "chip fault" },
-        t("{students:student|students}, {answers:answer|answers}", { students, answers: attempts }),
-      ),
-    ),
-    muted(feedback),
-    example && exampleOf(example),
-    studentList(t("Who answered like this"), shown_by),
-  );
+  const counts = t("{students:student|students}, {answers:answer|answers}", { students, answers: attempts });
+  return html`
+    <li>
+      <div class="view-head">
+        <h4>${title}</h4>
+        ${can_project && button(t("Put on the projector"), project, { subject: title })}
+      </div>
+      <p><span class="chip fault">${counts}</span></p>
+      <p class="muted">${feedback}</p>
+      ${example && exampleOf(example)}
+      ${studentList(t("Who answered like this"), shown_by)}
+    </li>
+  `;
 }
+
+/** @param {string} title @param {unknown} rows false if there are none */
+const section = (title, rows) =>
+  html`
+    <section aria-label="${title}">
+      <h3>${title}</h3>
+      ${rows
+        ? html`<ul class="card course-list">${rows}</ul>`
+        : emptyList(t("No answer so far follows a known misconception."))}
+    </section>
+  `;
 
 export async function understandingView() {
   const { students, outcomes, misconceptions } = /** @type {Understanding} */ (await api("GET", "/understanding"));
+  const head = viewHead(t("What the class has not understood"));
   if (students === 0) {
-    return [
-      viewHead(t("What the class has not understood")),
-      emptyList(
-        t("Nobody has answered a graded problem yet. Lectures, homework, practice sets and quizzes fill this page."),
-      ),
-    ];
-  }
-  const section = (/** @type {string} */ title, /** @type {HTMLElement[]} */ rows) =>
-    el(
-      "section",
-      { "aria-label": title },
-      el("h3", {}, title),
-      rows.length > 0
-        ? el("ul", { class: "card course-list" }, ...rows)
-        : emptyList(t("No answer so far follows a known misconception.")),
+    const text = t(
+      "Nobody has answered a graded problem yet. Lectures, homework, practice sets and quizzes fill this page.",
     );
-  return [
-    viewHead(t("What the class has not understood")),
-    el("p", { class: "view-lead" }, t("From the graded problems of {n:student|students}.", { n: students })),
-    el(
-      "div",
-      { class: "understanding" },
-      section(t("Most common misconceptions"), misconceptions.map(misconceptionRow)),
-      section(t("Mastery of each outcome"), outcomes.map(outcomeRow)),
-    ),
-  ];
+    return html`${head}${emptyList(text)}`;
+  }
+  const mostCommon = repeat(misconceptions, ({ name }) => name, misconceptionRow);
+  return html`
+    ${head}
+    <p class="view-lead">${t("From the graded problems of {n:student|students}.", { n: students })}</p>
+    <div class="understanding">
+      ${section(t("Most common misconceptions"), misconceptions.length > 0 && mostCommon)}
+      ${section(t("Mastery of each outcome"), outcomes.length > 0 && outcomes.map(outcomeRow))}
+    </div>
+  `;
 }

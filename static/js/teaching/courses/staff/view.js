@@ -1,9 +1,9 @@
 // What the parts of the staff's page have in common.
 
 /** @import { Course } from "../../shared/documents.js" */
-/** @import { Child } from "../../../page/elements.js" */
+/** @import { Template } from "../../../page/html.js" */
 
-import { el, icon } from "../../../page/elements.js";
+import { html } from "../../../page/html.js";
 
 /**
  * @typedef {object} Context
@@ -14,33 +14,35 @@ import { el, icon } from "../../../page/elements.js";
  * @property {() => void} refreshSoon refresh after a short delay, unless the user goes elsewhere
  */
 
-/** @typedef {(context: Context) => Child[]|Promise<Child[]>} View */
+/** @typedef {(context: Context) => Template|Promise<Template>} View */
 
-/** Create a view's heading, which gets the focus when the view opens. @param {string} title @param {...Child} actions */
-export const viewHead = (title, ...actions) =>
-  el(
-    "div",
-    { class: "view-head" },
-    el("h2", { tabindex: -1 }, title),
-    el("div", { class: "course-actions" }, ...actions),
-  );
+/** Return a view's heading, which gets the focus when the view opens. @param {string} title @param {unknown} [actions] */
+export const viewHead = (title, actions) =>
+  html`
+    <div class="view-head">
+      <h2 tabindex="-1">${title}</h2>
+      <div class="course-actions">${actions}</div>
+    </div>
+  `;
 
-/** @param {string} href @param {string} label */
-export const backLink = (href, label) => el("a", { class: "course-back", href }, icon("chevl"), label);
+/** Return a bar that is filled to `part` of `whole`. A text next to it must give the numbers. @param {number} part @param {number} whole */
+export const meter = (part, whole) =>
+  html`<span class="course-meter" .style="--done: ${whole > 0 ? part / whole : 0}"></span>`;
 
-/** Create a bar that is filled to `part` of `whole`. A text next to it must give the numbers. @param {number} part @param {number} whole */
-export function meter(part, whole) {
-  const node = el("span", { class: "course-meter" });
-  node.style.setProperty("--done", String(whole > 0 ? part / whole : 0));
-  return node;
-}
-
-/** Put a table in a box that scrolls, also by keyboard. @param {string} label @param {HTMLElement} table */
+/** Put a table in a box that scrolls, also by keyboard. @param {string} label @param {Template} table */
 export const scrollBox = (label, table) =>
-  el("div", { class: "card table-box", role: "region", "aria-label": label, tabindex: 0 }, table);
+  html`<div class="card table-box" role="region" aria-label="${label}" tabindex="0">${table}</div>`;
 
-/** @param {string} label @param {string[]} headings @param {Node[]} rows */
+/** @param {string} label @param {string[]} headings @param {unknown} rows */
 export function simpleTable(label, headings, rows) {
-  const head = el("tr", {}, ...headings.map((heading) => el("th", { scope: "col" }, heading)));
-  return scrollBox(label, el("table", { class: "course-table" }, el("thead", {}, head), el("tbody", {}, ...rows)));
+  const head = html`<tr>${headings.map((heading) => html`<th scope="col">${heading}</th>`)}</tr>`;
+  return scrollBox(
+    label,
+    html`
+      <table class="course-table">
+        <thead>${head}</thead>
+        <tbody>${rows}</tbody>
+      </table>
+    `,
+  );
 }

@@ -4,21 +4,23 @@
 
 import { shownDate } from "../../../words/dates.js";
 import { el } from "../../../page/elements.js";
+import { guard, html } from "../../../page/html.js";
 import { oneStudent as words } from "../../../words/en_courses.js";
 import { t } from "../../../words/translate.js";
 import { api, pageLink, reporting } from "../page.js";
+import { factLine } from "../templates.js";
 import { showAnswer } from "./answer.js";
 import { iconButton } from "../../shared/parts.js";
 
 /** @param {string} path @param {RunSummary} run @param {number} number */
 function runRow(path, { title, source, at }, number) {
-  const facts = [words.runSources[source], at !== null && shownDate(at)].filter(Boolean).join(" · ");
-  return el(
-    "li",
-    {},
-    el("span", {}, title, " ", el("span", { class: "muted" }, facts)),
-    pageLink(`${path}/runs/${number}`, t("Replay"), `${title}, ${facts}`),
-  );
+  const facts = factLine([words.runSources[source], at !== null && shownDate(at)]);
+  return html`
+    <li>
+      <span>${title}${" "}<span class="muted">${facts}</span></span>
+      ${pageLink(`${path}/runs/${number}`, t("Replay"), `${title}, ${facts}`)}
+    </li>
+  `;
 }
 
 /** @param {string} path @param {AnsweredExercise} exercise */
@@ -50,12 +52,17 @@ function exerciseRow(path, { id, title, level, results }) {
 /** Fetch and list the work. @param {string} path the grade's route within the course */
 export async function workOf(path) {
   const { runs, exercises } = /** @type {Work} */ (await api("GET", `${path}/work`));
-  const list = (
-    /** @type {string} */ title,
-    /** @type {HTMLElement[]} */ rows,
-  ) => (rows.length > 0 ? [el("h4", {}, title), el("ul", { class: "work-list" }, ...rows)] : []);
+  const list = (/** @type {string} */ title, /** @type {unknown[]} */ rows) =>
+    rows.length > 0
+      ? [html`
+        <h4>${title}</h4>
+        <ul class="work-list">${rows}</ul>
+      `]
+      : [];
+  // A problem that is shown stays until its row has new results.
+  const answers = exercises.map((each) => guard([each.id, ...each.results], () => exerciseRow(path, each)));
   return [
     ...list(t("Runs"), runs.map((run, index) => runRow(path, run, index + 1))),
-    ...list(t("Answers to generated problems"), exercises.map((each) => exerciseRow(path, each))),
+    ...list(t("Answers to generated problems"), answers),
   ];
 }

@@ -2,12 +2,12 @@
 
 /** @import { StudentPage } from "../../shared/documents.js" */
 
-import { el } from "../../../page/elements.js";
+import { html } from "../../../page/html.js";
 import { taking } from "../../../words/en_homework.js";
 import { t } from "../../../words/translate.js";
 import { confirmAction } from "../forms.js";
 import { api, reporting, say, showPath } from "../page.js";
-import { button } from "../../shared/parts.js";
+import { button } from "../templates.js";
 
 /** Undo a wrong choice of name. If the server finds work under it, offer to ask the staff. @param {string} name @param {boolean} hasWork @param {() => Promise<void>} reload */
 function giveUpName(name, hasWork, reload) {
@@ -32,29 +32,17 @@ function giveUpName(name, hasWork, reload) {
 export function identityLine({ student: { label, request }, grades, may_release }, reload) {
   const hasWork = grades.some(({ status }) => status !== "none" && status !== "missing");
   const withdraw = reporting(() => api("DELETE", "/me/request").then(reload));
-  return el(
-    "div",
-    {},
-    el(
-      "p",
-      { class: "course-you" },
-      el("span", {}, taking.you(label)),
-      may_release && !request &&
-        button(t("This is not me"), () => giveUpName(label, hasWork, reload), { class: "btn ghost" }),
-    ),
-    request && el(
-      "p",
-      { class: "strip course-request" },
-      el(
-        "span",
-        {},
-        request.kind === "release"
-          ? t("You have asked your instructor to free this name. Sign out to choose your own name now.")
-          : t("You have asked your instructor to delete your work. It counts until they agree."),
-      ),
-      button(t("Withdraw the request"), withdraw),
-    ),
-  );
+  const notMe = button(t("This is not me"), () => giveUpName(label, hasWork, reload), { look: "ghost" });
+  const asked = request?.kind === "release"
+    ? t("You have asked your instructor to free this name. Sign out to choose your own name now.")
+    : t("You have asked your instructor to delete your work. It counts until they agree.");
+  return html`
+    <div>
+      <p class="course-you"><span>${taking.you(label)}</span>${may_release && !request && notMe}</p>
+      ${request &&
+        html`<p class="strip course-request"><span>${asked}</span>${button(t("Withdraw the request"), withdraw)}</p>`}
+    </div>
+  `;
 }
 
 /** @param {() => Promise<void>} reload */
@@ -81,13 +69,11 @@ export function accountButtons(reload) {
     const { student } = /** @type {StudentPage} */ (await api("DELETE", "/me/work"));
     say(student.request ? t("Your request is sent.") : t("You have no work to delete."));
   }
-  return el(
-    "div",
-    { class: "course-actions" },
-    button(taking.elsewhere, reporting(showLink)),
-    button(signOut.submit, () => confirmAction(signOut, () => api("POST", "/sign-out"), reload), {
-      class: "btn ghost",
-    }),
-    button(t("Delete my work"), () => confirmAction(deletion, deleteWork, reload), { class: "btn ghost" }),
-  );
+  return html`
+    <div class="course-actions">
+      ${button(taking.elsewhere, reporting(showLink))}
+      ${button(signOut.submit, () => confirmAction(signOut, () => api("POST", "/sign-out"), reload), { look: "ghost" })}
+      ${button(t("Delete my work"), () => confirmAction(deletion, deleteWork, reload), { look: "ghost" })}
+    </div>
+  `;
 }

@@ -4,27 +4,23 @@
 
 import { shownDay } from "../../../words/dates.js";
 import { at } from "../../../page/base.js";
-import { el } from "../../../page/elements.js";
+import { html, keyed, repeat } from "../../../page/html.js";
 import { common } from "../../../words/en_courses.js";
 import { t, tc } from "../../../words/translate.js";
 import { gradeCard, isUnfinished } from "../grade_card.js";
-import { api, coursePath, follow, main, poll, redraw, reporting, say, showError, signInFromLink } from "../page.js";
+import { api, coursePath, drawPage, follow, main, poll, reporting, say, showError, signInFromLink } from "../page.js";
+import { button, emptyList, link, warning } from "../templates.js";
 import { accountButtons, identityLine } from "./account.js";
 import { handInProject } from "./hand_in.js";
 import { identifyForm } from "./identify.js";
-import { button, emptyList, warning } from "../../shared/parts.js";
 
-/** Create the button that leads into an assignment, if the student can do anything there. @param {Grade} grade @param {string} path */
+/** Return the button that leads into an assignment, if the student can do anything there. @param {Grade} grade @param {string} path */
 function entryButton(grade, path) {
   const { assignment: { kind, title, options }, state, status } = grade;
   const isNew = ["none", "missing", "excused"].includes(status) && grade.computed === null && !grade.awaits_hand_in;
+  const isPrimary = state === "open" && (status !== "graded" || kind === "lecture" || isUnfinished(grade));
   const create = (/** @type {string} */ label, /** @type {() => unknown} */ click) =>
-    button(label, click, {
-      class: state === "open" && (status !== "graded" || kind === "lecture" || isUnfinished(grade))
-        ? "btn primary"
-        : "btn",
-      "aria-label": `${label}: ${title}`,
-    });
+    button(label, click, { look: isPrimary && "primary", subject: title });
   const enter = reporting(() => follow(`${path}/open`));
   if (kind === "project") {
     const onDone = () => showGrades().then(() => say(t("Your project is handed in.")));
@@ -38,12 +34,17 @@ function entryButton(grade, path) {
 
 /** @param {string} title @param {Grade[]} grades */
 function section(title, grades) {
-  const cards = grades.map((grade) => {
+  const cards = repeat(grades, ({ assignment }) => assignment.id, (grade) => {
     const path = `/me/assignments/${grade.assignment.id}`;
-    return gradeCard(grade, path, [entryButton(grade, path)]);
+    return gradeCard(grade, path, entryButton(grade, path));
   });
-  return cards.length > 0 &&
-    el("section", { "aria-label": title }, el("h2", {}, title), el("ul", { class: "card course-list" }, ...cards));
+  return grades.length > 0 &&
+    html`
+      <section aria-label="${title}">
+        <h2>${title}</h2>
+        <ul class="card course-list">${cards}</ul>
+      </section>
+    `;
 }
 
 /** Order a running lecture first, and the rest by due date. @param {Grade} grade */
@@ -56,50 +57,56 @@ const phaseOf = (
 
 /** @param {string} course the ID of the real course */
 const previewNotice = (course) =>
-  el(
-    "p",
-    { class: "strip course-preview" },
-    el("b", {}, t("You are viewing this as a student.")),
-    el("span", {}, t("Nothing that you do here reaches the course or its gradebook.")),
-    el("a", { class: "btn", href: at(`/courses/${course}`) }, t("Leave the student view")),
-  );
+  html`
+    <p class="strip course-preview">
+      <b>${t("You are viewing this as a student.")}</b>
+      <span>${t("Nothing that you do here reaches the course or its gradebook.")}</span>
+      ${link(t("Leave the student view"), at(`/courses/${course}`))}
+    </p>
+  `;
+
+const staffNotice = () =>
+  html`
+    <p class="strip">
+      <span>${t("You teach this course. This is the page that your students see first.")}</span>
+      ${link(t("Go to the course"), at(coursePath))}
+    </p>
+  `;
+
+/** @param {StudentPage} page */
+function gradesPage(page) {
+  const { course, grades, total, possible } = page;
+  const inPhase = (/** @type {Grade["state"]} */ wanted) => grades.filter((grade) => phaseOf(grade) === wanted);
+  const deletion = common.deletion(shownDay(course.expires_at));
+  const sum = html`
+    <p class="course-total">
+      <b class="num">${common.outOf(total, possible)}</b>
+      <span class="muted">${t("in work that is graded or missing")}</span>
+    </p>
+  `;
+  const footer = html`<footer class="course-foot">${accountButtons(start)}<p class="faint">${deletion}</p></footer>`;
+  return html`
+    ${course.preview_of && previewNotice(course.preview_of)}
+    <header class="course-head">
+      <div><h1 tabindex="-1">${course.title}</h1>${!course.preview_of && identityLine(page, start)}</div>
+      ${possible > 0 && sum}
+    </header>
+    ${course.expires_soon && warning(deletion, t("Save the reports that you want to keep."))}
+    ${grades.length === 0 && emptyList(t("There are no assignments yet. They will appear on this page."))}
+    ${section(t("Open now"), inPhase("open").sort((a, b) => urgency(a) - urgency(b)))}
+    ${section(t("Coming up"), inPhase("scheduled"))}
+    ${section(tc("assignments", "Finished"), inPhase("closed").reverse())}
+    ${!course.preview_of && footer}
+  `;
+}
 
 /** Fetch, draw and return the grades. */
 async function showGrades() {
   const page = /** @type {StudentPage} */ (await api("GET", "/me"));
-  const { course, grades, total, possible } = page;
-  const inPhase = (/** @type {Grade["state"]} */ wanted) => grades.filter((grade) => phaseOf(grade) === wanted);
-  redraw(
-    main,
-    course.preview_of && previewNotice(course.preview_of),
-    el(
-      "header",
-      { class: "course-head" },
-      el("div", {}, el("h1", { tabindex: -1 }, course.title), !course.preview_of && identityLine(page, start)),
-      possible > 0 &&
-        el(
-          "p",
-          { class: "course-total" },
-          el("b", { class: "num" }, common.outOf(total, possible)),
-          el("span", { class: "muted" }, t("in work that is graded or missing")),
-        ),
-    ),
-    course.expires_soon &&
-      warning(common.deletion(shownDay(course.expires_at)), t("Save the reports that you want to keep.")),
-    grades.length === 0 &&
-      emptyList(t("There are no assignments yet. They will appear on this page.")),
-    section(t("Open now"), inPhase("open").sort((a, b) => urgency(a) - urgency(b))),
-    section(t("Coming up"), inPhase("scheduled")),
-    section(tc("assignments", "Finished"), inPhase("closed").reverse()),
-    !course.preview_of && el(
-      "footer",
-      { class: "course-foot" },
-      accountButtons(start),
-      el("p", { class: "faint" }, common.deletion(shownDay(course.expires_at))),
-    ),
-  );
-  poll(grades.some(({ status }) => status === "grading") ? showGrades : null);
-  return grades;
+  // The key removes one student's feedback when another's personal link is opened.
+  drawPage(keyed(page.student.id, gradesPage(page)));
+  poll(page.grades.some(({ status }) => status === "grading") ? showGrades : null);
+  return page.grades;
 }
 
 /** Show the student's page, or go on to the class or homework whose link brought them here. */
@@ -117,17 +124,8 @@ async function start() {
     const welcome = /** @type {Welcome} */ (await api("GET", "/welcome"));
     document.title = `${welcome.title} | Orbital Raft`;
     if (welcome.you !== null) return await enter();
-    const staffNote = el(
-      "p",
-      { class: "strip" },
-      el("span", {}, t("You teach this course. This is the page that your students see first.")),
-      el("a", { class: "btn", href: at(coursePath) }, t("Go to the course")),
-    );
-    redraw(
-      main,
-      welcome.is_staff && staffNote,
-      identifyForm(welcome, () => enter().then(() => main.querySelector("h1")?.focus())),
-    );
+    const form = identifyForm(welcome, () => enter().then(() => main.querySelector("h1")?.focus()));
+    drawPage(html`${welcome.is_staff && staffNotice()}${form}`);
   } catch (error) {
     showError(error);
   }

@@ -1,7 +1,8 @@
 // The picture of a write: a table of link and disk times and, after the verdict, the lessons' waterfall.
 
 import { el } from "../../page/elements.js";
-import { drawWaterfall } from "../../views/pictures/waterfall_chart.js";
+import { render } from "../../page/html.js";
+import { waterfallChart } from "../../views/pictures/waterfall_chart.js";
 import { speeds as words, waterfall as chartWords } from "../../words/en_writes.js";
 import { t } from "../../words/translate.js";
 
@@ -36,7 +37,8 @@ export function drawWrite({ speeds, crash_ms, waterfall, times_ms, misplaced }) 
     ),
   );
   const servers = speeds.map(({ server, role }) => ({ id: server, isDown: role === "down" }));
-  const chart = waterfall && drawWaterfall(waterfall, { servers, crash_us: crash_ms * 1000 });
+  const node = el("div", { class: "write-picture" }, table);
+  if (waterfall) render(waterfallChart(waterfall, { servers, crash_us: crash_ms * 1000 }), node);
   const items = Object.entries(times_ms).map(([step, ms]) => {
     const isWrong = step === misplaced;
     return /** @type {const} */ ([step, {
@@ -44,5 +46,5 @@ export function drawWrite({ speeds, crash_ms, waterfall, times_ms, misplaced }) 
       says: isWrong ? t("only at {time}", { time: chartWords.ms(ms) }) : chartWords.ms(ms),
     }]);
   });
-  return { node: el("div", { class: "write-picture" }, table, chart), items: new Map(items) };
+  return { node, items: new Map(items) };
 }

@@ -2,6 +2,7 @@
 // It needs only readings and the style sheet `metrics`, so pages without a room use it too.
 
 import { el, roleGlyph } from "../../page/elements.js";
+import { classes, html, render } from "../../page/html.js";
 import { metrics as words } from "../../words/en_metrics.js";
 import { lasting } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
@@ -41,29 +42,15 @@ const CLUSTER_ROWS = [
 ];
 
 export class MetricBoard {
-  #tables = el("div", { class: "mtables" });
-  #past = el("div", { class: "mscroll", tabindex: 0, role: "region", "aria-label": t("Earlier values") });
-  #details = el(
-    "details",
-    { class: "mpast", on: { toggle: () => this.#drawPast() } },
-    el("summary", {}, t("Show as table")),
-    this.#past,
-  );
-  #servers = el("div", { class: "mscroll", tabindex: 0, role: "region", "aria-label": t("Per server") });
-  #cluster = el("div");
-  #key = el("p", { class: "mkey" });
-  /** @type {Reading[]} */
-  #readings = [];
+  node = el("div", { class: "mboard" });
   /** @type {Map<string, HTMLElement>} */
   #slots = new Map();
-  node = el("div", { class: "mboard" }, this.#tables, this.#key, this.#details);
-
+  #showsPast = false;
   #toggles;
 
   /** @param {Toggles|null} [toggles] replace the small charts in the cells */
   constructor(toggles = null) {
     this.#toggles = toggles;
-    this.#tables.append(this.#cluster, this.#servers);
   }
 
   /** Return an element in a server's column heading whose content is kept when the board is drawn again. @param {string} id */
@@ -74,51 +61,58 @@ export class MetricBoard {
   }
 
   /** @param {Shown} shown with at least one reading */
-  show({ readings, changes_us = [], span = spanOf(readings), marked = [], timeouts = "" }) {
-    this.#readings = readings;
+  show(shown) {
+    const { readings, changes_us = [], span = spanOf(readings), marked = [], timeouts = "" } = shown;
     const within = changes_us.filter((time_us) => time_us >= span.from_us && time_us <= span.to_us);
     const axis = this.#toggles ? null : { span, changes_us: within };
-    const focused = this.node.contains(document.activeElement) ? document.activeElement : null;
-    this.#cluster.replaceChildren(clusterTable(readings, axis, marked));
-    this.#servers.replaceChildren(serverTable(readings, axis, { marked, timeouts }, this.#slots, this.#toggles));
-    // A button loses the focus when it moves to the new table.
-    if (focused instanceof HTMLElement) focused.focus({ preventScroll: true });
-    this.#key.textContent = axis
+    const key = axis
       ? keyOf(axis, readings[readings.length - 1])
       : t("Select a row’s name to chart it for each server.");
-    this.#drawPast();
+    const toggle = (/** @type {{target: HTMLDetailsElement}} */ { target }) => {
+      this.#showsPast = target.open;
+      this.show(shown);
+    };
+    const board = html`
+      <div class="mtables">
+        <div>${clusterTable(readings, axis, marked)}</div>
+        <div class="mscroll" tabindex="0" role="region" aria-label="${t("Per server")}">
+          ${serverTable(readings, axis, { marked, timeouts }, this.#slots, this.#toggles)}
+        </div>
+      </div>
+      <p class="mkey">${key}</p>
+      <details class="mpast" @toggle="${toggle}">
+        <summary>${t("Show as table")}</summary>
+        <div class="mscroll" tabindex="0" role="region" aria-label="${t("Earlier values")}">
+          ${this.#showsPast && pastTable(readings.toReversed())}
+        </div>
+      </details>
+    `;
+    render(board, this.node);
   }
+}
 
-  /** Fill the table that replaces the charts for screen readers, if it is open. */
-  #drawPast() {
-    if (!this.#details.open) return;
-    const ids = Object.keys(this.#readings.at(-1)?.servers ?? {});
-    const newestFirst = this.#readings.toReversed();
-    /** @param {string} label @param {(reading: Reading) => string} read */
-    const line = (label, read) =>
-      el(
-        "tr",
-        {},
-        el("th", { scope: "row" }, label),
-        ...newestFirst.map((reading) => el("td", { class: "num" }, read(reading))),
-      );
-    const head = el(
-      "tr",
-      {},
-      el("th", { scope: "col" }, t("Time")),
-      ...newestFirst.map(({ time_us }) => el("th", { scope: "col", class: "num" }, words.at(time_us))),
-    );
-    const rows = [
-      line(t("Leader"), (reading) => leaderBands([reading])[0].server ?? "–"),
-      ...CLUSTER_ROWS.map(([name]) => line(words.cluster[name], ({ cluster }) => format(name, cluster[name]))),
-      ...[...SERVER_METRICS.keys()].flatMap((name) =>
-        ids.map((id) =>
-          line(`${id}: ${words.server[name]}`, ({ servers }) => format(name, servers[id]?.[name] ?? null))
-        )
-      ),
-    ];
-    this.#past.replaceChildren(el("table", {}, el("thead", {}, head), el("tbody", {}, ...rows)));
-  }
+/** Return the table that replaces the charts for screen readers. @param {Reading[]} readings newest first */
+function pastTable(readings) {
+  const ids = Object.keys(readings[0].servers);
+  /** @param {string} label @param {(reading: Reading) => string} read */
+  const line = (label, read) =>
+    html`<tr><th scope="row">${label}</th>${readings.map((each) => html`<td class="num">${read(each)}</td>`)}</tr>`;
+  const times = readings.map(({ time_us }) => html`<th scope="col" class="num">${words.at(time_us)}</th>`);
+  const rows = [
+    line(t("Leader"), (reading) => leaderBands([reading])[0].server ?? "–"),
+    ...CLUSTER_ROWS.map(([name]) => line(words.cluster[name], ({ cluster }) => format(name, cluster[name]))),
+    ...[...SERVER_METRICS.keys()].flatMap((name) =>
+      ids.map((id) => line(`${id}: ${words.server[name]}`, ({ servers }) => format(name, servers[id]?.[name] ?? null)))
+    ),
+  ];
+  return html`
+    <table>
+      <thead>
+        <tr><th scope="col">${t("Time")}</th>${times}</tr>
+      </thead>
+      <tbody>${rows}</tbody>
+    </table>
+  `;
 }
 
 /** @param {Axis} axis @param {Reading} latest */
@@ -130,31 +124,29 @@ const keyOf = ({ span, changes_us }, { healthy }) =>
   ].filter(Boolean).join(" ");
 
 // The tables are CSS grids, so their parts need explicit roles.
-/** @param {...(Node|null)} cells */
-const row = (...cells) => el("div", { role: "row" }, ...cells);
-/** @param {...(Node|string|null)} content */
-const heading = (...content) => el("div", { role: "columnheader" }, ...content);
+/** @param {...unknown} cells */
+const row = (...cells) => html`<div role="row">${cells}</div>`;
+/** @param {unknown} content */
+const heading = (content) => html`<div role="columnheader">${content}</div>`;
 /** @param {Node|string} text @param {string} meaning */
-const label = (text, meaning) => el("div", { role: "rowheader", title: meaning }, text);
+const label = (text, meaning) => html`<div role="rowheader" title="${meaning}">${text}</div>`;
 /** @param {string} text */
-const healthyCell = (text) => el("div", { role: "cell", class: "mwell" }, number(text));
+const healthyCell = (text) => html`<div role="cell" class="mwell">${number(text)}</div>`;
 
 /** Set the unit in smaller type, which keeps neighbouring values apart. @param {string} text */
 function number(text) {
   const [value, unit] = text.split(" ");
-  return el("b", {}, value, unit && el("small", {}, ` ${unit}`));
+  return html`<b>${value}${unit && html`<small>${` ${unit}`}</small>`}</b>`;
 }
 
 /** @param {string} name @param {string} text @param {string[]} marked @param {Node|null} [below] */
 function valueCell(name, text, marked, below) {
   const isMarked = marked.includes(name);
-  return el(
-    "div",
-    { role: "cell", class: isMarked ? "mnow mmark" : "mnow", "data-metric": name },
-    number(text),
-    isMarked && el("span", { class: "vh" }, t("(abnormal)")),
-    below,
-  );
+  return html`
+    <div role="cell" class="${classes("mnow", isMarked && "mmark")}" data-metric="${name}">
+      ${number(text)}${isMarked && html`<span class="vh">${t("(abnormal)")}</span>`}${below}
+    </div>
+  `;
 }
 
 /** @param {Reading[]} readings @param {Axis|null} axis @param {string[]} marked */
@@ -166,24 +158,22 @@ function clusterTable(readings, axis, marked) {
     const drawn = axis && chart(points, axis.span, [0, topOf(name, points, well, least)], well, axis.changes_us);
     return row(
       label(words.cluster[name], words.clusterMeans[name]),
-      drawn && el("div", { role: "cell" }, drawn),
+      drawn && html`<div role="cell">${drawn}</div>`,
       valueCell(name, format(name, cluster[name]), marked),
       healthy && healthyCell(formatHealthy(name, well, Object.keys(servers).length)),
     );
   });
   const head = row(
     heading(t("Cluster")),
-    axis && heading(el("span", { class: "vh" }, t("Earlier values"))),
+    axis && heading(html`<span class="vh">${t("Earlier values")}</span>`),
     heading(t("Last {time}", { time: lasting(Math.min(window_us, time_us)) })),
     healthy && heading(t("Healthy")),
   );
-  return el(
-    "div",
-    { class: axis ? "mcluster" : "mcluster plain", role: "table", "aria-label": t("Cluster") },
-    head,
-    axis && leaderRow(readings, axis),
-    ...rows,
-  );
+  return html`
+    <div class="${classes("mcluster", !axis && "plain")}" role="table" aria-label="${t("Cluster")}">
+      ${head}${axis && leaderRow(readings, axis)}${rows}
+    </div>
+  `;
 }
 
 /** @param {Reading[]} readings @param {Axis} axis */
@@ -191,7 +181,7 @@ function leaderRow(readings, { span }) {
   const bands = leaderBands(readings);
   return row(
     label(t("Leader"), t("The leader of the highest term. Each term has its own colour.")),
-    el("div", { role: "cell" }, leaderBar(readings, span)),
+    html`<div role="cell">${leaderBar(readings, span)}</div>`,
     valueCell("leader", bands[bands.length - 1].server ?? "–", []),
   );
 }
@@ -205,39 +195,28 @@ function leaderRow(readings, { span }) {
  */
 function serverTable(readings, axis, { marked, timeouts }, slots, toggles) {
   const { servers, healthy } = readings[readings.length - 1];
-  const ids = Object.keys(servers);
-  const rows = [...SERVER_METRICS.keys()].flatMap((name) => {
+  const setting = timeouts && row(
+    label(t("Election timeout"), t("It must be well above the round trip and the time between heartbeats.")),
+    html`<div role="cell" class="mnow msetting">${timeouts}</div>`,
+  );
+  const rows = [...SERVER_METRICS.keys()].map((name) => {
     const { lines, range, well } = serverScale(name, readings);
     const cells = [...lines].map(([id, points]) => {
       const drawn = axis && chart(points, axis.span, range, well, axis.changes_us);
       return valueCell(`${id}.${name}`, format(name, servers[id][name]), marked, drawn);
     });
-    return [
-      row(
-        label(toggles?.(name) ?? words.server[name], words.serverMeans[name]),
-        ...cells,
-        healthy && healthyCell(formatHealthy(name, well)),
-      ),
-      name === "round_trip_ms" && timeouts && row(
-        label(t("Election timeout"), t("It must be well above the round trip and the time between heartbeats.")),
-        el("div", { role: "cell", class: "mnow msetting" }, timeouts),
-      ),
-    ];
+    const title = label(toggles?.(name) ?? words.server[name], words.serverMeans[name]);
+    const values = row(title, cells, healthy && healthyCell(formatHealthy(name, well)));
+    return html`${values}${name === "round_trip_ms" && setting}`;
   });
   const heads = Object.entries(servers).map(([id, { role, term }]) => {
     const glyph = roleGlyph({ up: role !== "down", role: role === "down" ? "follower" : role, term });
-    return heading(slots.get(id) ?? null, el("b", {}, glyph, id), el("small", {}, words.roles[role]));
+    return heading(html`${slots.get(id)}<b>${glyph}${id}</b><small>${words.roles[role]}</small>`);
   });
-  const table = el(
-    "div",
-    { class: "mservers", role: "table", "aria-label": t("Per server") },
-    row(
-      heading(t("Per server")),
-      ...heads,
-      healthy && el("div", { role: "columnheader", class: "mwell" }, t("Healthy")),
-    ),
-    ...rows,
-  );
-  table.style.setProperty("--columns", String(ids.length));
-  return table;
+  const wellHead = healthy && html`<div role="columnheader" class="mwell">${t("Healthy")}</div>`;
+  return html`
+    <div class="mservers" role="table" aria-label="${t("Per server")}" .style="--columns: ${heads.length}">
+      ${row(heading(t("Per server")), heads, wellHead)}${rows}
+    </div>
+  `;
 }

@@ -1,9 +1,9 @@
 // A figure of S1's lease and S2's promise, with a slider for S2's clock. It shows prepared runs, and never acts on the learner's own.
 
-import { el, setAttribute, setText } from "../../page/elements.js";
+import { html, live, render } from "../../page/html.js";
 import { leases as words } from "../../words/en_reads.js";
 import { t, tc } from "../../words/translate.js";
-import { drawLeaseBars } from "./lease_bars.js";
+import { leaseBars } from "./lease_bars.js";
 import { LEASE_RUNS } from "./lease_runs.js";
 import { createWhatIf } from "./what_if.js";
 
@@ -19,35 +19,24 @@ export function createLeases(root) {
   let shown = LEASE_RUNS[DEFAULT_BOUND];
   /** The position of the slider for S2's real clock, or -1 if there is no run with it. */
   let real = -1;
+  let chosen = 0;
   const whatIf = createWhatIf(reset);
-  const slider = el("input", {
-    type: "range",
-    min: 0,
-    max: shown.runs.length - 1,
-    on: { input: draw },
-  });
-  const bars = el("div");
-  const outcome = el("p", { class: "lease-outcome", role: "status" });
-  root.append(
-    el(
-      "div",
-      { class: "lease-figure" },
-      el("label", { class: "lease-control" }, t("Speed of S2's clock"), slider),
-      whatIf.node,
-      outcome,
-      bars,
-    ),
-  );
 
   function reset() {
-    slider.valueAsNumber = real >= 0 ? real : shown.runs.findIndex(([{ rate }]) => rate === 100);
+    chosen = real >= 0 ? real : shown.runs.findIndex(([{ rate }]) => rate === 100);
+    draw();
+  }
+
+  /** @param {{target: HTMLInputElement}} event */
+  function slide({ target }) {
+    chosen = target.valueAsNumber;
     draw();
   }
 
   function draw() {
-    whatIf.update(slider.valueAsNumber !== real);
+    whatIf.update(chosen !== real);
     const { leader, other, runs } = shown;
-    const [clock, elected_ms, read_ms, isStale] = runs[slider.valueAsNumber];
+    const [clock, elected_ms, read_ms, isStale] = runs[chosen];
     const pins = [
       {
         server: leader.server,
@@ -57,17 +46,22 @@ export function createLeases(root) {
       },
       { server: clock.server, at_ms: elected_ms, says: t("S2 is elected"), isHarm: isStale },
     ];
-    bars.replaceChildren(
-      drawLeaseBars({ clocks: [leader, clock, other], is_real_time: true }, { axisMs: AXIS_MS, pins }).node,
-    );
-    slider.setAttribute("aria-valuetext", words.rate(clock.rate));
-    setText(
-      outcome,
-      isStale
-        ? t("Stale read: S2 is elected and commits x = 2, and S1 still answers 1.")
-        : t("Safe: S2 is elected only after S1's lease has ended."),
-    );
-    setAttribute(outcome, "data-harm", isStale ? "" : null);
+    const outcome = isStale
+      ? t("Stale read: S2 is elected and commits x = 2, and S1 still answers 1.")
+      : t("Safe: S2 is elected only after S1's lease has ended.");
+    const figure = html`
+      <div class="lease-figure">
+        <label class="lease-control">
+          ${t("Speed of S2's clock")}
+          <input type="range" min="0" max="${runs.length - 1}" aria-valuetext="${words.rate(clock.rate)}"
+            .value="${live(String(chosen))}" @input="${slide}">
+        </label>
+        ${whatIf.node}
+        <p class="lease-outcome" role="status" ?data-harm="${isStale}">${outcome}</p>
+        <div>${leaseBars({ clocks: [leader, clock, other], is_real_time: true }, { axisMs: AXIS_MS, pins })}</div>
+      </div>
+    `;
+    render(figure, root);
   }
   reset();
 

@@ -1,9 +1,9 @@
 // The lease and the followers' promises in the learner's own run, at the playhead.
 
-import { el } from "../../page/elements.js";
+import { html, render } from "../../page/html.js";
 import { leadersOf } from "../../raft/members.js";
 import { t, tc } from "../../words/translate.js";
-import { drawLeaseBars } from "./lease_bars.js";
+import { leaseBars } from "./lease_bars.js";
 
 /**
  * @import { Server, State } from "../../types/state.js"
@@ -52,25 +52,22 @@ export function leaseClocks(state, promised) {
   return { clocks: [own, ...followers], now_ms: state.time_us / 1000 - origin_ms };
 }
 
+/** @param {ReturnType<typeof leaseClocks>} found */
+function figure(found) {
+  if (!found) return html`<p class="lease-key">${t("No server holds a lease now.")}</p>`;
+  const { clocks, now_ms } = found;
+  const axisMs = Math.max(now_ms, ...clocks.map(({ until_ms }) => (until_ms ?? 0) * MARGIN));
+  const pins = [{ server: clocks[0].server, at_ms: now_ms, says: tc("lease figure", "now"), isHarm: false }];
+  return leaseBars({ clocks, is_real_time: true }, { axisMs, pins });
+}
+
 /** @param {HTMLElement} root @returns {import("../../types/view.js").View} */
 export function createLiveLease(root) {
-  const figure = el("div", { class: "lease-figure" });
   /** @type {Map<string, number>} */
   const promised = new Map();
-  let drawn = "";
-  root.append(figure);
-
   return {
     update({ state }) {
-      const found = state && leaseClocks(state, promised);
-      const key = JSON.stringify(found);
-      if (key === drawn) return;
-      drawn = key;
-      if (!found) return figure.replaceChildren(el("p", { class: "lease-key" }, t("No server holds a lease now.")));
-      const { clocks, now_ms } = found;
-      const axisMs = Math.max(now_ms, ...clocks.map(({ until_ms }) => (until_ms ?? 0) * MARGIN));
-      const pins = [{ server: clocks[0].server, at_ms: now_ms, says: tc("lease figure", "now"), isHarm: false }];
-      figure.replaceChildren(drawLeaseBars({ clocks, is_real_time: true }, { axisMs, pins }).node);
+      render(html`<div class="lease-figure">${figure(state && leaseClocks(state, promised))}</div>`, root);
     },
   };
 }

@@ -1,6 +1,6 @@
 // One write as a waterfall: a lane for the client, for each server and for each disk, with time running to the right.
 
-import { el, setProperty } from "../../page/elements.js";
+import { html } from "../../page/html.js";
 import { waterfall as words } from "../../words/en_writes.js";
 
 /**
@@ -36,102 +36,82 @@ function describeSpan({ kind, from_us, until_us, isLost }) {
  * @param {number} [options.crash_us] the time of a supposed crash, drawn as a line through all lanes
  * @param {string} [options.title]
  */
-export function drawWaterfall(
+export function waterfallChart(
   { client, leader, spans, commit_us, marks = [] },
   { servers, now_us = 0, least_us = 1000, crash_us, title },
 ) {
   const length = MARGIN *
     Math.max(least_us, ...spans.map(({ until_us }) => until_us ?? now_us), ...marks.map(({ at_us }) => at_us));
 
-  /** @param {HTMLElement} node @param {number} from @param {number} [until] */
-  function place(node, from, until = from) {
-    setProperty(node, "--from", (from / length).toFixed(4));
-    setProperty(node, "--length", ((until - from) / length).toFixed(4));
-    return node;
-  }
+  /** Return the style that places an element on the axis. @param {number} from @param {number} [until] */
+  const place = (from, until = from) =>
+    `--from: ${(from / length).toFixed(4)}; --length: ${((until - from) / length).toFixed(4)}`;
 
   /** @param {Span} span */
-  function drawSpan(span) {
-    const { kind, from_us, until_us, isLost } = span;
-    const attributes = {
-      class: "fall-bar",
-      "data-kind": kind,
-      "data-open": until_us === null,
-      "data-lost": isLost,
-      role: "img",
-      title: describeSpan(span),
-    };
-    return place(el("span", attributes, el("span", {}, words.kinds[kind])), from_us, until_us ?? now_us);
-  }
+  const bar = (span) =>
+    html`
+      <span class="fall-bar" data-kind="${span.kind}" ?data-open="${span.until_us === null}" ?data-lost="${span.isLost}"
+        role="img" title="${describeSpan(span)}" .style="${place(span.from_us, span.until_us ?? now_us)}">
+        <span>${words.kinds[span.kind]}</span>
+      </span>
+    `;
 
-  /** @param {string} owner @param {boolean} isDisk @param {...(Node|string|false)} name */
-  function drawLane(owner, isDisk, ...name) {
-    const bars = spans.filter((span) => span.owner === owner && (span.kind === "disk") === isDisk).map(drawSpan);
-    const pins = marks.filter((mark) => mark.owner === owner && !isDisk).map(({ kind, at_us }) => {
-      const says = words.marks[kind];
-      return place(
-        el("span", { class: "fall-mark", "data-kind": kind, title: words.at(says, words.time(at_us)) }, says),
-        at_us,
-      );
-    });
-    return el(
-      "div",
-      {
-        class: "fall-lane",
-        "data-owner": owner,
-        "data-disk": isDisk,
-        role: "group",
-        "aria-label": isDisk ? words.diskOf(owner) : owner,
-      },
-      el("span", { class: "fall-name" }, ...name),
-      el("div", { class: "fall-track" }, ...bars, ...pins),
-    );
+  /** @param {Mark} mark */
+  const pin = ({ kind, at_us }) =>
+    html`
+      <span class="fall-mark" data-kind="${kind}" title="${words.at(words.marks[kind], words.time(at_us))}"
+        .style="${place(at_us)}">${words.marks[kind]}</span>
+    `;
+
+  /** @param {string} owner @param {string|false} role @param {boolean} [isDisk] */
+  function lane(owner, role, isDisk = false) {
+    const bars = spans.filter((span) => span.owner === owner && (span.kind === "disk") === isDisk).map(bar);
+    const pins = marks.filter((mark) => mark.owner === owner && !isDisk).map(pin);
+    return html`
+      <div class="fall-lane" data-owner="${owner}" ?data-disk="${isDisk}" role="group"
+        aria-label="${isDisk ? words.diskOf(owner) : owner}">
+        <span class="fall-name">${isDisk ? words.disk : html`<b>${owner}</b>`}${role && ` ${role}`}</span>
+        <div class="fall-track">${bars}${pins}</div>
+      </div>
+    `;
   }
 
   /** @param {"commit"|"crash"} kind @param {string} says @param {number} at_us @param {number|null|undefined} other_us */
-  function drawLine(kind, says, at_us, other_us) {
+  function line(kind, says, at_us, other_us) {
     // Of two labels, the earlier one extends to the left and the later one is raised, so that neither crosses the other's line.
     const isEarlier = typeof other_us === "number" && at_us < other_us;
     const isRaised = typeof other_us === "number" && !isEarlier;
-    const attributes = {
-      class: "fall-line",
-      "data-kind": kind,
-      "data-left": isEarlier || at_us > length / 2,
-      "data-raised": isRaised,
-    };
-    return place(el("span", attributes, el("span", {}, words.at(says, words.time(at_us)))), at_us);
+    return html`
+      <span class="fall-line" data-kind="${kind}" ?data-left="${isEarlier || at_us > length / 2}"
+        ?data-raised="${isRaised}" .style="${place(at_us)}"><span>${words.at(says, words.time(at_us))}</span></span>
+    `;
   }
 
-  const lanes = servers.flatMap(({ id, isDown }) => {
-    const role = isDown ? words.down : id === leader && words.leader;
-    return [drawLane(id, false, el("b", {}, id), role && ` ${role}`), drawLane(id, true, words.disk)];
-  });
+  const lanes = servers.flatMap(({ id, isDown }) => [
+    lane(id, isDown ? words.down : id === leader && words.leader),
+    lane(id, false, true),
+  ]);
   const distance = tickDistance(length);
   const ticks = Array.from(
     { length: Math.floor(length * 0.96 / distance) + 1 },
-    (_, i) => place(el("span", {}, i ? words.time(i * distance) : "0"), i * distance),
+    (_, i) => html`<span .style="${place(i * distance)}">${i ? words.time(i * distance) : "0"}</span>`,
   );
   const key = /** @type {const} */ (["append", "disk", "ack"]).map((kind) =>
-    el("span", {}, el("i", { "data-kind": kind }), words.kinds[kind])
+    html`<span><i data-kind="${kind}"></i>${words.kinds[kind]}</span>`
   );
-  if (spans.some(({ isLost }) => isLost)) key.push(el("span", {}, el("i", { "data-lost": true }), words.lostKey));
-  const lines = el(
-    "div",
-    { class: "fall-lines" },
-    commit_us !== null && drawLine("commit", words.commit, commit_us, crash_us),
-    crash_us !== undefined && drawLine("crash", words.marks.crash, crash_us, commit_us),
-  );
-  return el(
-    "div",
-    { class: "fall", "data-crash": crash_us !== undefined, role: "group", "aria-label": words.label },
-    el(
-      "div",
-      { class: "fall-lanes" },
-      drawLane(client, false, el("b", {}, client), ` ${words.client}`),
-      ...lanes,
-      lines,
-    ),
-    el("div", { class: "fall-axis num", "aria-hidden": "true" }, ...ticks),
-    el("p", { class: "fall-key" }, title && el("b", { class: "mono" }, title), ...key),
-  );
+  if (spans.some(({ isLost }) => isLost)) key.push(html`<span><i data-lost></i>${words.lostKey}</span>`);
+  return html`
+    <div class="fall" ?data-crash="${crash_us !== undefined}" role="group" aria-label="${words.label}">
+      <div class="fall-lanes">
+        ${lane(client, words.client)}
+        ${lanes}
+        <div class="fall-lines">
+          ${commit_us !== null && line("commit", words.commit, commit_us, crash_us)}
+          ${crash_us !== undefined && line("crash", words.marks.crash, crash_us, commit_us)}
+        </div>
+      </div>
+      <div class="fall-axis num" aria-hidden="true">${ticks}</div>
+      <p class="fall-key">${title && html`<b class="mono">${title}</b>`}${key}</p>
+    </div>
+  `;
 }

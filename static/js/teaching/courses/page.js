@@ -1,4 +1,4 @@
-// What the staff's and the student's page share: the course's API, messages, polling and drawing.
+// The course's API, messages, polling and drawing, for both the staff's and the student's page.
 
 import { ApiError, ask, onRejection } from "../../api/client.js";
 import { byId } from "../shared/form.js";

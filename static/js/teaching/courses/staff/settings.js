@@ -12,7 +12,7 @@ import { common, settings as words } from "../../../words/en_courses.js";
 import { t } from "../../../words/translate.js";
 import { courseFields } from "../course_fields.js";
 import { checkbox, confirmAction, createForm, field, openDialog, select } from "../forms.js";
-import { api, say } from "../page.js";
+import { api, main, say } from "../page.js";
 import { button, link } from "../templates.js";
 import { viewHead } from "./view.js";
 
@@ -49,6 +49,8 @@ function settingsForm({ course, isOwner, refresh }) {
     async onSubmit() {
       await api("PATCH", "", changedValues(initial, allValues()));
       await refresh();
+      // The form that had the focus has been replaced by one with the saved values.
+      main.querySelector("h2")?.focus({ preventScroll: true });
       say(common.saved);
     },
   });

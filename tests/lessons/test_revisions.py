@@ -77,3 +77,13 @@ def test_an_earlier_revision_gets_the_current_texts_of_unchanged_scenarios(tmp_p
     earlier = LessonHistory(lambda: catalogue).find(LESSON, built_in_lessons().lesson(LESSON).revision.id)
     assert earlier.scenario("the-runbook").title == "Manual failover: the checklist"
     assert earlier.scenario("two-generals").setup == built_in_lessons().lesson(LESSON).scenario("two-generals").setup
+
+
+def test_an_earlier_revision_is_reused_until_the_current_lesson_changes(tmp_path) -> None:
+    catalogue = edited(tmp_path / "first", ("setup.raft", "seed=", "seed=1"))
+    history, revision = LessonHistory(lambda: catalogue), built_in_lessons().lesson(LESSON).revision.id
+    assert history.find(LESSON, revision) is history.find(LESSON, revision)
+
+    retitled = ("../01-the-runbook/scenario.md", "the runbook", "the checklist")
+    catalogue = edited(tmp_path / "second", ("setup.raft", "seed=", "seed=1"), retitled)
+    assert history.find(LESSON, revision).scenario("the-runbook").title == "Manual failover: the checklist"

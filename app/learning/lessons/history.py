@@ -48,6 +48,8 @@ class LessonHistory:
         self._catalogue = catalogue
         self._journal = journal
         self._stored: dict[str, Lesson | None] = {}
+        self._updated: dict[str, tuple[Lesson, Lesson]] = {}
+        """For each stream, the current lesson and the earlier revision with its texts. Every opened room needs one."""
 
     @property
     def catalogue(self) -> Catalogue:
@@ -64,7 +66,13 @@ class LessonHistory:
         if current is not None and current.revision.id == revision:
             return current
         found = self._earlier(lesson, revision)
-        return _with_current_texts(found, current) if found is not None and current is not None else found
+        if found is None or current is None:
+            return found
+        stream = _stream(lesson, revision)
+        cached = self._updated.get(stream)
+        if cached is None or cached[0] is not current:
+            cached = self._updated[stream] = current, _with_current_texts(found, current)
+        return cached[1]
 
     def revisions(self, lesson: str) -> list[Lesson]:
         """Return every known revision of a lesson, the current one first."""
@@ -121,6 +129,7 @@ class LessonHistory:
         streams = self._journal.streams(PREFIX + prefix) if self._journal is not None else []
         for stream in streams:
             self._stored.pop(stream, None)
+            self._updated.pop(stream, None)
         return streams
 
     def _earlier(self, lesson: str, revision: str) -> Lesson | None:

@@ -1,4 +1,4 @@
-"""`orbital-raft` as a process that starts in a tenth of the usual time, by forking one that has loaded everything."""
+"""Commands and worker processes that start in a tenth of the usual time, by forking one that has loaded everything."""
 
 import multiprocessing
 import os
@@ -7,9 +7,26 @@ import sys
 from multiprocessing.reduction import DupFd
 
 from app.cli import main
+from app.common import workers
+from app.teaching.grading import work
 from tests import idle_connections
 
 CAN_FORK = "forkserver" in multiprocessing.get_all_start_methods()
+
+
+def fork_workers():
+    """Make the servers and graders in this process fork their workers.
+
+    A server that runs as a command spawns them, as it does in production.
+    """
+    if CAN_FORK:
+        workers.get_context = work.get_context = lambda _method: _fork_context()
+
+
+def _fork_context():
+    context = multiprocessing.get_context("forkserver")
+    context.set_forkserver_preload(["tests.preload"])
+    return context
 
 
 def start(arguments, stdout, stderr, *, new_interpreter=False):
@@ -28,11 +45,9 @@ class Forked:
     """A forked process, with the methods of `subprocess.Popen` that end it."""
 
     def __init__(self, arguments, stdout, stderr):
-        context = multiprocessing.get_context("forkserver")
-        context.set_forkserver_preload(["tests.preload"])
         given = arguments, dict(os.environ), _Inherited(stdout), _Inherited(stderr)
         # A daemon is terminated when the tests end, even if a failed test has left it running.
-        self._process = context.Process(target=_run, args=given, daemon=True)
+        self._process = _fork_context().Process(target=_run, args=given, daemon=True)
         self._process.start()
 
     def terminate(self):

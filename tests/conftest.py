@@ -14,7 +14,7 @@ from app.checking.own_raft import earlier_failures
 from app.common import workers
 from app.common.memory import tune_garbage_collector
 from app.common.monitoring.logging_json import JsonFormatter
-from tests import idle_connections, scheduling, shared_setup, worker_pools
+from tests import commands, idle_connections, scheduling, shared_setup
 from tests.servers import Postgres, not_installed
 from tools import browser
 from tools.packages import PROGRAMS
@@ -32,8 +32,8 @@ os.environ["HYPOTHESIS_NO_PLUGINS"] = "1"
 
 shared_setup.install()
 idle_connections.keep_open()
-workers.ProcessPoolExecutor = worker_pools.LentPool
-# A lent process may run any job next, and cannot raise its priority again.
+commands.fork_workers()
+# At a lower priority, a job could get no processor time on a busy machine.
 workers.PUBLIC_NICENESS = 0
 
 
@@ -46,16 +46,12 @@ def private_cache(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
 
 
 def pytest_configure() -> None:
-    """Turn off the time limits of Hypothesis, which a busy machine would exceed."""
+    """Tune the garbage collector for the collection of tests, and turn off the time limits of Hypothesis."""
     from hypothesis import HealthCheck, settings
 
+    tune_garbage_collector()
     settings.register_profile("untimed", deadline=None, suppress_health_check=[HealthCheck.too_slow])
     settings.load_profile("untimed")
-
-
-def pytest_sessionfinish() -> None:
-    """Shut down the shared worker processes."""
-    worker_pools.close()
 
 
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
@@ -79,12 +75,14 @@ def pytest_collection_finish() -> None:
 
 @pytest.hookimpl(optionalhook=True)
 def pytest_xdist_auto_num_workers(config: pytest.Config) -> int:
-    """Use two workers for each processor, because tests of browsers and servers often wait.
+    """Use more workers than processors, because tests of browsers and servers often wait.
 
-    With `--pdb`, run the tests in the main process.
+    Each worker collects all tests and fills its own caches, so the short run gets fewer. With `--pdb`, run the tests in
+    the main process.
     """
     processors = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
-    return 0 if config.option.usepdb else min(2 * processors, MAX_WORKERS)
+    wanted = processors + 1 if config.option.short else 2 * processors
+    return 0 if config.option.usepdb else min(wanted, MAX_WORKERS)
 
 
 @pytest.fixture(autouse=True)

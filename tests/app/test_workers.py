@@ -1,6 +1,7 @@
 """Worker processes are replaced when they die, and visitors cannot hold up a class."""
 
 import asyncio
+import multiprocessing
 import os
 import signal
 import time
@@ -30,7 +31,9 @@ LONG = "cluster S1 S2 S3\nrun until leader != none within 10s\nset load=100\nrun
 
 
 @pytest.fixture
-def workers():
+def workers(monkeypatch):
+    """Return workers whose processes are spawned, as in production."""
+    monkeypatch.setattr(workers_module, "get_context", multiprocessing.get_context)
     workers = Workers(1)
     yield workers
     workers.kill()

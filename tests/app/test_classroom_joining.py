@@ -225,6 +225,7 @@ def test_ended_and_unknown_classes_are_indistinguishable(serve: Serve) -> None:
 
 
 @pytest.mark.one_server(reason="wrong codes are counted per process")
+@pytest.mark.slow
 def test_code_guessing_is_throttled_even_for_the_correct_code(serve: Serve) -> None:
     owner = presenter(serve())
     owner.served.context.classes.throttle = LoginThrottle(lambda: 0.0)

@@ -22,6 +22,7 @@ def test_the_old_glossary_redirects_to_a_page_with_its_anchors(client):
     assert '<div id="split-vote">' in client.get("/handbook").text
 
 
+@pytest.mark.slow
 def test_every_question_is_listed_and_linked_with_its_idea(client):
     contents, whole = client.get("/handbook").text, client.get("/handbook/all").text
     for question in handbook().questions.values():

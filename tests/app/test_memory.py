@@ -3,12 +3,15 @@
 import gc
 import weakref
 
+import pytest
+
 from app.common.memory import FEW_ROOMS, LITTLE_GARBAGE, SAMPLE_EVERY, ServerCollector
 from app.common.monitoring.metrics import Metrics
 from app.lab.live.rooms import Rooms
 from tests.app.watching import room_of
 
 
+@pytest.mark.slow
 def test_closed_rooms_are_collected_in_batches(make_settings):
     settings = make_settings()
     rooms = Rooms(settings, Metrics())

@@ -45,6 +45,7 @@ def lecture_server(settings):
     return ClassServer(settings, journal, rooms_of(store_of(settings, journal)))
 
 
+@pytest.mark.slow
 def test_250_students_explore_three_times_with_default_settings(make_settings: MakeSettings) -> None:
     async def lecture() -> None:
         server = lecture_server(make_settings())

@@ -118,6 +118,7 @@ def test_the_command_line_writes_a_counterexample(tmp_path: Path, capsys: pytest
     assert main(["run", str(written[0])]) == 0
 
 
+@pytest.mark.slow
 def test_the_command_line_finds_nothing_in_the_correct_protocol(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["explore", "--schedules", "50", "--workers", "1", "--servers", "3", "--seed", "4"]) == 0
     assert "Nothing broke." in capsys.readouterr().out

@@ -58,6 +58,7 @@ def of_3_11(source: bytes) -> set[str]:
     [lambda: grade_package(assignment()), lambda: program_package(assignment_of_stages(), "{}", "")],
     ids=["lesson", "program"],
 )
+@pytest.mark.slow
 def test_package_imports_nothing_newer_than_python_3_10(content: Callable[[], bytes]) -> None:
     with zipfile.ZipFile(io.BytesIO(content())) as archive:
         modules = [name for name in archive.namelist() if name.endswith(".py")]
@@ -65,6 +66,7 @@ def test_package_imports_nothing_newer_than_python_3_10(content: Callable[[], by
     assert needed == set()
 
 
+@pytest.mark.slow
 def test_every_assignment_round_trips_through_json() -> None:
     for found in assignments_of(built_in_lessons()).values():
         written = json.loads(json.dumps(write_assignment(found)))
@@ -74,6 +76,7 @@ def test_every_assignment_round_trips_through_json() -> None:
             assert (scenario.goals, scenario.questions, scenario.setup) == (other.goals, other.questions, other.setup)
 
 
+@pytest.mark.slow
 def test_deserialized_assignment_grades_identically() -> None:
     for lesson in built_in_lessons().working:
         original = assignments_of(built_in_lessons(), lesson.id)
@@ -88,6 +91,7 @@ def test_unknown_assignment_version_is_rejected() -> None:
         read_assignment({"format": "orbital-raft-assignment", "version": 9})
 
 
+@pytest.mark.slow
 def test_a_submission_is_graded_with_the_standard_library_alone(autograder: Autograder) -> None:
     (autograder.submission / "a.trace.jsonl").write_bytes(signed(session()))
     document = autograder.run()
@@ -102,6 +106,7 @@ def test_a_submission_is_graded_with_the_standard_library_alone(autograder: Auto
     assert "Recorded by: Ada." in document["output"]
 
 
+@pytest.mark.slow
 def test_zip_of_several_traces_is_graded(autograder: Autograder) -> None:
     with zipfile.ZipFile(autograder.submission / "mine.zip", "w") as archive:
         archive.writestr("a.trace.jsonl", signed(session()))
@@ -130,6 +135,7 @@ def test_invalid_submission_scores_zero_with_an_explanation(
     assert says in document["output"]
 
 
+@pytest.mark.slow
 def test_autograder_failure_still_writes_results(autograder: Autograder) -> None:
     (autograder.source / "assignment.json").write_text("{}", encoding="utf-8")
     document = autograder.run()
@@ -172,6 +178,7 @@ def test_unattributed_trace_counts_with_a_note(tmp_path: Path, participant: str,
     assert says in document["output"]
 
 
+@pytest.mark.slow
 def test_the_points_of_all_tests_add_up_to_the_total(tmp_path: Path) -> None:
     scaled = assignment().with_rubric(read_rubric({"total": 10}))
     autograder = Autograder(tmp_path, grade_package(scaled, KEY))
@@ -191,6 +198,7 @@ def test_archive_has_the_gradescope_scripts_and_is_reproducible() -> None:
         assert archive.read("run_autograder").startswith(b"#!/usr/bin/env bash\n")
 
 
+@pytest.mark.slow
 def test_the_command_writes_the_archive(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     out = tmp_path / "autograder.zip"
     assert main(["grade-package", LESSON, "--out", str(out)]) == 0

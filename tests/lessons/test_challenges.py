@@ -33,6 +33,7 @@ def test_a_malformed_challenge_breaks_the_lesson(tmp_path, value):
         ("{type: puzzle, topic: stall}", "level 1 of puzzle has no topic 'stall'"),
     ],
 )
+@pytest.mark.slow
 def test_the_check_reports_a_challenge_that_does_not_exist(tmp_path, value, problem):
     lesson = only_lesson(load(write_lesson(tmp_path, scenario=with_challenge(value))))
     assert f"challenge: {problem}" in "\n".join(check_scenario(lesson.scenarios[0], lesson).problems)

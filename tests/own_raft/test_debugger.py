@@ -105,6 +105,7 @@ def test_objects_are_shown_by_their_fields_and_sets_in_order():
     assert format_value({"S2": Peer()}) == ["{", "'S2': Peer(votes={'S1', 'S2'})", "}"]
 
 
+@pytest.mark.slow
 def test_a_variable_leads_to_the_step_that_changed_it(events):
     failure = failure_in(events)
     shown = view(WRONG, failure)

@@ -69,6 +69,7 @@ def test_figure_2_is_enough_for_replication(scene: str, seed: int) -> None:
     assert scene_breaks(InProcessCluster(FIGURE_2), *stage_and_scene("replication", scene), (seed,)) is None
 
 
+@pytest.mark.slow
 def test_timed_out_script_explains_what_is_stuck() -> None:
     """A leader that steps down never restarts its election timer, so no election starts."""
     players = InProcessCluster(program(STEPS_DOWN, "pass"))

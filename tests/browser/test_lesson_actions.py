@@ -189,6 +189,19 @@ def test_an_action_out_of_order_names_the_first_one_for_beginners(page: Page, se
     assert lab.leaders().count() == 0
 
 
+def test_the_next_action_removes_the_notice_of_a_refusal(page: Page, server: Server) -> None:
+    lab = Lab(page).open(f"{server.url}/lab?lesson=raft-in-practice&scenario=one-server-at-a-time")
+    for action in ("Make S1 the leader", "Add S4 as a learner"):
+        lab.next_action.filter(has_text=action).click()
+    lab.lesson.get_by_role("button", name="Skip").click()
+    lab.next_action.filter(has_text="Promote it immediately").click()
+    notice = lab.notices.get_by_role("listitem").filter(has_text="still pending")
+    # A notice under the pointer does not fade by itself.
+    notice.dispatch_event("pointerenter")
+    lab.next_action.filter(has_text="Let it catch up").click()
+    expect(notice).to_have_count(0)
+
+
 def test_playing_after_restarting_a_step_forks_a_branch(page: Page, server: Server) -> None:
     lab = Lab(page).open(server.url + WRITE_IT)
     for action in ("Make S1 the leader", "Crash it"):

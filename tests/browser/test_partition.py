@@ -35,6 +35,18 @@ def test_a_drag_shows_its_effect_first_and_escape_cancels_it(stage: Stage) -> No
     assert stage.lab.event() == 0
 
 
+def test_a_side_is_a_majority_only_if_one_of_its_servers_reaches_enough_voters(page: Page, server: Server) -> None:
+    pairs = ("S1-S3", "S1-S4", "S2-S4", "S1-S5", "S2-S5", "S3-S5")
+    chain = "cluster S1 S2 S3 S4 S5 S6 S7\npartition S1 S2 S3 S4 S5 | S6 S7\n" + "".join(
+        f"cut {each}\n" for each in pairs
+    )
+    stage = Stage(Lab(page).enter(server.url, chain))
+    expect(stage.side("S6", "S7")).to_have_text("No majority2 of 7 voters")
+    expect(stage.root.locator(".region.majority")).to_have_count(0)
+    stage.lab.enter(server.url, chain + "heal S1-S3\n")
+    expect(stage.side("S1", "S2", "S3", "S4", "S5")).to_have_text("Majority5 of 7 voters")
+
+
 def test_a_scripted_partition_moves_the_servers_and_its_sides_can_be_merged(page: Page, server: Server) -> None:
     stage = Stage(Lab(page).enter(server.url, FIVE + "partition S1 | S3 S4 | S2 S5\n"))
     outline = stage.root.locator('[data-region="S3,S4"] .region-edge').bounding_box()

@@ -201,6 +201,13 @@ Deno.test("refused entries are news only until the follower's log changes", () =
   assert.doesNotMatch(find({ ...run, position: 2, state: repaired }).says, /refused/);
 });
 
+Deno.test("a pre-vote is news only until its server is a follower again", () => {
+  /** @type {Event} */
+  const asks = { kind: "PreVoteStarted", server: "S3", term: 3 };
+  assert.match(news([WINS, asks], cluster({ S2: LEADER, S3: { role: "pre_candidate" } })).says, /could win/);
+  assert.equal(news([WINS, asks]).says, "S2 won the election of term 2.");
+});
+
 Deno.test("a vote that comes too late is news", () => {
   /** @type {Event[]} */
   const events = [

@@ -14,14 +14,14 @@ SCENARIOS = [(lesson.id, each.id) for lesson in built_in_lessons().working for e
 
 @pytest.fixture(autouse=True)
 def _no_waiting(monkeypatch):
-    """Let the room's own clock play, but as if a minute passed between its ticks, which follow each other at once."""
+    """Make the room's clock tick without delay, as if a minute had passed each time."""
     monkeypatch.setattr(playback_clock, "GATHER_S", 0)
     monkeypatch.setattr(playback_clock, "MAX_WAIT_S", 0)
     monkeypatch.setattr(playback_clock.PlaybackClock, "_passed_s", lambda *_: 60)
 
 
 class Watcher(Learner):
-    """A learner who lets actions play, and notes where playback stood when each verdict was first there."""
+    """A learner who plays actions, and records the position at which each verdict first appears."""
 
     def __init__(self, room):
         super().__init__(room)

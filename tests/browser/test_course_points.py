@@ -1,4 +1,4 @@
-"""What the pages of a course say about points: late work, corrections, totals, exports and progress."""
+"""The points on the pages of a course: late work, corrections, totals, exports and progress."""
 
 import re
 

@@ -28,7 +28,7 @@ def view_as(lab, name):
         ("set loss=30%", "S1 leads. It reaches 5 of 5, and needs 3."),
     ],
 )
-def test_second_line_says_how_things_stand(page, server, faults, says):
+def test_second_line_says_whether_writes_can_commit(page, server, faults, says):
     lab = Lab(page).enter(server.url, WRITTEN + faults.replace("; ", "\n"))
     expect(lab.situation).to_have_text(says)
 
@@ -97,7 +97,7 @@ def test_runs_in_which_a_server_gets_the_same_inputs_look_the_same_to_it(page, s
     expect(page.locator("#logs").get_by_text("? matchIndex 2, nextIndex")).to_have_count(4)
 
 
-def test_run_goes_on_as_one_server_sees_it_and_one_press_returns(page, server):
+def test_run_continues_as_one_server_sees_it_and_one_press_returns(page, server):
     lab = Lab(page).enter(server.url, WRITTEN + "crash S1\n")
     view_as(lab, "S2")
     expect(lab.situation).to_have_text("S2 follows S1 in term 1, with 5 voters.")

@@ -97,7 +97,7 @@ def test_unsolved_run_is_submitted_only_after_a_confirmation(server, page):
     assert len(answers) == 1
 
 
-def test_an_unsafe_change_is_proved_in_the_lab_and_the_problem_goes_on(server, page):
+def test_an_unsafe_change_is_proved_in_the_lab_and_the_problem_continues(server, page):
     proof = ProofPage(page, server.url, ChangeTexts.ignores_logs())
     proof.answer()
     proof.open_lab()

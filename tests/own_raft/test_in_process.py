@@ -141,7 +141,7 @@ def test_an_error_is_described_without_the_line_protocol(handler, code, says):
 
 
 @pytest.mark.slow
-def test_a_candidate_without_an_election_timer_is_told_so():
+def test_a_candidate_without_an_election_timer_is_reported():
     stops = "    self.answer.pop('timers')\n"
     text = COMPLETE.replace(
         "play(Server)", f"campaign = Server.on_election_timer\ndef wrong(self):\n    campaign(self)\n{stops}"

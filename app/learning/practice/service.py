@@ -155,7 +155,7 @@ class Practice:
             return await self._run(jobs.find_proof_hints, digest)
 
     async def work_example(self, type_name: str, level: int, topic: str = "") -> Document:
-        """Return a level's worked example, about `topic` if the level has it. It is the same for everybody."""
+        """Return a level's worked example, about `topic` if the level has it. All students get the same one."""
         key = ProblemKey(type_name, level, EXAMPLE_SEED)
         check_key(key)
         found = TYPES[type_name].levels[level - 1]

@@ -19,7 +19,7 @@ const REPEAT_FROM_US = 3_500_000;
 /** The time between the moments at which the static site has recorded a crash, as in app/site/build/recordings.py. */
 const CRASH_INTERVAL_US = 500_000;
 
-/** Let the visitor act, and say nothing of the branch that this starts. @param {ServerFrame} frame @returns {ServerFrame} */
+/** Give the visitor control, and remove the notice of a new branch. @param {ServerFrame} frame @returns {ServerFrame} */
 function adapt(frame) {
   if (frame.type === "welcome") return { ...frame, role: "control" };
   return frame.type === "branches" ? { ...frame, because: null } : frame;

@@ -113,7 +113,7 @@ export function describeImported(state) {
 }
 
 /**
- * Describe how the cluster stands.
+ * Describe whether the cluster can commit writes.
  * @param {State} state
  * @param {boolean} [isProgram] whether a student's program runs the servers
  * @returns {{says: string, verdict: Availability["verdict"]}}

@@ -16,17 +16,21 @@ from tools.environment import ROOT
 
 def install():
     """Make all applications of this process share their translations, lessons, static files and compiled code."""
-    languages._parse_catalog = cache(languages._parse_catalog)
+    languages.read_words = _cached(languages.read_words, _built_in_key)
+    languages.Words.browser_modules = cache(languages.Words.browser_modules)
     main.Files = _cached(main.Files, _static_files_key)
     # The package has a function of the same name.
     loading = import_module("app.learning.lessons.load")
     loading.load_lesson = library.load_lesson = _cached(loading.load_lesson, _lesson_key)
+    library._stamp = _cached(library._stamp, _built_in_key)
     templates.Environment = partial(templates.Environment, bytecode_cache=_CompiledTemplates())
     # FastAPI analyses the signature of each endpoint, and builds a validator for each parameter and response.
     utils.get_typed_signature = _cached(utils.get_typed_signature, _endpoint_key)
     routing.get_typed_return_annotation = _cached(routing.get_typed_return_annotation, _endpoint_key)
     utils.analyze_param = _cached(utils.analyze_param, _parameter_key)
     routing.create_model_field = cache(routing.create_model_field)
+    routing.compile_path = cache(routing.compile_path)
+    utils.get_path_param_names = cache(utils.get_path_param_names)
 
 
 def _cached(function, key_of):
@@ -45,13 +49,17 @@ def _cached(function, key_of):
     return cached
 
 
+def _built_in_key(path):
+    """Return None for a file or folder that a test may have written."""
+    return path if path.is_relative_to(ROOT) else None
+
+
 def _static_files_key(folder, generated):
-    return (folder, frozenset(generated.items())) if folder.is_relative_to(ROOT) else None
+    return _built_in_key(folder) and (folder, frozenset(generated.items()))
 
 
 def _lesson_key(folder, above):
-    """Return None for a lesson that a test may have written."""
-    return (folder, above) if folder.is_relative_to(ROOT) else None
+    return _built_in_key(folder) and (folder, above)
 
 
 def _endpoint_key(endpoint):

@@ -35,10 +35,7 @@ def hall_for(new_context: NewContext, server: Server, name: str) -> LectureHall:
     return LectureHall(new_context, server, lesson, built_in_lessons().lesson(lesson).scenario(scenario))
 
 
-@pytest.mark.parametrize(
-    "name",
-    [pytest.param(name, marks=[pytest.mark.smoke("lab")] if name == ONE_WRITE else []) for name in planned_scenarios()],
-)
+@pytest.mark.parametrize("name", planned_scenarios())
 def test_page_down_presents_a_scenario(new_context: NewContext, server: Server, name: str) -> None:
     with hall_for(new_context, server, name) as hall:
         # Half of the scenarios are presented in the projector's window.

@@ -94,3 +94,15 @@ def test_a_step_marks_no_conflict_that_a_later_step_asks_about(page, server):
         lab.next_action.click()
         lab.expect_paused()
     expect(lab.logs.locator(".conflict")).to_have_count(0)
+
+
+def test_commands_are_not_cut_off_while_the_cells_shrink(page, server):
+    cut_off = """() => [...document.querySelectorAll("#logs .mx-row > .cell > i")]
+      .filter((label) => label.scrollWidth > label.clientWidth).map((label) => label.textContent)"""
+    lab = Lab(page)
+    for writes in range(3, 8):
+        page.goto("about:blank")
+        lab.enter(server.url, "cluster S1 S2 S3\ntimeout S1\nrun 1s\n" + "client c1 put a8 88\nrun 100ms\n" * writes)
+        expect(lab.cell("S1", ".*", "").nth(writes)).to_be_attached()
+        lab.settle(page.locator("#logs"))
+        assert page.evaluate(cut_off) == [], writes

@@ -6,7 +6,7 @@ import { setPhrases } from "../../static/js/raft/phrases.js";
 import { questionsOf } from "../../static/js/raft/quorum.js";
 import { createNewsFinder } from "../../static/js/views/headline/news.js";
 import { cellSize } from "../../static/js/views/logs/cell_size.js";
-import { describeQuestion } from "../../static/js/views/tally.js";
+import { describeQuestion, isCommittedInFact } from "../../static/js/views/tally.js";
 import { initialState } from "./fixtures/cluster_story.js";
 import { SENTENCES } from "./fixtures/event_sentences.js";
 
@@ -208,6 +208,21 @@ Deno.test("a pre-vote is news only until its server is a follower again", () => 
   assert.equal(news([WINS, asks]).says, "S2 won the election of term 2.");
 });
 
+Deno.test("a discarded command that the leader has too is not announced as discarded", () => {
+  /** @type {Event} */
+  const truncated = { kind: "EntriesTruncated", server: "S1", first_index: 2, last_index: 2 };
+  const before = cluster({ S1: { log: LEADER.log } });
+  const withEntries = (/** @type {Entry[]} */ entries) =>
+    cluster({ S1: { log: { snapshot: { index: 0, term: 0 }, entries } } });
+  const says = (/** @type {State} */ after) =>
+    news([truncated], after, { stateAt: (/** @type {number} */ position) => position === 0 ? before : after }).says;
+  assert.match(says(withEntries([ENTRIES[0]])), /^S1 discarded /);
+  assert.equal(
+    says(withEntries([ENTRIES[0], { ...ENTRIES[1], term: 3 }])),
+    "S1 replaced its entry 2 with the leader's.",
+  );
+});
+
 Deno.test("a vote that comes too late is news", () => {
   /** @type {Event[]} */
   const events = [
@@ -244,6 +259,13 @@ Deno.test("the tally says how many servers hold an entry, and how many are neede
     }],
   };
   assert.equal(describeQuestion(joint), "S2 counts entry 2 on 1 of 5 old and 0 of 1 new servers. It needs 3 and 1.");
+});
+
+Deno.test("a leader's entry counts as committed elsewhere only while safety holds", () => {
+  const state = cluster({ S1: LEADER, S2: { ...LEADER, commit_index: 2 } });
+  assert.equal(isCommittedInFact(state, { asker: "S1", index: 2 }), true);
+  const violations = /** @type {State["violations"]} */ ([{ property: "election_safety" }]);
+  assert.equal(isCommittedInFact({ ...state, violations }, { asker: "S1", index: 2 }), false);
 });
 
 Deno.test("cells shrink as the logs grow, and lose their commands only in a figure about terms", () => {

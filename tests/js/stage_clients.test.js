@@ -1,7 +1,7 @@
 // The clients on the stage: which ones are shown, what their cards say, and where they stand.
 
 import assert from "node:assert/strict";
-import { activeClients } from "../../static/js/views/stage/client_model.js";
+import { activeClients, stepStart } from "../../static/js/views/stage/client_model.js";
 import { placeClient } from "../../static/js/views/stage/client_places.js";
 import { ringLayout } from "../../static/js/views/stage/layout.js";
 import { overlaps, shifted, touches } from "../../static/js/views/stage/geometry.js";
@@ -54,6 +54,24 @@ Deno.test("old replies and the background load are not shown, and at most three 
   assert.deepEqual(ids(state), ["c1", "c2"]);
   assert.deepEqual(ids(state, state.settings.election_timeout[1] + 1), ["c2"]);
   assert.deepEqual(ids(stateWith({ c1: { invoked_at_us: 1 }, c2: {}, c3: {}, c4: {} }), 1), ["c1", "c3", "c4"]);
+});
+
+Deno.test("the replies of an earlier lesson step go with the first action of the next", () => {
+  const done = { outcome: /** @type {const} */ ("ok"), completed_at_us: 0 };
+  const earlier = stateWith({ c1: done, c2: {}, c3: done });
+  const now = stateWith({ c1: done, c2: done, c3: { ...done, serial: 2 } });
+  const ids = (/** @type {number} */ actedAt, /** @type {number} */ position) => {
+    const start = stepStart({
+      began: [0, 10],
+      actedAt,
+      position,
+      stateAt: (at) => at === 10 ? earlier : stateWith({}),
+    });
+    return activeClients(now, 0, start).map(({ id }) => id);
+  };
+  assert.deepEqual(ids(11, 14), ["c2", "c3"]);
+  // The last action of the first step plays on, and the user rewinds to before the new action.
+  assert.deepEqual([ids(4, 14), ids(11, 10)], [["c1", "c2", "c3"], ["c1", "c2", "c3"]]);
 });
 
 Deno.test("every server has a place for a card that covers no server and no tag", () => {

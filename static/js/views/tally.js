@@ -55,6 +55,16 @@ export function describeQuestion({ kind, asker: id, term, index, circles, decide
     : t("{id} counts entry {index} on {share} servers. It needs {needed}.", values);
 }
 
+/**
+ * Return whether the entry of a tally is committed, whatever its leader knows.
+ * @param {State} state @param {Pick<Question, "asker"|"index">} question
+ */
+export function isCommittedInFact(state, { asker, index }) {
+  const entry = entryAt(state.servers[asker], index);
+  // Once safety is broken, an equal entry may be another one: two leaders of one term write the same no-op.
+  return entry !== undefined && state.violations.length === 0 && isCommitted(state, entry);
+}
+
 /** Draw one pip for each voter, with its number. @param {Circle} circle */
 function pips({ stands }) {
   const drawn = [...stands].map(([id, stand]) => html`<i data-stand="${stand}"><b>${id.replace(/^S/, "")}</b></i>`);
@@ -83,10 +93,9 @@ export function createTally(parent, before) {
   function draw(state, isAsked) {
     const questions = tallies(state);
     const texts = questions.map((question) => {
-      const entry = entryAt(state.servers[question.asker], question.index);
       const isRival = question.kind === "index" && question.index === questions[0].index &&
         question.term !== questions[0].term;
-      return describeQuestion(question, { isAsked, isRival, isCommitted: Boolean(entry && isCommitted(state, entry)) });
+      return describeQuestion(question, { isAsked, isRival, isCommitted: isCommittedInFact(state, question) });
     });
     const items = questions.map(({ term, circles }, at) =>
       html`<li class="${termClass(term)}">${circles.map(pips)}<span>${texts[at]}</span></li>`

@@ -123,6 +123,11 @@ function describe({ step, drag, followsFailure }, event, run) {
     case "EntriesTruncated": {
       const lost = commandsIn(previous, id, event.first_index, event.last_index);
       if (lost.length !== 1) break;
+      // The client may have sent the command to the new leader too.
+      const command = JSON.stringify(lost[0].data);
+      if (run.state?.servers[id].log.entries.some(({ data }) => JSON.stringify(data) === command)) {
+        return t("{id} replaced its entry {index} with the leader's.", { id, index: lost[0].index });
+      }
       const own = step.events.find((one) => one.kind === "SteppedDown");
       if (own && hasTerms) {
         const values = { id, term: state?.servers[id].term ?? own.term, command: fullText(lost[0]) };

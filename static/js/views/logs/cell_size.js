@@ -34,7 +34,7 @@ export function cellSize({ room, rowHeight, scale, columns, chars, size, prefers
   const steps = height < NARROW_ROW_PX
     ? [["line", length * 6.4 + 28]]
     : [["narrow", length * 6.6 + 18], ["narrow", length * 6.4 + 12]];
-  if (height >= WIDE_ROW_PX) steps.unshift(["wide", length * 8 + 26], ["wide", length * 7.6 + 14]);
+  if (height >= WIDE_ROW_PX) steps.unshift(["wide", length * 8 + 26], ["wide", length * 9 + 9]);
   const fitting = steps.find(([, width]) => width <= each);
   const termsOnly = size === "term" || (size === "command" && !fitting && prefersTerms);
   const [look, width] = termsOnly

@@ -1,6 +1,7 @@
 // The clients that the stage shows: those that wait for a reply, or have just received one.
 
 /** @import { State } from "../../types/state.js" */
+/** @import { ViewModel } from "../../types/view.js" */
 /** @import { Outcome } from "../../raft/outcomes.js" */
 
 import { describeOperation, foregroundClients, outcomeOf } from "../../raft/outcomes.js";
@@ -41,15 +42,35 @@ function describeStatus({ kind, what, note, operation: { server, redirects } }) 
 }
 
 /**
+ * Return whether a client had its latest reply in an earlier state already. A write that has been lost since then is a change.
+ * @param {string} id @param {State} earlier @param {State} state
+ */
+function isUnchanged(id, earlier, state) {
+  const [before, now] = [earlier, state].map(({ clients }) => clients[id]?.operation);
+  if (!before || !now || before.serial !== now.serial || before.completed_at_us === null) return false;
+  return outcomeOf(id, before, earlier).kind === outcomeOf(id, now, state).kind;
+}
+
+/**
+ * Return the state in which the running lesson step began, once one of its actions has started. Otherwise return null.
+ * @param {Pick<ViewModel, "began"|"actedAt"|"position"|"stateAt">} vm
+ */
+export function stepStart({ began = [], actedAt = 0, position, stateAt }) {
+  const start = actedAt > 0 && position >= actedAt ? began.findLast((each) => each < actedAt) : undefined;
+  return start === undefined ? null : stateAt?.(start) ?? null;
+}
+
+/**
  * Return the clients that were active last, in the order of their names. A reply stays for the longest election timeout.
  * @param {State} state
  * @param {number} time_us
+ * @param {State|null} [earlier] a state whose replies are left out, because they belong to an earlier step of the lesson
  * @returns {ActiveClient[]}
  */
-export function activeClients(state, time_us) {
+export function activeClients(state, time_us, earlier = null) {
   const since_us = time_us - state.settings.election_timeout[1];
   const active = foregroundClients(state).flatMap(([id, { operation }], order) =>
-    operation && (operation.completed_at_us ?? time_us) >= since_us
+    operation && (operation.completed_at_us ?? time_us) >= since_us && !(earlier && isUnchanged(id, earlier, state))
       ? [{ id, operation, order, at_us: operation.completed_at_us ?? operation.invoked_at_us }]
       : []
   );

@@ -152,3 +152,20 @@ def test_lesson_step_opens_a_servers_view(page, chromium, tmp_path):
     finally:
         page.close()
         server.stop()
+
+
+EARLY_ELECTION = """cluster S1 S2 S3 seed=4 heartbeat=500ms election_timeout=6s..12s leader_stickiness=on
+timeout S1; run 2s
+clock S2 rate=4; cut S1-S3; run 6s
+isolate S1; run until leaders = 2 within 20s
+"""
+
+
+def test_a_long_violation_is_not_cut_off_on_a_narrow_stage(new_context, server):
+    lab = Lab(new_context(390, 844).new_page()).enter(server.url, EARLY_ELECTION)
+    expect(lab.headline).to_contain_text(re.compile("^Safety broken: .* still valid for"))
+    lab.settle(lab.stage)
+    hidden_px, size_px = lab.headline.evaluate(
+        "(text) => [text.scrollHeight - text.clientHeight, parseFloat(getComputedStyle(text).fontSize)]"
+    )
+    assert hidden_px < size_px / 2

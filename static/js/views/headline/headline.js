@@ -14,6 +14,8 @@ import { createNewsFinder } from "./news.js";
 
 /** The sizes of the type, relative to the usual one, that are tried until both lines fit. */
 const SCALES = [1, 0.9, 0.8, 0.72];
+/** The distance by which letters may reach below their line. */
+const OVERHANG_PX = 4;
 /** The minimum time that a sentence stays during playback, so that it can be read. */
 const STAY_MS = 700;
 const PROJECTOR_STAY_MS = 2000;
@@ -53,12 +55,25 @@ export function createHeadline(root, send, announce) {
     send({ type: "panel", panel: alarming ? "safety" : "why" });
   });
 
+  /** Use the largest type with which a condition holds, or else the smallest. Return whether it holds. @param {() => boolean} fits */
+  const shrinkUntil = (fits) =>
+    SCALES.some((scale) => {
+      setProperty(root, "--fit", String(scale));
+      return fits();
+    });
+
   function fit() {
     const room = root.clientHeight - parseFloat(getComputedStyle(root).paddingTop);
-    for (const scale of SCALES) {
-      setProperty(root, "--fit", String(scale));
-      if (sentence.offsetHeight + situation.offsetHeight <= room) return;
-    }
+    const fits = () => sentence.offsetHeight + situation.offsetHeight <= room;
+    const isWhole = () => sentence.scrollHeight <= sentence.clientHeight + OVERHANG_PX;
+    setAttribute(root, "data-long", null);
+    shrinkUntil(fits);
+    if (!shown?.alarming || isWhole()) return;
+    // A violation's reason is at the end of its sentence, so the second line makes way for it.
+    setAttribute(root, "data-long", "");
+    if (shrinkUntil(() => fits() && isWhole())) return;
+    setAttribute(root, "data-long", null);
+    shrinkUntil(fits);
   }
 
   new ResizeObserver(fit).observe(root);

@@ -82,7 +82,7 @@ export function describeCounts([first, second]) {
 /** Return the tally of a candidate, or of a leader that has not committed anything in its term yet. @param {string} id @param {ViewModel} vm @param {State} state @returns {Line[]} */
 function tallyLines(id, vm, state) {
   const server = state.servers[id];
-  const isNew = server.role === "leader" && server.votes.granted.length > 1 &&
+  const isNew = server.role === "leader" && server.votes.granted.length > 1 && server.log.snapshot.term < server.term &&
     server.log.entries.some(({ index, term }) => term === server.term && index > server.commit_index) &&
     !server.log.entries.some(({ index, term }) => term === server.term && index <= server.commit_index);
   if (!server.up || isUnknown(server, "quorum") || !(isNew || server.role.endsWith("candidate"))) return [];

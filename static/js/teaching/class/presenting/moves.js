@@ -145,7 +145,8 @@ export function backward({ vm, known, steps, at }) {
   if (results) return again(results.question);
   if (!step) return null;
   // After the outcome, the run can continue before the class's document says that the vote is over.
-  if (vm.held && voting?.closed && voting.question === step.question && vm.live) return again(voting.question);
+  const isHeld = vm.held && vm.question?.id === step.question;
+  if (isHeld && voting?.closed && voting.question === step.question && vm.live) return again(voting.question);
   const hasBegun = step.acts.some(({ id }) => vm.acted?.has(id));
   if (vm.live && hasBegun) {
     return { kind: "turn", says: "", actions: [{ type: "seek", position: vm.began?.[at] ?? 0 }] };

@@ -43,3 +43,8 @@ def test_browser_tests_are_divided_even_if_all_other_tests_are_slow():
 def test_files_with_a_slow_browser_test_come_first():
     site = [Item("test_site.py", 0, "browser"), Item("test_site.py", 1, "browser slow")]
     assert arrange([*suite(browser=4, slow=3), *site], 3)[:2] == site
+
+
+def test_checks_come_before_the_slow_tests():
+    kinds = "".join(item.marker[0] for item in arrange(suite(fast=6, slow=2, checks=2, browser=2), 2))
+    assert kinds == "bbffff" + "ccssff"

@@ -64,7 +64,6 @@ def answer(page: Page, *, rightly: bool) -> None:
     expect(page.locator(".problem-verdict")).to_have_attribute("data-verdict", "correct" if rightly else "wrong")
 
 
-@pytest.mark.smoke("challenge")
 def test_a_scenario_is_done_after_its_question_and_its_challenge(page: Page, short_course: Server) -> None:
     page.goto(short_course.url)
     entry = page.locator("[data-scenario]")
@@ -133,6 +132,7 @@ def test_homework_without_problems_offers_the_challenge_without_points(page: Pag
     expect(opened.value.get_by_role("link", name="Lesson recap")).to_have_count(0)
 
 
+@pytest.mark.smoke("challenge")
 def test_the_first_challenge_is_one_easy_part_and_a_longer_one_says_so(page: Page, server: Server) -> None:
     page.goto(f"{server.url}/challenge/first-steps/your-first-cluster")
     expect(page.locator(".problem-question")).to_have_text(re.compile(r"^This cluster has \d servers"))

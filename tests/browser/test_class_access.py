@@ -73,6 +73,7 @@ def test_students_and_strangers_cannot_open_the_dashboard(
     forgive_refusals(watch)
 
 
+@pytest.mark.smoke("class")
 def test_a_student_can_leave_and_delete_their_work(
     page: Page, new_context: NewContext, server: Server, watch: Watch
 ) -> None:

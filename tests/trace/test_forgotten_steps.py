@@ -40,6 +40,7 @@ def play(session, draw):
 
 
 # With the last three seeds, a server is overdue while the cluster settles.
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", [*range(60), 107, 3591, 4177])
 def test_recomputed_steps_are_identical_and_their_trace_verifies(seed):
     session = Session(parse(f"cluster S1 S2 S3 seed={seed} timing=classroom").scenario, keep=16)

@@ -9,7 +9,7 @@ page and so leave processors idle.
 def arrange(items, workers):
     """Return the tests in an order that runs browser tests beside the others, and short tests last.
 
-    At least half of the workers begin with the browser tests, and the others with the checks and the files that
+    Half of the workers begin with the browser tests, and the others with the checks and the files that
     contain slow tests. The first worker gets the slow browser tests, so the static site is built and started only once.
     """
     slow_files = {item.path for item in items if item.get_closest_marker("slow") or item.get_closest_marker("checks")}
@@ -18,7 +18,7 @@ def arrange(items, workers):
     slow = [item for item in others if item.path in slow_files]
     # The type checker alone takes a minute, and would leave all other processors idle at the end.
     slow.sort(key=lambda item: not item.get_closest_marker("checks"))
-    with_browser = (workers + 1) // 2
+    with_browser = max(1, workers // 2)
     # Without enough fast tests, the slow ones must fill the slices, or one worker would get all browser tests.
     fitting = len(items) * (workers - with_browser) // workers
     filling = slow[fitting:] + [item for item in others if item.path not in slow_files]

@@ -6,6 +6,7 @@ import os
 import shutil
 import subprocess
 import sys
+from itertools import chain
 from pathlib import Path
 from typing import Final
 
@@ -30,7 +31,8 @@ def find(python: str | Path = sys.executable, *, windowless: bool = False) -> Pa
     """
     named = os.environ.get("ORBITAL_CHROMIUM")
     names = (WINDOWLESS, *NAMES) if windowless else NAMES
-    candidates = [named] if named else [*map(shutil.which, names), MAC, _playwrights(python)]
+    # Asking Playwright takes a second, so it is done only if the others fail.
+    candidates = [named] if named else chain(map(shutil.which, names), [MAC], map(_playwrights, [python]))
     for candidate in candidates:
         # Run it, because on Ubuntu `chromium` can be a stub that asks for a snap.
         if candidate is not None and succeeds([candidate, "--version"]):

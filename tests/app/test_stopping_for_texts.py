@@ -60,6 +60,7 @@ class Watcher(Learner):
         await self.finish()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("lesson", "scenario"), SCENARIOS)
 def test_playback_stops_at_every_verdict_and_the_points_stay(make_settings, lesson, scenario):
     async def take():

@@ -71,8 +71,21 @@ def answer_and_press_buttons(page: Page) -> None:
     expect(lesson).to_contain_text("Three of five are a majority.")
 
 
-@pytest.mark.timeout(2 * LIMIT_S)
 @pytest.mark.smoke("editor")
+def test_a_draft_is_saved_as_it_is_typed(page: Page, server: Server) -> None:
+    course = create_course(Visitor(page, server), projects=0)
+    page.goto(f"{server.url}/courses/{course}#material")
+    StaffPage(page).press("Write new material")
+    title = page.get_by_label("Title", exact=True)
+    title.fill(TITLE)
+    # The heading shows what the server has stored.
+    expect(page.get_by_role("heading", level=1)).to_have_text(TITLE)
+    page.reload()
+    expect(title).to_have_value(TITLE)
+    expect(page.frame_locator("iframe[title='Play the situation']").locator(".node")).to_have_count(5)
+
+
+@pytest.mark.timeout(2 * LIMIT_S)
 def test_material_from_the_lab_to_a_grade(page: Page, new_context: NewContext, server: Server, watch: Watch) -> None:
     course = create_course(Visitor(page, server), projects=0)
     page.goto(f"{server.url}/courses/{course}")

@@ -36,8 +36,8 @@ def test_workers_begin_with_browser_or_slow_tests_and_end_with_fast_ones():
 
 
 def test_browser_tests_are_divided_even_if_all_other_tests_are_slow():
-    kinds = "".join(item.marker[0] for item in arrange(suite(browser=4, slow=11), 3))
-    assert [kinds[at : at + 5] for at in range(0, 15, 5)] == ["bbsss", "bbsss", "sssss"]
+    kinds = "".join(item.marker[0] for item in arrange(suite(browser=4, slow=16), 4))
+    assert [kinds[at : at + 5] for at in range(0, 20, 5)] == ["bbsss", "bbsss", "sssss", "sssss"]
 
 
 def test_files_with_a_slow_browser_test_come_first():

@@ -77,6 +77,7 @@ def test_a_step_with_few_changes_has_a_small_delta() -> None:
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(40))
 def test_deltas_include_every_changed_field_under_faults(seed: int) -> None:
     """The writer skips most fields in most steps. The explorer exercises leases, snapshots, clocks and new members."""

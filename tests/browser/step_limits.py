@@ -19,6 +19,8 @@ SOON: Final = (200, 45)
 """Maximum words and controls in later scenarios of up to five servers, while the lab's tools are hidden."""
 
 COUNT: Final = """() => {
+  // A panel that the step introduces is transparent in its first frame.
+  for (const each of document.getAnimations()) if (each.animationName === "comes-in") each.finish();
   const shown = (node) => {
     const box = node.getBoundingClientRect();
     const inside = box.bottom > 0 && box.right > 0 && box.top < innerHeight && box.left < innerWidth;

@@ -16,7 +16,7 @@ import { rowTitle } from "./templates.js";
  * @property {(path: string) => Promise<unknown[]>} [loadMore] return more content for the explanation
  */
 
-/** Where the points of each kind come from, unless the weights decide it. @type {Record<string, string>} */
+/** The source of each kind's points, unless the weights determine it. @type {Record<string, string>} */
 export const SOURCES = {
   lecture: t("The points come from the questions and the graded problems that were asked."),
   practice: t("The points come from mastering each level, with as many tries as needed."),

@@ -49,7 +49,7 @@ let lastPoll = { at: 0, delay: POLL_MS };
 
 /**
  * Run `reload` once after a delay, instead of any that is waiting. Null only cancels.
- * The delay grows while polling goes on, because grading a whole class keeps the server busy.
+ * The delay grows while polling continues, because grading a whole class keeps the server busy.
  * @param {(() => Promise<unknown>)|null} reload
  */
 export function poll(reload) {

@@ -13,7 +13,7 @@ const CUSTOM = "custom";
 const customized = new WeakSet();
 
 /**
- * What the parts of the form can do.
+ * The interface that the editor offers to the parts of its form.
  * @typedef {object} Editing
  * @property {Review} review the latest review
  * @property {(focus?: string) => void} drawForm draw the form, and focus the field with this path

@@ -10,13 +10,13 @@ import { t } from "../../words/translate.js";
 const actionButton = ({ says, does, on }) =>
   html`<button class="${classes("btn sm", on && "primary")}" type="button" @click="${() => does()}">${says}</button>`;
 
-/** @param {Status} status @param {{href: string, says: string}|null} way */
-const content = ({ title, text, button, more }, way) =>
+/** @param {Status} status @param {{href: string, says: string}|null} link */
+const content = ({ title, text, button, more }, link) =>
   html`
     <i class="livedot"></i>
     <b>${title}</b>
     <span>${text}</span>
-    ${way && html`<a class="btn sm ghost" href="${way.href}">${way.says}</a>`}
+    ${link && html`<a class="btn sm ghost" href="${link.href}">${link.says}</a>`}
     ${more && actionButton(more)}
     ${button && actionButton(button)}
   `;
@@ -27,14 +27,14 @@ export function createBar(top, label = t("Your place in the class")) {
   /** @type {string|undefined} */
   let key;
   return {
-    /** @param {Status|null} standing @param {{href: string, says: string}|null} [way] @returns {boolean} whether the status changed */
-    update(standing, way = null) {
-      const isNew = standing !== null && standing.key !== key;
-      key = standing?.key;
-      if (standing === null) delete document.body.dataset.standing;
-      else document.body.dataset.standing = standing.key.split(" ")[0];
-      setHidden(node, standing === null);
-      render(standing && content(standing, way), node);
+    /** @param {Status|null} status @param {{href: string, says: string}|null} [link] @returns {boolean} whether the status changed */
+    update(status, link = null) {
+      const isNew = status !== null && status.key !== key;
+      key = status?.key;
+      if (status === null) delete document.body.dataset.standing;
+      else document.body.dataset.standing = status.key.split(" ")[0];
+      setHidden(node, status === null);
+      render(status && content(status, link), node);
       return isNew;
     },
   };

@@ -14,8 +14,8 @@ import { createNewsFinder } from "./news.js";
 
 /** The sizes of the type, relative to the usual one, that are tried until both lines fit. */
 const SCALES = [1, 0.9, 0.8, 0.72];
-/** The distance by which letters may reach below their line. */
-const OVERHANG_PX = 4;
+/** The tolerance for descenders that extend below the last line. */
+const DESCENDER_PX = 4;
 /** The minimum time that a sentence stays during playback, so that it can be read. */
 const STAY_MS = 700;
 const PROJECTOR_STAY_MS = 2000;
@@ -65,7 +65,7 @@ export function createHeadline(root, send, announce) {
   function fit() {
     const room = root.clientHeight - parseFloat(getComputedStyle(root).paddingTop);
     const fits = () => sentence.offsetHeight + situation.offsetHeight <= room;
-    const isWhole = () => sentence.scrollHeight <= sentence.clientHeight + OVERHANG_PX;
+    const isWhole = () => sentence.scrollHeight <= sentence.clientHeight + DESCENDER_PX;
     setAttribute(root, "data-long", null);
     shrinkUntil(fits);
     if (!shown?.alarming || isWhole()) return;

@@ -8,7 +8,7 @@
  */
 
 /**
- * What a cell shows: its command above "term 1", its command above "1", both on one line, or only its term.
+ * The content of a cell: its command above "term 1", its command above "1", both on one line, or only its term.
  * @typedef {"wide"|"narrow"|"line"|"term"} CellLook
  */
 

@@ -36,15 +36,15 @@ export const linesNeeded = (vm) => isBeginner(vm) || vm.projector ? 1 : vm.full 
 /** @param {"fault"|"note"|"name"} look @param {string|false|null|undefined} text @returns {Line[]} */
 const line = (look, text) => text ? [{ look, text }] : [];
 
-/** Describe a server's membership, unless it is an ordinary voter. @param {Membership} standing */
-export const describeStanding = (standing) =>
+/** Describe a server's membership, unless it is an ordinary voter. @param {Membership} membership */
+export const describeStanding = (membership) =>
   ({
     voter: "",
     learner: t("no vote"),
     joining: t("new only"),
     leaving: t("old only"),
     outside: t("not a member"),
-  })[standing];
+  })[membership];
 
 /** Describe a leadership transfer, a snapshot download or a lease. @param {Server} server @param {number} time_us */
 function activityOf({ transfer, lease_until_us, receiving }, time_us) {

@@ -1,4 +1,4 @@
-// What the class has not understood: mastery of each outcome, and the most common misconceptions.
+// The class's mastery of each outcome, and its most common misconceptions.
 
 /** @import { MisconceptionSummary, NamedStudent, OutcomeSummary, Understanding } from "../../shared/documents.js" */
 

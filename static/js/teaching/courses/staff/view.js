@@ -1,4 +1,4 @@
-// What the parts of the staff's page have in common.
+// The types and templates that the views of the staff's page share.
 
 /** @import { Course } from "../../shared/documents.js" */
 /** @import { Template } from "../../../page/html.js" */

@@ -1,7 +1,9 @@
-// Templates for panels with state. They are lit-html's, with the two differences that `html` describes.
+// Templates for views. They are lit-html's, with the two differences that `html` describes.
 
 // @ts-types="../vendor/lit-html/types.d.ts"
-import { html as litHtml, nothing, render } from "../vendor/lit-html/lit-html.js";
+import { html as litHtml, nothing, render, svg as litSvg } from "../vendor/lit-html/lit-html.js";
+// @ts-types="../vendor/lit-html/types.d.ts"
+import { Directive, directive } from "../vendor/lit-html/directive.js";
 // @ts-types="../vendor/lit-html/types.d.ts"
 import { guard } from "../vendor/lit-html/directives/guard.js";
 // @ts-types="../vendor/lit-html/types.d.ts"
@@ -25,19 +27,58 @@ function compact(strings) {
   return Object.assign(parts, { raw: parts });
 }
 
+/** @param {typeof litHtml} tag @returns {typeof litHtml} */
+const adapt = (tag) => (strings, ...values) => {
+  let parts = compacted.get(strings);
+  if (!parts) compacted.set(strings, parts = compact(strings));
+  return tag(parts, ...values.map((value) => value === false ? nothing : value ?? nothing));
+};
+
 /**
  * Create a template. Values are inserted as text, and never parsed as HTML.
  *
- * As with `el`, a child or an attribute whose value is null, undefined or false is omitted. As in JSX, a line break is no space,
+ * A child or an attribute whose value is null, undefined or false is omitted. As in JSX, a line break is no space,
  * so that the formatter cannot change what a page shows. Write `${" "}` where a space is needed.
- * @param {TemplateStringsArray} strings @param {...unknown} values
- * @returns {Template}
  */
-export function html(strings, ...values) {
-  const parts = compacted.get(strings) ?? compact(strings);
-  compacted.set(strings, parts);
-  return litHtml(parts, ...values.map((value) => value === false ? nothing : value ?? nothing));
+export const html = adapt(litHtml);
+
+/** Create a template for shapes that go inside an `<svg>` element. That element itself is written with `html`. */
+export const svg = adapt(litSvg);
+
+/**
+ * Create the single element of a template, and append it to `parent`. Use it for a container that a view then renders into.
+ * @param {Template} template @param {Element} [parent]
+ */
+export function mount(template, parent) {
+  const holder = document.createElement("div");
+  render(template, holder);
+  const node = /** @type {HTMLElement} */ (holder.firstElementChild);
+  node.remove();
+  parent?.append(node);
+  return node;
 }
+
+class AttributesDirective extends Directive {
+  /** @type {Record<string, unknown>} */
+  #previous = {};
+
+  /** @override @param {{element: Element}} part @param {[Record<string, unknown>]} values */
+  update({ element }, [values]) {
+    for (const name in { ...this.#previous, ...values }) {
+      const value = values[name];
+      if (value === this.#previous[name]) continue;
+      if ((value ?? false) === false) element.removeAttribute(name);
+      else element.setAttribute(name, value === true ? "" : String(value));
+    }
+    this.#previous = values;
+  }
+}
+
+/**
+ * Set attributes that a template's caller chooses: `<input ${attributes({ required: true })}>`.
+ * @type {(values: Record<string, unknown>) => unknown}
+ */
+export const attributes = directive(AttributesDirective);
 
 /** Join class names, leaving out the falsy ones. @param {...unknown} names */
 export const classes = (...names) => names.filter(Boolean).join(" ") || null;

@@ -3,7 +3,7 @@
 /** @import { Anchor } from "../types/view.js" */
 
 import { scale } from "./projector.js";
-import { el } from "./elements.js";
+import { html, mount, render } from "./html.js";
 
 const MARGIN = 8;
 
@@ -78,8 +78,7 @@ export class Popup {
    */
   constructor(anchor, kind, parent) {
     this.anchor = anchor;
-    this.node = el("div", { class: `menu ${kind}`, role: "menu", hidden: true, tabindex: -1 });
-    parent.append(this.node);
+    this.node = mount(html`<div class="menu ${kind}" role="menu" hidden tabindex="-1"></div>`, parent);
     this.node.addEventListener("keydown", (event) => this.#onKey(event));
     this.node.addEventListener("focusin", () => this.#setTabStop());
     this.node.addEventListener("pointerover", ({ target, pointerType }) => {
@@ -92,9 +91,9 @@ export class Popup {
     }, true);
   }
 
-  /** @param {string} label @param {...Node} children */
+  /** Name the popup and render its content. @param {string} label @param {...unknown} children */
   fill(label, ...children) {
-    this.node.replaceChildren(...children);
+    render(children, this.node);
     this.setLabel(label);
   }
 

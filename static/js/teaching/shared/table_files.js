@@ -13,10 +13,10 @@ import { t } from "../../words/translate.js";
 
 /** In base64, this fits into the largest request that the server accepts for a table. */
 const MAX_MB = 3;
+export const TABLE_TYPES = ".csv,.tsv,.txt,.xlsx,.xls,text/csv";
 
 /** @param {import("../../page/elements.js").Attributes} [attributes] */
-export const tableInput = (attributes = {}) =>
-  el("input", { type: "file", accept: ".csv,.tsv,.txt,.xlsx,text/csv", ...attributes });
+export const tableInput = (attributes = {}) => el("input", { type: "file", accept: TABLE_TYPES, ...attributes });
 
 /** @param {Blob} file @param {string} [encoding] @returns {Promise<TableFile>} @throws {ApiError} */
 export async function readTableFile(file, encoding = "") {

@@ -3,6 +3,7 @@
 import { textOf } from "../input/text_of_file.js";
 import { at } from "../page/base.js";
 import { el } from "../page/elements.js";
+import { html, render } from "../page/html.js";
 import { doors as words } from "../words/en_class.js";
 
 /** A request that the server rejected. `message` states the problem, and `then` what the user can do. */
@@ -41,8 +42,8 @@ export const withErrorNotice = (lab, action) => onRejection(action, (error) => l
 
 /** Run an action, and show a rejected request in an element, instead of the last one. @param {Element} place @param {() => Promise<unknown>} action */
 export function withErrorIn(place, action) {
-  place.replaceChildren();
-  return onRejection(action, (error) => place.replaceChildren(el("b", {}, error.message), error.then));
+  render(null, place);
+  return onRejection(action, (error) => render(html`<b>${error.message}</b>${error.then}`, place));
 }
 
 /** Return whether this browser is signed in with the server's instructor key. */

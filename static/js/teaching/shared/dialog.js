@@ -4,12 +4,16 @@
 
 import { el } from "../../page/elements.js";
 import { t } from "../../words/translate.js";
-import { listenToForm } from "./form.js";
+import { html, render } from "../../page/html.js";
+import { parts } from "./fields.js";
+import { createForm, listenToForm } from "./form.js";
+import { muted } from "./templates.js";
 import { button } from "./parts.js";
 
-/** Show a dialog that removes itself when it closes. Its heading names it. @param {string} className @param {...Child} children */
+/** Show a dialog that removes itself when it closes. Its heading names it. @param {string} className @param {...unknown} children */
 export function showDialog(className, ...children) {
-  const dialog = el("dialog", { class: className, on: { close: () => dialog.remove() } }, ...children);
+  const dialog = Object.assign(document.createElement("dialog"), { className, onclose: () => dialog.remove() });
+  render(parts(children), dialog);
   dialog.ariaLabel = dialog.querySelector("h2")?.textContent ?? null;
   // Keep the lab's shortcuts from firing.
   dialog.addEventListener("keydown", (event) => event.stopPropagation());
@@ -38,3 +42,35 @@ export function showFormDialog(title, { fields, submit, onSubmit, cancel = t("Ca
   listenToForm(form, "", {}, () => onSubmit().then(() => dialog.close()));
   const dialog = showDialog(`movec ${className}`, form);
 }
+
+/**
+ * Open a form of a course in a dialog. It closes when `onSubmit` succeeds without returning false, and then calls `onDone`.
+ * @param {string} title
+ * @param {import("./form.js").FormOptions & {onDone?: () => unknown}} options
+ */
+export function openDialog(title, { fields, onSubmit, onDone, ...options }) {
+  const close = () => dialog.close();
+  const { node, draw } = createForm({
+    ...options,
+    fields: (draw) => [html`<h2>${title}</h2>`, fields(draw)],
+    buttons: html`<button class="btn" type="button" ?autofocus="${options.destructive}" @click="${close}">${
+      t("Cancel")
+    }</button>`,
+    async onSubmit() {
+      if (await onSubmit() === false) return;
+      close();
+      await onDone?.();
+    },
+  });
+  const dialog = showDialog("movec course-dialog", node);
+  return { dialog, draw };
+}
+
+/**
+ * Ask before an action that cannot be undone.
+ * @param {{title: string, text: string, submit: string}} texts
+ * @param {() => Promise<unknown>} onSubmit
+ * @param {() => unknown} [onDone]
+ */
+export const confirmAction = ({ title, text, submit }, onSubmit, onDone) =>
+  openDialog(title, { fields: () => muted(text), submit, destructive: true, onSubmit, onDone });

@@ -1,7 +1,9 @@
 // Forms that submit to the API and show errors next to their button.
 
-import { el } from "../../page/elements.js";
+import { button } from "../../page/buttons.js";
+import { classes, html, mount, render } from "../../page/html.js";
 import { ApiError } from "../../api/client.js";
+import { parts } from "./fields.js";
 
 /** @param {string} id */
 export function byId(id) {
@@ -13,6 +15,9 @@ export function byId(id) {
 /** @param {string} id */
 export const input = (id) => /** @type {HTMLInputElement} */ (byId(id));
 
+/** @param {Element} field */
+const unfold = (field) => field.closest("details")?.setAttribute("open", "");
+
 /** A validation error in a form field. The form shows the message and focuses the field. */
 export class FieldError extends Error {
   /** @param {string} field @param {string} says */
@@ -20,6 +25,12 @@ export class FieldError extends Error {
     super(says);
     this.field = field;
   }
+}
+
+/** Show an error in a form or its dialog, or clear it. @param {Element|null} form @param {{message: string, then?: string}|null} error */
+export function showFormError(form, error) {
+  const place = form?.querySelector(".trouble, .move-t");
+  if (place) render(error && html`<b>${error.message}</b>${error.then}`, place);
 }
 
 /**
@@ -30,7 +41,6 @@ export class FieldError extends Error {
  */
 export function listenToForm(form, busy, fields, does) {
   const button = /** @type {HTMLButtonElement} */ (form.querySelector("button[type=submit]"));
-  const trouble = /** @type {HTMLElement} */ (form.querySelector(".trouble, .move-t"));
   const plain = button.textContent ?? "";
   const restore = () => {
     button.disabled = false;
@@ -41,11 +51,11 @@ export function listenToForm(form, busy, fields, does) {
 
   /** @param {string} says @param {string} then @param {string|undefined} field */
   function tell(says, then, field) {
-    trouble.replaceChildren(el("b", {}, says), then);
+    showFormError(form, { message: says, then });
     if (!field) return;
     const node = byId(field);
     node.setAttribute("aria-invalid", "true");
-    node.closest("details")?.setAttribute("open", "");
+    unfold(node);
     node.focus();
   }
 
@@ -54,7 +64,7 @@ export function listenToForm(form, busy, fields, does) {
     event.preventDefault();
     if (button.disabled) return;
     for (const node of form.querySelectorAll("[aria-invalid]")) node.removeAttribute("aria-invalid");
-    trouble.replaceChildren();
+    showFormError(form, null);
     button.disabled = true;
     if (busy) button.textContent = busy;
     try {
@@ -71,6 +81,55 @@ export function listenToForm(form, busy, fields, does) {
   });
   // Enable the form again when the browser restores the page after Back.
   addEventListener("pageshow", restore);
+}
+
+/**
+ * Create a form that draws itself again after each input, each click on a button, and each submission.
+ * Call its `draw` if the state changes at any other time.
+ * @param {string} className
+ * @param {(draw: () => void) => unknown} content must have a submit button and a place for errors
+ * @param {() => Promise<unknown>} onSubmit
+ * @param {Record<string, string>} [errorFields] field IDs by error code
+ */
+export function createLiveForm(className, content, onSubmit, errorFields = {}) {
+  const node = /** @type {HTMLFormElement} */ (mount(html`<form class="${className}"></form>`));
+  const draw = () => void render(content(draw), node);
+  for (const type of ["input", "change"]) node.addEventListener(type, draw);
+  // A checkbox's click comes before its input, so drawing after every click would undo the change.
+  node.addEventListener("click", ({ target }) => target instanceof Element && target.closest("button") && draw());
+  node.addEventListener("invalid", ({ target }) => unfold(/** @type {Element} */ (target)), { capture: true });
+  draw();
+  listenToForm(node, "", errorFields, async () => {
+    try {
+      await onSubmit();
+    } finally {
+      draw();
+    }
+  });
+  return { node, draw };
+}
+
+/**
+ * @typedef {object} FormOptions
+ * @property {(draw: () => void) => unknown} fields returns a template, or a list in which some may be false
+ * @property {string|(() => string)} submit the label of the submit button
+ * @property {() => Promise<unknown>} onSubmit an `ApiError` or `FieldError` that it throws is shown above the buttons
+ * @property {boolean} [destructive]
+ */
+
+/** Create a form for the pages of a course. @param {FormOptions & {buttons?: unknown}} options */
+export function createForm({ fields, submit, onSubmit, destructive, buttons }) {
+  const look = classes("primary", destructive && "destructive");
+  const content = (/** @type {() => void} */ draw) =>
+    html`
+      ${parts(fields(draw))}
+      <div class="trouble" role="alert"></div>
+      <div class="ways">
+        ${button(typeof submit === "string" ? submit : submit(), null, { look, type: "submit" })}
+        ${buttons}
+      </div>
+    `;
+  return createLiveForm("course-form", content, onSubmit);
 }
 
 /**

@@ -12,6 +12,7 @@ import { createConfirmButton } from "./confirm_button.js";
 import { changedValues } from "./form.js";
 import { deletionNotice } from "./retention.js";
 import { button, muted } from "./parts.js";
+import { render } from "../../page/html.js";
 import { showDialog } from "./dialog.js";
 
 /** @typedef {{student: string, lesson: string, score: number, possible: number, id: string, listed: boolean, problems: string[]}} Total */
@@ -187,7 +188,7 @@ export async function openGrades(of, hasProblems = false) {
   /** @param {string[]} notes */
   const tell = (notes) =>
     notes.length > 0 &&
-    trouble.replaceChildren(el("b", {}, words.leftOut), el("ul", {}, ...notes.map((note) => el("li", {}, note))));
+    render([el("b", {}, words.leftOut), el("ul", {}, ...notes.map((note) => el("li", {}, note)))], trouble);
 
   const draw = () => {
     if (!known) return;

@@ -11,6 +11,7 @@ import { count } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
 import { checkbox, field, fieldRow, openDialog, textArea } from "../forms.js";
 import { api, draw, say } from "../page.js";
+import { showFormError } from "../../shared/form.js";
 import { menuEntries } from "../templates.js";
 import { simpleTable } from "./view.js";
 
@@ -215,14 +216,14 @@ export function uploadRoster({ course, refresh }, students, pasted = "") {
   const attempt = (action) =>
     onRejection(action, (error) => {
       reset();
-      trouble?.replaceChildren(el("b", {}, error.message), error.then);
+      showFormError(dialog, error);
     });
 
   function reset() {
     generation++;
     previewed = null;
     for (const node of [status, details]) render(null, node);
-    trouble?.replaceChildren();
+    showFormError(dialog, null);
     submit?.replaceChildren(t("Preview the changes"));
   }
 
@@ -236,7 +237,7 @@ export function uploadRoster({ course, refresh }, students, pasted = "") {
     const choose = (/** @type {Choices} */ chosen) => void attempt(() => preview(chosen));
     const rows = result.problem ? [] : rowsOf(result);
     previewed = { ...request, ...shown };
-    trouble?.replaceChildren();
+    showFormError(dialog, null);
     const outcome = result.problem
       ? note(t("Assign the columns: {problem}.", { problem: result.problem }))
       : summary(rows, shown.columns.filter((use) => !use).length);

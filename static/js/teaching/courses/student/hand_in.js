@@ -8,7 +8,7 @@ import { at } from "../../../page/base.js";
 import { el } from "../../../page/elements.js";
 import { student as words } from "../../../words/en_courses.js";
 import { t } from "../../../words/translate.js";
-import { FieldError } from "../../shared/form.js";
+import { FieldError, showFormError } from "../../shared/form.js";
 import { muted } from "../../shared/parts.js";
 import { field, openDialog } from "../forms.js";
 import { api } from "../page.js";
@@ -64,7 +64,7 @@ export function handInProject({ assignment }, path, onDone) {
   const source = () => (folder.files?.length ? readSource(folder) : sourceIn(report));
 
   async function showSource() {
-    chosen.closest("form")?.querySelector(".trouble")?.replaceChildren();
+    showFormError(chosen.closest("form"), null);
     const names = Object.keys(await source().catch(() => ({})));
     chosen.textContent = names.length > 0 ? t("Source code to hand in: {names}", { names: names.join(", ") }) : "";
   }

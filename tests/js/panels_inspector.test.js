@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { serverOf } from "../../static/js/views/inspector/state.js";
 import { ExplanationRequester, targetOf } from "../../static/js/views/inspector/why_target.js";
 import { partOf } from "../../static/js/views/lesson/goals.js";
-import { words } from "../../static/js/words/en_panels.js";
+import { citation, citationTitle } from "../../static/js/raft/citations.js";
 import { sampleMoment, sampleSteps, sampleWhy } from "./fixtures/sample_moment.js";
 
 /** @import { Goal } from "../../static/js/types/frames.js" */
@@ -53,14 +53,14 @@ Deno.test("State shows the selected server, the selected entry's server, or the 
 });
 
 Deno.test("citations distinguish the paper from the dissertation", () => {
-  assert.equal(words.why.cite("5.4.1"), "§5.4.1");
-  assert.equal(words.why.cite("diss. 10.2.1"), "dissertation §10.2.1");
-  assert.equal(words.why.cite("Figure 2"), "Figure 2");
-  assert.equal(words.why.cite("raft-dev 2015"), "raft-dev 2015");
-  assert.equal(words.why.citeTitle("5.4.1"), "Section 5.4.1 of the Raft paper, extended version");
-  assert.equal(words.why.citeTitle("Figure 2"), "Figure 2 of the Raft paper, extended version");
-  assert.equal(words.why.citeTitle("diss. 10.2.1"), "Section 10.2.1 of Ongaro’s dissertation");
-  assert.match(words.why.citeTitle("raft-dev 2015"), /correction of his dissertation/);
+  assert.equal(citation("5.4.1"), "§5.4.1");
+  assert.equal(citation("diss. 10.2.1"), "dissertation §10.2.1");
+  assert.equal(citation("Figure 2"), "Figure 2");
+  assert.equal(citation("raft-dev 2015"), "raft-dev 2015");
+  assert.equal(citationTitle("5.4.1"), "Section 5.4.1 of the Raft paper, extended version");
+  assert.equal(citationTitle("Figure 2"), "Figure 2 of the Raft paper, extended version");
+  assert.equal(citationTitle("diss. 10.2.1"), "Section 10.2.1 of Ongaro’s dissertation");
+  assert.match(citationTitle("raft-dev 2015"), /correction of his dissertation/);
 });
 
 Deno.test("a goal's progress is parsed from its text", () => {

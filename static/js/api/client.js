@@ -4,7 +4,30 @@ import { textOf } from "../input/text_of_file.js";
 import { at } from "../page/base.js";
 import { el } from "../page/elements.js";
 import { html, render } from "../page/html.js";
-import { doors as words } from "../words/en_class.js";
+import { t } from "../words/translate.js";
+
+/** A title and advice for each error code. @type {Record<string, [string, string]>} */
+const COMMON_ERRORS = {
+  not_utf8: [t("This file is not UTF-8"), t("Save it as UTF-8 (in Excel: CSV UTF-8), and choose it again.")],
+  unknown_code: [
+    t("No class with this code"),
+    t("Codes have three letters or digits, a dash and three more. Ask your instructor for the current one."),
+  ],
+  class_full: [t("This class is full"), t("Ask your instructor. A place opens when someone leaves the class.")],
+  class_locked: [t("This class is locked"), t("Nobody can join it now. Ask your instructor to unlock it.")],
+  class_over: [t("This class is over"), t("Your instructor has ended it.")],
+  room_gone: [t("The room of this class is gone"), t("Your instructor can open another from the dashboard.")],
+  not_a_member: [
+    t("You are not in this class"),
+    t("Join it with its code. If you were in it before, your instructor can let you back in."),
+  ],
+  too_many_tries: [t("Too many attempts"), t("Wait a minute, then try again.")],
+  instructor_only: [t("The instructor key is needed"), t("The server printed the key the first time it started.")],
+  bad_instructor_key: [
+    t("This is not the instructor key"),
+    t("The server printed the key the first time it started."),
+  ],
+};
 
 /** A request that the server rejected. `message` states the problem, and `then` what the user can do. */
 export class ApiError extends Error {
@@ -61,19 +84,19 @@ export const hasInstructorKey = async () => (await ask("GET", "/instructor")).kn
 export async function ask(method, path, body, trouble = {}) {
   const sent = body && { body: JSON.stringify(body), headers: { "content-type": "application/json" } };
   const answer = await fetch(at(`/api${path}`), { method, ...sent }).catch(() => {
-    throw new ApiError("unreachable", words.unreachable);
+    throw new ApiError("unreachable", t("The server cannot be reached. Try again in a moment."));
   });
   const document = await answer.json().catch(() => ({}));
   if (answer.ok) return document;
-  const [says, then] = trouble[document.code] ?? words.trouble[document.code] ??
-    [document.says ?? words.answered(answer.status), ""];
+  const [says, then] = trouble[document.code] ?? COMMON_ERRORS[document.code] ??
+    [document.says ?? t("The server answered {status}.", { status: answer.status }), ""];
   throw new ApiError(document.code ?? "", says, then, answer.status);
 }
 
 /** Read an uploaded file as text. @param {Blob} file @returns {Promise<string>} @throws {ApiError} */
 export async function readText(file) {
   return await textOf(file, true).catch(() => {
-    throw new ApiError("not_utf8", ...words.trouble.not_utf8);
+    throw new ApiError("not_utf8", ...COMMON_ERRORS.not_utf8);
   });
 }
 

@@ -25,7 +25,6 @@ import { copyLink, copyScript, embed, open, openLog } from "../room/sharing.js";
 import { fetchTrials } from "../room/election_trials.js";
 import { setTrialsLoader } from "../views/pictures/election_times.js";
 import { Socket } from "../room/socket.js";
-import { goneOn } from "../words/en.js";
 import { t } from "../words/translate.js";
 import { createStartLogs } from "../views/start_logs/start_logs.js";
 import { showNoRoom } from "../views/no_room.js";
@@ -106,7 +105,7 @@ async function start() {
     if (!attending) reloadOnRoomChange(seat);
     if (!attending) warnIfAssigned(lab);
     if (seat.resumed) {
-      lab.notify({ says: t("You are back where you left off."), action: { says: goneOn.anew, does: beginAnew } });
+      lab.notify({ says: t("You are back where you left off."), action: { says: t("Start over"), does: beginAnew } });
     }
     if (seat.anew) {
       lab.notify({

@@ -4,8 +4,7 @@ import { landmark } from "../lab/main.js";
 import { el, icon, setHidden } from "../page/elements.js";
 import { parseFigure } from "../room/figure.js";
 import { NoRoom, openRoom, releaseRoom } from "../room/session.js";
-import { BadLink, fragmentOf, sharedIn } from "../room/share.js";
-import { noRoom } from "../words/en.js";
+import { BadLink, fragmentOf, LINK_ERRORS, sharedIn } from "../room/share.js";
 import { t, tc } from "../words/translate.js";
 import { arrange, linkToLab, openCompactLab } from "./compact_lab.js";
 
@@ -73,8 +72,13 @@ try {
   await start();
 } catch (error) {
   if (!(error instanceof NoRoom || error instanceof BadLink)) throw error;
-  const says = error instanceof BadLink ? noRoom.badLink[error.why] : error.message;
+  const says = error instanceof BadLink ? LINK_ERRORS[error.why] : error.message;
   landmark("stage").append(
-    el("div", { class: "empty noroom", role: "alert" }, el("b", {}, noRoom.title), el("span", {}, says)),
+    el(
+      "div",
+      { class: "empty noroom", role: "alert" },
+      el("b", {}, t("This lab could not be opened")),
+      el("span", {}, says),
+    ),
   );
 }

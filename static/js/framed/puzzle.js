@@ -3,7 +3,6 @@
 import { isMove } from "../input/gestures.js";
 import { landmark } from "../lab/main.js";
 import { at } from "../page/base.js";
-import { puzzle as words } from "../words/en_puzzle.js";
 import { t } from "../words/translate.js";
 import { openCompactLab } from "./compact_lab.js";
 import { createPuzzleBar } from "./puzzle_bar.js";
@@ -83,7 +82,7 @@ class PuzzleLab {
     const { start, field: { verbs, limit } } = this.#host;
     const { live, target } = this.#lab.playhead;
     if (!isMove(text, verbs) || (!live && target < start)) return t("This puzzle does not allow that move.");
-    return this.#countMoves() >= limit ? words.status.spent() : null;
+    return this.#countMoves() >= limit ? t("No moves are left. Undo one, or start again.") : null;
   }
 
   /** Count the moves up to the position on screen. */

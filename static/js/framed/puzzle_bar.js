@@ -3,7 +3,7 @@
 import { MOVE_ICONS } from "../input/move_menus.js";
 import { el, icon, setAttribute, setText } from "../page/elements.js";
 import { createHints } from "../practice/hints.js";
-import { moveNames, puzzle as words } from "../words/en_puzzle.js";
+import { describeTimerRule, MOVE_LABELS } from "../raft/puzzles.js";
 import { t, tc } from "../words/translate.js";
 
 /**
@@ -19,6 +19,20 @@ import { t, tc } from "../words/translate.js";
  * @property {boolean} canUndo
  * @property {boolean} hasBegun whether the run has left the starting position
  */
+
+/** @typedef {{moves: number, inFlight: number, hasTimers: boolean}} Counts */
+
+const STATUS_TEXTS = {
+  solved: (/** @type {Counts} */ { moves }) =>
+    t("Goal reached in {moves:move|moves}. Now submit your answer.", { moves }),
+  lost: () => t("An election succeeded. Step back, undo or start again."),
+  running: () => t("Time is running."),
+  waiting: (/** @type {Counts} */ { inFlight }) =>
+    t("Paused, with {inFlight:message|messages} in flight.", { inFlight }),
+  spent: () => t("No moves are left. Undo one, or start again."),
+  idle: (/** @type {Counts} */ { hasTimers }) =>
+    hasTimers ? t("Paused. No message is in flight.") : t("Nothing happens until you make a move."),
+};
 
 /** @param {string} does @param {string} symbol @param {string} label @param {() => void} click */
 function button(does, symbol, label, click) {
@@ -47,8 +61,8 @@ export function createPuzzleBar(roots, { goal, field: { verbs, par, limit }, has
     class: "btn ghost icon",
     type: "button",
     "data-does": "close",
-    "aria-label": words.close,
-    title: words.close,
+    "aria-label": t("Back to the problem"),
+    title: t("Back to the problem"),
     on: { click: close },
   }, icon("cross"));
   const error = el("p", { class: "puzzle-error", role: "alert" });
@@ -58,7 +72,7 @@ export function createPuzzleBar(roots, { goal, field: { verbs, par, limit }, has
       "div",
       { class: "puzzle-goal" },
       title,
-      el("p", { class: "muted" }, words.rule(hasTimers)),
+      el("p", { class: "muted" }, describeTimerRule(hasTimers)),
       help?.list,
       help && error,
     ),
@@ -75,7 +89,7 @@ export function createPuzzleBar(roots, { goal, field: { verbs, par, limit }, has
   );
 
   const moveButtons = verbs.map((id) => {
-    const node = button(id, MOVE_ICONS[id], moveNames[id], () => {
+    const node = button(id, MOVE_ICONS[id], MOVE_LABELS[id], () => {
       const { left, bottom } = node.getBoundingClientRect();
       // The menu lists the messages of this moment.
       if (["drop", "delay", "deliver", "duplicate"].includes(id)) send({ type: "pause" });
@@ -96,7 +110,7 @@ export function createPuzzleBar(roots, { goal, field: { verbs, par, limit }, has
     update({ moves, inFlight, state, hasBegun, canUndo }) {
       const isOver = state === "solved" || state === "lost";
       setText(used, t("{used} of {limit:move|moves}", { used: moves, limit }));
-      setText(status, words.status[state]({ moves, inFlight, hasTimers }));
+      setText(status, STATUS_TEXTS[state]({ moves, inFlight, hasTimers }));
       setAttribute(document.body, "data-puzzle", state);
       for (const node of moveButtons) setDisabled(node, isOver || moves >= limit);
       setDisabled(timeButton, isOver || (!hasTimers && state !== "waiting"));

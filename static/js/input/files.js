@@ -2,7 +2,6 @@
 
 /** @import { Send } from "../types/view.js" */
 
-import { share as words } from "../words/en_side.js";
 import { t } from "../words/translate.js";
 import { staticSite } from "../page/base.js";
 import { el } from "../page/elements.js";
@@ -33,10 +32,21 @@ export function kindOf(head, name = "") {
 /** @param {File} file @param {Send} send */
 export async function openFile(file, send) {
   const head = await textOf(file.slice(0, HEAD)).catch(() => null);
-  if (head === null) return send({ type: "toast", says: words.unreadable(file.name) });
+  if (head === null) {
+    return send({
+      type: "toast",
+      says: t("{name} cannot be read. If it is a folder, drop a file from it.", { name: file.name }),
+    });
+  }
   const kind = kindOf(head, file.name);
   if (file.size > MAX_BYTES[kind]) {
-    return send({ type: "toast", says: words.tooLarge(file.name, MAX_BYTES[kind] / 1024 / 1024) });
+    return send({
+      type: "toast",
+      says: t("{name} is too large. The lab opens up to {most} MB; orbital-raft verify and import take larger files.", {
+        name: file.name,
+        most: MAX_BYTES[kind] / 1024 / 1024,
+      }),
+    });
   }
   const failed = (/** @type {string} */ says) => send({ type: "toast", says: `${file.name}: ${says}` });
   if (kind === "log") {
@@ -57,13 +67,21 @@ export async function openFiles(files, send) {
   if (files.length < 2) return files[0] && openFile(files[0], send);
   const name = files.map((file) => file.name).join(", ");
   if (files.reduce((sum, { size }) => sum + size, 0) > MAX_BYTES.log) {
-    return send({ type: "toast", says: words.tooLarge(name, MAX_BYTES.log / 1024 / 1024) });
+    return send({
+      type: "toast",
+      says: t("{name} is too large. The lab opens up to {most} MB; orbital-raft verify and import take larger files.", {
+        name,
+        most: MAX_BYTES.log / 1024 / 1024,
+      }),
+    });
   }
   // The server tells the files apart by these headers, which `tail` also prints.
   const texts = await Promise.all(files.map(async (file) => `==> ${file.name} <==\n${await textOf(file)}\n`)).catch(
     () => null,
   );
-  if (texts === null) return send({ type: "toast", says: words.unreadable(name) });
+  if (texts === null) {
+    return send({ type: "toast", says: t("{name} cannot be read. If it is a folder, drop a file from it.", { name }) });
+  }
   send({ type: "toast", says: t("Opening {name}", { name }) });
   send({ type: "open_log", file: new File(texts, name), failed: (says) => send({ type: "toast", says }) });
 }

@@ -8,9 +8,9 @@
 import { groupsOf, pairsOf } from "../raft/links.js";
 import { configurationFor, freeNames, isRemoved, leaderToAsk, membershipStatus } from "../raft/members.js";
 import { moveScript } from "../raft/partitions.js";
-import { link, roleName } from "../words/en.js";
-import { lasting } from "../words/numbers.js";
+import { roleName } from "../raft/roles.js";
 import { t } from "../words/translate.js";
+import { lasting } from "../words/numbers.js";
 import { isOffered } from "./gestures.js";
 
 /**
@@ -482,7 +482,7 @@ function messageMenu(id, state, recorded) {
   return {
     title: message.type,
     name: "",
-    note: link.name(message.from, message.to),
+    note: t("{a} to {b}", { a: message.from, b: message.to }),
     tip: t("The run waits while this is open."),
     groups: [moves, [{ icon: "eye", says: t("Explain it"), key: "", action: { type: "inspect" } }, {
       icon: "fork",

@@ -5,7 +5,7 @@
 /** @import { Item, Menu } from "./menus.js" */
 
 import { pairsOf } from "../raft/links.js";
-import { moveNames } from "../words/en_puzzle.js";
+import { MOVE_LABELS } from "../raft/puzzles.js";
 import { t, tc } from "../words/translate.js";
 import { itemOf, messageScript, scriptTime } from "./menus.js";
 
@@ -86,5 +86,5 @@ export function moveMenu(move, vm) {
     why: t("There is none at the moment"),
   };
   const note = move === "delay" ? tc("delay", "by {time}", { time: longestTimeout(vm.state) }) : "";
-  return { title: moveNames[move], name: "", note, groups: [items.length > 0 ? items : [none]] };
+  return { title: MOVE_LABELS[move], name: "", note, groups: [items.length > 0 ? items : [none]] };
 }

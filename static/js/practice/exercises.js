@@ -1,10 +1,16 @@
 // A student's progress in graded exercises, for the page of the problems and for the pages that list them.
 
 import { el, icon } from "../page/elements.js";
-import { graded as words } from "../words/en_graded.js";
+import { shownPoints } from "../words/numbers.js";
 import { t, tc } from "../words/translate.js";
 
 /** @import { ExerciseProgress } from "./graded_types.js" */
+
+const RESULT_LABELS = {
+  right: (/** @type {number} */ number) => t("Problem {number}: correct", { number }),
+  wrong: (/** @type {number} */ number) => t("Problem {number}: not correct", { number }),
+  sent: (/** @type {number} */ number) => t("Problem {number}: answered", { number }),
+};
 
 /** The number of answered problems that are shown for an exercise with unlimited tries. */
 const SHOWN = 8;
@@ -23,13 +29,15 @@ export function describeRule({ needed, tries, window }) {
 
 /** @param {Pick<ExerciseProgress, "earned"|"points">} exercise */
 export const describePoints = ({ earned, points }) =>
-  earned === null ? words.worth(points) : words.earned(earned, points);
+  earned === null
+    ? t("Possible points: {points}", { points: shownPoints(points) })
+    : t("Points: {earned} of {points}", { earned: shownPoints(earned), points: shownPoints(points) });
 
 /** Draw the results so far as links to their problems. @param {string} page @param {ExerciseProgress} exercise @param {number} [current] */
 export function drawTries(page, exercise, current) {
   const links = exercise.results.map((result, index) => {
     const state = result === null ? "sent" : result ? "right" : "wrong";
-    const label = words.results[state](index + 1);
+    const label = RESULT_LABELS[state](index + 1);
     const mark = el("i", { class: state }, result !== null && icon(result ? "check" : "cross"));
     return el("a", {
       href: problemUrl(page, exercise, index + 1),
@@ -42,7 +50,11 @@ export function drawTries(page, exercise, current) {
 }
 
 /** Draw an exercise as a row of a list. @param {string} page @param {ExerciseProgress} exercise @param {string} [title] */
-export function drawExercise(page, exercise, title = words.exercise(exercise.title, exercise.level)) {
+export function drawExercise(
+  page,
+  exercise,
+  title = t("{title} (level {level})", { title: exercise.title, level: exercise.level }),
+) {
   const isStarted = exercise.results.length > 0;
   const label = exercise.next === null
     ? tc("exercise", "Review")

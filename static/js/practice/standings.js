@@ -2,7 +2,6 @@
 
 import { at } from "../page/base.js";
 import { el, icon, setProperty } from "../page/elements.js";
-import { mastery as words } from "../words/en_practice.js";
 import { t } from "../words/translate.js";
 import { chooseNext, coreStanding, outcomeStanding, standing } from "./mastery.js";
 
@@ -59,7 +58,11 @@ export function showStandings(attempts, syllabus) {
     const type = syllabus.types.find(({ name }) => name === link.dataset.type);
     if (!type) continue;
     const { mastered, recent, correct, needed } = standing(attempts, type, Number(link.dataset.level));
-    const spoken = el("span", { class: "vh" }, mastered ? t("Mastered") : words.correctOf(correct, needed));
+    const spoken = el(
+      "span",
+      { class: "vh" },
+      mastered ? t("Mastered") : t("{correct} of the {needed} correct answers needed", { correct, needed }),
+    );
     const shown = mastered
       ? icon("check")
       : el("span", { class: "num", "aria-hidden": "true" }, `${correct}/${needed}`);
@@ -71,7 +74,7 @@ export function showStandings(attempts, syllabus) {
   for (const link of all("[data-does=continue], [data-does=practise]")) link.setAttribute("href", problemUrl(choice));
   for (const link of all("[data-does=continue]")) {
     link.replaceChildren(
-      attempts.length ? words.continueWith(title) : t("Start with {choice}", { choice: title }),
+      attempts.length ? t("Continue with {choice}", { choice: title }) : t("Start with {choice}", { choice: title }),
       icon("chevr"),
     );
   }

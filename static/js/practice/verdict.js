@@ -2,7 +2,6 @@
 
 import { at } from "../page/base.js";
 import { el, icon } from "../page/elements.js";
-import { problem as words } from "../words/en_practice.js";
 import { t, tc } from "../words/translate.js";
 
 /** @import { Demonstration, Result, Verdict } from "./types.js" */
@@ -70,7 +69,15 @@ function showMeButton(demonstration, showMe, error) {
 /** @param {Verdict} verdict */
 function scenarioLink({ scenario }) {
   return scenario &&
-    el("p", {}, el("a", { class: "verdict-review", href: ruleUrl(scenario) }, words.review(scenario.title)));
+    el(
+      "p",
+      {},
+      el(
+        "a",
+        { class: "verdict-review", href: ruleUrl(scenario) },
+        t("Review the rule in “{title}”", { title: scenario.title }),
+      ),
+    );
 }
 
 /** Return the URL at which a rule is taught. @param {NonNullable<Verdict["scenario"]>} scenario */

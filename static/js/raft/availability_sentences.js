@@ -3,7 +3,7 @@
 /** @import { Quorum, State } from "../types/state.js" */
 /** @import { Availability } from "./availability.js" */
 
-import { list } from "../words/en.js";
+import { list } from "../words/punctuation.js";
 import { t } from "../words/translate.js";
 import { availabilityOf, isWorking } from "./availability.js";
 import { isRemoved, leadersOf, rivalConfigurations } from "./members.js";

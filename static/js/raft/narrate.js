@@ -5,16 +5,22 @@
 import { groupsOf } from "./links.js";
 import { mayBeLateWrite } from "./outcomes.js";
 import { say } from "./phrases.js";
-import { list, narrate as words } from "../words/en.js";
+import { capital, list, withoutFullStop } from "../words/punctuation.js";
+import { t } from "../words/translate.js";
 import { lasting } from "../words/numbers.js";
 import { describeSetting } from "./setting_sentences.js";
-import { t } from "../words/translate.js";
 
 /** @param {State} state @param {string} id */
 function lastEntry(state, id) {
   const { entries, snapshot } = state.servers[id].log;
   return entries[entries.length - 1] ?? snapshot;
 }
+
+/** @param {string} id @param {string} other @param {number} term */
+const describeVote = (id, other, term) =>
+  id === other
+    ? t("{id} votes for itself in term {term}.", { id, term })
+    : t("{id} has voted for {other} in term {term}.", { id, other, term });
 
 /**
  * Explain a refused vote from the logs and votes before the step.
@@ -28,7 +34,7 @@ function whyRefused(voter, candidate, term, { step, state, previous }) {
   const asked = previous?.messages.find(({ id }) => id === step.cause.message?.id);
   if (!now || !previous) return "";
   if (now.term > term) return t("{id} is in term {term} already.", { id: voter, term: now.term });
-  if (now.voted_for && now.voted_for !== candidate) return words.votedFor(voter, now.voted_for, now.term);
+  if (now.voted_for && now.voted_for !== candidate) return describeVote(voter, now.voted_for, now.term);
   if (asked?.last_log_term === undefined || asked.last_log_index === undefined) return "";
   const own = lastEntry(previous, voter);
   if (asked.last_log_term < own.term) {
@@ -159,6 +165,31 @@ function describeArrival(message, { step, state, previous }) {
     : t("{to} hears that {from} is still there.", { from, to });
 }
 
+/** @param {string} one @param {string} other */
+const joinSentences = (one, other) =>
+  other ? t("{first} {second}.", { first: one, second: capital(withoutFullStop(other)) }) : one;
+
+/** @param {string} id @param {number} first @param {number} last @param {number|null} term */
+function describeTruncation(id, first, last, term) {
+  const values = { id, first, last, term, n: last - first + 1 };
+  if (first === last) {
+    return term === null
+      ? t("{id} removed 1 entry, {first}.", values)
+      : t("{id} removed 1 entry, {first} of term {term}.", values);
+  }
+  return term === null
+    ? t("{id} removed {n} entries, {first} to {last}.", values)
+    : t("{id} removed {n} entries, {first} to {last} of term {term}.", values);
+}
+
+/** @param {number} first @param {number} last @param {number|null} term */
+function describeCommit(first, last, term) {
+  const indices = first === last ? t("Index {first}", { first }) : t("Indices {first} to {last}", { first, last });
+  return term === null
+    ? t("{indices} committed.", { indices })
+    : t("{indices} committed in term {term}.", { indices, term });
+}
+
 /**
  * Formatters by event kind. The templates come from `raft_core/descriptions`. The browser uses its own text where it can add details from
  * the state.
@@ -167,14 +198,14 @@ function describeArrival(message, { step, state, previous }) {
 const formatters = {
   ElectionStarted: (event, { step }) =>
     step.cause.kind === "timer" || step.cause.kind === "intervention"
-      ? words.and(t("{id}'s election timer ran out.", { id: event.server }), say("events.stands", event))
+      ? joinSentences(t("{id}'s election timer ran out.", { id: event.server }), say("events.stands", event))
       : say("events.stands", event),
   BecameLeader: (event) =>
     say(event.votes.length ? "events.leads" : "events.leads_term", { ...event, votes: list(event.votes) }),
   SteppedDown: ({ server, reason, said }) => say("events.stepped_down", { server, reason: { says: reason, said } }),
   VoteGranted: fromTemplate("events.voted"),
   VoteRefused: (event, context) =>
-    words.and(
+    joinSentences(
       say("events.refused_vote", event),
       event.says ?? whyRefused(event.server, event.candidate, event.term, context),
     ),
@@ -183,7 +214,7 @@ const formatters = {
     const counted = say(event.voter === event.server ? "events.has_own_vote" : "events.got_vote", event);
     // One count would misstate a joint configuration, which needs two majorities.
     const isJoint = (state?.servers[event.server]?.quorums.length ?? 1) > 1;
-    return words.and(
+    return joinSentences(
       counted,
       isJoint || event.votes > event.needed
         ? ""
@@ -192,12 +223,12 @@ const formatters = {
   },
   EntriesAppended: (event) => say("events.appended", { ...event, indices: span(event.first_index, event.last_index) }),
   EntriesRejected: (event, context) =>
-    words.and(say("events.refused_entries", event), event.says ?? whyRejected(event, context)),
+    joinSentences(say("events.refused_entries", event), event.says ?? whyRejected(event, context)),
   EntriesTruncated: ({ server, first_index, last_index }, { previous }) =>
-    words.truncated(server, first_index, last_index, termOf(previous, server, first_index, last_index)),
+    describeTruncation(server, first_index, last_index, termOf(previous, server, first_index, last_index)),
   CommitAdvanced: ({ server, old, new: commit }, { state }) =>
     state?.servers[server]?.role === "leader"
-      ? words.committed(old + 1, commit, termOf(state, server, old + 1, commit))
+      ? describeCommit(old + 1, commit, termOf(state, server, old + 1, commit))
       : say("events.knows_committed", { server, indices: span(old + 1, commit) }),
   EntriesApplied: (event) => say("events.applied", { ...event, indices: span(event.first_index, event.last_index) }),
   WriteCompleted: fromTemplate("events.log_on_disk"),
@@ -220,7 +251,7 @@ const formatters = {
   ClientRedirected: (event) => say(event.leader ? "events.redirected" : "events.knows_no_leader", event),
   ClientRetried: fromTemplate("events.asked_again"),
   ClientCompleted: (event, { state }) =>
-    words.and(say(ENDED[/** @type {keyof ENDED} */ (event.outcome)], event), clientNote(event.client, state)),
+    joinSentences(say(ENDED[/** @type {keyof ENDED} */ (event.outcome)], event), clientNote(event.client, state)),
   ServerCrashed: (event) => say(event.lost_entries ? "events.crashed_and_lost" : "events.crashed", event),
   ServerRestarted: fromTemplate("events.restarted"),
   ServerPaused: fromTemplate("events.paused"),

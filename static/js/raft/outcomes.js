@@ -5,7 +5,7 @@
 import { holding } from "./quorum.js";
 import { describeTally } from "./quorum_sentences.js";
 import { committedIn } from "./committed.js";
-import { client as words } from "../words/en.js";
+import { lasting, seconds } from "../words/numbers.js";
 import { t } from "../words/translate.js";
 
 /**
@@ -18,6 +18,8 @@ import { t } from "../words/translate.js";
  * @property {Operation} operation
  */
 
+const READ_MODES = { log: t("through the log"), local: t("local read"), index: t("confirmed"), lease: t("by lease") };
+
 /** The clients of the background load, as in raft_core/sim/load.py. */
 const LOAD_CLIENTS = new Set(["c901", "c902", "c903", "c904"]);
 
@@ -26,8 +28,12 @@ export const foregroundClients = ({ clients }) => Object.entries(clients).filter
 
 /** @param {Operation} operation */
 export function describeOperation({ op, key, value, result, outcome }) {
-  if (op === "get") return outcome === "ok" ? words.readGave(key, String(result ?? words.noValue)) : words.toRead(key);
-  if (op === "delete") return words.deleted(key);
+  if (op === "get") {
+    return outcome === "ok"
+      ? t("{key} is {value}", { key, value: String(result ?? t("none")) })
+      : t("read {key}", { key });
+  }
+  if (op === "delete") return t("{key} deleted", { key });
   if (op === "append") return `${key}+=${value}`;
   if (op === "cas") return result === false ? key : `${key}=${value}`;
   return `${key}=${value}`;
@@ -41,22 +47,27 @@ export function describeOperation({ op, key, value, result, outcome }) {
 function replicaNote({ index, server }, state) {
   const holder = server ? state.servers[server] : undefined;
   if (!server || index === null || !holder?.up || holder.role !== "leader") return "";
-  return words.on(describeTally(holding(state, server, index).circles));
+  return t("on {tally}", { tally: describeTally(holding(state, server, index).circles) });
 }
 
 /** @param {Operation} operation @param {State} state @returns {string} */
 function pendingNote(operation, state) {
   if (operation.index !== null) {
-    return [words.index(operation.index), replicaNote(operation, state)].filter(Boolean).join(", ");
+    return [t("index {index}", { index: operation.index }), replicaNote(operation, state)].filter(Boolean).join(", ");
   }
   if (!operation.server) return "";
-  return operation.redirects > 0 ? words.redirected(operation.server) : words.asks(operation.server);
+  return operation.redirects > 0
+    ? t("redirected to {id}", { id: operation.server })
+    : t("waits for {id}", { id: operation.server });
 }
+
+/** @param {number} us */
+const formatLatency = (us) => us > 0 && us < 100_000 ? lasting(us) : t("{seconds} s", { seconds: seconds(us, 2) });
 
 /** @param {Operation} operation */
 function took({ invoked_at_us, completed_at_us }) {
   if (completed_at_us === null) return "";
-  return words.took(completed_at_us - invoked_at_us);
+  return formatLatency(completed_at_us - invoked_at_us);
 }
 
 /**
@@ -123,23 +134,27 @@ function classify(client, operation, state) {
     return { kind: redirects > 0 && index === null ? "redirected" : "pend", note: pendingNote(operation, state) };
   }
   // A read has no effect, so a timeout leaves nothing uncertain.
-  if (outcome === "timeout") return { kind: "unk", note: op === "get" ? words.noAnswer : words.unknown };
-  if (outcome === "refused") return { kind: "refusal", note: words.refused };
-  if (op === "cas" && result === false) return { kind: "differs", note: words.wasNot(expected ?? words.noValue) };
+  if (outcome === "timeout") return { kind: "unk", note: op === "get" ? t("no answer") : t("outcome unknown") };
+  if (outcome === "refused") return { kind: "refusal", note: t("refused") };
+  if (op === "cas" && result === false) {
+    return { kind: "differs", note: t("was not {value}", { value: expected ?? t("none") }) };
+  }
   if (op === "get") {
-    const mode = read ? words.modes[read] : "";
+    const mode = read ? READ_MODES[read] : "";
     if (isContradicted(operation, state)) return { kind: "stale", note: t("contradicts another read") };
     if (operation.stale && !mayBeLateWrite(operation, state)) {
-      return { kind: "stale", note: [words.stale, mode].filter(Boolean).join(", ") };
+      return { kind: "stale", note: [t("stale"), mode].filter(Boolean).join(", ") };
     }
     return { kind: "read", note: [mode, took(operation)].filter(Boolean).join(", ") };
   }
   const applied = appliedAt(client, operation, state);
   const loss = lossOf(client, { ...operation, index: applied }, state);
-  if (loss) return { kind: loss, note: loss === "gone" ? words.lost : words.disputed };
+  if (loss) {
+    return { kind: loss, note: loss === "gone" ? t("was done, and is lost") : t("was done, but logs disagree") };
+  }
   return {
     kind: "okk",
-    note: [applied === null ? "" : words.index(applied), took(operation)].filter(Boolean).join(", "),
+    note: [applied === null ? "" : t("index {index}", { index: applied }), took(operation)].filter(Boolean).join(", "),
   };
 }
 

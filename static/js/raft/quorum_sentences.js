@@ -4,8 +4,8 @@
 /** @import { Circle } from "./quorum.js" */
 
 import { nextCommit, votersWho } from "./quorum.js";
-import { quorum as words } from "../words/en.js";
 import { count } from "../words/numbers.js";
+import { list } from "../words/punctuation.js";
 import { t } from "../words/translate.js";
 
 /** Describe how many servers must agree. @param {Quorum[]} quorums */
@@ -18,10 +18,10 @@ export function describeQuorums([first, second]) {
       newVoters: second.voters.length,
     });
   }
-  return (first.needed * 2 > first.voters.length ? words.majority : words.noMajority)(
-    first.voters.length,
-    first.needed,
-  );
+  const n = first.voters.length;
+  return first.needed * 2 > n
+    ? t("{n:voter|voters}, majority {majority}", { n, majority: first.needed })
+    : t("{n:voter|voters}, quorum {needed}", { n, needed: first.needed });
 }
 
 /** Describe a tally, such as "2 of 5, need 3". @param {Circle[]} circles */
@@ -31,6 +31,16 @@ export function describeTally(circles) {
   );
   return second ? t("old {first}; new {second}", { first, second }) : first;
 }
+
+/** @param {number} index @param {string[]} holders */
+const describeHolders = (index, holders) =>
+  holders.length > 0
+    ? t("Entry {index} is known to be on {holders}.", { index: count(index), holders: list(holders) })
+    : t("No voter has confirmed entry {index} yet.", { index: count(index) });
+
+/** @param {number} missing */
+const describeMissingCopies = (missing) =>
+  missing === 1 ? t("One more copy commits it.") : t("{missing} more copies commit it.", { missing });
 
 /** Explain what a leader needs for its next commit. @param {State} state @param {string} id */
 export function describeNextCommit(state, id) {
@@ -55,13 +65,13 @@ export function describeNextCommit(state, id) {
   }
   const { index, circles } = committable;
   if (first.blocked) sentences.push(t("It commits together with entry {index}.", { index: count(index) }));
-  sentences.push(words.isOn(index, votersWho(circles, "yes")));
+  sentences.push(describeHolders(index, votersWho(circles, "yes")));
   const [missing, missingNew] = circles.map(({ yes, needed }) => Math.max(0, needed - yes));
   if (missing > 0 || missingNew > 0) {
     sentences.push(
       circles.length > 1
         ? t("It needs a majority of both groups of voters: {tally}.", { tally: describeTally(circles) })
-        : words.moreCopies(missing),
+        : describeMissingCopies(missing),
     );
   }
   return sentences.join(" ");

@@ -1,6 +1,6 @@
 // Sentences about a changed setting.
 
-import { capital } from "../words/en.js";
+import { capital } from "../words/punctuation.js";
 import { t } from "../words/translate.js";
 import { knownVariant } from "./rulebook.js";
 

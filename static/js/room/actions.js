@@ -6,7 +6,7 @@
 import { copy } from "../input/clipboard.js";
 import { remember, showPanel } from "../page/shell.js";
 import { openQuestion } from "../state/view_model.js";
-import { share } from "../words/en_side.js";
+import { t } from "../words/translate.js";
 import { compare, goTo, undo } from "./actions/branches.js";
 import { notifyUnavailable, sendOrNotify } from "./actions/guards.js";
 import { openPanel, openTab, setFull, setOpened, showStep, toggleSide } from "./actions/layout.js";
@@ -119,7 +119,7 @@ export function createSend(lab) {
     },
     rail: ({ side }) => toggleSide(lab, side),
     retry: () => lab.source.retry(),
-    copy: ({ text }) => void copy(lab, text, share.copied),
+    copy: ({ text }) => void copy(lab, text, t("Script copied.")),
     copy_script: () => void lab.source.pageActions?.copyScript(lab),
     copy_link: () => void lab.source.pageActions?.copyLink(lab),
     embed: () => void lab.source.pageActions?.embed(lab),

@@ -8,10 +8,11 @@ import { continueIntervention, reportFailure, UNDO } from "./actions/interventio
 import { precedes, withAct } from "./acted.js";
 import { ask, REFUSAL, WAIT } from "./lab.js";
 import { setPhrases, translate } from "../raft/phrases.js";
-import { banner } from "../words/en.js";
-import { safety, why } from "../words/en_inspector.js";
-import { rules } from "../words/en_side.js";
+import { citation } from "../raft/citations.js";
+import { propertyName } from "../raft/properties.js";
 import { t } from "../words/translate.js";
+
+/** @import { Search } from "../types/frames.js" */
 
 const FATAL_ERRORS = new Set(["fault", "idle", "stopping", "evicted", "room_over", "unknown_room", "bad_key"]);
 
@@ -92,7 +93,7 @@ function steps(lab, frame) {
   if (lab.resumeFrom === null) return;
   lab.resumeFrom = null;
   lab.uiState.connection = { state: "open", retry_at_ms: null, caught_up: fresh.length };
-  lab.speak(banner.back(fresh.length));
+  lab.speak(t("Reconnected, {n:new event|new events}", { n: fresh.length }));
 }
 
 /** @param {Lab} lab @param {Extract<ServerFrame, {type: "branches"}>} frame */
@@ -136,7 +137,7 @@ function notifyViolation(lab) {
     return lab.notify({ says: t("The simulation has paused. Continue with the step.") });
   }
   const says = t("Broken: {property}. {says}", {
-    property: safety.name(found?.property ?? ""),
+    property: propertyName(found?.property ?? ""),
     says: found?.says ?? "",
   });
   lab.notify({ says, action: { says: t("Show"), does }, stays: true, silent: true });
@@ -204,6 +205,14 @@ function noteDone(lab, id, done) {
   lab.done.set(id, done);
 }
 
+/** @param {Search} search */
+function describeSearchResult(search) {
+  if (search.state === "failed") return t("The search ended early. {says}", { says: search.says ?? "" });
+  return search.state === "found"
+    ? t("A break was found. {says}", { says: search.says })
+    : t("The search is over. No break was found.");
+}
+
 /**
  * Update the search status. When the search finds a violation, seek to the start of its branch.
  * @param {Lab} lab @param {Extract<ServerFrame, {type: "search"}>} frame
@@ -218,12 +227,12 @@ function searched(lab, frame) {
     playhead.switchTo(frame.branch);
     uiState.seen = playhead.edge.position;
     lab.send({ type: "seek", position: 0 });
-    lab.speak(rules.spoken(frame.says ?? ""));
+    lab.speak(t("Found. {says}", { says: frame.says ?? "" }));
   }
   if (uiState.side !== "rules") {
     lab.notify({
-      says: rules.done(frame),
-      action: { says: rules.look, does: () => lab.send({ type: "side", side: "rules" }) },
+      says: describeSearchResult(frame),
+      action: { says: t("Look"), does: () => lab.send({ type: "side", side: "rules" }) },
     });
   }
 }
@@ -287,7 +296,7 @@ export function createReceive(lab) {
       const act = lab.pendingActions.get(frame.request);
       lab.pendingActions.delete(frame.request);
       // A `try` action is expected to be refused, so it counts as done.
-      const notice = { says: frame.says, rule: frame.section ? why.cite(frame.section) : undefined };
+      const notice = { says: frame.says, rule: frame.section ? citation(frame.section) : undefined };
       if (act?.tries && act.id) noteDone(lab, act.id, notice);
       reportFailure(lab, frame.request, { ...notice, about: REFUSAL });
     },

@@ -5,8 +5,8 @@
 /** @import { Answered } from "./progress.js" */
 /** @import { Seat } from "./session.js" */
 
-import { enumeration } from "../words/en.js";
-import { words } from "../words/en_panels.js";
+import { enumeration } from "../words/punctuation.js";
+import { t } from "../words/translate.js";
 import { saveProgress, saveRun, taken } from "./progress.js";
 
 /** Delay between a change and the download of the trace. Further changes do not postpone it. */
@@ -20,7 +20,7 @@ function rightAnswer({ kind, came_true, options, unit }) {
   if (kind !== "pick") return parts.map((id) => options.find((option) => option.id === id)?.says).join(" → ");
   return enumeration(
     parts.map((pick) => pick.split(":")).map(([server, index]) =>
-      index ? words.lesson.pick.entry(Number(index), server) : server
+      index ? t("index {index} of {server}", { index: Number(index), server }) : server
     ),
   );
 }
@@ -38,7 +38,7 @@ export function answered(question) {
   if (result === "right" || result === "answered") return { result, step };
   // The feedback starts by correcting the chosen option, so it would seem to contradict the right answer without it.
   const mistake = question.kind === "predict" && question.options.find(({ id }) => id === chosen);
-  const said = mistake ? words.lesson.youSaid(mistake.says) : "";
+  const said = mistake ? t("You said: “{option}”. ", { option: mistake.says }) : "";
   return { result, step, prompt, answer: rightAnswer(question), feedback: feedback ? said + feedback : undefined };
 }
 

@@ -2,8 +2,7 @@
 
 import { at } from "../page/base.js";
 import { ANEW, findSeatToResume } from "./resuming.js";
-import { BadLink, sharedIn } from "./share.js";
-import { noRoom as words } from "../words/en.js";
+import { BadLink, LINK_ERRORS, sharedIn } from "./share.js";
 import { t } from "../words/translate.js";
 
 /**
@@ -105,7 +104,7 @@ export async function takeSeat() {
   const seat = seatIn(location.hash);
   if (seat) return seat;
   const shared = await sharedIn(location.hash).catch((error) => {
-    throw error instanceof BadLink ? new NoRoom(words.badLink[error.why]) : error;
+    throw error instanceof BadLink ? new NoRoom(LINK_ERRORS[error.why]) : error;
   });
   const wanted = parseLessonQuery(location.search);
   const anew = location.hash === ANEW;

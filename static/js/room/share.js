@@ -2,6 +2,13 @@
 
 /** @typedef {{script: string, edition: number, at: number|null}} Shared */
 
+import { t } from "../words/translate.js";
+
+export const LINK_ERRORS = {
+  damaged: t("This link is damaged or was not copied completely. Ask for it again."),
+  newer: t("This link needs a newer version of Orbital Raft."),
+};
+
 const VERSION = 1;
 /** Maximum length of a link. Some chat and mail programs truncate longer ones. */
 export const MAX_LINK_LENGTH = 8_000;

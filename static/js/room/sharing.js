@@ -6,23 +6,21 @@ import { at, staticSite } from "../page/base.js";
 import { copy } from "../input/clipboard.js";
 import { enter, NoRoom, openRoom } from "./session.js";
 import { fragmentOf, MAX_LINK_LENGTH } from "./share.js";
-import { toast } from "../words/en.js";
-import { share as words } from "../words/en_side.js";
-import { count } from "../words/numbers.js";
 import { t } from "../words/translate.js";
+import { count } from "../words/numbers.js";
 
 /** Download the current branch as a script. If that fails, show a notice and return null. @param {Lab} lab */
 async function scriptOf(lab) {
   const answer = await fetch(lab.source.file("script", lab.playhead.branch).href).catch(() => null);
   if (answer?.ok) return await answer.text();
-  lab.notify({ says: toast.offline });
+  lab.notify({ says: t("You are offline. This needs a connection.") });
   return null;
 }
 
 /** @param {Lab} lab */
 export async function copyScript(lab) {
   const script = await scriptOf(lab);
-  if (script !== null) await copy(lab, script, words.copied);
+  if (script !== null) await copy(lab, script, t("Script copied."));
 }
 
 /** Copy a link that opens this run at the current position for any user of this server. @param {Lab} lab */
@@ -69,7 +67,7 @@ export async function openLog(file, failed) {
   }).catch(() => null);
   const body = await answer?.json().catch(() => null);
   if (answer?.ok && body) location.assign(at(body.page));
-  else failed(body?.says ?? toast.offline);
+  else failed(body?.says ?? t("You are offline. This needs a connection."));
 }
 
 /**

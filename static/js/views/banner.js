@@ -3,8 +3,6 @@
 
 /** @import { Send, ViewModel } from "../types/view.js" */
 
-import { banner as words, toast } from "../words/en.js";
-import { recording } from "../words/en_recording.js";
 import { count, seconds } from "../words/numbers.js";
 import { t } from "../words/translate.js";
 import { el, setHidden } from "../page/elements.js";
@@ -47,6 +45,24 @@ function ended(ending) {
     text: t("What has loaded is still here."),
     button,
   };
+}
+
+/** @param {{reason: string|null, engine: string, kept_engine: string|null, position: number|null}} standing */
+function readOnlyReason({ reason, engine, kept_engine, position }) {
+  switch (reason) {
+    case "disk_full":
+      return t("The disk is full. Nothing is lost. Continue once there is space.");
+    case "journal":
+      return t("The server cannot save. Nothing is lost. Continue once it can.");
+    case "other_engine":
+      return t("Made by engine {kept_engine}; {engine} differs from event {position} on.", {
+        kept_engine,
+        engine,
+        position,
+      });
+    default:
+      return t("The replay differs from event {position} on.", { position });
+  }
 }
 
 class Banner {
@@ -95,8 +111,13 @@ class Banner {
   #line(vm) {
     const differs = this.#closed ? null : vm.recorded?.difference;
     if (differs) {
-      const button = { says: toast.close, does: () => this.#close(vm) };
-      return { mark: "fault", title: recording.differs(differs.position), text: differs.says, button };
+      const button = { says: t("Close"), does: () => this.#close(vm) };
+      return {
+        mark: "fault",
+        title: t("Not verified: the replay differs at event {position}", { position: count(differs.position) }),
+        text: differs.says,
+        button,
+      };
     }
     const { state, retry_at_ms, caught_up, restarting } = vm.connection;
     if (state === "lost") {
@@ -117,14 +138,14 @@ class Banner {
       return {
         mark: "fault",
         title: t("This room is read-only"),
-        text: words.lookOnlyText(vm.standing),
+        text: readOnlyReason(vm.standing),
       };
     }
     if (caught_up !== null && caught_up !== this.#caughtUp) this.#backUntil = Date.now() + RECONNECTED_MS;
     this.#caughtUp = caught_up;
     if (caught_up !== null && Date.now() < this.#backUntil) {
       this.#scheduleUpdate(RECONNECTED_MS);
-      return { mark: "dot", title: words.back(caught_up), text: "" };
+      return { mark: "dot", title: t("Reconnected, {n:new event|new events}", { n: caught_up }), text: "" };
     }
     if (vm.replay && !vm.replay.verified) {
       return {

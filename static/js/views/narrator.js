@@ -5,7 +5,7 @@
 
 import { narrate } from "../raft/narrate.js";
 import { countUpTo } from "./fold.js";
-import { narrate as words } from "../words/en.js";
+import { withoutFullStop } from "../words/punctuation.js";
 import { t } from "../words/translate.js";
 
 const INTERVAL_MS = 2000;
@@ -22,6 +22,14 @@ export function passedSteps(vm, before) {
   const upTo = (/** @type {number} */ position) => countUpTo(vm.steps, position, (step) => step.position);
   return vm.steps.slice(upTo(before.position), upTo(vm.position));
 }
+
+/** @param {string} prompt @param {string} kind @param {number} answers */
+const describeQuestion = (prompt, kind, answers) =>
+  kind === "number"
+    ? t("Time waits for your answer. Question: {prompt} The answer is a number.", { prompt })
+    : kind === "order"
+    ? t("Time waits for your answer. Question: {prompt} {answers:step|steps} to put in order.", { prompt, answers })
+    : t("Time waits for your answer. Question: {prompt} {answers:answer|answers}.", { prompt, answers });
 
 export class Narrator {
   /** @type {string[]} */
@@ -95,11 +103,19 @@ export class Narrator {
     for (const goal of vm.goals) {
       const was = before.goals.find(({ id }) => id === goal.id);
       if (!goal.met || !was || was.met) continue;
-      this.speak(words.goal(goal.title, vm.goals.filter(({ met }) => met).length, vm.goals.length));
+      this.speak(
+        t("Goal met: {title}. {met} of {of}.", {
+          title: withoutFullStop(goal.title),
+          met: vm.goals.filter(({ met }) => met).length,
+          of: vm.goals.length,
+        }),
+      );
     }
     const { question } = vm;
     if (question?.state === "open" && before.question?.id !== question.id) {
-      this.speak(words.question(question.prompt, question.kind, question.options.length || question.candidates.length));
+      this.speak(
+        describeQuestion(question.prompt, question.kind, question.options.length || question.candidates.length),
+      );
     }
     if (vm.connection.state === "lost" && before.connection.state === "open") {
       this.speak(vm.connection.restarting ? t("The server is restarting. Reconnecting.") : t("Reconnecting."));

@@ -1,7 +1,6 @@
 // The error message that replaces the cluster when a room cannot be opened.
 
 import { at } from "../page/base.js";
-import { noRoom as words } from "../words/en.js";
 import { t } from "../words/translate.js";
 import { el } from "../page/elements.js";
 
@@ -31,5 +30,14 @@ export function showNoRoom(root, says, address, instead = t("Open a new one")) {
   const list = mistakes.length > 0
     ? el("ul", { class: "mistakes mono" }, ...mistakes.map((mistake) => el("li", {}, mistake)))
     : null;
-  root.append(el("div", { class: "empty noroom" }, el("b", {}, words.title), el("span", {}, why), list, ways));
+  root.append(
+    el(
+      "div",
+      { class: "empty noroom" },
+      el("b", {}, t("This lab could not be opened")),
+      el("span", {}, why),
+      list,
+      ways,
+    ),
+  );
 }

@@ -3,7 +3,7 @@
 /** @import { Send, ViewModel } from "../types/view.js" */
 
 import { completions, PAGE_WORDS } from "../input/completions.js";
-import { seconds } from "../words/en.js";
+import { seconds } from "../words/numbers.js";
 import { t } from "../words/translate.js";
 import { el, setAttribute } from "../page/elements.js";
 

@@ -3,8 +3,9 @@
 /** @import { FileFormat, Recorded, Send, ViewModel } from "../types/view.js" */
 
 import { at } from "../page/base.js";
-import { recording } from "../words/en_recording.js";
-import { replay } from "../words/en_side.js";
+import { shownTimestamp } from "../words/dates.js";
+import { seconds } from "../words/numbers.js";
+import { clauses } from "../words/punctuation.js";
 import { t } from "../words/translate.js";
 import { el, icon, setAttribute, setHidden } from "../page/elements.js";
 import { guard, html, icon as mark, render } from "../page/html.js";
@@ -65,21 +66,39 @@ function drawCrumb({ title, href }, isCurrent) {
   return html`<li>${href ? html`<a href="${href}">${title}</a>` : title}</li>`;
 }
 
+/** @param {Recorded} recorded */
+function recordingStatus({ difference, imported }) {
+  if (imported?.failed && !imported.findings) return t("failed a test");
+  if (imported) {
+    return imported.findings ? t("{findings:finding|findings}", { findings: imported.findings }) : t("no findings");
+  }
+  return difference ? t("not verified") : t("verified");
+}
+
 /** Return the details of the recording on an offline page. @param {Recorded} recorded @param {number} length_us */
 function drawRecording(recorded, length_us) {
   const { imported, source, recorded_s, exported_s } = recorded;
   // For an imported log, the export date is meaningless, so show the log's duration.
-  const when = imported ? recording.length(length_us) : recording.date(recorded_s || exported_s);
+  const when = imported ? t("{seconds} s", { seconds: seconds(length_us) }) : shownTimestamp(recorded_s || exported_s);
   return html`
-    <b>${imported && !imported.program ? recording.log : recording.eyebrow}</b>
+    <b>${imported && !imported.program ? t("Log") : t("Recording")}</b>
     <span class="rec-of">${source}</span>
     <span class="rec-ok">
       ${mark(isFlawed(recorded) ? "alert" : "check")}
-      <span>${recording.isVerified(recorded)}</span>
+      <span>${recordingStatus(recorded)}</span>
     </span>
     <span class="rec-at faint">${when}</span>
   `;
 }
+
+/** @param {Recorded} recorded */
+const describeRecording = (recorded) =>
+  clauses([
+    recorded.imported ? t("Log") : t("Recording"),
+    recorded.source,
+    recordingStatus(recorded),
+    shownTimestamp(recorded.exported_s),
+  ]);
 
 /** Return the state of the connection, or the details of the recording. @param {ViewModel} vm */
 function drawSession({ recorded, connection: { state }, viewers, role, edge }) {
@@ -92,8 +111,8 @@ function drawSession({ recorded, connection: { state }, viewers, role, edge }) {
     <div
       class="session"
       role="group"
-      aria-label="${recorded ? recording.eyebrow : t("Connection")}"
-      title="${recorded && guard([recorded], () => recording.line(recorded))}"
+      aria-label="${recorded ? t("Recording") : t("Connection")}"
+      title="${recorded && guard([recorded], () => describeRecording(recorded))}"
       data-state="${state}"
       data-recorded="${recorded && (isFlawed(recorded) ? "differs" : "verified")}"
       ?hidden="${state === "open" && viewers < 2 && role === "control"}"
@@ -105,6 +124,15 @@ function drawSession({ recorded, connection: { state }, viewers, role, edge }) {
   `;
 }
 
+/** @param {import("../types/frames.js").Replay} replay */
+const describeReplay = ({ participant, steps, interventions, answers }) =>
+  clauses([
+    participant,
+    t("{steps:event|events}", { steps }),
+    t("{interventions:intervention|interventions}", { interventions }),
+    answers && t("{answers:answer|answers}", { answers }),
+  ]);
+
 /** Return the edition of an old run, the result of a replay, and the session. @param {ViewModel} vm */
 function drawStatus(vm) {
   const { own, newest } = vm.edition;
@@ -115,7 +143,9 @@ function drawStatus(vm) {
   const edition = own !== newest &&
     html`<span class="chip" title="${why}">${t("Edition {edition}", { edition: own })}</span>`;
   const verified = vm.replay?.verified && html`
-    <span class="chip ok" title="${replay.of(vm.replay)}">${mark("check")}<span>${t("Replay verified")}</span></span>
+    <span class="chip ok" title="${describeReplay(vm.replay)}">${mark("check")}<span>${t(
+      "Replay verified",
+    )}</span></span>
   `;
   return html`${edition}${verified}${drawSession(vm)}`;
 }

@@ -1,5 +1,7 @@
 // Formats and parses dates in the browser's time zone. The server uses Unix time in seconds.
 
+import { language } from "./translate.js";
+
 const FORMAT =
   /** @type {const} */ ({ weekday: "short", day: "numeric", month: "short", hour: "2-digit", minute: "2-digit" });
 const DAY_S = 86_400;
@@ -43,3 +45,8 @@ export function daysBetween(from, to) {
 
 /** Return the time for which a lecture is announced, or null. @param {Record<string, unknown>} options of an assignment */
 export const lectureDate = ({ starts }) => (typeof starts === "number" ? starts : null);
+
+const TIMESTAMP = new Intl.DateTimeFormat(language, { dateStyle: "medium", timeStyle: "short" });
+
+/** @param {number} s seconds since 1970 */
+export const shownTimestamp = (s) => TIMESTAMP.format(s * 1000);

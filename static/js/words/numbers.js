@@ -32,3 +32,9 @@ export function counting(language) {
   return (n, ...forms) =>
     `${count(n)} ${forms[Math.min(own.findIndex((form) => form === rules.select(n)), forms.length - 1)]}`;
 }
+
+/** @param {number} points */
+export const shownPoints = (points) => count(Math.round(points * 100) / 100);
+
+/** @param {number} from @param {number} to */
+export const numberRange = (from, to) => from === to ? count(to) : `${count(from)}–${count(to)}`;

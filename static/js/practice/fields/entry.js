@@ -1,7 +1,6 @@
 // The widget for one log entry, which is clicked in the picture.
 
 import { el } from "../../page/elements.js";
-import { fields as words } from "../../words/en_practice.js";
 import { t } from "../../words/translate.js";
 import { outcomeOf, outcomeTag } from "./outcome.js";
 
@@ -17,7 +16,7 @@ export function createEntry({ lengths }, context) {
   const status = el("p", { class: "problem-hint", hidden: disabled });
   const describe = (/** @type {Entry|undefined} */ entry) => {
     status.textContent = entry
-      ? words.selected(t("{server}, index {index}", { server: entry.server, index: entry.index }))
+      ? t("Selected: {names}", { names: t("{server}, index {index}", { server: entry.server, index: entry.index }) })
       : t("No entry is selected.");
   };
   describe(context.value);

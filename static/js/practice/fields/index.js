@@ -1,10 +1,9 @@
 // The widget for a log index: a line that is moved through the logs. It stands after the entry at that index.
 
 import { el, setProperty } from "../../page/elements.js";
-import { fields as words, problem } from "../../words/en_practice.js";
+import { OUTCOME_LABELS, outcomeOf } from "./outcome.js";
 import { t, tc } from "../../words/translate.js";
 import { createChoice } from "./choice.js";
-import { outcomeOf } from "./outcome.js";
 
 /** @import { Field, Widget, WidgetContext } from "../types.js" */
 
@@ -52,7 +51,7 @@ export function createIndex({ label, lowest, highest, initial }, context) {
     line.setAttribute("aria-valuenow", String(value));
     line.setAttribute("aria-valuetext", t("Index {index}", { index: value }));
     line.children[0].textContent = String(value);
-    status.textContent = words.selected(t("Index {index}", { index: value }));
+    status.textContent = t("Selected: {names}", { names: t("Index {index}", { index: value }) });
     context.change(value);
   }
   const start = context.value ?? initial;
@@ -115,7 +114,7 @@ function fixedLines(context, initial) {
   const indices = new Set(verdict ? [value, solution] : [value ?? initial]);
   return [...indices].filter(Number.isInteger).map((index) => {
     const outcome = outcomeOf(context, (other) => other === index);
-    const caption = outcome && (outcome === "wrong" ? tc("index line", "you") : problem.outcomes[outcome]);
+    const caption = outcome && (outcome === "wrong" ? tc("index line", "you") : OUTCOME_LABELS[outcome]);
     return createLine(index, caption ? `${caption}: ${index}` : String(index), { "data-outcome": outcome });
   });
 }

@@ -1,7 +1,6 @@
 // The widget for one line of a listing, which is clicked in the picture `code`.
 
 import { el } from "../../page/elements.js";
-import { fields } from "../../words/en_practice.js";
 import { t, tc } from "../../words/translate.js";
 import { createOption } from "./option.js";
 import { outcomeOf, outcomeTag } from "./outcome.js";
@@ -17,7 +16,9 @@ export function createLine({ numbers, no_line }, context) {
   const { id, disabled, picture } = context;
   const status = el("p", { class: "problem-hint", hidden: disabled });
   const describe = (/** @type {number|undefined} */ number) =>
-    status.textContent = number ? fields.selected(t("Line {number}", { number })) : t("No line is selected.");
+    status.textContent = number
+      ? t("Selected: {names}", { names: t("Line {number}", { number }) })
+      : t("No line is selected.");
   describe(context.value);
 
   /** @param {number} number @param {string} [name] */

@@ -1,7 +1,7 @@
 // The widget for the moments at which operations take effect: one dot on each bar of a history, numbered in their order.
 
 import { el, setProperty } from "../../page/elements.js";
-import { history as words } from "../../words/en_reads.js";
+import { t } from "../../words/translate.js";
 
 /**
  * @import { OperationPlace, Widget, WidgetContext } from "../types.js"
@@ -34,7 +34,7 @@ export function createMoments({ spans }, context) {
       class: "moment num",
       role: "slider",
       tabindex: 0,
-      "aria-label": words.moment(name),
+      "aria-label": t("The moment at which {operation}", { operation: name }),
       ...range,
     });
     dot.addEventListener("keydown", (event) => {
@@ -67,18 +67,28 @@ export function createMoments({ spans }, context) {
       const rank = clients.indexOf(client) + 1;
       placeDot(dot, moments[client], rank);
       dot.setAttribute("aria-valuenow", String(moments[client]));
-      dot.setAttribute("aria-valuetext", words.place(moments[client], rank));
+      dot.setAttribute("aria-valuetext", t("time {time}, number {rank} in the order", { time: moments[client], rank }));
     }
-    order.textContent = words.order(
-      clients.map((client) => places.get(client)?.name.replaceAll(" ", "\u00a0")).join(" → "),
-    );
+    order.textContent = t("Your order: {order}", {
+      order: clients.map((client) => places.get(client)?.name.replaceAll(" ", "\u00a0")).join(" → "),
+    });
     context.change({ ...moments });
   }
   update();
 
   const hasUnknown = [...places.values()].some(({ isUnknown }) => isUnknown);
   return {
-    node: el("div", {}, el("p", { class: "problem-hint" }, words.move, hasUnknown && ` ${words.never}`), order),
+    node: el(
+      "div",
+      {},
+      el(
+        "p",
+        { class: "problem-hint" },
+        t("Drag each dot, tap its bar, or use the arrow keys."),
+        hasUnknown && ` ${t("If a write never took effect, put it last.")}`,
+      ),
+      order,
+    ),
     focus: () => controls[0].dot.focus(),
     destroy: () => controls.forEach(({ area }) => area.remove()),
   };
@@ -122,7 +132,7 @@ function showMoments(places, { value, solution, verdict }) {
     ...(isCorrected ? draw(solution, "solution", value ? "lower" : null) : []),
   ];
   return {
-    node: el("p", { class: "problem-hint", hidden: !isCorrected }, words.solution),
+    node: el("p", { class: "problem-hint", hidden: !isCorrected }, t("The dashed dots show a valid order.")),
     destroy: () => dots.forEach((dot) => dot.remove()),
   };
 }

@@ -3,7 +3,7 @@
 import { at } from "../../page/base.js";
 import { el, icon } from "../../page/elements.js";
 import { NoRoom, openRoom, releaseRoom } from "../../room/session.js";
-import { puzzle as words } from "../../words/en_puzzle.js";
+import { describeTimerRule } from "../../raft/puzzles.js";
 import { t } from "../../words/translate.js";
 
 /**
@@ -43,7 +43,7 @@ function showLab(host) {
     puzzle: host,
   });
   // The lab covers this button once it has loaded. If it never does, the student can still leave.
-  const leave = el("button", { class: "btn", type: "button", on: { click: host.close } }, words.close);
+  const leave = el("button", { class: "btn", type: "button", on: { click: host.close } }, t("Back to the problem"));
   const dialog = el(
     "dialog",
     { class: "puzzle-dialog", "aria-label": t("The puzzle in the lab"), on: { close: host.close } },
@@ -106,7 +106,7 @@ export function createMoves(field, { part, value, disabled, change, preview, hin
   const node = el(
     "div",
     { class: "puzzle-field" },
-    el("p", { class: "muted" }, words.rule(hasTimers)),
+    el("p", { class: "muted" }, describeTimerRule(hasTimers)),
     made,
     !disabled && button,
     !disabled && error,

@@ -1,8 +1,7 @@
 // The widget for one operation, which is clicked in the picture of a history.
 
 import { el } from "../../page/elements.js";
-import { fields } from "../../words/en_practice.js";
-import { history as words } from "../../words/en_reads.js";
+import { t } from "../../words/translate.js";
 import { outcomeOf, outcomeTag } from "./outcome.js";
 
 /**
@@ -12,10 +11,10 @@ import { outcomeOf, outcomeTag } from "./outcome.js";
  */
 export function createOperation({ options }, context) {
   const { id, disabled } = context;
-  const status = el("p", { class: "problem-hint", hidden: disabled }, words.noRead);
+  const status = el("p", { class: "problem-hint", hidden: disabled }, t("No read is selected."));
   const picks = [...context.picture.operations ?? []].filter(([client]) => options.includes(client)).map(
     ([client, { row, name }]) => {
-      const describe = () => status.textContent = fields.selected(name);
+      const describe = () => status.textContent = t("Selected: {names}", { names: name });
       const change = () => {
         describe();
         context.change(client);

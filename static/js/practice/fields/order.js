@@ -3,7 +3,6 @@
 import { el, icon, setText } from "../../page/elements.js";
 import { render } from "../../page/html.js";
 import { drawMovableItems } from "../../views/question/order_items.js";
-import { words as panels } from "../../words/en_panels.js";
 import { t } from "../../words/translate.js";
 
 /**
@@ -42,5 +41,13 @@ export function createOrder({ label, options }, context) {
     setText(status, t("{item}: place {place}", { item: says(id), place: order.indexOf(id) + 1 }));
   }
   change(initial);
-  return { node: el("div", {}, el("p", { class: "problem-hint" }, panels.lesson.order.how), list, status) };
+  return {
+    node: el(
+      "div",
+      {},
+      el("p", { class: "problem-hint" }, t("Put what happens first at the top. Drag the lines, or use the arrows.")),
+      list,
+      status,
+    ),
+  };
 }

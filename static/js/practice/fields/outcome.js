@@ -1,10 +1,17 @@
 // The comparison of a student's choice with the solution, shared by all widgets.
 
 import { el, icon } from "../../page/elements.js";
-import { problem as words } from "../../words/en_practice.js";
+import { tc } from "../../words/translate.js";
 
 /** @import { WidgetContext } from "../types.js" */
 /** @typedef {"right"|"wrong"|"missed"|"solution"} Outcome */
+
+export const OUTCOME_LABELS = {
+  right: tc("choice", "right"),
+  wrong: tc("choice", "wrong"),
+  missed: tc("choice", "missed"),
+  solution: tc("choice", "answer"),
+};
 
 /**
  * Return how one option turned out, or null if there is nothing to show: before the verdict, or if it was rightly left alone.
@@ -27,6 +34,6 @@ export function outcomeTag(outcome) {
     "span",
     { class: "outcome", "data-outcome": outcome },
     icon(symbol),
-    el("span", {}, words.outcomes[outcome]),
+    el("span", {}, OUTCOME_LABELS[outcome]),
   );
 }

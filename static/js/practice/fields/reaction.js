@@ -1,7 +1,6 @@
 // The widget for a server's whole reaction: its card, which starts in the current state and is edited in place.
 
 import { el, icon } from "../../page/elements.js";
-import { card as words } from "../../words/en_practice_server.js";
 import { t, tc } from "../../words/translate.js";
 import { outcomeTag } from "./outcome.js";
 import { createKeys, createNumberList, createStepper } from "./reaction/controls.js";
@@ -23,6 +22,12 @@ import { blankMessage, createMessage, formatMessage } from "./reaction/message.j
  * @typedef {keyof State|"saved"|"message"} Aspect
  */
 
+const ROLE_LABELS = {
+  follower: tc("server card", "follower"),
+  candidate: tc("server card", "candidate"),
+  leader: tc("server card", "leader"),
+};
+
 /** @type {Record<Aspect, string>} */
 const LABELS = {
   role: tc("server card", "role"),
@@ -40,15 +45,16 @@ const SAVABLE = ["role", "current_term", "voted_for", "log", "commit_index"];
 
 /** @type {Record<Aspect, (reaction: Reaction) => string>} */
 const FORMATS = {
-  role: ({ state }) => words.roles[state.role],
+  role: ({ state }) => ROLE_LABELS[state.role],
   current_term: ({ state }) => String(state.current_term),
-  voted_for: ({ state }) => state.voted_for ?? words.none,
+  voted_for: ({ state }) => state.voted_for ?? tc("server card", "none"),
   log: ({ state }) => formatLog(state.log),
   commit_index: ({ state }) => String(state.commit_index),
-  votes: ({ state }) => state.votes.join(", ") || words.none,
+  votes: ({ state }) => state.votes.join(", ") || tc("server card", "none"),
   match_index: ({ state }) => Object.entries(state.match_index).map(([peer, index]) => `${peer}=${index}`).join(" "),
   saved: ({ saved }) =>
-    SAVABLE.filter((name) => saved.includes(name)).map((name) => LABELS[name]).join(", ") || words.nothing,
+    SAVABLE.filter((name) => saved.includes(name)).map((name) => LABELS[name]).join(", ") ||
+    tc("server card", "nothing"),
   message: ({ message }) => formatMessage(message),
 };
 
@@ -113,7 +119,7 @@ function createRows(field, context, start, shown) {
   const radios = (name, options) =>
     createKeys("radio", `${id}-${name}`, options, [draft.state[name]], ([value]) => setter(name)(value));
   /** @template T @param {T[]} values @returns {[T, string][]} */
-  const plain = (values) => values.map((value) => [value, String(value ?? words.none)]);
+  const plain = (values) => values.map((value) => [value, String(value ?? tc("server card", "none"))]);
 
   const message = createMessage(field, id, draft.message, draft.state.current_term, (next) => {
     draft.message = next;
@@ -121,7 +127,7 @@ function createRows(field, context, start, shown) {
   });
   /** @type {Partial<Record<Aspect, HTMLElement>>} */
   const controls = {
-    role: radios("role", /** @type {[State["role"], string][]} */ (Object.entries(words.roles))),
+    role: radios("role", /** @type {[State["role"], string][]} */ (Object.entries(ROLE_LABELS))),
     current_term: createStepper(LABELS.current_term, draft.state.current_term, field.max_term, (term) => {
       message.followTerm(term);
       setter("current_term")(term);

@@ -1,7 +1,6 @@
 // The widget for a set of servers, or of a table's rows. They are clicked in the picture, or in a list if the picture has no free place for them.
 
 import { el } from "../../page/elements.js";
-import { fields as words } from "../../words/en_practice.js";
 import { t } from "../../words/translate.js";
 import { createOption } from "./option.js";
 import { outcomeOf, outcomeTag } from "./outcome.js";
@@ -28,7 +27,7 @@ export function createServers({ kind, label, options, minimum }, context) {
   function report() {
     const chosen = inputs.filter((input) => input.checked).map((input) => input.value);
     const none = kind === "rows" ? t("No row is selected.") : t("No server is selected.");
-    status.textContent = chosen.length ? words.selected(chosen.join(", ")) : none;
+    status.textContent = chosen.length ? t("Selected: {names}", { names: chosen.join(", ") }) : none;
     context.change(chosen.length >= minimum ? chosen : undefined);
   }
   if (!disabled) report();

@@ -2,7 +2,7 @@
 
 import { ApiError, ask } from "../../api/client.js";
 import { el } from "../../page/elements.js";
-import { solving as words } from "../../words/en_practice.js";
+import { tc } from "../../words/translate.js";
 import { createHelp } from "./example.js";
 import { openMisconception } from "../mastery.js";
 import { mountProblem } from "../problem.js";
@@ -123,6 +123,10 @@ export async function loadAttempt(container, options) {
 
 /** Say why a problem could not be loaded. @param {HTMLElement} container @param {ApiError} error @param {() => unknown} retry */
 export function showFailure(container, error, retry) {
-  const button = el("button", { class: "btn", type: "button", on: { click: () => void retry() } }, words.retry);
+  const button = el(
+    "button",
+    { class: "btn", type: "button", on: { click: () => void retry() } },
+    tc("problem", "Try again"),
+  );
   container.replaceChildren(el("div", { class: "solving-error" }, el("p", { role: "alert" }, error.whole), button));
 }

@@ -2,7 +2,6 @@
 
 import { el, icon } from "../../page/elements.js";
 import { completion, listenToProgress, readProgress, saveProgress } from "../../room/progress.js";
-import { solving } from "../../words/en_practice.js";
 import { t } from "../../words/translate.js";
 import { loadAttempt } from "./attempt.js";
 
@@ -74,7 +73,11 @@ await loadAttempt(container, {
   level: Number(level),
   topic,
   onOpen({ isSaved, isIgnored, isHinted }) {
-    note.textContent = !isSaved ? solving.notSaved : isHinted ? solving.hinted : isIgnored
+    note.textContent = !isSaved
+      ? t("This browser cannot save your progress.")
+      : isHinted
+      ? t("You have seen a hint, so this problem does not count. The next one will.")
+      : isIgnored
       ? t(
         "This problem does not count, because it comes from a link, or you have seen a hint or its answer. The next one will.",
       )

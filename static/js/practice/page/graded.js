@@ -4,10 +4,7 @@ import { ApiError, ask as askServer } from "../../api/client.js";
 import { shownDate } from "../../words/dates.js";
 import { at } from "../../page/base.js";
 import { el, icon } from "../../page/elements.js";
-import { graded as words } from "../../words/en_graded.js";
-import { taking } from "../../words/en_homework.js";
-import { solving } from "../../words/en_practice.js";
-import { t } from "../../words/translate.js";
+import { t, tc } from "../../words/translate.js";
 import { createHelp } from "./example.js";
 import { describePoints, describeRule, drawExercise, drawTries, problemUrl } from "../exercises.js";
 import { mountProblem } from "../problem.js";
@@ -16,18 +13,30 @@ import { showInLab } from "../show_me.js";
 
 /** @import { ExerciseProgress, ProblemSetProgress } from "../graded_types.js" */
 
+/** @type {Record<string, [string, string]>} */
+const IDENTITY_ERRORS = {
+  not_a_student: [
+    t("This browser does not know who you are"),
+    t("Open the link that your instructor gave you, or your personal link."),
+  ],
+  not_identified: [
+    t("This browser does not know who you are"),
+    t("Open the link that your instructor gave you, or your personal link."),
+  ],
+};
+
 const root = /** @type {HTMLElement} */ (document.getElementById("graded"));
 const back = /** @type {HTMLAnchorElement} */ (document.getElementById("back"));
 const page = location.pathname;
 
 /** @param {"GET"|"POST"} method @param {string} path @param {Record<string, unknown>} [body] */
-const ask = (method, path, body) => askServer(method, root.dataset.api + path, body, words.trouble);
+const ask = (method, path, body) => askServer(method, root.dataset.api + path, body, IDENTITY_ERRORS);
 
 /** @param {ProblemSetProgress} set @param {ExerciseProgress} exercise */
 const titleOf = (set, exercise) =>
   set.quiz
     ? t("Problem {number}: {title}", { number: set.exercises.indexOf(exercise) + 1, title: exercise.title })
-    : words.exercise(exercise.title, exercise.level);
+    : t("{title} (level {level})", { title: exercise.title, level: exercise.level });
 
 /** Return the URL of the list that the student came from. Homework lists its exercises with its scenarios. @param {ProblemSetProgress} set */
 const overviewOf = (set) => Object.keys(set.scenarios).length > 0 ? at(set.home) : page;
@@ -48,7 +57,7 @@ function showList(set) {
     })
     : `${describePoints({ earned: sum((each) => each.earned ?? 0), points: sum((each) => each.points) })}.`;
   const facts = [
-    open && due !== null && `${taking.due(shownDate(due))}.`,
+    open && due !== null && `${t("Due {date}", { date: shownDate(due) })}.`,
     standing,
     open
       ? t("Your problems are different from everybody else's. Each answer is saved at once, and the first one counts.")
@@ -175,7 +184,11 @@ async function start() {
     await showProblem(set, exercise.id, number);
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
-    const retry = el("button", { class: "btn", type: "button", on: { click: () => void start() } }, solving.retry);
+    const retry = el(
+      "button",
+      { class: "btn", type: "button", on: { click: () => void start() } },
+      tc("problem", "Try again"),
+    );
     root.replaceChildren(
       el(
         "div",

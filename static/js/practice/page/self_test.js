@@ -2,7 +2,6 @@
 
 import { el, icon } from "../../page/elements.js";
 import { ApiError, ask } from "../../api/client.js";
-import { problem as words } from "../../words/en_practice.js";
 import { t } from "../../words/translate.js";
 import { mountProblem } from "../problem.js";
 import { offerProof } from "../proof.js";
@@ -93,7 +92,8 @@ async function showProblem(item) {
 /** Draw a level to revise, with the mistake and the rule behind it. @param {Item} item */
 function drawRevision({ type, level, result }) {
   const says = !result ? t("You skipped this problem.") : result.misconception?.feedback;
-  const rule = result?.scenario && el("a", { href: ruleUrl(result.scenario) }, words.review(result.scenario.title));
+  const rule = result?.scenario &&
+    el("a", { href: ruleUrl(result.scenario) }, t("Review the rule in “{title}”", { title: result.scenario.title }));
   const title = describeChoice(syllabus, { type, level });
   const href = problemUrl({ type, level, misconception: result?.misconception?.name });
   return el(

@@ -1,7 +1,6 @@
 // Entry point of the page of one practice problem.
 
 import { el, icon, setAttribute } from "../../page/elements.js";
-import { mastery, solving as words } from "../../words/en_practice.js";
 import { t } from "../../words/translate.js";
 import { chooseNext, standing } from "../mastery.js";
 import { isSameProblem, listenToPractice, readPractice } from "../progress.js";
@@ -42,7 +41,11 @@ function showMastery() {
   const { attempts } = readPractice();
   const now = standing(attempts, type, level);
   const says = now.mastered ? t("You have mastered this level.") : describeRule(now);
-  const spoken = el("span", { class: "vh" }, mastery.correctOf(now.correct, now.needed));
+  const spoken = el(
+    "span",
+    { class: "vh" },
+    t("{correct} of the {needed} correct answers needed", { correct: now.correct, needed: now.needed }),
+  );
   byId("standing").replaceChildren(drawResults(now), el("span", {}, says, " ", spoken));
   showStandings(attempts, syllabus);
 }
@@ -57,7 +60,7 @@ function nextLinks(key) {
   const isSame = next.type === here.type && next.level === here.level;
   const wasMastered = (/** @type {number} */ count) => standing(attempts.slice(0, count), type, level).mastered;
   const justMastered = isLast && wasMastered(attempts.length) && !wasMastered(attempts.length - 1);
-  const label = isSame ? t("Next problem") : mastery.continueWith(describeChoice(syllabus, next));
+  const label = isSame ? t("Next problem") : t("Continue with {choice}", { choice: describeChoice(syllabus, next) });
   const links = document.createDocumentFragment();
   if (justMastered) {
     links.append(
@@ -89,7 +92,11 @@ await loadAttempt(container, {
   type: type.name,
   level,
   onOpen({ isSaved, isIgnored, isHinted }) {
-    byId("note").textContent = !isSaved ? words.notSaved : isHinted ? words.hinted : isIgnored
+    byId("note").textContent = !isSaved
+      ? t("This browser cannot save your progress.")
+      : isHinted
+      ? t("You have seen a hint, so this problem does not count. The next one will.")
+      : isIgnored
       ? t(
         "This problem does not count towards mastery, because it comes from a link, or you have seen a hint or its answer.",
       )

@@ -1,7 +1,7 @@
 // The picture of client operations: one row each, with a bar from the request to the response.
 
 import { el, setProperty } from "../../page/elements.js";
-import { history as words } from "../../words/en_reads.js";
+import { t, tc } from "../../words/translate.js";
 
 /**
  * @import { Mark, PictureView } from "../types.js"
@@ -30,7 +30,16 @@ export function drawHistory({ operations }, { marks }) {
   );
   setProperty(grid, "--slots", String(slots));
   return {
-    node: el("div", { class: "history-picture" }, grid, el("p", { class: "history-key" }, words.key)),
+    node: el(
+      "div",
+      { class: "history-picture" },
+      grid,
+      el(
+        "p",
+        { class: "history-key" },
+        t("Each bar runs from a client's request to its response. Time runs to the right, and is not to scale."),
+      ),
+    ),
     operations: new Map(
       operations.map(({ client, timeout }, i) => [client, { ...rows[i], slots, isUnknown: timeout !== null }]),
     ),
@@ -39,11 +48,17 @@ export function drawHistory({ operations }, { marks }) {
 
 /** @param {Operation} operation @param {Mark|undefined} mark */
 function drawRow({ client, op, value, start, end, timeout }, mark) {
-  const does = words[op](value);
+  const does = op === "put" ? t("writes {value}", { value }) : t("reads {value}", { value });
   const track = el(
     "div",
     { class: "history-track" },
-    el("span", { class: "vh" }, timeout === null ? words.span(start, end) : words.unknown(start, timeout)),
+    el(
+      "span",
+      { class: "vh" },
+      timeout === null
+        ? t("from time {start} to time {end}", { start, end })
+        : t("from time {start}; timed out at time {end}", { start, end: timeout }),
+    ),
     span("history-bar", start, timeout ?? end),
     timeout !== null && span("history-unknown", timeout, end),
   );
@@ -53,7 +68,7 @@ function drawRow({ client, op, value, start, end, timeout }, mark) {
     el("small", {}, client),
     " ",
     el("b", {}, does),
-    timeout !== null && el("i", {}, words.timedOut),
+    timeout !== null && el("i", {}, tc("operation", "timed out")),
   );
   const row = el("div", { class: "history-row", role: "listitem", "data-client": client, "data-op": op }, label, track);
   if (mark) row.append(el("p", { class: "history-mark" }, mark.says));

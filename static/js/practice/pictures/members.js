@@ -1,10 +1,17 @@
 // The picture of a series of configurations: one row for each group of voters, and one column for each server.
 
 import { el, icon, setProperty } from "../../page/elements.js";
-import { members as words } from "../../words/en_quorums.js";
 import { t, tc } from "../../words/translate.js";
 
-/** @typedef {{label: string, seats: (keyof typeof words.seats|"")[], note: string, fails: boolean}} MembersRow */
+/** @typedef {{label: string, seats: (keyof typeof SEAT_LABELS|"")[], note: string, fails: boolean}} MembersRow */
+
+const SEAT_LABELS = {
+  leader: tc("members", "leader"),
+  voter: tc("members", "voter"),
+  learner: tc("members", "learner"),
+  down: tc("members", "voter, down"),
+  empty: tc("members", "voter, empty"),
+};
 
 /**
  * @param {{servers: string[], notes: string[], rows: MembersRow[]}} picture
@@ -44,7 +51,7 @@ function drawRow({ label, seats, note, fails }) {
       el(
         "span",
         { class: "members-seat", role: "cell", "data-seat": seat },
-        seat ? words.seats[seat] : el("span", { class: "vh" }, tc("members", "not included")),
+        seat ? SEAT_LABELS[seat] : el("span", { class: "vh" }, tc("members", "not included")),
       )
     ),
   );

@@ -2,7 +2,7 @@
 
 import { el, setAttribute, setText } from "../../page/elements.js";
 import { MetricBoard } from "../../views/inspector/metric_board.js";
-import { incident as words } from "../../words/en_metrics.js";
+import { formatSeconds } from "../../views/inspector/metric_labels.js";
 import { t } from "../../words/translate.js";
 
 /**
@@ -80,7 +80,12 @@ function createPlayback(board, { readings, evidence, symptoms }, treated_at_us) 
       : at === first
       ? t("The marked values reveal the cause.")
       : t("The marked values are not healthy.");
-    setText(status, at === first ? note : `${words.later(readings[at].time_us - readings[first].time_us)} ${note}`);
+    setText(
+      status,
+      at === first
+        ? note
+        : `${t("{time} later.", { time: formatSeconds(readings[at].time_us - readings[first].time_us) })} ${note}`,
+    );
   }
 
   /** @param {number} at */

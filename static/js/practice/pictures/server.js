@@ -1,8 +1,7 @@
 // The picture of the input that reaches a server. The server's own state is in the widget `reaction`.
 
 import { el, icon } from "../../page/elements.js";
-import { card as words } from "../../words/en_practice_server.js";
-import { t } from "../../words/translate.js";
+import { t, tc } from "../../words/translate.js";
 import { drawEntry } from "./logs.js";
 
 /**
@@ -29,7 +28,7 @@ export function drawServer({ incoming: { title, source, facts, entries, note }, 
   const fact = (/** @type {string} */ label, /** @type {(Node|string)[]} */ ...value) =>
     el("div", {}, el("dt", {}, label), el("dd", { class: "num" }, ...value));
   const items = facts.map(({ label, value }) => fact(label, String(value)));
-  if (entries) items.push(fact("entries", ...(entries.length ? entries.map(drawEntry) : [words.none])));
+  if (entries) items.push(fact("entries", ...(entries.length ? entries.map(drawEntry) : [tc("server card", "none")])));
   return {
     node: el(
       "div",

@@ -3,10 +3,11 @@
 import { el } from "../../page/elements.js";
 import { render } from "../../page/html.js";
 import { waterfallChart } from "../../views/pictures/waterfall_chart.js";
-import { speeds as words, waterfall as chartWords } from "../../words/en_writes.js";
-import { t } from "../../words/translate.js";
+import { t, tc } from "../../words/translate.js";
 
 /** @typedef {{server: string, role: "leader"|"follower"|"down", link_ms: number, disk_ms: number}} Speed */
+
+const ROLE_LABELS = { leader: tc("lane", "leader"), follower: "", down: tc("lane", "down") };
 
 /**
  * @param {{speeds: Speed[], crash_ms: number, waterfall: import("../../views/pictures/waterfall_chart.js").Waterfall|null,
@@ -20,10 +21,10 @@ export function drawWrite({ speeds, crash_ms, waterfall, times_ms, misplaced }) 
       "tr",
       {},
       el("th", { scope: "row" }, title),
-      ...speeds.map((speed) => el("td", { class: "num" }, timeOf(speed) ? chartWords.ms(timeOf(speed)) : "–")),
+      ...speeds.map((speed) => el("td", { class: "num" }, timeOf(speed) ? t("{ms} ms", { ms: timeOf(speed) }) : "–")),
     );
   const heads = speeds.map(({ server, role }) =>
-    el("th", { scope: "col", "data-role": role }, server, " ", el("small", {}, words.roles[role]))
+    el("th", { scope: "col", "data-role": role }, server, " ", el("small", {}, ROLE_LABELS[role]))
   );
   const table = el(
     "table",
@@ -43,7 +44,7 @@ export function drawWrite({ speeds, crash_ms, waterfall, times_ms, misplaced }) 
     const isWrong = step === misplaced;
     return /** @type {const} */ ([step, {
       isWrong,
-      says: isWrong ? t("only at {time}", { time: chartWords.ms(ms) }) : chartWords.ms(ms),
+      says: isWrong ? t("only at {time}", { time: t("{ms} ms", { ms }) }) : t("{ms} ms", { ms }),
     }]);
   });
   return { node, items: new Map(items) };

@@ -4,7 +4,6 @@
 
 import { ask } from "../lab.js";
 import { openQuestion } from "../../state/view_model.js";
-import { toast as words } from "../../words/en.js";
 import { t } from "../../words/translate.js";
 
 /**
@@ -30,14 +29,16 @@ export function mayAdvance(lab) {
   if (uiState.recorded) lab.notify({ says: t("The recording ends here.") });
   if (uiState.recorded || !mayAct(lab)) return false;
   const asked = openQuestion(uiState, playhead.branch);
-  if (asked) lab.notify({ says: words.held });
+  if (asked) lab.notify({ says: t("Answer the question first, or skip it. Then time goes on.") });
   return !asked;
 }
 
 /** @param {Lab} lab */
 export const notifyUnavailable = (lab) =>
   lab.notify({
-    says: lab.uiState.recorded ? t("This is a recording. You can explore it, but not change it.") : words.offline,
+    says: lab.uiState.recorded
+      ? t("This is a recording. You can explore it, but not change it.")
+      : t("You are offline. This needs a connection."),
   });
 
 /** @param {Lab} lab @param {Parameters<typeof ask>[1]} frame */

@@ -4,7 +4,6 @@
 
 import { ask, WAIT } from "../lab.js";
 import { openQuestion, pausedAct } from "../../state/view_model.js";
-import { toast as words } from "../../words/en.js";
 import { t } from "../../words/translate.js";
 import { countDone, doneBefore, withAct } from "../acted.js";
 import { interventionLines } from "../lines.js";
@@ -31,7 +30,9 @@ export function act(lab, { text, step: id, id: done }) {
   const position = takeRewound(lab);
   const atEdge = position === null || text.startsWith("play");
   // An open question does not block actions in the past, which fork a new branch.
-  if (atEdge && openQuestion(uiState, playhead.branch)) return lab.notify({ says: words.held });
+  if (atEdge && openQuestion(uiState, playhead.branch)) {
+    return lab.notify({ says: t("Answer the question first, or skip it. Then time goes on.") });
+  }
   if (atEdge) playhead.toEdge();
   else seek(lab, position);
   const request = lab.source.send({

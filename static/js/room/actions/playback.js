@@ -4,7 +4,6 @@
 
 import { ask } from "../lab.js";
 import { openQuestion } from "../../state/view_model.js";
-import { toast as words } from "../../words/en.js";
 import { t } from "../../words/translate.js";
 import { mayAct, mayAdvance, notifyUnavailable, sendOrNotify } from "./guards.js";
 import { sync } from "./requests.js";
@@ -54,7 +53,9 @@ export function play(lab) {
     return;
   }
   if (!mayAct(lab)) return;
-  if (openQuestion(uiState, playhead.branch)) return lab.notify({ says: words.held });
+  if (openQuestion(uiState, playhead.branch)) {
+    return lab.notify({ says: t("Answer the question first, or skip it. Then time goes on.") });
+  }
   uiState.pace = { ...uiState.pace, playing: true };
   sendOrNotify(lab, { type: "play", ...speedFields(lab), starts: true });
 }

@@ -7,7 +7,8 @@
 import { scenarioTitle } from "./document.js";
 import { fetchSheet } from "../../page/load_stylesheet.js";
 import { el, setText } from "../../page/elements.js";
-import { moving as words } from "../../words/en_class.js";
+import { count } from "../../words/numbers.js";
+import { clauses } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { ask } from "../../api/client.js";
 import { ofClass } from "../shared/addresses.js";
@@ -15,13 +16,19 @@ import { nextOf, nextPlanned, offerOf, placeOf, plannedIn, valueOf } from "./sce
 import { muted } from "../shared/parts.js";
 import { dialogField, showFormDialog } from "../shared/dialog.js";
 
+/** @param {number} n */
+const describeFollowers = (n) =>
+  n === 0
+    ? t("Nobody is following. New members join the new scenario.")
+    : t("{n:student who is|students who are} following will move at once.", { n });
+
 /** Describe how a move would affect the members and their work. @param {ClassDocument} known */
 function consequences({ head, splits }) {
   const isUndecided = splits.some(({ own, answered, bars }) =>
     !own && answered > 0 && bars.every(({ right }) => right === null)
   );
   return [
-    words.followers(head.following),
+    describeFollowers(head.following),
     head.exploring > 0 &&
     t("{n:student|students} exploring alone can finish first. Their page says where the class is.", {
       n: head.exploring,
@@ -54,6 +61,16 @@ const homeworkWith = (assignments, value) =>
     kind === "homework" && /** @type {string[]} */ (scenarios).some((scenario) => `${lesson}/${scenario}` === value)
   );
 
+/** @param {string} lesson @param {number} minutes @param {number} goals @param {number} questions */
+function describeScenario(lesson, minutes, goals, questions) {
+  const details = clauses([
+    t("{n} min", { n: count(minutes) }),
+    t("{goals:goal|goals}", { goals }),
+    questions > 0 && t("{questions:prediction|predictions}", { questions }),
+  ]);
+  return t("{lesson}: {details}.", { lesson, details });
+}
+
 /** @param {string} id @param {ClassDocument} known @param {Offered[]} lessons @param {Assignment[]} assignments of its course */
 function createFields(id, known, lessons, assignments) {
   const { lesson, scenario } = known.lesson;
@@ -74,7 +91,10 @@ function createFields(id, known, lessons, assignments) {
   const summary = el("span");
   const draw = () => {
     const offer = offerOf(lessons, pick.value);
-    setText(facts, offer ? words.offer(offer.lesson, offer.minutes, offer.goals, offer.questions) : t("Five servers."));
+    setText(
+      facts,
+      offer ? describeScenario(offer.lesson, offer.minutes, offer.goals, offer.questions) : t("Five servers."),
+    );
     setText(summary, offer?.summary ?? t("No steps, no goals and no predictions."));
     const homework = homeworkWith(assignments, pick.value);
     setText(

@@ -1,7 +1,6 @@
 // An open vote: the number of answers, the countdown, and the presenter's buttons for closing it.
 
 import { el, setHidden, setText } from "../../page/elements.js";
-import { dash as words } from "../../words/en_class.js";
 import { count } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { createCountdown } from "./countdown.js";
@@ -41,7 +40,7 @@ export function createVote(close) {
       setHidden(minute, !teaches || until_ms !== null);
       setHidden(call, !teaches);
       setHidden(keep, !teaches || until_ms === null);
-      setText(counted, words.answered(answered, of));
+      setText(counted, t("{n} of {of} answered", { n: count(answered), of: count(of) }));
       left.update(until_ms);
     },
   };

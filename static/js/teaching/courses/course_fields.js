@@ -3,7 +3,7 @@
 /** @import { Course } from "../shared/documents.js" */
 
 import { dateIn, typedDate } from "../../words/dates.js";
-import { settings as words } from "../../words/en_courses.js";
+import { IDENTITY_OPTIONS } from "./labels.js";
 import { t } from "../../words/translate.js";
 import { field, fieldRow, select, textInput } from "./forms.js";
 
@@ -21,7 +21,7 @@ export function courseFields(course, mayChangeEnd = true) {
     required: true,
     max: "2999-12-31",
   });
-  const asks = select(words.asks, course.asks);
+  const asks = select(IDENTITY_OPTIONS, course.asks);
   return {
     nodes: [
       field(t("Title of the course"), title),

@@ -5,15 +5,17 @@
 import { shownDay } from "../../words/dates.js";
 import { at } from "../../page/base.js";
 import { el } from "../../page/elements.js";
-import { common } from "../../words/en_courses.js";
+import { STAFF_ROLES } from "./labels.js";
 import { t } from "../../words/translate.js";
 
 /** @param {ListedCourse} course */
 function courseLink({ id, title, role, students, assignments, expires_at, expires_soon }) {
   const isStudent = role === "student";
-  const facts = isStudent
-    ? t("Your assignments and scores")
-    : [common.roles[role], common.students(students), t("{n:assignment|assignments}", { n: assignments })].join(" · ");
+  const facts = isStudent ? t("Your assignments and scores") : [
+    STAFF_ROLES[role],
+    t("{n:student|students}", { n: students }),
+    t("{n:assignment|assignments}", { n: assignments }),
+  ].join(" · ");
   return el(
     "a",
     { class: "card", href: at(`/courses/${id}${isStudent ? "/me" : ""}`) },

@@ -4,7 +4,7 @@
 
 import { listenToForm } from "../shared/form.js";
 import { el } from "../../page/elements.js";
-import { common as words } from "../../words/en_courses.js";
+import { t } from "../../words/translate.js";
 import { button, muted } from "../shared/parts.js";
 import { showDialog } from "../shared/dialog.js";
 
@@ -99,7 +99,7 @@ export function createForm({ fields, submit, onSubmit, destructive = false, butt
  * @param {FormOptions & {onDone?: () => unknown}} options
  */
 export function openDialog(title, { fields, onSubmit, onDone, ...options }) {
-  const cancel = button(words.cancel, () => dialog.close(), { autofocus: options.destructive });
+  const cancel = button(t("Cancel"), () => dialog.close(), { autofocus: options.destructive });
   const form = createForm({
     ...options,
     fields: [el("h2", {}, title), ...fields],

@@ -4,8 +4,8 @@
 
 import { lectureDate, shownDate } from "../../words/dates.js";
 import { classes, html } from "../../page/html.js";
-import { common, grade as words } from "../../words/en_courses.js";
-import { count } from "../../words/numbers.js";
+import { GRADE_STATUSES, KIND_LABELS } from "./labels.js";
+import { count, shownPoints } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { api, draw, pageLink, reporting } from "./page.js";
 import { rowTitle } from "./templates.js";
@@ -68,9 +68,9 @@ export function describeWeights(assignment) {
     ? t("The points come from all questions of the scenarios that were opened.")
     : SOURCES[kind];
   const each = [
-    weights.questions > 0 && t("Each right answer has the weight {n}.", { n: common.number(weights.questions) }),
-    weights.goals > 0 && t("Each goal has the weight {n}.", { n: common.number(weights.goals) }),
-    weights.participation > 0 && t("Participation has the weight {n}.", { n: common.number(weights.participation) }),
+    weights.questions > 0 && t("Each right answer has the weight {n}.", { n: shownPoints(weights.questions) }),
+    weights.goals > 0 && t("Each goal has the weight {n}.", { n: shownPoints(weights.goals) }),
+    weights.participation > 0 && t("Participation has the weight {n}.", { n: shownPoints(weights.participation) }),
   ];
   return [source, ...each, describeLateWork(assignment)].filter(Boolean).join(" ");
 }
@@ -80,7 +80,9 @@ const reasonRow = ({ title, says, points, possible }) =>
   html`
     <tr>
       <th scope="row">${title}${says && html`<span class="muted">${says}</span>`}</th>
-      <td class="${classes("num", points < possible && "lost")}">${common.outOf(points, possible)}</td>
+      <td class="${classes("num", points < possible && "lost")}">${`${shownPoints(points)} / ${
+        shownPoints(possible)
+      }`}</td>
     </tr>
   `;
 
@@ -140,13 +142,14 @@ function explanation({ assignment }, path, { isCurrent, loadMore }) {
 function score({ points, possible, status, withheld, excuse }) {
   // Only staff get the points while they are withheld.
   const heldBack = points === null ? t("Score after it closes") : t("Hidden until it closes");
-  const label = status === "graded" ? withheld && heldBack : status !== "none" && words.status[status];
+  const label = status === "graded" ? withheld && heldBack : status !== "none" && GRADE_STATUSES[status];
   const isFault = status === "missing" || status === "failed";
   return html`
     <p class="grade-score">
       ${label && html`<span class="${classes("chip", isFault && "fault")}">${label}</span>`}
-      ${points !== null && html`<b class="num">${common.outOf(points, possible)}</b>`}
-      ${points === null && possible > 0 && !excuse && html`<span class="faint">${common.points(possible)}</span>`}
+      ${points !== null && html`<b class="num">${`${shownPoints(points)} / ${shownPoints(possible)}`}</b>`}
+      ${points === null && possible > 0 && !excuse &&
+        html`<span class="faint">${t("{n:point|points}", { n: Math.round(possible * 100) / 100 })}</span>`}
     </p>
   `;
 }
@@ -164,10 +167,10 @@ function facts(grade) {
   const { assignment, due, state, answered } = grade;
   const starts = lectureDate(assignment.options);
   return [
-    common.kinds[assignment.kind],
-    state === "scheduled" && assignment.opens !== null && common.opens(shownDate(assignment.opens)),
+    KIND_LABELS[assignment.kind],
+    state === "scheduled" && assignment.opens !== null && t("Opens {date}", { date: shownDate(assignment.opens) }),
     starts !== null && shownDate(starts),
-    due !== null && common.due(shownDate(due)),
+    due !== null && t("Due {date}", { date: shownDate(due) }),
     state === "open" && due !== null && assignment.closes === assignment.due && t("no late work"),
     lastWork(grade),
     answered && !isUnfinished(grade) && describeAnswered(answered),
@@ -184,7 +187,7 @@ function staffNotes({ extension, correction, excuse, computed }) {
       ? t("Comment from {name}", { name: correction.by })
       : computed === null
       ? t("{name} entered this score.", { name: correction.by })
-      : t("{name} corrected the score, which was {points}.", { name: correction.by, points: common.number(computed) }));
+      : t("{name} corrected the score, which was {points}.", { name: correction.by, points: shownPoints(computed) }));
   if (excuse) {
     return note(t("{name} excused this assignment, so it does not count.", { name: excuse.by }), excuse.reason);
   }

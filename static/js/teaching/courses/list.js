@@ -6,8 +6,6 @@ import { ApiError, ask } from "../../api/client.js";
 import { byId } from "../shared/form.js";
 import { at } from "../../page/base.js";
 import { el } from "../../page/elements.js";
-import { doors } from "../../words/en_class.js";
-import { roster } from "../../words/en_courses.js";
 import { t } from "../../words/translate.js";
 import { courseFields } from "./course_fields.js";
 import { courseLinks } from "./course_links.js";
@@ -42,13 +40,13 @@ function creationForm(hasKey, courses) {
   const course = courseFields({ title: "", ends: Date.now() / 1000 + TERM_S, asks: "name" });
   const schedule = scheduleFields(plans, courses.filter(({ role }) => role !== "student"), copied, course.copy);
   const owner = textInput({ required: true, maxlength: 40, autocomplete: "name" });
-  const students = textArea({ class: "input mono", placeholder: roster.example });
+  const students = textArea({ class: "input mono", placeholder: t("Name, ID, Email") });
   const key = textInput({ class: "input mono", type: "password", required: true, autocomplete: "current-password" });
   return createForm({
     fields: [
       el("h2", {}, t("Create a course")),
       ...course.nodes,
-      field(doors.yourName, owner, t("Students see it in lectures and next to your comments.")),
+      field(t("Your name"), owner, t("Students see it in lectures and next to your comments.")),
       field(
         t("Roster (optional)"),
         students,

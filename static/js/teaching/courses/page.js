@@ -7,8 +7,20 @@ import { isFramed } from "../shared/way_back.js";
 import { at } from "../../page/base.js";
 import { el } from "../../page/elements.js";
 import { html, render } from "../../page/html.js";
-import { common as words } from "../../words/en_courses.js";
+import { t } from "../../words/translate.js";
 import { emptyPage } from "../shared/parts.js";
+
+/** A title and advice for each error code. @type {Record<string, [string, string]>} */
+const COURSE_ERRORS = {
+  unknown_course: [t("There is no such course"), t("Check the link. The course may have been deleted.")],
+  not_listed: [t("This is not on the class list"), t("Check it for typos.")],
+  identity_taken: [
+    t("Someone is already working under this name"),
+    t("If it is you, open your personal link, or ask your instructor for a new one."),
+  ],
+  too_many_tries: [t("Too many attempts"), t("Wait a minute and try again, or open your personal link.")],
+  bad_ticket: [t("This link does not work"), t("Ask your instructor for another one.")],
+};
 
 const POLL_MS = 1_500;
 const MAX_POLL_MS = 15_000;
@@ -24,7 +36,7 @@ export const coursePath = `/courses/${encodeURIComponent(main.dataset.course ?? 
  * @param {Parameters<typeof ask>[0]} method @param {string} [path] @param {Record<string, unknown>} [body]
  */
 export const api = (method, path = "", body = method === "GET" ? undefined : {}) =>
-  ask(method, coursePath + path, body, words.errors);
+  ask(method, coursePath + path, body, COURSE_ERRORS);
 
 /** @type {ReturnType<typeof setTimeout>|undefined} */
 let messageTimer;
@@ -82,7 +94,9 @@ export function drawPage(content) {
 /** Replace the page with a rejected request's message. @param {unknown} error */
 export function showError(error) {
   if (!(error instanceof ApiError)) throw error;
-  drawPage(emptyPage(error.message, error.then, el("a", { class: "btn", href: at("/courses") }, words.allCourses)));
+  drawPage(
+    emptyPage(error.message, error.then, el("a", { class: "btn", href: at("/courses") }, t("All your courses"))),
+  );
 }
 
 /** Return a link to a route that returns a page of its own, such as a report. @param {string} path @param {string} label @param {string} subject */

@@ -6,9 +6,9 @@
 import { ask } from "../../api/client.js";
 import { addDays, dateIn, daysBetween, shownDate, shownWeekday, typedDate } from "../../words/dates.js";
 import { el } from "../../page/elements.js";
-import { common } from "../../words/en_courses.js";
-import { count } from "../../words/numbers.js";
+import { KIND_LABELS } from "./labels.js";
 import { t } from "../../words/translate.js";
+import { count } from "../../words/numbers.js";
 import { button } from "../shared/parts.js";
 import { byDate, datePlanned, datesOf, isWeekend, mainDate, shift, weekday } from "./calendar.js";
 import { checkbox, field, fieldRow, numberIn, numberInput, select, textInput } from "./forms.js";
@@ -80,10 +80,10 @@ function scheduleRow({ entryFrom, hours }, firstDay, moveLater) {
   }
   function update() {
     const [{ opens }, planned, chosen] = [typed(), mainDate(entry), dateIn(date.value)];
-    const opening = opens !== null && common.opens(shownDate(opens));
+    const opening = opens !== null && t("Opens {date}", { date: shownDate(opens) });
     const trust = kind === "project" && entry.options.source !== "gradescope" &&
       t("scores are unchecked until you test the code");
-    facts.textContent = [common.kinds[kind], hours && describeHours(hours), opening, trust].filter(Boolean).join(" · ");
+    facts.textContent = [KIND_LABELS[kind], hours && describeHours(hours), opening, trust].filter(Boolean).join(" · ");
     day.textContent = chosen === null ? "" : shownWeekday(chosen);
     day.classList.toggle("weekend", chosen !== null && isWeekend(chosen));
     date.disabled = points.disabled = !included.input.checked;
@@ -138,7 +138,9 @@ export function scheduleFields(plans, courses, copied, onCopy) {
   let rows = [];
 
   function summarize() {
-    const points = common.points(rows.reduce((sum, row) => sum + row.points(), 0));
+    const points = t("{n:point|points}", {
+      n: Math.round((rows.reduce((sum, row) => sum + row.points(), 0)) * 100) / 100,
+    });
     summary.textContent = rows.length === 0 ? "" : t(
       "{n:assignment|assignments}, {points}. Each row has a lecture's date or a due date, and the points.",
       { n: rows.flatMap((row) => row.values()).length, points },

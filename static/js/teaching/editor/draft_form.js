@@ -6,10 +6,15 @@
 import { confirmAction } from "../courses/forms.js";
 import { button } from "../courses/templates.js";
 import { html, repeat } from "../../page/html.js";
-import { form as words } from "../../words/en_editor.js";
 import { t, tc } from "../../words/translate.js";
 import { addButton, checkedField, conditionField, idOf, problemsAt, removeButton, textField } from "./fields.js";
 import { questionFields, waitButton } from "./question_form.js";
+
+const REMOVE_STEP_DIALOG = {
+  title: t("Remove this step?"),
+  text: t("Its text, goals and question are deleted. Its buttons move to the neighbouring step."),
+  submit: t("Remove"),
+};
 
 // The limits of app/common/wire/material.py.
 const MAX_STEPS = 12;
@@ -45,7 +50,7 @@ function buttonFields(editing, { steps }, number, at) {
     <input class="input" id="${waitId}" aria-describedby="${waitId}-problems" type="number" min="0" max="${MAX_WAIT_S}"
       step="any" autocomplete="off" value="${own.wait_ms / 1000}" @input="${setWait}" @change="${showWait}">
   `;
-  const code = { isCode: true, placeholder: words.scriptExample };
+  const code = { isCode: true, placeholder: "crash S1" };
   return html`
     <div class="editor-button" role="group" aria-label="${t("Button {n}", { n: at + 1 })}">
       ${textField(editing, prefix, own, "label", t("Button {n}", { n: at + 1 }))}
@@ -116,7 +121,7 @@ function stepFields(editing, draft, number) {
     editing.restructured(`steps.${Math.max(0, number - 1)}.title`);
   }
   const askToRemove = () =>
-    step.text || step.question ? confirmAction(words.stepRemoval, () => Promise.resolve(), remove) : remove();
+    step.text || step.question ? confirmAction(REMOVE_STEP_DIALOG, () => Promise.resolve(), remove) : remove();
   const addWait = () => editing.restructured(`${prefix}buttons.${step.buttons.push(waitButton()) - 1}.label`);
   const title = tc("editor", "Step {n}", { n: number + 1 });
   return html`

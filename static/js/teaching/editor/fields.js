@@ -5,7 +5,6 @@
 
 import { menuEntries } from "../courses/templates.js";
 import { classes, html, icon, live, render } from "../../page/html.js";
-import { form as words } from "../../words/en_editor.js";
 import { t } from "../../words/translate.js";
 
 const CUSTOM = "custom";
@@ -93,7 +92,7 @@ export function conditionField(editing, prefix, owner, label, offered, onChoice)
       ${menuEntries([...entries, [CUSTOM, t("A predicate of my own…")]], isCustom ? CUSTOM : owner.condition)}
     </select>
     <input class="input mono" id="${idOf(`${prefix}predicate`)}" aria-label="${t("Predicate")}" maxlength="300"
-      autocomplete="off" spellcheck="false" placeholder="${words.predicateExample}" ?hidden="${!isCustom}"
+      autocomplete="off" spellcheck="false" placeholder="${"S1.term > 2"}" ?hidden="${!isCustom}"
       .value="${live(owner.condition)}" @input="${edit}">
   `;
   return checkedField(`${prefix}condition`, label, control);

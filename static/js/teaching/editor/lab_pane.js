@@ -9,12 +9,16 @@ import { api, reporting, say } from "../courses/page.js";
 import { at } from "../../page/base.js";
 import { el } from "../../page/elements.js";
 import { NoRoom, openRoom } from "../../room/session.js";
-import { doors } from "../../words/en_class.js";
-import { lab as words } from "../../words/en_editor.js";
 import { t } from "../../words/translate.js";
 import { MAX_BUTTONS } from "./draft_form.js";
 import { LabFrame } from "./lab_frame.js";
 import { button } from "../shared/parts.js";
+
+const REPLACE_DIALOG = {
+  title: t("Replace the buttons?"),
+  text: t("This run does not continue the earlier one. Your texts, goals and questions stay."),
+  submit: t("Replace"),
+};
 
 /** @param {string} script */
 const openScript = (script) =>
@@ -118,7 +122,13 @@ export class LabPane {
     const response = await fetch(
       at(`/api/rooms/${encodeURIComponent(seat.room)}/script?${new URLSearchParams({ key: seat.key })}`),
     ).catch(() => null);
-    if (!response?.ok) return say(response ? doors.answered(response.status) : doors.unreachable);
+    if (!response?.ok) {
+      return say(
+        response
+          ? t("The server answered {status}.", { status: response.status })
+          : t("The server cannot be reached. Try again in a moment."),
+      );
+    }
     await this.#autosave.flush();
     const { setup, buttons, continues } =
       /** @type {Recording} */ (await api("POST", `${this.#path}/recording`, { script: await response.text() }));
@@ -135,6 +145,6 @@ export class LabPane {
       this.#onRecorded();
     };
     if (continues || !this.#hasButtons) apply();
-    else confirmAction(words.replace, () => Promise.resolve(), apply);
+    else confirmAction(REPLACE_DIALOG, () => Promise.resolve(), apply);
   }
 }

@@ -10,7 +10,6 @@ import { backLink, button } from "../courses/templates.js";
 import { at } from "../../page/base.js";
 import { el } from "../../page/elements.js";
 import { html, render } from "../../page/html.js";
-import { material } from "../../words/en_editor.js";
 import { t } from "../../words/translate.js";
 import { Autosave } from "./autosave.js";
 import { draftFields, fileFields } from "./draft_form.js";
@@ -84,14 +83,14 @@ class Editor {
 
   /** @param {MaterialSummary} summary */
   #drawHeader(summary) {
-    const title = summary.title || material.untitled;
+    const title = summary.title || t("Untitled");
     const download = reporting(async () => {
       await this.#autosave.flush();
       saveFile(await api("GET", `${path}/archive`));
     });
     const publish = button(t("Publish"), reporting(() => this.#publish()), { look: "primary" });
     const header = html`
-      ${backLink(at(`${coursePath}#material`), material.title)}
+      ${backLink(at(`${coursePath}#material`), t("Material"))}
       <h1 tabindex="-1">${title}</h1>
       ${stateChip(summary)}
       ${this.#saveState}

@@ -5,9 +5,13 @@
 
 import { menuEntries } from "../courses/templates.js";
 import { html, live, repeat } from "../../page/html.js";
-import { form as words } from "../../words/en_editor.js";
 import { t } from "../../words/translate.js";
 import { addButton, conditionField, problemsAt, removeButton, textField } from "./fields.js";
+
+const JUDGE_LABELS = {
+  run: t("The simulator: what happens is right"),
+  fixed: t("I do: the marked answer is always right"),
+};
 
 const MIN_OPTIONS = 2;
 const MAX_OPTIONS = 4;
@@ -98,7 +102,7 @@ export function questionFields(editing, step, number) {
       <div class="field">
         <label for="judge-${number}">${t("Who decides")}</label>
         <select class="input" id="judge-${number}" @change="${setJudge}">
-          ${menuEntries(Object.entries(words.judges), question.is_fixed ? "fixed" : "run")}
+          ${menuEntries(Object.entries(JUDGE_LABELS), question.is_fixed ? "fixed" : "run")}
         </select>
       </div>
       ${problemsAt(`${prefix}answer`)}

@@ -4,7 +4,6 @@
 
 import { fetchSheet } from "../../page/load_stylesheet.js";
 import { el } from "../../page/elements.js";
-import { results as words } from "../../words/en_homework.js";
 import { t } from "../../words/translate.js";
 import { dateIn, typedDate } from "../../words/dates.js";
 import { dialogField, showFormDialog } from "../shared/dialog.js";
@@ -31,7 +30,7 @@ export async function openChange(known, change) {
       dialogField(t("Name"), title),
       dialogField(t("Due"), due),
       dialogField(t("Points lost for each day late, in percent"), late),
-      dialogField(words.unsigned, unsigned),
+      dialogField(t("Value of a recording that this server did not sign, in percent"), unsigned),
     ],
     submit: t("Save"),
     onSubmit: () => change(changedValues(initial, values())),

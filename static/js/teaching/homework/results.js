@@ -12,16 +12,22 @@ import { createConfirmButton } from "../shared/confirm_button.js";
 import { courseUrl, linkToCourse } from "../shared/way_back.js";
 import { el, setText } from "../../page/elements.js";
 import { classes, html, icon, render, repeat } from "../../page/html.js";
-import { list } from "../../words/en.js";
-import { grading } from "../../words/en_class.js";
-import { scoring } from "../../words/en_graded.js";
-import { results as words, taking } from "../../words/en_homework.js";
-import { count } from "../../words/numbers.js";
+import { HOMEWORK_ERRORS } from "./errors.js";
+import { count, shownPoints } from "../../words/numbers.js";
+import { clauses, list } from "../../words/punctuation.js";
 import { t, tc } from "../../words/translate.js";
 import { openChange } from "./change.js";
 import { shownDate } from "../../words/dates.js";
 import { emptyPage } from "../shared/parts.js";
 import { openMenu } from "../shared/member_menu.js";
+
+/** @type {Record<string, string>} */
+const MISSING_COLUMN_ADVICE = {
+  id: t("This homework asks for student IDs, which their rows lack. Paste a list with an id column under Grades."),
+  email: t(
+    "This homework asks for e-mail addresses, which their rows lack. Paste a list with an email column under Grades.",
+  ),
+};
 
 const LOOK_EVERY_MS = 10_000;
 const LOOK_WHILE_GRADING_MS = 2_000;
@@ -35,7 +41,7 @@ const trouble = el("div", { class: "trouble", role: "alert" });
 const say = (/** @type {string} */ says) => setText(byId("polite"), says);
 
 /** @param {"GET"|"POST"|"PATCH"|"DELETE"} method @param {string} more @param {Record<string, unknown>} [body] */
-const ask = (method, more, body) => askServer(method, path + more, body, taking.trouble);
+const ask = (method, more, body) => askServer(method, path + more, body, HOMEWORK_ERRORS);
 
 /** Run an action, and show a rejected request at the top of the page. @param {() => Promise<unknown>} action */
 const tried = (action) => withErrorIn(trouble, action);
@@ -143,12 +149,19 @@ const numberCell = (content, title) => html`<td class="num c" title="${title}">$
 /** Draw the cells with the total, the points for problems and the right answers. @param {Row} row @param {Shares} shares */
 function scoreCells({ points, handed_in }, shares) {
   const total = points
-    ? html`<b>${scoring.outOf(points.points, points.possible)}</b>`
+    ? html`<b>${
+      t("{points} of {possible}", { points: shownPoints(points.points), possible: shownPoints(points.possible) })
+    }</b>`
     : handed_in !== null && html`<span class="faint">${t("grading…")}</span>`;
-  const right = points && handed_in !== null && scoring.outOf(points.right, shares.question_count);
+  const right = points && handed_in !== null &&
+    t("{points} of {possible}", { points: shownPoints(points.right), possible: shownPoints(shares.question_count) });
   return html`
     ${numberCell(total)}
-    ${shares.problems > 0 && numberCell(points && scoring.outOf(points.problems, shares.problems))}
+    ${shares.problems > 0 &&
+      numberCell(
+        points &&
+          t("{points} of {possible}", { points: shownPoints(points.problems), possible: shownPoints(shares.problems) }),
+      )}
     ${numberCell(right, points && t("{answered:question|questions} answered", { answered: points.answered }))}
   `;
 }
@@ -157,8 +170,9 @@ function scoreCells({ points, handed_in }, shares) {
 function headings({ scenarios, shares, in_course }) {
   const tall = (/** @type {unknown} */ title, look = "") =>
     html`<th scope="col" rowspan="2" class="${look}">${title}</th>`;
-  const { points, problems, answers, goals } = scoring.columns;
-  const scores = shares ? [points, ...(shares.problems > 0 ? [problems] : []), answers] : [];
+  const scores = shares
+    ? [tc("results", "Points"), ...(shares.problems > 0 ? [t("Problem points")] : []), t("Right answers")]
+    : [];
   const titles = scenarios.map(({ title }) =>
     html`<th scope="col" class="gh" title="${title}"><span>${title}</span></th>`
   );
@@ -166,7 +180,7 @@ function headings({ scenarios, shares, in_course }) {
     <tr>
       ${tall(t("Student"))}
       ${scores.map((title) => tall(title, "c"))}
-      <th scope="col" colspan="${scenarios.length}" class="hw-g">${goals}</th>
+      <th scope="col" colspan="${scenarios.length}" class="hw-g">${t("Goals met")}</th>
       ${tall(t("Handed in"))}
       ${in_course && tall(t("Gradebook"))}
       ${tall(html`<span class="vh">${t("More")}</span>`, "act")}
@@ -266,6 +280,14 @@ function drawActions(known) {
   `;
 }
 
+/** @param {number} handed @param {number} came @param {number} missing */
+const describeProgress = (handed, came, missing) =>
+  clauses([
+    t("{n} handed in", { n: count(handed) }),
+    came > handed && t("{n} at work", { n: count(came - handed) }),
+    missing > 0 && t("{n} not started", { n: count(missing) }),
+  ]);
+
 /** @param {Results} known */
 function draw(known) {
   const { title, lesson, due, open, students, missing } = known;
@@ -276,13 +298,13 @@ function draw(known) {
   const started = students.filter(hasStarted).length;
   const sameRun = t("At least two actions were timed by hand to the same microsecond. The points are not affected.");
   const facts = [
-    due === null ? taking.noDate : taking.due(shownDate(due)),
-    words.summary(handed, started, missing.length + students.length - started),
+    due === null ? t("No due date") : t("Due {date}", { date: shownDate(due) }),
+    describeProgress(handed, started, missing.length + students.length - started),
     deletionNotice(known.expires_at),
   ];
   const unidentifiable = known.unidentifiable > 0 && strip(
     t("The class list cannot identify {n:student|students}", { n: known.unidentifiable }),
-    words.unidentifiableSays[known.asks],
+    MISSING_COLUMN_ADVICE[known.asks],
   );
   const content = html`
     <header class="cl-h">
@@ -295,7 +317,9 @@ function draw(known) {
     </header>
     ${!open && strip(t("Closed"), t("Nobody can start or hand in."))}
     ${unidentifiable}
-    ${known.same_runs.map((names) => strip(grading.sameRun(names), sameRun))}
+    ${known.same_runs.map((names) =>
+      strip(t("{names} handed in the same run, event for event.", { names: list(names) }), sameRun)
+    )}
     ${trouble}
     <div class="hw-t">${drawStudents(known)}</div>
   `;

@@ -10,20 +10,25 @@ import { enterThroughCourse, linkToCourse } from "../shared/way_back.js";
 import { el } from "../../page/elements.js";
 import { drawExercise } from "../../practice/exercises.js";
 import { forgetAssigned, rememberAssigned } from "../../room/assigned.js";
-import { scoring } from "../../words/en_graded.js";
-import { taking as words } from "../../words/en_homework.js";
-import { count } from "../../words/numbers.js";
+import { HOMEWORK_ERRORS } from "./errors.js";
+import { count, shownPoints } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { shownDate } from "../../words/dates.js";
 import { drawWeights } from "./weights.js";
 import { button, emptyPage, hint, muted } from "../shared/parts.js";
 import { identityForm } from "../shared/identity_form.js";
 
+const IDENTITY_HINTS = {
+  name: t("As your instructor knows you. It is signed into your work."),
+  id: t("As your university knows you. It is signed into your work."),
+  email: t("The one that your university knows. It is signed into your work."),
+};
+
 const BACK = "back=";
 const page = byId("homework");
 
 /** @param {"GET"|"POST"|"PUT"} method @param {string} path @param {Record<string, unknown>} [body] */
-const ask = (method, path, body) => askServer(method, `/homework${path}`, body, words.trouble);
+const ask = (method, path, body) => askServer(method, `/homework${path}`, body, HOMEWORK_ERRORS);
 
 /** @param {string} title @param {string} says */
 const showError = (title, says) => page.replaceChildren(emptyPage(title, says));
@@ -31,7 +36,7 @@ const showError = (title, says) => page.replaceChildren(emptyPage(title, says));
 /** Create the page header and set the document title. @param {Task} task */
 function head({ title, lesson, due, open, late_per_day }) {
   const facts = [
-    due === null ? words.noDate : words.due(shownDate(due)),
+    due === null ? t("No due date") : t("Due {date}", { date: shownDate(due) }),
     late_per_day > 0 && due !== null
       ? t("Late work loses {percent}% of its points for each day.", { percent: count(late_per_day) })
       : "",
@@ -55,7 +60,7 @@ function askWho(task, code) {
   const form = identityForm({
     asks,
     names,
-    says: words.asksSays[asks],
+    says: IDENTITY_HINTS[asks],
     submit: t("Begin"),
     confirmation: (identity) => t("Press Begin again to continue as {identity}.", { identity }),
     send(identity, isConfirmed, isPicked) {
@@ -108,7 +113,21 @@ function score({ homework, points }) {
   const line = el("p", { class: "hw-p", role: "status" }, t("Computing your score…"));
   const report = el("a", { href: at(`/api/homework/${homework}/report`) }, t("See your report"));
   const show = (/** @type {Own["points"]} */ known) =>
-    line.replaceChildren(...(known ? [el("b", {}, scoring.score(known.points, known.possible)), report] : []));
+    line.replaceChildren(
+      ...(known
+        ? [
+          el(
+            "b",
+            {},
+            t("Your score: {points} of {possible}", {
+              points: shownPoints(known.points),
+              possible: shownPoints(known.possible),
+            }),
+          ),
+          report,
+        ]
+        : []),
+    );
   if (points) show(points);
   else ask("GET", `/${homework}/score`).then((own) => show(own.points), (error) => line.replaceChildren(error.message));
   return line;
@@ -120,14 +139,16 @@ function handingIn(own) {
   const begun = Object.keys(own.taken).length > 0 || own.exercises.some(({ results }) => results.length > 0);
   const state = handed_in === null
     ? t("Nothing is handed in yet.")
-    : [words.handedIn(shownDate(handed_in)), ahead ? t("You have done more since then.") : ""].filter(Boolean).join(
+    : [t("Handed in {date}.", { date: shownDate(handed_in) }), ahead ? t("You have done more since then.") : ""].filter(
+      Boolean,
+    ).join(
       " ",
     );
   const trouble = el("div", { class: "trouble", role: "alert" });
   const submit = el(
     "button",
     { class: ahead ? "btn primary big" : "btn big", type: "submit" },
-    handed_in === null ? words.handIn : t("Hand in again"),
+    handed_in === null ? t("Hand in") : t("Hand in again"),
   );
   const advice = handed_in === null && due !== null
     ? t("Whatever you have done by the due date is handed in automatically.")
@@ -189,7 +210,7 @@ function otherWays({ homework, open, course }) {
       return;
     }
     forgetAssigned(homework);
-    showError(words.erased, "");
+    showError(t("Your work is deleted."), "");
   }
   const tryToForget = () => onRejection(forget, (error) => erasing.textContent = error.whole);
   const erase = createConfirmButton(t("Delete my work"), t("Click again to delete everything"), tryToForget);
@@ -217,7 +238,7 @@ function otherWays({ homework, open, course }) {
     course ? "" : el(
       "details",
       { class: "hw-o" },
-      el("summary", {}, words.elsewhere),
+      el("summary", {}, t("Continue on another device")),
       el("p", {}, t("Your personal link opens your work anywhere. Keep it to yourself.")),
       button(t("Copy my personal link"), copy),
       copied,
@@ -231,7 +252,7 @@ function otherWays({ homework, open, course }) {
 function identityLine({ you, code, open, course, handed_in }) {
   const correct = () => ask("POST", "/look", { code }).then((task) => askWho(task, code), start);
   const notMe = open && !course && handed_in === null && button(t("This is not me"), correct, { class: "btn sm" });
-  return el("p", { class: "hw-you" }, words.you(you), " ", notMe);
+  return el("p", { class: "hw-you" }, t("You are {identity}.", { identity: you }), " ", notMe);
 }
 
 /** @param {Own} own */

@@ -1,9 +1,16 @@
 // The weights of a homework, as students see them.
 
 import { el } from "../../page/elements.js";
-import { scoring as words, shownPoints } from "../../words/en_graded.js";
+import { count, shownPoints } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { hint } from "../shared/parts.js";
+
+const WEIGHT_LABELS = {
+  problems: t("Your own challenges and practice problems"),
+  questions: t("Questions in the scenarios"),
+  goals: t("Goals in the scenarios"),
+  participation: t("Taking part in the scenarios"),
+};
 
 const PARTS = /** @type {const} */ (["problems", "questions", "goals", "participation"]);
 
@@ -12,7 +19,13 @@ export function drawWeights(shares) {
   const row = (/** @type {string} */ title, /** @type {string} */ value) =>
     el("div", {}, el("dt", {}, title), el("dd", { class: "num" }, value));
   const parts = PARTS.filter((part) => shares[part] > 0).map((part) =>
-    row(words.parts[part], words.share(shares[part], 100 * shares[part] / shares.total))
+    row(
+      WEIGHT_LABELS[part],
+      t("{points} ({percent}%)", {
+        points: shownPoints(shares[part]),
+        percent: count(Math.round(100 * shares[part] / shares.total)),
+      }),
+    )
   );
   return el(
     "section",

@@ -11,12 +11,12 @@ import { courseCrumbs } from "../shared/way_back.js";
 import { problemUrl } from "../../practice/exercises.js";
 import { NoRoom } from "../../room/session.js";
 import { fetchSheet } from "../../page/load_stylesheet.js";
-import { taking } from "../../words/en_homework.js";
+import { HOMEWORK_ERRORS } from "./errors.js";
 import { t, tc } from "../../words/translate.js";
 import { shownDate } from "../../words/dates.js";
 
 /** @param {"GET"|"POST"} method @param {string} path @param {Record<string, unknown>} [body] */
-const ask = (method, path, body) => askServer(method, `/homework${path}`, body, taking.trouble);
+const ask = (method, path, body) => askServer(method, `/homework${path}`, body, HOMEWORK_ERRORS);
 
 export class Working {
   /** @type {View[]} */
@@ -97,13 +97,13 @@ export class Working {
     const { title, due, handed_in } = this.own;
     const state = handed_in === null
       ? tc("working saved", "Your work is saved.")
-      : taking.handedIn(shownDate(handed_in));
-    const text = [state, due === null ? "" : `${taking.due(shownDate(due))}.`].filter(Boolean).join(" ");
+      : t("Handed in {date}.", { date: shownDate(handed_in) });
+    const text = [state, due === null ? "" : `${t("Due {date}", { date: shownDate(due) })}.`].filter(Boolean).join(" ");
     this.#bar?.update({
       key: "homework",
       title: t("Homework: {title}", { title }),
       text,
-      button: { says: taking.handIn, does: () => void this.#handIn() },
+      button: { says: t("Hand in"), does: () => void this.#handIn() },
     }, { href: this.#overview(), says: t("All scenarios") });
   }
 

@@ -3,9 +3,9 @@
 import { at } from "../../page/base.js";
 import { fetchSheet } from "../../page/load_stylesheet.js";
 import { el, setText } from "../../page/elements.js";
-import { grading as words } from "../../words/en_class.js";
-import { count } from "../../words/numbers.js";
+import { list } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
+import { count } from "../../words/numbers.js";
 import { ask, saveFile, withErrorIn } from "../../api/client.js";
 import { listNotes, readTable, tableChooser, tableInput } from "./table_files.js";
 import { createConfirmButton } from "./confirm_button.js";
@@ -19,6 +19,20 @@ import { showDialog } from "./dialog.js";
 /** @typedef {{id: string, title: string, possible: number}} Graded */
 /** @typedef {{students: number, unknown: string[], entries: {entry: string, name: string}[], members: {member: string, name: string, entry: string|null}[]}} ClassList */
 /** @typedef {{lessons: Graded[], students: Total[], same_runs: string[][], notes: string[], list: ClassList, expires_at: number, weights: Record<string, number>, missing: string[], requests: {member: string, name: string}[]}} Totals */
+
+const WEIGHT_LABELS = {
+  goals: t("Each goal"),
+  questions: t("Each answer"),
+  participation: t("Participation"),
+  total: t("Total"),
+};
+
+const FILE_LABELS = {
+  "canvas-csv": t("Canvas"),
+  "moodle-csv": t("Moodle"),
+  "totals-csv": t("A spreadsheet"),
+  reports: t("Reports for students"),
+};
 
 const COUNTING = /** @type {const} */ (["goals", "questions", "participation", "total"]);
 const PLATFORMS = /** @type {const} */ (["canvas-csv", "moodle-csv", "totals-csv", "reports"]);
@@ -90,6 +104,15 @@ function field(name, label, placeholder = t("as in the lesson")) {
 const labelled = (label, control, ...more) =>
   el("div", { class: "grade-f" }, el("label", { for: control.id }, label), control, ...more);
 
+/** @param {string[]} names */
+const describeSameRun = (names) => t("{names} handed in the same run, event for event.", { names: list(names) });
+
+/** @param {number} n @param {string[]} unknown */
+const describeClassList = (n, unknown) =>
+  unknown.length > 0
+    ? t("{n:student|students} on the list. Not on it: {unknown}.", { n, unknown: list(unknown) })
+    : t("{n:student|students} on the list. Everybody in the class is on it.", { n });
+
 /** Open the grades dialog. @param {string} of the API path of the class or homework @param {boolean} [hasProblems] */
 export async function openGrades(of, hasProblems = false) {
   await Promise.all([fetchSheet("class_move"), fetchSheet("class_grades")]);
@@ -99,7 +122,7 @@ export async function openGrades(of, hasProblems = false) {
   lessons.hidden = true;
   const counting = [
     ...(hasProblems ? [{ name: "problems", ...field("problems", t("Generated problems, in percent"), "0") }] : []),
-    ...COUNTING.map((name) => ({ name, ...field(name, words.counting[name]) })),
+    ...COUNTING.map((name) => ({ name, ...field(name, WEIGHT_LABELS[name]) })),
   ];
   const isClass = of.startsWith("/classes/");
   const askedOnly = el("input", { type: "checkbox", id: "grade-asked" });
@@ -115,7 +138,13 @@ export async function openGrades(of, hasProblems = false) {
     placeholder: t("Name, ID, Email"),
     "aria-describedby": "grade-list-says",
   });
-  const listSays = el("p", { class: "muted", id: "grade-list-says" }, words.listSays);
+  const listSays = el(
+    "p",
+    { class: "muted", id: "grade-list-says" },
+    t(
+      "Canvas and Moodle find students by their ID, login or e-mail address. The first line names the columns.",
+    ),
+  );
   const people = el("div");
   const requests = el("div", { class: "grade-r" });
   const keep = button(t("Save the list"), () => busy(t("Saving the list."), saveList));
@@ -135,7 +164,7 @@ export async function openGrades(of, hasProblems = false) {
   );
   const update = el("button", { class: "btn", type: "submit" }, t("Update"));
   const replaying = t("Replaying every run to grade it. This can take a minute.");
-  const files = PLATFORMS.map((form) => button(words.files[form], () => busy(replaying, () => download(form))));
+  const files = PLATFORMS.map((form) => button(FILE_LABELS[form], () => busy(replaying, () => download(form))));
   const details = el("a", {
     class: "btn",
     href: at(`/api${of}/gradebook?names=1`),
@@ -188,7 +217,7 @@ export async function openGrades(of, hasProblems = false) {
   /** @param {string[]} notes */
   const tell = (notes) =>
     notes.length > 0 &&
-    render([el("b", {}, words.leftOut), el("ul", {}, ...notes.map((note) => el("li", {}, note)))], trouble);
+    render([el("b", {}, t("Please check:")), el("ul", {}, ...notes.map((note) => el("li", {}, note)))], trouble);
 
   const draw = () => {
     if (!known) return;
@@ -201,7 +230,12 @@ export async function openGrades(of, hasProblems = false) {
 
   /** @param {ClassList} now */
   const showList = (now) => {
-    setText(listSays, now.students > 0 ? words.listed(now.students, now.unknown) : words.listSays);
+    setText(
+      listSays,
+      now.students > 0 ? describeClassList(now.students, now.unknown) : t(
+        "Canvas and Moodle find students by their ID, login or e-mail address. The first line names the columns.",
+      ),
+    );
     people.replaceChildren(...identities(now, identify));
   };
 
@@ -249,7 +283,11 @@ export async function openGrades(of, hasProblems = false) {
       const problems = known.students.flatMap(({ student, problems }) =>
         problems.map((problem) => `${student}, ${problem}`)
       );
-      tell([...problems, ...known.notes, ...known.same_runs.map(words.sameRun)]);
+      tell([
+        ...problems,
+        ...known.notes,
+        ...known.same_runs.map(describeSameRun),
+      ]);
     });
 
   async function saveList() {
@@ -270,7 +308,7 @@ export async function openGrades(of, hasProblems = false) {
       ...(book ? { gradebook: await readTable(book) } : {}),
     });
     saveFile(file);
-    setText(status, words.saved(file.name));
+    setText(status, t("{name} is saved. It contains names.", { name: file.name }));
     tell(file.notes);
   }
 
@@ -314,7 +352,7 @@ export async function openGrades(of, hasProblems = false) {
     el("h3", {}, t("Save for")),
     labelled(t("Column in Canvas or Moodle"), column, zerosLabel),
     el("div", { class: "grade-s" }, ...files, isClass && details),
-    labelled(words.gradebook, gradebook),
+    labelled(t("Gradebook that Canvas exported (recommended for Canvas)"), gradebook),
     el("div", { class: "ways" }, button(t("Close"), () => dialog.close())),
   );
   node.addEventListener("submit", (event) => {

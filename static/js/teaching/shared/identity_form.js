@@ -1,10 +1,12 @@
 // The form in which a student says who they are, in a course or in stand-alone homework.
 
 import { el } from "../../page/elements.js";
-import { taking } from "../../words/en_homework.js";
+import { t } from "../../words/translate.js";
 import { ApiError } from "../../api/client.js";
 import { FieldError, listenToForm } from "./form.js";
 import { createIdentityField } from "./identity_field.js";
+
+const IDENTITY_LABELS = { name: t("Your name"), id: t("Your student ID"), email: t("Your e-mail address") };
 
 const ATTRIBUTES = {
   name: {},
@@ -26,8 +28,14 @@ const REFUSALS = ["not_listed", "not_on_roster", "identity_taken", "identity_res
 
 /** @param {Options} options */
 export function identityForm({ asks, names, says, submit, confirmation, send, onDone }) {
-  const { pick, notThere } = taking;
-  const who = createIdentityField({ label: taking.asks[asks], says, names, pick, notThere, field: ATTRIBUTES[asks] });
+  const who = createIdentityField({
+    label: IDENTITY_LABELS[asks],
+    says,
+    names,
+    pick: t("Choose your name"),
+    notThere: t("My name is not on the list"),
+    field: ATTRIBUTES[asks],
+  });
   const trouble = el("div", { class: "trouble", role: "alert" });
   const button = el("button", { class: "btn primary big", type: "submit" }, submit);
   const form = el("form", { class: "cl-form", novalidate: true }, who.node, trouble, button);
@@ -35,7 +43,7 @@ export function identityForm({ asks, names, says, submit, confirmation, send, on
   let warned = "";
   listenToForm(form, "", Object.fromEntries(REFUSALS.map((code) => [code, "who"])), async () => {
     const identity = who.value();
-    if (!identity) throw new FieldError("who", taking.noIdentity);
+    if (!identity) throw new FieldError("who", t("Say who you are."));
     const response = await who.answer(send(identity, identity === warned, who.picked())).catch((error) => {
       if (error.code !== "not_listed") throw error;
       warned = identity;

@@ -2,7 +2,6 @@
 
 import { at } from "../../page/base.js";
 import { el, icon } from "../../page/elements.js";
-import { doors as words } from "../../words/en_class.js";
 import { t } from "../../words/translate.js";
 
 /** Return whether a learning platform frames this page. Its cookies are then not sent from a new tab. */
@@ -27,7 +26,7 @@ export function linkToCourse(id, forStaff) {
     el(
       "nav",
       { class: "mainnav", "aria-label": t("Course") },
-      el("a", { class: "to-course", href }, icon("chevl"), words.toCourse),
+      el("a", { class: "to-course", href }, icon("chevl"), t("Back to the course")),
     ),
   );
   if (brand instanceof HTMLAnchorElement) brand.href = href;

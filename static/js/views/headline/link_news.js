@@ -4,7 +4,7 @@
 
 import { groupsOf } from "../../raft/links.js";
 import { say } from "../../raft/phrases.js";
-import { list } from "../../words/en.js";
+import { list } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 
 /** The simulated time within which the lines of one gesture arrive. */

@@ -6,7 +6,7 @@
 
 import { leadersOf, MANUAL_FAILOVER } from "../../raft/members.js";
 import { narrate } from "../../raft/narrate.js";
-import { list } from "../../words/en.js";
+import { list } from "../../words/punctuation.js";
 import { outcomesOf } from "../../raft/outcomes.js";
 import { t } from "../../words/translate.js";
 import { countUpTo, createFold, stepAt } from "../fold.js";

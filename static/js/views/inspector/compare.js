@@ -5,8 +5,10 @@
 /** @import { BranchStats } from "./outcomes_model.js" */
 
 import { narrate } from "../../raft/narrate.js";
-import { words } from "../../words/en_panels.js";
+import { propertyName } from "../../raft/properties.js";
+import { branchName } from "../timeline/branches.js";
 import { count, seconds } from "../../words/numbers.js";
+import { enumeration } from "../../words/punctuation.js";
 import { t, tc } from "../../words/translate.js";
 import { termClass } from "../../page/elements.js";
 import { guard, html, render } from "../../page/html.js";
@@ -22,7 +24,7 @@ function sidesOf(vm) {
   if (!vm.compare || vm.compare.steps.length === 0 || vm.steps.length === 0) return null;
   const side = (/** @type {string} */ id, /** @type {Step[]} */ steps) => {
     const branch = vm.branches.find((one) => one.id === id);
-    return { id, name: branch ? words.time.branchName(branch) : id, steps };
+    return { id, name: branch ? branchName(branch) : id, steps };
   };
   const order = vm.branches.map(({ id }) => id);
   const both = /** @type {[Side, Side]} */ ([side(vm.branch, vm.steps), side(vm.compare.branch, vm.compare.steps)]);
@@ -33,6 +35,14 @@ function sidesOf(vm) {
 function leader({ leader: id, term }) {
   return id === null ? t("nobody") : html`${id}${" "}<span class="chip term ${termClass(term)}">T${term}</span>`;
 }
+
+/** @param {number|undefined} us */
+const formatMoment = (us) =>
+  us === undefined ? tc("compare when", "not yet") : t("{seconds} s", { seconds: seconds(us, 2) });
+
+/** @param {string[]} broken */
+const describeSafety = (broken) =>
+  broken.length === 0 ? t("holds") : t("{broken} broken", { broken: enumeration(broken) });
 
 /**
  * Return the table's rows: a label, each branch's value, and whether they differ.
@@ -55,7 +65,7 @@ function rowsOf(both, until_us) {
   if (Number.isFinite(first)) {
     wanted.push([
       t("Index {index} committed", { index: count(first) }),
-      (one) => words.compare.when(one.commits.get(first)),
+      (one) => formatMoment(one.commits.get(first)),
       (one) => one.commits.get(first),
     ]);
   }
@@ -68,7 +78,7 @@ function rowsOf(both, until_us) {
   }
   wanted.push([
     tc("rows safety", "Safety"),
-    (one) => words.compare.safety(one.violated.map(words.safety.name)),
+    (one) => describeSafety(one.violated.map(propertyName)),
     (one) => one.violated.join(),
   ]);
   return wanted.map(([says, shows, key]) => ({
@@ -81,8 +91,12 @@ function rowsOf(both, until_us) {
 /** @param {string} branch the name of the step's branch @param {unknown} says @param {Step} step */
 const stepItem = (branch, says, { time_us }) =>
   html`
-    <li><span class="bl">${branch}</span>${says}<span class="num faint">${words.time.clock(time_us)}</span></li>
+    <li><span class="bl">${branch}</span>${says}<span class="num faint">${seconds(time_us)}</span></li>
   `;
+
+/** @param {number} n */
+const describeChanges = (n) =>
+  n === 0 ? t("No actions on either") : n === 1 ? t("One action differs") : t("{n} actions since", { n: count(n) });
 
 /** @param {[Side, Side]} sides @param {number} shared the number of steps that both branches have */
 function drawChanges(sides, shared) {
@@ -97,7 +111,7 @@ function drawChanges(sides, shared) {
   const time = seconds(sides[0].steps[shared - 1]?.time_us ?? 0);
   return html`
     <div class="ev-h">${t("The branches split at {seconds} s", { seconds: time })}</div>
-    <h2 class="why-t">${words.compare.changed(changes.flatMap(({ done }) => done).length)}</h2>
+    <h2 class="why-t">${describeChanges(changes.flatMap(({ done }) => done).length)}</h2>
     <ul class="part">${items}</ul>
   `;
 }

@@ -1,6 +1,5 @@
 // The inspector panel, with the tabs State (or Compare), Why, Safety and Metrics. Only its tabs show until one is pressed.
 
-import { words } from "../../words/en_panels.js";
 import { t } from "../../words/translate.js";
 import { el, icon, setAttribute, setHidden } from "../../page/elements.js";
 import { createLazyView } from "../lazy.js";
@@ -10,6 +9,14 @@ import { WhyTab } from "./why.js";
 /**
  * @import { Send, Tab, View, ViewModel } from "../../types/view.js"
  */
+
+const TAB_LABELS = {
+  compare: t("Compare"),
+  state: t("State"),
+  why: t("Why"),
+  safety: t("Safety"),
+  metrics: t("Metrics"),
+};
 
 const TABS = /** @type {const} */ (["compare", "state", "why", "safety", "metrics"]);
 
@@ -32,7 +39,7 @@ class Inspector {
     el(
       "button",
       { type: "button", role: "tab", id: `tab-of-${tab}`, "data-tab": tab, "aria-controls": `tab-${tab}` },
-      words.tabs[tab],
+      TAB_LABELS[tab],
     )
   );
   #mark = el("span", { class: "tabok", role: "img" });
@@ -63,7 +70,7 @@ class Inspector {
     const bar = el("div", {
       class: "tabs",
       role: "tablist",
-      "aria-label": words.tabs.label,
+      "aria-label": t("Inspector"),
       on: { keydown: (event) => this.#onKey(event) },
     }, ...this.#tabs);
     for (const tab of this.#tabs) {
@@ -84,7 +91,7 @@ class Inspector {
     });
     const body = el("div", { class: "insp-b" }, ...TABS.map((tab) => this.#panels[tab].node));
     const frame = el("div", { class: "insp-f" }, body);
-    root.append(el("h2", { class: "vh" }, words.tabs.label), el("div", { class: "insp-h" }, bar, closeButton), frame);
+    root.append(el("h2", { class: "vh" }, t("Inspector")), el("div", { class: "insp-h" }, bar, closeButton), frame);
   }
 
   /** @param {ViewModel} vm */
@@ -118,7 +125,7 @@ class Inspector {
     this.#safe = key;
     this.#mark.replaceChildren(icon(key));
     this.#mark.classList.toggle("bad", !safe);
-    setAttribute(this.#mark, "aria-label", safe ? words.tabs.allHold : words.tabs.broken);
+    setAttribute(this.#mark, "aria-label", safe ? t("all hold") : t("broken"));
   }
 
   /** @param {KeyboardEvent} event */

@@ -1,7 +1,6 @@
 // A message opened up: its fields under the paper's names and, for AppendEntries, the consistency check in both logs.
 // It needs no view model, so any page that loads inspector.css and logs.css can show it.
 
-import { message as words } from "../../words/en_message.js";
 import { t, tc } from "../../words/translate.js";
 import { el, icon } from "../../page/elements.js";
 import { drawLogRows, plainCell } from "./log_rows.js";
@@ -42,9 +41,13 @@ function isSent({ type, success }, name) {
   return name === "matchIndex" ? Boolean(success) : name === "term" || name === "success";
 }
 
+/** @param {number} first @param {number} last */
+const describeIndices = (first, last) =>
+  first === last ? t("index {index}", { index: first }) : t("indices {first} to {last}", { first, last });
+
 /** @param {Entry[]} entries */
 const entriesText = (entries) =>
-  entries.length === 0 ? t("none (a heartbeat)") : words.entries(entries[0].index, entries[entries.length - 1].index);
+  entries.length === 0 ? t("none (a heartbeat)") : describeIndices(entries[0].index, entries[entries.length - 1].index);
 
 /** Format a field's value, or return null if the message lacks it, as one from an imported log may. @param {Fields} message @param {string} name */
 function valueOf(message, name) {
@@ -126,7 +129,9 @@ function drawCheck(receiver, check) {
       "p",
       { class: check.holds ? "pass" : "fail" },
       icon(check.holds ? "check" : "cross"),
-      (check.holds ? words.wouldAccept : words.wouldRefuse)(receiver),
+      check.holds
+        ? t("If it arrived now, {id} would accept it.", { id: receiver })
+        : t("If it arrived now, {id} would refuse it.", { id: receiver }),
     ),
     el("ol", { class: "rules" }, ...check.clauses.map((clause) => ruleItem(clause, check))),
   );
@@ -144,7 +149,10 @@ export function drawMessage(message, sender, receiver, check = null, isExternal 
   const { paper, added } = fieldsOf(message, isExternal);
   return el(
     "section",
-    { class: "msgcard", "aria-label": words.title(message.type, message.from, message.to) },
+    {
+      class: "msgcard",
+      "aria-label": t("{type} from {from} to {to}", { type: message.type, from: message.from, to: message.to }),
+    },
     el("dl", {}, ...paper.map(([name, value]) => el("div", {}, el("dt", {}, name), el("dd", { class: "num" }, value)))),
     message.type === "AppendEntries" ? drawLogs(message, sender, receiver) : null,
     check && drawCheck(message.to, check),

@@ -3,7 +3,14 @@
 
 import { el, roleGlyph } from "../../page/elements.js";
 import { classes, html, render } from "../../page/html.js";
-import { metrics as words } from "../../words/en_metrics.js";
+import { ROLE_NAMES } from "../../raft/roles.js";
+import {
+  CLUSTER_DESCRIPTIONS,
+  CLUSTER_LABELS,
+  formatSeconds,
+  SERVER_DESCRIPTIONS,
+  SERVER_LABELS,
+} from "./metric_labels.js";
 import { lasting } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { chart, format, formatHealthy, leaderBar, SERVER_METRICS, serverScale, topOf } from "./metric_drawing.js";
@@ -97,12 +104,12 @@ function pastTable(readings) {
   /** @param {string} label @param {(reading: Reading) => string} read */
   const line = (label, read) =>
     html`<tr><th scope="row">${label}</th>${readings.map((each) => html`<td class="num">${read(each)}</td>`)}</tr>`;
-  const times = readings.map(({ time_us }) => html`<th scope="col" class="num">${words.at(time_us)}</th>`);
+  const times = readings.map(({ time_us }) => html`<th scope="col" class="num">${formatSeconds(time_us)}</th>`);
   const rows = [
     line(t("Leader"), (reading) => leaderBands([reading])[0].server ?? "–"),
-    ...CLUSTER_ROWS.map(([name]) => line(words.cluster[name], ({ cluster }) => format(name, cluster[name]))),
+    ...CLUSTER_ROWS.map(([name]) => line(CLUSTER_LABELS[name], ({ cluster }) => format(name, cluster[name]))),
     ...[...SERVER_METRICS.keys()].flatMap((name) =>
-      ids.map((id) => line(`${id}: ${words.server[name]}`, ({ servers }) => format(name, servers[id]?.[name] ?? null)))
+      ids.map((id) => line(`${id}: ${SERVER_LABELS[name]}`, ({ servers }) => format(name, servers[id]?.[name] ?? null)))
     ),
   ];
   return html`
@@ -118,7 +125,7 @@ function pastTable(readings) {
 /** @param {Axis} axis @param {Reading} latest */
 const keyOf = ({ span, changes_us }, { healthy }) =>
   [
-    t("The charts run from {from} to {to}.", { from: words.at(span.from_us), to: words.at(span.to_us) }),
+    t("The charts run from {from} to {to}.", { from: formatSeconds(span.from_us), to: formatSeconds(span.to_us) }),
     healthy && t("Dashed line: a healthy cluster under the same load."),
     changes_us.length > 0 && t("Vertical line: a change to the cluster."),
   ].filter(Boolean).join(" ");
@@ -157,7 +164,7 @@ function clusterTable(readings, axis, marked) {
     const well = healthy?.cluster[name] ?? null;
     const drawn = axis && chart(points, axis.span, [0, topOf(name, points, well, least)], well, axis.changes_us);
     return row(
-      label(words.cluster[name], words.clusterMeans[name]),
+      label(CLUSTER_LABELS[name], CLUSTER_DESCRIPTIONS[name]),
       drawn && html`<div role="cell">${drawn}</div>`,
       valueCell(name, format(name, cluster[name]), marked),
       healthy && healthyCell(formatHealthy(name, well, Object.keys(servers).length)),
@@ -205,13 +212,13 @@ function serverTable(readings, axis, { marked, timeouts }, slots, toggles) {
       const drawn = axis && chart(points, axis.span, range, well, axis.changes_us);
       return valueCell(`${id}.${name}`, format(name, servers[id][name]), marked, drawn);
     });
-    const title = label(toggles?.(name) ?? words.server[name], words.serverMeans[name]);
+    const title = label(toggles?.(name) ?? SERVER_LABELS[name], SERVER_DESCRIPTIONS[name]);
     const values = row(title, cells, healthy && healthyCell(formatHealthy(name, well)));
     return html`${values}${name === "round_trip_ms" && setting}`;
   });
   const heads = Object.entries(servers).map(([id, { role, term }]) => {
     const glyph = roleGlyph({ up: role !== "down", role: role === "down" ? "follower" : role, term });
-    return heading(html`${slots.get(id)}<b>${glyph}${id}</b><small>${words.roles[role]}</small>`);
+    return heading(html`${slots.get(id)}<b>${glyph}${id}</b><small>${ROLE_NAMES[role]}</small>`);
   });
   const wellHead = healthy && html`<div role="columnheader" class="mwell">${t("Healthy")}</div>`;
   return html`

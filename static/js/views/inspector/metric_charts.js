@@ -1,7 +1,7 @@
 // Large charts of the metrics on one time axis, with a shared cursor and a mark for each change to the cluster.
 
 import { el, setAttribute, setProperty, setText } from "../../page/elements.js";
-import { metrics as words } from "../../words/en_metrics.js";
+import { CLUSTER_DESCRIPTIONS, formatMilliseconds, formatSeconds, SERVER_LABELS } from "./metric_labels.js";
 import { currentLeader } from "../logs/model.js";
 import { t } from "../../words/translate.js";
 import { chart, format, formatHealthy, leaderBar, serverScale, topOf } from "./metric_drawing.js";
@@ -43,7 +43,7 @@ const READINGS = /** @type {const} */ ([
     detail: (/** @type {Reading} */ { cluster }) =>
       cluster.commit_p50_ms === null
         ? t("no commits")
-        : t("p99; median {time}", { time: words.milliseconds(cluster.commit_p50_ms) }),
+        : t("p99; median {time}", { time: formatMilliseconds(cluster.commit_p50_ms) }),
   },
   {
     name: "elections",
@@ -107,7 +107,7 @@ export class MetricCharts {
     ];
     this.#rows.replaceChildren(...this.#drawn.map((row) => row.node));
     this.#ticks.replaceChildren(
-      ...ticksOf(span).map((time_us) => placed(el("span", {}, words.at(time_us)), span, time_us)),
+      ...ticksOf(span).map((time_us) => placed(el("span", {}, formatSeconds(time_us)), span, time_us)),
     );
     this.#drawChanges(charted);
     setAttribute(this.#plot, "aria-valuemin", "0");
@@ -127,7 +127,7 @@ export class MetricCharts {
     this.#lines.replaceChildren(...groups.map(({ time_us }) => placed(el("i", { class: "mc-change" }), span, time_us)));
     this.#marks.replaceChildren(...groups.map(({ time_us, directives, width }) => {
       const text = namesChanges ? directives.join("; ") : t("change");
-      const mark = el("span", { title: `${words.at(time_us)}: ${text}` }, text);
+      const mark = el("span", { title: `${formatSeconds(time_us)}: ${text}` }, text);
       mark.style.maxWidth = `${width}%`;
       return placed(mark, span, time_us);
     }));
@@ -141,10 +141,10 @@ export class MetricCharts {
     for (const row of this.#drawn) row.read(reading, this.#pointer === null ? this.#state : null);
     setProperty(this.#plot, "--cursor", `${xOf(span, reading.time_us)}%`);
     setProperty(this.#plot, "--playhead", `${xOf(span, current.time_us)}%`);
-    setText(this.#cursorTime, words.at(reading.time_us));
+    setText(this.#cursorTime, formatSeconds(reading.time_us));
     const values = READINGS.map(({ name, title }) => `${title} ${format(name, current.cluster[name])}`);
     setAttribute(this.#plot, "aria-valuenow", String(this.#current));
-    setAttribute(this.#plot, "aria-valuetext", `${words.at(current.time_us)}: ${values.join(", ")}`);
+    setAttribute(this.#plot, "aria-valuetext", `${formatSeconds(current.time_us)}: ${values.join(", ")}`);
     this.#listeners.cursor(index);
   }
 
@@ -199,7 +199,7 @@ function clusterRow({ name, least, title, detail }, { readings, span }) {
   const [value, more] = [el("b", { "data-reading": name }), el("span")];
   const label = el(
     "div",
-    { class: "mc-label", title: words.clusterMeans[name] },
+    { class: "mc-label", title: CLUSTER_DESCRIPTIONS[name] },
     el("h3", {}, title),
     el("p", {}, value, more),
     healthy && well !== null && el("small", {}, t("Healthy: {value}", { value: formatHealthy(name, well) })),
@@ -236,7 +236,7 @@ function serverRow(name, { readings, span }) {
     )
   );
   return {
-    node: el("section", { class: "mc-servers" }, el("h3", {}, words.server[name]), ...strips),
+    node: el("section", { class: "mc-servers" }, el("h3", {}, SERVER_LABELS[name]), ...strips),
     read({ servers }) {
       for (const [id, value] of values) setText(value, format(name, servers[id]?.[name] ?? null));
     },

@@ -1,7 +1,7 @@
 // The parts that the charts and the table of metrics share: formats, scales, lines and the bar of leaders.
 
 import { el, svg, termClass } from "../../page/elements.js";
-import { metrics as words } from "../../words/en_metrics.js";
+import { formatMilliseconds } from "./metric_labels.js";
 import { t } from "../../words/translate.js";
 import { leaderBands, pathsOf, SIZE, xOf, yOf } from "./metric_model.js";
 
@@ -32,7 +32,7 @@ const LABELLED_BAND = 16;
 /** @param {string} name @param {number|null} value */
 export function format(name, value) {
   if (value === null) return "–";
-  return name.endsWith("_ms") ? words.milliseconds(value) : name.endsWith("_percent") ? `${value}%` : String(value);
+  return name.endsWith("_ms") ? formatMilliseconds(value) : name.endsWith("_percent") ? `${value}%` : String(value);
 }
 
 /**

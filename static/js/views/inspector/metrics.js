@@ -1,7 +1,7 @@
 // The Metrics tab: the four readings of the course as charts, the other metrics on request, and the background load.
 
 import { el, setAttribute, setHidden, setText } from "../../page/elements.js";
-import { metrics as words } from "../../words/en_metrics.js";
+import { SERVER_LABELS } from "./metric_labels.js";
 import { lasting } from "../../words/numbers.js";
 import { t, tc } from "../../words/translate.js";
 import { countUpTo, createFold } from "../fold.js";
@@ -124,7 +124,7 @@ export class MetricsTab {
 
   /** @param {ServerMetric} name */
   #createToggle(name) {
-    const button = el("button", { type: "button", class: "mtoggle", "aria-pressed": "false" }, words.server[name]);
+    const button = el("button", { type: "button", class: "mtoggle", "aria-pressed": "false" }, SERVER_LABELS[name]);
     button.addEventListener("click", () => {
       button.ariaPressed = String(button.ariaPressed !== "true");
       this.#drawCharts();

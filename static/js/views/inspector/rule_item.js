@@ -1,6 +1,6 @@
 // Draws one evaluated clause of a rule: its question, the compared values, and its section in the paper.
 
-import { words } from "../../words/en_panels.js";
+import { citation, citationTitle } from "../../raft/citations.js";
 import { t } from "../../words/translate.js";
 import { el, icon } from "../../page/elements.js";
 
@@ -8,16 +8,22 @@ import { el, icon } from "../../page/elements.js";
  * @import { Clause, Verdict } from "../../types/frames.js"
  */
 
+/** @param {boolean} holds @param {string} says */
+const describeOmittedRule = (holds, says) =>
+  holds
+    ? t("This rule is left out here. Raft would agree: {says}", { says })
+    : t("This rule is left out here. Raft would refuse: {says}", { says });
+
 /**
  * @param {Clause} clause
  * @param {Verdict} verdict
  */
 export function ruleItem(clause, verdict) {
   const cite = clause.section
-    ? el("span", { class: "cite", title: words.why.citeTitle(clause.section) }, words.why.cite(clause.section))
+    ? el("span", { class: "cite", title: citationTitle(clause.section) }, citation(clause.section))
     : null;
   if (clause.left_out) {
-    const would = words.why.leftOut(clause.holds, clause.says);
+    const would = describeOmittedRule(clause.holds, clause.says);
     return el(
       "li",
       { class: "cutrule" },

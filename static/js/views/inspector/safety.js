@@ -1,6 +1,6 @@
 // The Safety tab: the properties that are checked after every event, and any violations.
 
-import { words } from "../../words/en_panels.js";
+import { propertyName, propertySummary } from "../../raft/properties.js";
 import { count, seconds } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { el } from "../../page/elements.js";
@@ -12,6 +12,22 @@ import { begin as beginWatch, closest, take as watchStep } from "./closest_model
  * @import { State, Step, Violation } from "../../types/state.js"
  * @import { Send, ViewModel } from "../../types/view.js"
  */
+
+/** The paper names six; a log can be checked for five of them. @type {Record<number, string>} */
+const NUMBER_WORDS = { 5: t("five"), 6: t("six") };
+
+const CLOSE_CALLS = {
+  vote: (/** @type {import("./closest_model.js").Call} */ { server, had, needed, index }) =>
+    t(
+      "{server} got {had} of the {needed} votes needed with a log that lacks committed entry {index}. The election restriction stopped it at",
+      { server, had, needed, index: count(index) },
+    ),
+  entry: (/** @type {import("./closest_model.js").Call} */ { server, had, needed, index, term }) =>
+    t(
+      "Entry {index} of term {term} was on {had} of the {needed} servers that commit it, when {server} removed it at",
+      { index: count(index), term, had, needed, server },
+    ),
+};
 
 /** The six properties named in the paper. `FINER` lists the supporting invariants. */
 const NAMED = [
@@ -77,6 +93,10 @@ function takeAmounts(list, step) {
   if (grown.some((key) => next[key] !== last[key])) list.push(next);
 }
 
+/** @param {number} done @param {number} open */
+const describeOperations = (done, open) =>
+  open > 0 ? t("{done:operation|operations}, {open} open", { done, open }) : t("{done:operation|operations}", { done });
+
 /**
  * Describe how much has been checked for a property.
  * @param {string} property
@@ -97,7 +117,7 @@ function amountOf(property, amounts, state) {
     case "state_machine_safety":
       return t("{n:apply|applies}", { n: amounts.applies });
     case "linearizability":
-      return words.safety.operations(amounts.operations, amounts.open);
+      return describeOperations(amounts.operations, amounts.open);
   }
   return "";
 }
@@ -153,7 +173,9 @@ const selectEvent = (position, send) =>
 function summary(vm, broken) {
   const of = checkedProperties(vm, NAMED).length;
   const holding = of - NAMED.filter((property) => broken.has(property)).length;
-  const whole = broken.size === 0 ? words.safety.allHold(of) : words.safety.finerBroken(of);
+  const whole = broken.size === 0
+    ? t("All {number} properties hold", { number: NUMBER_WORDS[of] ?? of })
+    : t("The {number} main properties hold, a stricter check failed", { number: NUMBER_WORDS[of] ?? of });
   return html`
     <p class="saf-h">
       <b>${holding === of ? whole : t("{holding} of {of} main properties hold", { holding, of })}</b>
@@ -166,7 +188,7 @@ function summary(vm, broken) {
 function closeCall(call, send) {
   const time = t("{seconds} s", { seconds: seconds(call.time_us) });
   return html`
-    ${words.safety.near[call.kind](call)}${" "}
+    ${CLOSE_CALLS[call.kind](call)}${" "}
     <button type="button" class="evlink num" @click="${() => selectEvent(call.position, send)}">${time}</button>
   `;
 }
@@ -183,7 +205,7 @@ function violationBlock({ property, says, position, time_us }, send) {
     <div class="violation">
       ${icon("alert")}
       <div>
-        <b>${t("{name} broken", { name: words.safety.name(property) })}</b>
+        <b>${t("{name} broken", { name: propertyName(property) })}</b>
         <p>${says}</p>
         <div class="vf">
           <button type="button" @click="${go}">${place}</button>
@@ -214,8 +236,8 @@ function item(property, broken, amount) {
     <li class="${!holds && "broken"}">
       ${icon(holds ? "check" : "alert")}
       <div>
-        <b>${words.safety.name(property)}<span class="vh">${holds ? t(", holds") : t(", broken")}</span></b>
-        <span class="muted">${words.safety.sentence(property)}</span>
+        <b>${propertyName(property)}<span class="vh">${holds ? t(", holds") : t(", broken")}</span></b>
+        <span class="muted">${propertySummary(property)}</span>
       </div>
       ${amount && html`<span class="num faint">${amount}</span>`}
     </li>

@@ -1,7 +1,9 @@
 // The State tab: one server's state, in the boxes of the paper's Figure 2.
 
 import { changeMarker } from "../../state/unchanged.js";
-import { words } from "../../words/en_panels.js";
+import { roleName } from "../../raft/roles.js";
+import { seconds } from "../../words/numbers.js";
+import { clauses } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { roleGlyph, termClass } from "../../page/elements.js";
 import { guard, html, render } from "../../page/html.js";
@@ -52,6 +54,22 @@ export function serverOf(vm, fallback = "") {
     ? selection.server
     : fallback;
   return ids.includes(wanted) ? wanted : ids[0] ?? "";
+}
+
+/**
+ * @param {Server} server
+ * @param {number|null} since_us
+ * @param {number|null} left_us until its timer fires
+ */
+function describeRole(server, since_us, left_us) {
+  const since = since_us === null ? "" : t(" since {seconds} s", { seconds: seconds(since_us) });
+  if (!server.up) return clauses([roleName(server) + since, server.wiped && t("disk lost")]);
+  const role = server.role === "follower" && server.leader_id
+    ? t("follower of {leader}", { leader: server.leader_id })
+    : roleName(server) + since;
+  const timer = left_us !== null && left_us >= 0 && server.timer?.kind === "election" &&
+    t("timer {seconds} s", { seconds: seconds(left_us, 2) });
+  return clauses([role, server.paused ? t("paused") : timer]);
 }
 
 export class StateTab {
@@ -121,7 +139,7 @@ export class StateTab {
       <p class="st-h">
         ${guard([server.up, server.role, termClass(server.term)], () => roleGlyph(server))}
         <b>${[id, vm.names[id]].filter(Boolean).join(" ")}</b>
-        <span class="muted">${words.state.role(known, since, left)}</span>
+        <span class="muted">${describeRole(known, since, left)}</span>
       </p>
     `;
   }

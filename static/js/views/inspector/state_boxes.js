@@ -1,8 +1,6 @@
 // The boxes of the State tab. A value that the current event changed is marked with a bar, and its old value is struck through.
 
-import { count, stage } from "../../words/en.js";
-import { words } from "../../words/en_panels.js";
-import { seconds } from "../../words/numbers.js";
+import { count, lasting, numberRange, seconds } from "../../words/numbers.js";
 import { t, tc } from "../../words/translate.js";
 import { termClass } from "../../page/elements.js";
 import { classes, html } from "../../page/html.js";
@@ -14,6 +12,14 @@ import { isUnknown } from "../../raft/unknown.js";
 /**
  * @import { Server, State } from "../../types/state.js"
  */
+
+/** @type {Record<string, string>} */
+const COLUMN_LABELS = {
+  follower: t("Follower"),
+  nextIndex: t("nextIndex"),
+  matchIndex: t("matchIndex"),
+  heard: t("Heard"),
+};
 
 /** @param {string} text */
 const faint = (text) => html`<span class="faint">${text}</span>`;
@@ -72,8 +78,11 @@ function was(now, before, format) {
  */
 function logRange(server) {
   const last = lastIndex(server);
-  return server.log.entries.length === 0 ? t("empty") : words.logs.range(server.log.snapshot.index + 1, last);
+  return server.log.entries.length === 0 ? t("empty") : numberRange(server.log.snapshot.index + 1, last);
 }
+
+/** @param {number} index */
+const durableLabel = (index) => index > 0 ? t("durable to {index}", { index: count(index) }) : t("not durable yet");
 
 /**
  * @param {Server} server
@@ -86,7 +95,7 @@ export function persistentBox(server, previous) {
   if (snapshot.index > 0) {
     notes.push(t("after snapshot {index}, T{term}", { index: count(snapshot.index), term: snapshot.term }));
   }
-  if (server.durable_index < last) notes.push(words.state.durableTo(server.durable_index));
+  if (server.durable_index < last) notes.push(durableLabel(server.durable_index));
   const none = t("none");
   const vote = (/** @type {string|null} */ id) => id ?? none;
   return box(
@@ -111,6 +120,16 @@ export function persistentBox(server, previous) {
   );
 }
 
+/** @param {{term: number, voted_for: string|null, last_index: number}} write */
+function describeWrite(write) {
+  const vote = write.voted_for ?? t("none");
+  return t("T{term}, vote {vote}, to {index}", { term: write.term, vote, index: write.last_index });
+}
+
+/** @param {number} left_us */
+const writeTimeLeft = (left_us) =>
+  left_us > 0 ? t("{duration} left", { duration: lasting(Math.round(left_us / 100) * 100) }) : t("due");
+
 /**
  * Create the box for pending disk writes and the replies that wait for them.
  * @param {Server} server
@@ -121,11 +140,9 @@ export function diskBox(server, time_us) {
   const writes = server.writes.map((write) =>
     row(
       t("write {id}", { id: write.id }),
-      words.state.writing(write),
+      describeWrite(write),
       null,
-      write.done_at_us === null
-        ? t("waits: the disk takes no writes")
-        : words.state.durableIn(write.done_at_us - time_us),
+      write.done_at_us === null ? t("waits: the disk takes no writes") : writeTimeLeft(write.done_at_us - time_us),
     )
   );
   /** @type {Map<string, {type: string, write: number, to: string[]}>} */
@@ -217,7 +234,7 @@ export function leaderBox(state, id, previous, time_us) {
     `;
   });
   const head = ["follower", "nextIndex", "matchIndex", "heard"].map((name) =>
-    html`<th scope="col">${words.state.columns[name]}</th>`
+    html`<th scope="col">${COLUMN_LABELS[name]}</th>`
   );
   const content = html`
     <table class="peers">
@@ -237,6 +254,21 @@ function indexCell(now, before) {
   return html`<td class="${classes("num", old && "changed")}">${old && struck(old)}${count(now)}</td>`;
 }
 
+/** @param {number} us */
+const leaseTimeLeft = (us) =>
+  us > 0
+    ? tc("state leaseLeft", "{duration} left", {
+      duration: lasting(Math.max(10_000, Math.round(us / 10_000) * 10_000)),
+    })
+    : t("expired");
+
+/** @param {number|null} round */
+const readRoundLabel = (round) => round === null ? "" : t("needs heartbeat round {round}", { round });
+
+/** @param {number|null} index */
+const readIndexLabel = (index) =>
+  index === null ? t("waits for its index") : t("index {index}", { index: count(index) });
+
 /**
  * Create the box for other activity: an incoming snapshot, a lease, pending reads and a leadership transfer.
  * @param {Server} server
@@ -255,7 +287,7 @@ export function practiceBox(server, time_us) {
       ),
     );
   }
-  if (lease_until_us !== null) rows.push(row(t("lease"), words.state.leaseLeft(lease_until_us - time_us)));
+  if (lease_until_us !== null) rows.push(row(t("lease"), leaseTimeLeft(lease_until_us - time_us)));
   if (transfer) {
     rows.push(
       row(t("hands over to"), transfer.target, null, transfer.ordered ? t("TimeoutNow sent") : t("is catching up")),
@@ -263,10 +295,10 @@ export function practiceBox(server, time_us) {
   }
   for (const read of reads) {
     const note = [
-      words.state.readRound(read.round),
+      readRoundLabel(read.round),
       read.follower ? tc("state forFollower", "for {id}", { id: read.follower }) : "",
     ].filter(Boolean).join(", ");
-    rows.push(row(t("read of {client}", { client: read.client }), words.state.readIndex(read.index), null, note));
+    rows.push(row(t("read of {client}", { client: read.client }), readIndexLabel(read.index), null, note));
   }
   return rows.length > 0 ? box(t("Under way"), "", ...rows) : null;
 }
@@ -274,9 +306,9 @@ export function practiceBox(server, time_us) {
 /** @param {Server} server */
 function quorumText({ quorums }) {
   const [first, second] = quorums.map(({ needed, voters }) =>
-    voters.length > 0 ? stage.hubOf(needed, voters.length) : t("none")
+    voters.length > 0 ? t("{yes} of {voters}", { yes: needed, voters: voters.length }) : t("none")
   );
-  return second ? `${stage.hubOld(first)}, ${stage.hubNew(second)}` : first;
+  return second ? `${t("old {count}", { count: first })}, ${t("new {count}", { count: second })}` : first;
 }
 
 /**

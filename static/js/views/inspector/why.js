@@ -1,9 +1,7 @@
 // The Why tab: an event, the rules and values that decided it, and the chain of its causes.
 
-import { joining } from "../../words/en.js";
-import { message as messageWords } from "../../words/en_message.js";
-import { words } from "../../words/en_panels.js";
 import { count, seconds } from "../../words/numbers.js";
+import { withoutFullStop } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { el, svg, termClass } from "../../page/elements.js";
 import { guard, html, icon, render } from "../../page/html.js";
@@ -66,7 +64,11 @@ export class WhyTab {
     const isExternal = Boolean(vm.played || vm.recorded?.imported);
     const showSending = () => this.#show(message.sent_at_position);
     return html`
-      <h2 class="why-t">${messageWords.title(message.type, message.from, message.to)}</h2>
+      <h2 class="why-t">${t("{type} from {from} to {to}", {
+        type: message.type,
+        from: message.from,
+        to: message.to,
+      })}</h2>
       ${guard([message, sender, receiver, check], () => drawMessage(message, sender, receiver, check, isExternal))}
       <div class="why-f"><button class="btn" type="button" @click="${showSending}">${t(
         "Why was it sent?",
@@ -93,7 +95,7 @@ export class WhyTab {
         ${this.#arrow(why.position - 1, "chevl", t("Previous event"), vm)}
         ${this.#arrow(why.position + 1, "chevr", t("Next event"), vm)}
       </div>
-      <h2 class="why-t">${joining.bare(why.headline)}</h2>
+      <h2 class="why-t">${withoutFullStop(why.headline)}</h2>
       <p class="why-p">${emphasize(why.text)}</p>
       ${guard([why, step], () => drawPictures(why, step, vm))}
       ${why.bare ? html`<p class="why-bare muted">${bare}</p>` : null}
@@ -136,13 +138,13 @@ export class WhyTab {
   /** @param {ChainLink} link @param {boolean} isHere @param {ViewModel} vm */
   #link(link, isHere, vm) {
     const step = stepAt(vm.steps, link.position);
-    const says = joining.bare(link.says);
+    const says = withoutFullStop(link.says);
     const show = () => this.#show(link.position);
     return html`
       <li class="${isHere && "here"}" aria-current="${isHere && "true"}">
         <span class="cg">${guard([link, step], () => chainGlyph(link, step))}</span>
         ${isHere ? html`<b>${says}</b>` : html`<button type="button" class="chl" @click="${show}">${says}</button>`}
-        <span class="num faint">${words.time.clock(link.time_us)}</span>
+        <span class="num faint">${seconds(link.time_us)}</span>
       </li>
     `;
   }

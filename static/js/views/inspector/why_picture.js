@@ -1,6 +1,5 @@
 // The illustration of a decision, drawn with log cells: both log tails for a vote, and the message that arrived.
 
-import { words } from "../../words/en_panels.js";
 import { t } from "../../words/translate.js";
 import { termChip } from "../../page/elements.js";
 import { cellAt, lastIndex, termAt } from "../logs/model.js";
@@ -114,7 +113,15 @@ function voteCaption(theirs, own) {
       }),
     ];
   }
-  return [t("Both logs end in "), termChip(own.term), words.why.longerWins(theirs.index, own.index)];
+  return [
+    t("Both logs end in "),
+    termChip(own.term),
+    t(", so length decides: {theirs} {sign} {own}.", {
+      theirs: theirs.index,
+      sign: theirs.index >= own.index ? "≥" : "<",
+      own: own.index,
+    }),
+  ];
 }
 
 /**

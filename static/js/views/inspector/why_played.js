@@ -1,6 +1,6 @@
 // Compares a decision of a student's program with what Figure 2 does for the same state and input.
 
-import { words } from "../../words/en_panels.js";
+import { t } from "../../words/translate.js";
 import { el } from "../../page/elements.js";
 import { decisions } from "./why_rules.js";
 
@@ -11,19 +11,21 @@ import { decisions } from "./why_rules.js";
 export function drawPlayed(played, program, step) {
   const alone = played.compared.length === 0 && played.verdicts.length === 0;
   const lines = [
-    ...line(words.why.played.told, played.told),
-    ...line(words.why.played.said, played.said),
-    ...line(words.why.played.stderr, played.stderr),
+    ...line(t("It was told"), played.told),
+    ...line(t("It answered"), played.said),
+    ...line(t("It printed to stderr"), played.stderr),
   ];
   // Expand the raw lines only for the program's author.
   const open = !program && !alone;
   return [
     ...compared(played.compared, program),
-    ...decisions(played.verdicts, words.why.played.reference, ""),
+    ...decisions(played.verdicts, t("How the paper decides"), ""),
     ...(alone ? [el("p", { class: "why-bare muted" }, whyNotCompared(step))] : []),
-    el("h3", {}, program || words.why.played.program),
-    ...(played.waits ? [el("p", { class: "why-bare muted" }, words.why.played.waits)] : []),
-    el("details", { class: "playedlines", open }, el("summary", {}, words.why.played.lines), ...lines),
+    el("h3", {}, program || t("Your program")),
+    ...(played.waits
+      ? [el("p", { class: "why-bare muted" }, t("This answer takes effect once the program's data is on disk."))]
+      : []),
+    el("details", { class: "playedlines", open }, el("summary", {}, t("What the program read and printed")), ...lines),
   ];
 }
 
@@ -31,9 +33,17 @@ export function drawPlayed(played, program, step) {
 function whyNotCompared(step) {
   const has = (/** @type {string} */ kind) => step?.events.some((event) => event.kind === kind);
   const aboutPreVotes = step?.events.some((event) => "message" in event && event.message.type.startsWith("PreVote"));
-  if (has("PreVoteStarted") || aboutPreVotes) return words.why.played.preVote;
+  if (has("PreVoteStarted") || aboutPreVotes) {
+    return t(
+      "Figure 2 has no pre-votes. There, a server whose timer runs out begins a new term at once. This program first asks whether it could win (dissertation §9.6).",
+    );
+  }
   const resigns = step?.events.some((event) => event.kind === "RoleChanged" && event.old === "leader");
-  return resigns && has("SteppedDown") && !has("TermChanged") ? words.why.played.resigns : words.why.played.alone;
+  return resigns && has("SteppedDown") && !has("TermChanged")
+    ? t(
+      "In Figure 2, a leader steps down only when it sees a newer term. This one saw none. Many programs also step down when no majority answers (CheckQuorum, dissertation §6.2).",
+    )
+    : t("The lab does not compare this event with the paper.");
 }
 
 /**
@@ -45,7 +55,6 @@ const isDifferent = ({ yours, reference }) => reference !== "" && yours !== refe
 /** @param {Compared[]} rows @param {string} program */
 function compared(rows, program) {
   if (rows.length === 0) return [];
-  const { what, yours, reference } = words.why.played.columns;
   const heading = (/** @type {string} */ text) => el("th", { scope: "col" }, text);
   const body = rows.map((row) => {
     const differs = isDifferent(row);
@@ -55,12 +64,19 @@ function compared(rows, program) {
       { class: differs ? "differs" : "" },
       name,
       el("td", {}, row.yours),
-      el("td", {}, row.reference || words.why.played.untold),
+      el("td", {}, row.reference || t("not told")),
     );
   });
-  const head = el("thead", {}, el("tr", {}, heading(what), heading(program || yours), heading(reference)));
+  const head = el(
+    "thead",
+    {},
+    el("tr", {}, heading(t("After this")), heading(program || t("Your program")), heading(t("The paper"))),
+  );
   const way = rows.some(isDifferent) ? "differs" : "agrees";
-  const verdict = program ? words.why.played.others[way](program) : words.why.played[way];
+  const verdict = {
+    differs: program ? t("{program} and the paper differ", { program }) : t("Your program and the paper differ"),
+    agrees: program ? t("{program} and the paper agree", { program }) : t("Your program and the paper agree"),
+  }[way];
   return [el("h3", {}, verdict), el("table", { class: "played" }, head, el("tbody", {}, ...body))];
 }
 

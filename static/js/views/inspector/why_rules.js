@@ -1,6 +1,5 @@
 // The rules behind a decision, clause by clause.
 
-import { words } from "../../words/en_panels.js";
 import { el } from "../../page/elements.js";
 import { ruleItem } from "./rule_item.js";
 
@@ -21,7 +20,7 @@ export function decisions(all, heading, source) {
   // A rule that was applied to several followers has one heading.
   for (const [title, uses] of rules) {
     const [{ times }] = uses;
-    const repeated = uses.length === 1 && times > 1 && el("span", { class: "faint num" }, words.why.times(times));
+    const repeated = uses.length === 1 && times > 1 && el("span", { class: "faint num" }, `×${times}`);
     if (rules.size > 1 || uses.length > 1 || repeated) nodes.push(el("h4", { class: "ruleh" }, title, " ", repeated));
     const items = uses.flatMap(({ verdict }) => verdict.clauses.map((clause) => ruleItem(clause, verdict)));
     nodes.push(el("ol", { class: "rules" }, ...items));

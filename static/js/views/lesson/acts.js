@@ -1,10 +1,9 @@
 // The action buttons in a lesson's text. Tracks which action is next, which is running, and which are done.
 
 import { NEXT_ACTION_EVENT } from "../../page/shell.js";
-import { words } from "../../words/en_panels.js";
+import { t } from "../../words/translate.js";
 import { el, setAttribute } from "../../page/elements.js";
 import { classes, html, icon, render } from "../../page/html.js";
-import { t } from "../../words/translate.js";
 import { firstMissing, instruction, splitAction } from "./gestures.js";
 
 /** @import { Send, ViewModel } from "../../types/view.js" */
@@ -113,8 +112,9 @@ export class LessonActs {
       if (this.#pending) return this.#press(button);
       const first = id && !this.#isDone(id) ? this.#acts.find((act) => !this.#isDone(act.id)) : null;
       const skips = first && first.id !== id ? first.says : "";
-      if (this.#busy) this.send({ type: "toast", says: words.lesson.acts.wait });
-      else if (skips && this.#inOrder) this.send({ type: "toast", says: words.lesson.firstMissing(skips) });
+      if (this.#busy) {
+        this.send({ type: "toast", says: t("The last action is still running. Press again when time has stopped.") });
+      } else if (skips && this.#inOrder) this.send({ type: "toast", says: t("First: {act}", { act: skips }) });
       else if (skips && (this.#open || this.#paused) && this.#warned !== id) {
         this.#warned = id;
         this.send({

@@ -1,7 +1,7 @@
 // The status box shown while a lesson is being authored. It reports changed files and the problems that the lesson check found.
 
 import { at } from "../../page/base.js";
-import { words } from "../../words/en_panels.js";
+import { t, tc } from "../../words/translate.js";
 import { el } from "../../page/elements.js";
 import { html, render } from "../../page/html.js";
 
@@ -13,8 +13,7 @@ const POLL_MS = 1500;
 
 /** @param {HTMLElement} root */
 export function createAuthoring(root) {
-  const { authoring } = words.lesson;
-  const node = el("aside", { class: "authoring", "aria-label": authoring.label, "aria-live": "polite", hidden: true });
+  const node = el("aside", { class: "authoring", "aria-label": t("Authoring"), "aria-live": "polite", hidden: true });
   root.append(node);
   let address = "";
   let restartUrl = "";
@@ -24,7 +23,10 @@ export function createAuthoring(root) {
   function show(text, mistakes, changed) {
     const content = html`
       <p>${text}</p>
-      <a class="btn sm" href="${restartUrl}" ?hidden="${!changed}" @click="${restart}">${authoring.anew}</a>
+      <a class="btn sm" href="${restartUrl}" ?hidden="${!changed}" @click="${restart}">${tc(
+        "authoring anew",
+        "Open it again",
+      )}</a>
       <ul class="mistakes mono">${mistakes.map((mistake) => html`<li>${mistake}</li>`)}</ul>
     `;
     render(content, node);
@@ -35,9 +37,11 @@ export function createAuthoring(root) {
   function take(state) {
     opened ||= state.revision;
     const changed = state.revision !== opened;
-    if (state.broken.length > 0) return show(authoring.broken, state.broken, false);
-    const found = state.problems.length > 0 ? authoring.problems(state.problems.length) : authoring.fine;
-    show([changed ? authoring.changed : "", found].filter(Boolean).join(" "), state.problems, changed);
+    if (state.broken.length > 0) return show(t("It can no longer be opened:"), state.broken, false);
+    const found = state.problems.length > 0
+      ? t("The check found {n:problem|problems}:", { n: state.problems.length })
+      : t("The check found no problems.");
+    show([changed ? t("The lesson has changed.") : "", found].filter(Boolean).join(" "), state.problems, changed);
   }
 
   async function poll() {
@@ -45,7 +49,7 @@ export function createAuthoring(root) {
       const response = await fetch(address);
       if (response.ok) take(await response.json());
     } catch {
-      show(authoring.lost, [], false);
+      show(t("The server cannot be reached."), [], false);
     }
     setTimeout(poll, POLL_MS);
   }
@@ -66,7 +70,7 @@ export function createAuthoring(root) {
       address = at(`/api/authoring/${encodeURIComponent(lesson.id)}/${encodeURIComponent(scenario.id)}`);
       restartUrl = at(`/lab?${new URLSearchParams({ lesson: lesson.id, scenario: scenario.id })}`);
       node.hidden = false;
-      show(authoring.checking, [], false);
+      show(t("Checking"), [], false);
       poll();
     },
   };

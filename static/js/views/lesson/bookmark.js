@@ -1,6 +1,6 @@
 // The learner's place in a scenario. It follows the questions that open, and the presenter in a class.
 
-import { words } from "../../words/en_panels.js";
+import { t } from "../../words/translate.js";
 import { areMet, firstIncomplete, goalsOf, hasRequired, questionOf, stepAsking } from "./scenario.js";
 
 /**
@@ -11,6 +11,12 @@ import { areMet, firstIncomplete, goalsOf, hasRequired, questionOf, stepAsking }
 
 /** A design question is asked once on each branch. @param {Question} question */
 const keyOf = ({ id, branch }) => `${id} ${branch ?? ""}`;
+
+/** @param {number} step @param {boolean} right */
+const describeLateVerdict = (step, right) =>
+  right
+    ? t("Your prediction at step {step} is decided: you were right.", { step })
+    : t("Your prediction at step {step} is decided: it went differently.", { step });
 
 export class Bookmark {
   /** The index of the current step. */
@@ -119,7 +125,7 @@ export class Bookmark {
     if (state === "locked" && chosen !== null) this.#locked.add(keyOf(question));
     const at = stepAsking(scenario, question);
     if (!wasLocked || state === "locked" || state === "open" || at === this.at) return;
-    this.lateResult = { at, says: words.lesson.decidedLate(at + 1, state === "right") };
+    this.lateResult = { at, says: describeLateVerdict(at + 1, state === "right") };
     this.#send({ type: "toast", says: this.lateResult.says });
   }
 

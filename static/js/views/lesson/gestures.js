@@ -2,7 +2,7 @@
 
 import { leaderOf } from "../../raft/members.js";
 import { withLinksAfter } from "../../raft/partitions.js";
-import { list } from "../../words/en.js";
+import { list } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 
 /** @import { State } from "../../types/state.js" */

@@ -1,8 +1,7 @@
 // The goal list. A goal is open, partly met, met, or lost after being met.
 
-import { words } from "../../words/en_panels.js";
-import { t } from "../../words/translate.js";
 import { seconds } from "../../words/numbers.js";
+import { t } from "../../words/translate.js";
 import { classes, html, icon, repeat } from "../../page/html.js";
 import { showEvent } from "../question/decided.js";
 
@@ -12,6 +11,8 @@ import { showEvent } from "../question/decided.js";
  * @import { Send } from "../../types/view.js"
  * @import { StepStatus } from "./status.js"
  */
+
+const STATE_LABELS = { open: t("Open: "), partial: t("Partly met: "), met: t("Met: "), lost: t("Lost: ") };
 
 /** The CSS class of the marker for each state. */
 const PIPS = { met: "y", partial: "h", open: null, lost: null };
@@ -76,7 +77,7 @@ function goalItem(goal, { vm, hasBegun }, wasUnmet, send) {
   return html`
     <li class="${look}" data-goal="${goal.id}" data-state="${state}">
       ${box}
-      <span class="vh">${words.lesson.goalState[state]}</span>
+      <span class="vh">${STATE_LABELS[state]}</span>
       ${title(goal, send)}
       ${note(goal, state)}
       ${(goal.late || state === "lost") && unreachableNote(goal, vm.steps, send)}
@@ -110,10 +111,16 @@ function unreachableNote({ late, missed_at_position: missed, missed_at_us }, ste
   `;
 }
 
+/** @param {number|null} met_us */
+const describeLost = (met_us) =>
+  met_us === null
+    ? t("no longer holds")
+    : t("was met at {seconds} s, no longer holds", { seconds: seconds(met_us, 1) });
+
 /** @param {Goal} goal @param {ReturnType<typeof stateOf>} state */
 function note({ met_at_us, partial, required }, state) {
-  if (state === "lost") return html`<em class="lostnote">${words.lesson.lost(met_at_us)}</em>`;
-  if (state === "met" && met_at_us !== null) return html`<em class="num">${words.time.clock(met_at_us)}</em>`;
+  if (state === "lost") return html`<em class="lostnote">${describeLost(met_at_us)}</em>`;
+  if (state === "met" && met_at_us !== null) return html`<em class="num">${seconds(met_at_us)}</em>`;
   return html`<em>${state === "partial" ? partial : !required && t("optional")}</em>`;
 }
 

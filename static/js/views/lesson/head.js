@@ -1,12 +1,14 @@
 // The head of the lesson panel: the titles, and a marker for each step.
 
 import { classes, html, icon } from "../../page/html.js";
-import { words } from "../../words/en_panels.js";
 import { t } from "../../words/translate.js";
+
+/** @param {string} title @param {number|undefined} number @param {number|undefined} of */
+const scenarioLabel = (title, number, of) =>
+  number && of && of > 1 ? t("{title}, scenario {number} of {of}", { title, number, of }) : title;
 
 /** @param {import("./status.js").StepStatus} status @param {import("../../types/view.js").Send} send */
 export function lessonHead({ vm, lesson, scenario, step, at }, send) {
-  const { anew, eyebrow } = words.lesson;
   // A run opened from a file has no URL to restart from.
   const mayRestart = vm.role !== "watch" && new URLSearchParams(location.search).has("scenario");
   const restart = () => send({ type: "begin_anew" });
@@ -15,8 +17,8 @@ export function lessonHead({ vm, lesson, scenario, step, at }, send) {
   return html`
     <div class="${classes("lesson-head taught", at === 0 && "first-step")}">
       <div class="eyebrow-row">
-        <span class="eyebrow">${eyebrow(lesson.title, scenario.number, scenario.of)}</span>
-        <button class="btn ghost icon sm anew" type="button" aria-label="${anew}" title="${anew}"
+        <span class="eyebrow">${scenarioLabel(lesson.title, scenario.number, scenario.of)}</span>
+        <button class="btn ghost icon sm anew" type="button" aria-label="${t("Start over")}" title="${t("Start over")}"
           ?hidden="${!mayRestart}" @click="${restart}">${icon("restart")}</button>
       </div>
       <h1 tabindex="-1">${scenario.title}</h1>

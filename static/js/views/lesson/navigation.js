@@ -2,8 +2,6 @@
 
 import { at } from "../../page/base.js";
 import { classes, html, icon } from "../../page/html.js";
-import { goneOn } from "../../words/en.js";
-import { words } from "../../words/en_panels.js";
 import { t, tc } from "../../words/translate.js";
 import { goalPips } from "./goals.js";
 import { awaitsPlay, blockingReason } from "./status.js";
@@ -37,15 +35,15 @@ export function afterLastStep(status) {
   // In a class, only the presenter moves to the next scenario, and takes all students along.
   if (inClass) {
     const { goOn: follow, goOnSays } = inClass;
-    return goOnSays ? { label: goOnSays, follow } : { label: words.lesson.nextScenario, title: next?.title, follow };
+    return goOnSays ? { label: goOnSays, follow } : { label: t("Next scenario"), title: next?.title, follow };
   }
   const to = (/** @type {string} */ url) => () => location.assign(url);
   // A preview in the editor has no pages after it.
-  if (document.body.dataset.inEditor) return { label: goneOn.anew, follow: to(location.pathname) };
+  if (document.body.dataset.inEditor) return { label: t("Start over"), follow: to(location.pathname) };
   if (challenge) return { label: t("Take the challenge"), follow: to(challengeUrl(status)) };
   if (!next || next.lesson) return { label: t("Lesson recap"), follow: to(at(`/recap/${lesson.id}`)) };
   const query = new URLSearchParams({ lesson: lesson.id, scenario: next.id });
-  return { label: words.lesson.nextScenario, title: next.title, follow: to(at(`/lab?${query}`)) };
+  return { label: t("Next scenario"), title: next.title, follow: to(at(`/lab?${query}`)) };
 }
 
 /** Link to the challenge in a class or homework. It opens a new tab, so that the student stays in the class. @param {StepStatus} status */
@@ -60,15 +58,19 @@ function optionalChallenge(status) {
   `;
 }
 
+/** @param {number} step @param {boolean} isNext */
+const describeWaitingQuestion = (step, isNext) =>
+  isNext ? t("The next step begins with a question.") : t("A question waits at step {step}.", { step });
+
 /** @param {StepStatus} status @param {LessonActs} acts @param {Controls} controls */
 export function lessonNavigation(status, acts, { showsReason, hasMore, back, forward, resume, readOn, explain }) {
   const { vm, isLast, waiting } = status;
   const reason = blockingReason(status, acts);
-  const onward = isLast ? afterLastStep(status) : { label: words.lesson.next, follow: forward };
+  const onward = isLast ? afterLastStep(status) : { label: t("Next"), follow: forward };
   // While an action is paused, "Go on" replaces the disabled Next, because the action's own button may be out of view.
   const resumes = awaitsPlay(status, acts);
   const hidesNext = resumes || !onward.follow || (isLast && vm.recorded);
-  const waits = waiting > status.at && words.lesson.waits(waiting + 1, waiting === status.at + 1);
+  const waits = waiting > status.at && describeWaitingQuestion(waiting + 1, waiting === status.at + 1);
   // Ignore events caused by the page changing under a stationary pointer.
   const hover = (/** @type {PointerEvent} */ { movementX, movementY }) => (movementX || movementY) && explain(true);
   const leave = () => explain(false);

@@ -1,7 +1,6 @@
 // The one-line notices of the lesson panel. Each stays in the page while it is hidden, so that its size can be observed.
 
 import { html } from "../../page/html.js";
-import { words } from "../../words/en_panels.js";
 import { t } from "../../words/translate.js";
 
 /**
@@ -17,7 +16,7 @@ function notice(content) {
 }
 
 /** @param {string} says @param {number} at @param {(at: number) => void} go */
-const aboutStep = (says, at, go) => ({ says, link: words.lesson.goToStep(at + 1), follow: () => go(at) });
+const aboutStep = (says, at, go) => ({ says, link: t("Go to step {step}", { step: at + 1 }), follow: () => go(at) });
 
 /** Say that an earlier step is incomplete on this branch. @param {StepStatus} status @param {(at: number) => void} go */
 export const skippedNotice = ({ skipped }, go) =>
@@ -33,7 +32,7 @@ export function conclusionNotice(status, send) {
   // The notice at the top already leads to the end of the step.
   if (!moment || (vm.live && offersOtherTime(status))) return notice(null);
   const follow = () => send({ type: "show_moment", ...moment });
-  return notice({ says: t("The conclusion is about an earlier moment."), link: words.lesson.moment.seeIt, follow });
+  return notice({ says: t("The conclusion is about an earlier moment."), link: t("Show it again"), follow });
 }
 
 /** @param {StepStatus} status */
@@ -49,10 +48,17 @@ function offersOtherTime({ vm: { recorded, live, shown, began }, at, farthest, i
  */
 export function timeNotice(status, send) {
   const { vm: { live }, step } = status;
-  const { moment } = words.lesson;
   const content = live
-    ? { says: moment.isNow, link: moment.seePast, follow: () => send({ type: "show_end", step: step.id }) }
-    : { says: moment.isPast, link: moment.seeNow, follow: () => send({ type: "live" }) };
+    ? {
+      says: t("The picture shows the latest moment."),
+      link: t("Show the end of this step"),
+      follow: () => send({ type: "show_end", step: step.id }),
+    }
+    : {
+      says: t("The picture shows an earlier moment."),
+      link: t("Back to the latest one"),
+      follow: () => send({ type: "live" }),
+    };
   return notice(offersOtherTime(status) && content);
 }
 

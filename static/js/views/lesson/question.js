@@ -1,6 +1,5 @@
 // The question box. It handles the states common to all kinds of question: open, chosen, locked in, then right or wrong.
 
-import { words } from "../../words/en_panels.js";
 import { t } from "../../words/translate.js";
 import { el, setAttribute, setHidden } from "../../page/elements.js";
 import { classes, html, icon, keyed, render } from "../../page/html.js";
@@ -19,6 +18,28 @@ import { bringIntoView, keepEquations } from "./reading.js";
  * @import { QuestionContext } from "../question/asking.js"
  * @import { Moment } from "./moments.js"
  */
+
+const VERDICTS = { right: t("That is what happened."), wrong: t("That is not what happened.") };
+
+const OPEN_HEADINGS = {
+  predict: t("Predict before you see it"),
+  pick: t("Make your choice before you see it"),
+  order: t("Predict the order before you see it"),
+  number: t("Predict the number before you see it"),
+  design: t("Choose, and see what happens"),
+  again: t("Choose another design"),
+};
+
+const CLOSED_HEADINGS = {
+  locked: t("Your prediction is locked"),
+  chosen: t("Your design is in force"),
+  right: t("You were right"),
+  wrong: t("It went differently"),
+  skipped: t("You skipped this one"),
+  missed: t("The class moved on before you answered"),
+  closed: t("The vote is closed"),
+  told: t("What happened"),
+};
 
 const MARKS = /** @type {const} */ ({
   open: "lock",
@@ -62,7 +83,7 @@ function drawButtons({ question, vm, draft, mayAnswer, lock }, isRetry, leave) {
   return html`
     <div class="predict-f">
       <button class="btn primary" type="button" ?disabled="${draft === null || !mayAnswer}" @click="${lock}">
-        ${question.kind === "design" ? t("Choose this design") : words.lesson.lockIn}
+        ${question.kind === "design" ? t("Choose this design") : t("Lock in answer")}
       </button>
       <button class="btn ghost" type="button" ?disabled="${!mayAnswer}" @click="${leave}">
         ${isRetry ? t("Keep this one") : t("Skip")}
@@ -71,6 +92,14 @@ function drawButtons({ question, vm, draft, mayAnswer, lock }, isRetry, leave) {
     </div>
   `;
 }
+
+/** @param {boolean} chosen @param {boolean} later */
+const describeLocked = (chosen, later) =>
+  chosen
+    ? (later ? t("A later step will show it.") : t("Now see what happens."))
+    : later
+    ? t("Skipped. A later step will show it.")
+    : t("Skipped. Now see what happens.");
 
 /**
  * Draw what follows an answer that is locked in: a waiting note, or the result and its explanation.
@@ -83,8 +112,8 @@ function drawFeedback({ question, vm, mayAnswer, send }, isStepDone, retry) {
   // The notice below the question says why there is no verdict.
   if (question.disturbed) return null;
   const says = state === "locked"
-    ? words.lesson.locked(question.chosen !== null || question.polled === true, isStepDone)
-    : question.feedback ?? words.lesson.judged[state === "right" ? "right" : "wrong"];
+    ? describeLocked(question.chosen !== null || question.polled === true, isStepDone)
+    : question.feedback ?? VERDICTS[state === "right" ? "right" : "wrong"];
   const isHere = isPast(vm, question.decided_on ?? null, position ?? 0);
   const decided = drawDecided(question, isHere ? send : null);
   // A design that timed out has no deciding event.
@@ -99,7 +128,7 @@ function drawFeedback({ question, vm, mayAnswer, send }, isStepDone, retry) {
     </button>
   `;
   return html`
-    <p class="feedback">${chosen && words.lesson.youSaid(chosen.says)}${says}${" "}${link}</p>
+    <p class="feedback">${chosen && t("You said: “{option}”. ", { option: chosen.says })}${says}${" "}${link}</p>
     ${split && drawSplit(split)}
     ${decided}
     ${again}
@@ -112,7 +141,7 @@ const drawWayBack = (moment, send) =>
     <p class="elsewhere">
       ${t("The explanation is about an earlier moment.")}${" "}
       <button type="button" class="evlink" @click="${() => send({ type: "show_moment", ...moment })}">
-        ${words.lesson.moment.seeIt}
+        ${t("Show it again")}
       </button>
     </p>
   `;
@@ -205,9 +234,7 @@ export class QuestionBox {
     const { question } = asking;
     const isRetry = this.#isRetry;
     const stage = isRetry ? "open" : stageOf(question);
-    const title = stage === "open"
-      ? words.lesson.asks[isRetry ? "again" : question.kind]
-      : words.lesson.questionHead[stage];
+    const title = stage === "open" ? OPEN_HEADINGS[isRetry ? "again" : question.kind] : CLOSED_HEADINGS[stage];
     const heading = html`<div class="predict-h">${icon(MARKS[stage])}<span>${title}</span></div>`;
     // Place a verdict next to its explanation.
     const isVerdict = stage === "right" || stage === "wrong";

@@ -3,48 +3,101 @@
 /** @import { Send, ViewModel } from "../../types/view.js" */
 
 import { at } from "../../page/base.js";
-import { count } from "../../words/en.js";
-import { recording as words } from "../../words/en_recording.js";
+import { shownTimestamp } from "../../words/dates.js";
+import { count, seconds } from "../../words/numbers.js";
+import { clauses } from "../../words/punctuation.js";
+import { t } from "../../words/translate.js";
 import { html, icon } from "../../page/html.js";
+
+/** @import { Imported } from "../../types/view.js" */
+/** @import { Recorded } from "../../types/view.js" */
+
+/** @param {Imported} imported */
+function describeFindings({ findings, judged }) {
+  if (judged.length === 0) return t("Nothing could be checked: the log shows no terms and no entries.");
+  if (!findings) return t("All {n} properties that can be checked here hold.", { n: judged.length });
+  return t("{findings:finding,|findings, each} on the Safety tab once the run gets there.", { findings });
+}
+
+/** @param {Imported} imported */
+function describeNodes({ nodes, servers }) {
+  const names = Object.entries(nodes);
+  const renamed = clauses(names.map(([id, name]) => id !== name && t("{id} is {name}", { id, name })));
+  if (servers <= names.length) return renamed;
+  return t("{renamed}. {drawn} of {servers} servers are drawn; all are checked.", {
+    renamed,
+    drawn: names.length,
+    servers,
+  });
+}
+
+/** @param {Recorded["difference"]} difference */
+const describeVerification = (difference) =>
+  difference
+    ? t("No. It differs from its replay at event {position}. You see the replay up to there.", {
+      position: count(difference.position),
+    })
+    : t("Yes. It was replayed, and every event is the same.");
 
 /** @param {ViewModel} vm @returns {[string, string][]} */
 function factsOf({ recorded, edge }) {
   if (!recorded) return [];
   const { source, difference, recorded_s, exported_s, steps, engine, imported } = recorded;
-  const { facts } = words;
   // The lesson that links to a program's recording already describes it.
-  if (imported?.program) return [[facts.checked, words.judged(imported)], [facts.length, words.length(edge.time_us)]];
+  if (imported?.program) {
+    return [[t("Checked"), describeFindings(imported)], [
+      t("Length"),
+      t("{seconds} s", { seconds: seconds(edge.time_us) }),
+    ]];
+  }
   /** @type {(says: string) => [string, string]} */
-  const cause = (says) => [facts.cause, says];
+  const cause = (says) => [t("Problem in the log"), says];
   /** @type {[string, string][]} */
   const of = imported
     ? [
       ...(imported.causes ?? []).map(cause),
-      [facts.leaders, imported.leaders ?? ""],
-      [facts.waits, imported.waits.join(" ")],
-      [facts.form, imported.form],
-      [facts.checked, words.judged(imported)],
-      [facts.nodes, words.nodes(imported)],
-      [facts.notes, (imported.notes ?? []).join("; ")],
+      [t("Who led"), imported.leaders ?? ""],
+      [t("Why nothing more happens"), imported.waits.join(" ")],
+      [t("Form"), imported.form],
+      [t("Checked"), describeFindings(imported)],
+      [t("Servers"), describeNodes(imported)],
+      [t("Not read"), (imported.notes ?? []).join("; ")],
     ]
-    : [[facts.verified, words.verified(difference)]];
+    : [[t("Verified"), describeVerification(difference)]];
   return [
-    [facts.source, source],
+    [t("Source"), source],
     ...of,
-    [facts.recorded, recorded_s ? words.date(recorded_s) : ""],
-    [facts.exported, words.date(exported_s)],
-    [facts.steps, count(steps)],
-    [facts.length, words.length(edge.time_us)],
-    [facts.engine, engine],
+    [t("Recorded"), recorded_s ? shownTimestamp(recorded_s) : ""],
+    [t("Exported"), shownTimestamp(exported_s)],
+    [t("Events"), count(steps)],
+    [t("Length"), t("{seconds} s", { seconds: seconds(edge.time_us) })],
+    [t("Engine"), engine],
   ];
 }
 
 /** Return the sentences that introduce a recording. @param {ViewModel} vm */
 function introductionOf({ recorded }) {
   const imported = recorded?.imported;
-  if (!imported) return words.text;
-  if (!imported.program) return imported.failed ? words.failed(imported.failed) : words.logText;
-  return words.played(imported.program) + (imported.findings ? ` ${words.byThePaper}` : "");
+  if (!imported) {
+    return t(
+      "A recorded session in one file. Play it, step through it, and ask why anything happened. You cannot change it.",
+    );
+  }
+  if (!imported.program) {
+    return imported.failed
+      ? t("This run failed a test. {says} Click an event: Why shows what your program decided beside Figure 2.", {
+        says: imported.failed,
+      })
+      : t(
+        "The output of another implementation, line by line. Nothing was executed; the log is taken at its word, and checked. Why shows the line behind each event.",
+      );
+  }
+  return t(
+    "{program} played these servers, and this is what it did. Press Play on this page, and click anything that happens: Why shows what {program} decided beside Figure 2.",
+    { program: imported.program },
+  ) + (imported.findings
+    ? ` ${t("The checks follow the paper. Red marks show where this program differs, which it may do on purpose.")}`
+    : "");
 }
 
 /** @param {[string, string]} fact */
@@ -64,11 +117,13 @@ export function recordingPanel(vm, send) {
   const isFromLesson = location.pathname.startsWith(at("/recordings/")) && history.length === 1;
   const help = () => send({ type: "help" });
   const button = isFromLesson
-    ? html`<button class="btn" type="button" @click="${() => close()}">${icon("chevl")}${words.back}</button>`
-    : html`<button class="btn ghost" type="button" @click="${help}">${icon("help")}${words.keys}</button>`;
+    ? html`<button class="btn" type="button" @click="${() => close()}">${icon("chevl")}${
+      t("Back to the lesson")
+    }</button>`
+    : html`<button class="btn ghost" type="button" @click="${help}">${icon("help")}${t("Keys")}</button>`;
   return html`
     <div class="lesson-head">
-      <span class="eyebrow">${imported && !imported.program ? words.log : words.eyebrow}</span>
+      <span class="eyebrow">${imported && !imported.program ? t("Log") : t("Recording")}</span>
       <h1>${vm.title}</h1>
     </div>
     <div class="lesson-body" tabindex="0">

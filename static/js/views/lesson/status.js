@@ -1,6 +1,5 @@
 // The status of the current step, from which the lesson panel is drawn. It is recomputed at every update.
 
-import { words } from "../../words/en_panels.js";
 import { t } from "../../words/translate.js";
 import { ifLeft, isUnderWay, verdictMoment } from "./moments.js";
 import { areMet, firstIncomplete, goalsOf, hasRequired, questionOf, stepAsking } from "./scenario.js";
@@ -88,8 +87,10 @@ export function blockingReason({ vm, step, at, farthest, goals, question, isReac
     return hidesGoals ? t("First do what the text says.") : t("Still to reach: {goal}", { goal: missing.title });
   }
   // The conclusion and the next step assume that the last action has finished playing.
-  if (at === farthest && acts.begun && isUnderWay(vm)) return words.lesson.acts.wait;
-  return vm.edge.position === 0 && acts.next ? words.lesson.firstMissing(acts.next) : "";
+  if (at === farthest && acts.begun && isUnderWay(vm)) {
+    return t("The last action is still running. Press again when time has stopped.");
+  }
+  return vm.edge.position === 0 && acts.next ? t("First: {act}", { act: acts.next }) : "";
 }
 
 /**

@@ -2,7 +2,6 @@
 
 import { el } from "../../page/elements.js";
 import { html, icon } from "../../page/html.js";
-import { words } from "../../words/en_panels.js";
 import { t } from "../../words/translate.js";
 import { LessonLinks } from "./links.js";
 import { keepCommands, linkServers } from "./names.js";
@@ -16,6 +15,10 @@ import { linkWords } from "./words.js";
 
 /** Return the HTML of a step's hints. A solution is the last one. @param {LessonStep} step */
 const hintsOf = ({ hints, solution }) => solution ? [...hints, solution.html] : hints;
+
+/** @param {number} opened @param {number} all */
+const hintLabel = (opened, all) =>
+  all === 1 ? t("Hint") : t("Hint {next} of {all}", { next: Math.min(opened + 1, all), all });
 
 export class StepText {
   narrative = el("div", { class: "narr" });
@@ -66,7 +69,7 @@ export class StepText {
   /** Return the open hints, and a button that opens the next one. @param {LessonStep} step @param {() => void} open */
   hintList(step, open) {
     const count = this.hints.length;
-    const label = count === step.hints.length ? t("Show a solution") : words.lesson.hint(count, step.hints.length);
+    const label = count === step.hints.length ? t("Show a solution") : hintLabel(count, step.hints.length);
     return html`
       <div class="hints">
         ${this.hints}

@@ -1,10 +1,27 @@
 // Tooltips for glossary terms and citations in lesson text, shown on hover, tap or focus.
 
 import { at } from "../../page/base.js";
-import { words } from "../../words/en_panels.js";
-import { t } from "../../words/translate.js";
+import { t, tc } from "../../words/translate.js";
 import { el } from "../../page/elements.js";
 import { keepPunctuation } from "./names.js";
+
+const SECTION_TITLES = {
+  "§1": t("Introduction"),
+  "§2": t("Replicated state machines"),
+  "§5": t("The Raft consensus algorithm"),
+  "§5.1": t("Raft basics"),
+  "§5.2": t("Leader election"),
+  "§5.3": t("Log replication"),
+  "§5.4": tc("sections §5 4", "Safety"),
+  "§5.4.1": t("Election restriction"),
+  "§5.4.2": t("Committing entries from previous terms"),
+  "§5.4.3": t("Safety argument"),
+  "§5.5": t("Follower and candidate crashes"),
+  "§5.6": t("Timing and availability"),
+  "§6": t("Cluster membership changes"),
+  "§7": t("Log compaction"),
+  "§8": t("Client interaction"),
+};
 
 const GAP = 6;
 
@@ -28,7 +45,7 @@ export function linkWords(root) {
   for (const place of root.querySelectorAll("span.cite")) {
     const name = place.textContent ?? "";
     const book = name.startsWith("dissertation");
-    const sections = /** @type {Record<string, string>} */ (words.lesson.source.sections);
+    const sections = /** @type {Record<string, string>} */ (SECTION_TITLES);
     const [, work] = /^\[(\w+)\]$/.exec(name) ?? [];
     const says = work
       ? t("A work that this lesson cites. Click for its title.")

@@ -1,9 +1,10 @@
 // The title of the log matrix, with "go to index" and the cell size once the logs are long, and the line under it.
 
-import { words } from "../../words/en_panels.js";
 import { t } from "../../words/translate.js";
 import { createLogKey } from "./key.js";
 import { el, setAttribute, setHidden, setText, termClass } from "../../page/elements.js";
+
+const SIZE_LABELS = { term: t("Terms only"), command: t("Terms and commands"), full: t("Full commands") };
 
 export const SIZES = /** @type {const} */ (["term", "command", "full"]);
 
@@ -69,9 +70,7 @@ function createMarksKey() {
  * @param {(size: Size) => void} resize
  */
 function createSizes(resize) {
-  const options = SIZES.map((size) =>
-    el("option", { value: size, selected: size === "command" }, words.logs.sizes[size])
-  );
+  const options = SIZES.map((size) => el("option", { value: size, selected: size === "command" }, SIZE_LABELS[size]));
   const select = el("select", { class: "input sizes", "aria-label": t("What the cells show") }, ...options);
   select.addEventListener("change", () => resize(/** @type {Size} */ (select.value)));
   return select;

@@ -3,7 +3,7 @@
 /** @import { Configuration, Entry, Server, State } from "../../types/state.js" */
 
 import { committedEntry, committedIn } from "../../raft/committed.js";
-import { list } from "../../words/en.js";
+import { list } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { fullText, heldEntry, isSameEntry, shortText } from "./model.js";
 

@@ -3,11 +3,11 @@
 import { shortcutsEnabled } from "../../page/shell.js";
 import { committedIn } from "../../raft/committed.js";
 import { changeMarker } from "../../state/unchanged.js";
-import { words } from "../../words/en_panels.js";
+import { count } from "../../words/numbers.js";
+import { list } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { el, icon, setAttribute, setHidden, setProperty, setText } from "../../page/elements.js";
 import { markTargets, pointedEntries } from "../pointing.js";
-import { list } from "../../words/en.js";
 import { bandOf, createBandHead, isGuaranteed, rowBand } from "./band.js";
 import { createBar } from "./bar.js";
 import { createBrokenEntries } from "./broken.js";
@@ -45,6 +45,9 @@ const FEW_SERVERS = 5;
 
 /** Return the label that a server's name starts with, such as "(a)", or "". @param {string|undefined} name */
 const figureLabel = (name) => name?.match(/^\(\w\)/)?.[0] ?? "";
+
+/** @param {number} to */
+const compactedLabel = (to) => to === 1 ? "1" : `1…${count(to)}`;
 
 class LogMatrix {
   /** @type {ViewModel|null} */
@@ -283,7 +286,7 @@ class LogMatrix {
     const { base } = this.#columns;
     const [first, last] = this.#window.built;
     setHidden(this.#snapHead, base === 0);
-    setText(this.#snapHead, words.logs.compacted(base));
+    setText(this.#snapHead, compactedLabel(base));
     for (const [index, node] of this.#heads) {
       if (index >= first && index <= last) continue;
       node.remove();

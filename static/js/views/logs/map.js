@@ -1,6 +1,6 @@
 // The minimap below the log matrix: each server's runs of equal terms, and a frame that marks the visible range.
 
-import { words } from "../../words/en_panels.js";
+import { numberRange } from "../../words/numbers.js";
 import { el, setAttribute, setHidden, setText, svg, termClass } from "../../page/elements.js";
 import { isConflicting, lastIndex, termRuns } from "./model.js";
 
@@ -57,7 +57,7 @@ export function createMap(center) {
         const height = drawnHeight(state);
         setAttribute(drawing, "viewBox", `0 0 ${WIDTH} ${height}`);
         setAttribute(frame, "height", String(height + 2));
-        setText(range, words.logs.range(1, columns.last));
+        setText(range, numberRange(1, columns.last));
       }
       shown = state;
       asked = columns.asked;

@@ -1,6 +1,6 @@
 // The data of the log matrix, derived from the cluster state.
 
-import { words } from "../../words/en_panels.js";
+import { FULL_COMMANDS, SHORT_COMMANDS, SPOKEN_COMMANDS } from "../../raft/commands.js";
 import { t } from "../../words/translate.js";
 import { committedEntry, committedIn } from "../../raft/committed.js";
 import { keptEntries } from "../../state/store.js";
@@ -154,7 +154,7 @@ export function shortText(entry) {
   if (entry.kind === "noop") return t("no-op");
   if (entry.kind === "configuration") return t("config");
   const command = /** @type {Command} */ (entry.data);
-  return command ? command.text ?? words.logs.short[command.op](command) : "";
+  return command ? command.text ?? SHORT_COMMANDS[command.op](command) : "";
 }
 
 /**
@@ -178,10 +178,23 @@ export function longestText(state, first, last) {
  * @param {Entry} entry
  */
 export function fullText(entry) {
-  if (entry.kind === "configuration") return words.logs.voters(/** @type {Configuration} */ (entry.data).voters);
+  if (entry.kind === "configuration") return /** @type {Configuration} */ (entry.data).voters.join(" ");
   if (entry.kind === "noop") return t("no-op");
   const command = /** @type {Command} */ (entry.data);
-  return command ? command.text ?? words.logs.full[command.op](command) : "";
+  return command ? command.text ?? FULL_COMMANDS[command.op](command) : "";
+}
+
+/**
+ * @param {"applied"|"committed"|"stored"} stage
+ * @param {boolean} writing
+ */
+function stageLabels(stage, writing) {
+  const labels = {
+    applied: [t("applied")],
+    committed: [t("committed"), t("not applied")],
+    stored: writing ? [] : [t("stored")],
+  }[stage];
+  return writing ? [...labels, t("being written")] : labels;
 }
 
 /**
@@ -193,15 +206,15 @@ export function fullText(entry) {
 export function cellLabel(cell, leader, meaning = "") {
   const { entry } = cell;
   const asked = entry.kind === "command" ? /** @type {Command} */ (entry.data) : null;
-  const command = asked && !asked.text ? words.logs.spoken[asked.op](asked) : fullText(entry);
+  const command = asked && !asked.text ? SPOKEN_COMMANDS[asked.op](asked) : fullText(entry);
   const parts = [
     t("index {index}, term {term}", { index: entry.index, term: entry.term }),
     command,
-    ...words.logs.stage(cell.stage, cell.writing),
+    ...stageLabels(cell.stage, cell.writing),
   ];
   if (meaning) parts.push(meaning);
   if (cell.isKept) parts.push(t("kept behind the snapshot"));
-  if (cell.conflict && leader) parts.push(words.logs.conflicts(leader));
+  if (cell.conflict && leader) parts.push(t("conflicts with {leader}", { leader }));
   return parts.join(", ");
 }
 

@@ -1,6 +1,6 @@
 // Keyboard navigation and hover details for the log matrix.
 
-import { seconds } from "../../words/en.js";
+import { seconds } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { meaningOf } from "./captions.js";
 import { committedAt, currentLeader, holders, isCommitted, lastIndex } from "./model.js";

@@ -1,6 +1,7 @@
 // One server's row of the log matrix. Only the cells inside the window are rendered.
 
-import { words } from "../../words/en_panels.js";
+import { roleName } from "../../raft/roles.js";
+import { numberRange } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import {
   el,
@@ -150,6 +151,20 @@ const progressOf = ({ state, marksOf, id }) => marksOf ? state.servers[marksOf].
  * @typedef {{node: HTMLElement, header: HTMLElement, band: HTMLElement, front: HTMLElement, match: HTMLElement, next: HTMLElement, note: HTMLElement, snap: HTMLElement}} Parts
  */
 
+/** @param {string} id @param {Server} server */
+const rowLabel = (id, server) =>
+  server.unknown?.some((part) => ["role", "term", "commit"].includes(part))
+    ? id
+    : !server.up
+    ? t("{id}, {role}, term {term}", { id, role: roleName(server), term: server.term })
+    : t("{id}, {role}, term {term}, commit {commit}, applied {applied}", {
+      id,
+      role: roleName(server),
+      term: server.term,
+      commit: server.commit_index,
+      applied: server.last_applied,
+    });
+
 /**
  * @param {Parts} parts
  * @param {RowProps} props
@@ -161,7 +176,7 @@ function updateHeader(parts, props, shown) {
   parts.node.classList.toggle("hovered", props.hovered);
   parts.node.classList.toggle("imagined", props.isImagined);
   setAttribute(parts.node, "aria-rowindex", String(props.order + 2));
-  setAttribute(parts.header, "aria-label", words.logs.rowLabel(props.id, server));
+  setAttribute(parts.header, "aria-label", rowLabel(props.id, server));
   const before = shown?.server;
   if (
     before && before.term === server.term && before.role === server.role && before.up === server.up &&
@@ -246,7 +261,7 @@ function updateCells(node, cells, props, shown) {
       cells.set(index, built);
       node.append(built.node);
     } else if (!isReplaced && built.look === look && built.text === text && !rebased) continue;
-    const spoken = pick === undefined ? "" : `, ${pick ? words.lesson.pick.spokenChosen : words.lesson.pick.spoken}`;
+    const spoken = pick === undefined ? "" : `, ${pick ? t("your pick") : t("may be picked")}`;
     const isUnaware = index <= (props.band?.end ?? 0) && cell.stage === "stored";
     const fate = broken ? BROKEN_NOTES[broken] : outdated ? outdatedNote(props) : isUnaware && t("committed in fact");
     const label = `${cellLabel(cell, columns.leader, caption.meaning)}${fate ? `, ${fate}` : ""}${spoken}`;
@@ -320,7 +335,7 @@ function updateSnapshot(parts, props) {
     el(
       "span",
       {},
-      `${words.logs.range(1, snapshot.index)} `,
+      `${numberRange(1, snapshot.index)} `,
       el("span", { class: `snapterm ${termClass(snapshot.term)}` }, `T${snapshot.term}`),
     ),
   );
@@ -391,7 +406,9 @@ function updateNote({ note }, props) {
   const leader = rivalAt(props, end);
   let fault = "";
   if (isOutdated(props, end)) fault = outdatedNote(props);
-  else if (leader && isConflicting(server, leader, end)) fault = words.logs.conflicts(columns.leader ?? "");
+  else if (leader && isConflicting(server, leader, end)) {
+    fault = t("conflicts with {leader}", { leader: columns.leader ?? "" });
+  }
   // The line under the matrix explains a broken promise.
   if (broken?.doomed.length || broken?.overwritten.length) fault = "";
   // During playback, a disk write is over before its note could be read.

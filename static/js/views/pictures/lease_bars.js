@@ -1,7 +1,6 @@
 // A leader's lease and its followers' promises as bars, each divided into the seconds of its server's clock.
 
 import { html } from "../../page/html.js";
-import { leases as words } from "../../words/en_reads.js";
 import { t, tc } from "../../words/translate.js";
 
 /**
@@ -10,6 +9,9 @@ import { t, tc } from "../../words/translate.js";
  *   ticks_ms: number[]}} Clock
  * @typedef {{server: string, at_ms: number, says: string, isHarm: boolean}} Pin an event in a server's row
  */
+
+/** @param {number} ms */
+const toSeconds = (ms) => Number((ms / 1000).toFixed(2));
 
 /**
  * Return the bars.
@@ -36,7 +38,12 @@ export function leaseBars({ clocks, is_real_time }, { axisMs, pins = [] } = {}) 
     if (from_ms === null || until_ms === null) return html`<p>${t("cut off earlier, so it is free to vote")}</p>`;
     const own = pins.filter((each) => each.server === server);
     const isEarly = is_real_time && until_ms < leaseEnd;
-    const caption = [(isLeader ? words.lease : words.promise)(lasts_ms), is_real_time && words.ends(until_ms)].filter(
+    const caption = [
+      isLeader
+        ? t("lease: {seconds} s on its clock", { seconds: toSeconds(lasts_ms) })
+        : t("promise: {seconds} s on its clock", { seconds: toSeconds(lasts_ms) }),
+      is_real_time && t("ends at {seconds} s", { seconds: toSeconds(until_ms) }),
+    ].filter(
       Boolean,
     ).join(", ");
     const seconds = ticks_ms.map((ms, i) =>
@@ -60,7 +67,9 @@ export function leaseBars({ clocks, is_real_time }, { axisMs, pins = [] } = {}) 
     return html`
       <div class="lease-row" data-server="${clock.server}">
         <div class="lease-server">
-          <span class="lease-name"><b>${clock.server}</b>${" "}<span>${words.rate(clock.rate)}</span>${trip}</span>
+          <span class="lease-name"><b>${clock.server}</b>${" "}<span>${t("clock ×{rate}", {
+            rate: clock.rate / 100,
+          })}</span>${trip}</span>
         </div>
         <div class="lease-track">${track(clock, i === 0)}${end}</div>
       </div>
@@ -69,7 +78,8 @@ export function leaseBars({ clocks, is_real_time }, { axisMs, pins = [] } = {}) 
   const step = length > 16_000 ? 5000 : length > 8000 ? 2000 : 1000;
   const ticks = Array.from(
     { length: Math.floor(length / step) + 1 },
-    (_, i) => html`<span class="num" .style="${place(i * step)}">${words.second(i * step)}</span>`,
+    (_, i) =>
+      html`<span class="num" .style="${place(i * step)}">${t("{seconds} s", { seconds: toSeconds(i * step) })}</span>`,
   );
   const axis =
     html`<div class="lease-row" aria-hidden="true"><span></span><div class="lease-axis">${ticks}</div></div>`;

@@ -1,7 +1,6 @@
 // A figure of S1's lease and S2's promise, with a slider for S2's clock. It shows prepared runs, and never acts on the learner's own.
 
 import { html, live, render } from "../../page/html.js";
-import { leases as words } from "../../words/en_reads.js";
 import { t, tc } from "../../words/translate.js";
 import { leaseBars } from "./lease_bars.js";
 import { LEASE_RUNS } from "./lease_runs.js";
@@ -53,7 +52,9 @@ export function createLeases(root) {
       <div class="lease-figure">
         <label class="lease-control">
           ${t("Speed of S2's clock")}
-          <input type="range" min="0" max="${runs.length - 1}" aria-valuetext="${words.rate(clock.rate)}"
+          <input type="range" min="0" max="${runs.length - 1}" aria-valuetext="${t("clock ×{rate}", {
+            rate: clock.rate / 100,
+          })}"
             .value="${live(String(chosen))}" @input="${slide}">
         </label>
         ${whatIf.node}

@@ -2,7 +2,7 @@
 
 import { html, render } from "../../page/html.js";
 import { describeOperation } from "../../raft/outcomes.js";
-import { waterfall as words } from "../../words/en_writes.js";
+import { t } from "../../words/translate.js";
 import { waterfallChart } from "./waterfall_chart.js";
 import { latestWrite, waterfallOf } from "./waterfall_model.js";
 
@@ -33,7 +33,12 @@ export function createWaterfall(root) {
       const least_us = 2 * state.settings.latency[1] + state.settings.fsync[1] || undefined;
       const chart = write && waterfall &&
         waterfallChart(waterfall, { servers, now_us, least_us, title: describeOperation(write.operation) });
-      render(html`<div class="fall-figure">${chart ?? html`<p class="muted">${words.empty}</p>`}</div>`, root);
+      render(
+        html`<div class="fall-figure">${
+          chart ?? html`<p class="muted">${t("No client has written anything yet.")}</p>`
+        }</div>`,
+        root,
+      );
       return isGrowing && Boolean(rate);
     },
   };

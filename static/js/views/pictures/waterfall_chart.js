@@ -1,14 +1,30 @@
 // One write as a waterfall: a lane for the client, for each server and for each disk, with time running to the right.
 
 import { html } from "../../page/html.js";
-import { waterfall as words } from "../../words/en_writes.js";
+import { t, tc } from "../../words/translate.js";
 
 /**
  * Times count from the client's request. A span without `until_us` is still in progress, and one that `isLost` was interrupted.
- * @typedef {{owner: string, kind: keyof typeof words.kinds, from_us: number, until_us: number|null, isLost?: boolean}} Span
- * @typedef {{owner: string, kind: keyof typeof words.marks, at_us: number}} Mark
+ * @typedef {{owner: string, kind: keyof typeof SPAN_LABELS, from_us: number, until_us: number|null, isLost?: boolean}} Span
+ * @typedef {{owner: string, kind: keyof typeof MARK_LABELS, at_us: number}} Mark
  * @typedef {{client: string, leader: string|null, spans: Span[], commit_us: number|null, marks?: Mark[]}} Waterfall
  */
+
+const SPAN_LABELS = {
+  request: tc("waterfall", "waits for the reply"),
+  quorum: tc("waterfall", "uncommitted"),
+  append: "AppendEntries",
+  disk: tc("waterfall", "disk write"),
+  ack: tc("waterfall", "acknowledgement"),
+};
+
+const MARK_LABELS = {
+  ok: tc("waterfall", "OK"),
+  refused: tc("waterfall", "refused"),
+  timeout: tc("waterfall", "timed out"),
+  apply: tc("waterfall", "applied"),
+  crash: tc("waterfall", "crash"),
+};
 
 const MAX_TICKS = 5;
 /** The factor by which the axis extends beyond the last event, to leave room for its label. */
@@ -20,11 +36,19 @@ function tickDistance(length) {
   return power * ([1, 2, 5].find((factor) => length / (factor * power) <= MAX_TICKS) ?? 10);
 }
 
+/** @param {number} us */
+const formatTime = (us) =>
+  us < 1_000_000
+    ? t("{ms} ms", { ms: Number((us / 1000).toFixed(1)) })
+    : t("{seconds} s", { seconds: Number((us / 1e6).toFixed(2)) });
+
 /** @param {Span} span */
 function describeSpan({ kind, from_us, until_us, isLost }) {
-  const [what, from] = [words.kinds[kind], words.time(from_us)];
-  if (until_us === null) return words.open(what, from);
-  return isLost ? words.lost(what, words.time(until_us)) : words.span(what, from, words.time(until_us));
+  const [what, from] = [SPAN_LABELS[kind], formatTime(from_us)];
+  if (until_us === null) return t("{what}: since {from}", { what, from });
+  return isLost
+    ? t("{what}: interrupted at {until}", { what, until: formatTime(until_us) })
+    : t("{what}: from {from} to {until}", { what, from, until: formatTime(until_us) });
 }
 
 /**
@@ -52,15 +76,18 @@ export function waterfallChart(
     html`
       <span class="fall-bar" data-kind="${span.kind}" ?data-open="${span.until_us === null}" ?data-lost="${span.isLost}"
         role="img" title="${describeSpan(span)}" .style="${place(span.from_us, span.until_us ?? now_us)}">
-        <span>${words.kinds[span.kind]}</span>
+        <span>${SPAN_LABELS[span.kind]}</span>
       </span>
     `;
 
   /** @param {Mark} mark */
   const pin = ({ kind, at_us }) =>
     html`
-      <span class="fall-mark" data-kind="${kind}" title="${words.at(words.marks[kind], words.time(at_us))}"
-        .style="${place(at_us)}">${words.marks[kind]}</span>
+      <span class="fall-mark" data-kind="${kind}" title="${t("{what} at {time}", {
+        what: MARK_LABELS[kind],
+        time: formatTime(at_us),
+      })}"
+        .style="${place(at_us)}">${MARK_LABELS[kind]}</span>
     `;
 
   /** @param {string} owner @param {string|false} role @param {boolean} [isDisk] */
@@ -69,8 +96,8 @@ export function waterfallChart(
     const pins = marks.filter((mark) => mark.owner === owner && !isDisk).map(pin);
     return html`
       <div class="fall-lane" data-owner="${owner}" ?data-disk="${isDisk}" role="group"
-        aria-label="${isDisk ? words.diskOf(owner) : owner}">
-        <span class="fall-name">${isDisk ? words.disk : html`<b>${owner}</b>`}${role && ` ${role}`}</span>
+        aria-label="${isDisk ? t("{server}'s disk", { server: owner }) : owner}">
+        <span class="fall-name">${isDisk ? tc("lane", "disk") : html`<b>${owner}</b>`}${role && ` ${role}`}</span>
         <div class="fall-track">${bars}${pins}</div>
       </div>
     `;
@@ -83,31 +110,36 @@ export function waterfallChart(
     const isRaised = typeof other_us === "number" && !isEarlier;
     return html`
       <span class="fall-line" data-kind="${kind}" ?data-left="${isEarlier || at_us > length / 2}"
-        ?data-raised="${isRaised}" .style="${place(at_us)}"><span>${words.at(says, words.time(at_us))}</span></span>
+        ?data-raised="${isRaised}" .style="${place(at_us)}"><span>${t("{what} at {time}", {
+          what: says,
+          time: formatTime(at_us),
+        })}</span></span>
     `;
   }
 
   const lanes = servers.flatMap(({ id, isDown }) => [
-    lane(id, isDown ? words.down : id === leader && words.leader),
+    lane(id, isDown ? tc("lane", "down") : id === leader && tc("lane", "leader")),
     lane(id, false, true),
   ]);
   const distance = tickDistance(length);
   const ticks = Array.from(
     { length: Math.floor(length * 0.96 / distance) + 1 },
-    (_, i) => html`<span .style="${place(i * distance)}">${i ? words.time(i * distance) : "0"}</span>`,
+    (_, i) => html`<span .style="${place(i * distance)}">${i ? formatTime(i * distance) : "0"}</span>`,
   );
   const key = /** @type {const} */ (["append", "disk", "ack"]).map((kind) =>
-    html`<span><i data-kind="${kind}"></i>${words.kinds[kind]}</span>`
+    html`<span><i data-kind="${kind}"></i>${SPAN_LABELS[kind]}</span>`
   );
-  if (spans.some(({ isLost }) => isLost)) key.push(html`<span><i data-lost></i>${words.lostKey}</span>`);
+  if (spans.some(({ isLost }) => isLost)) key.push(html`<span><i data-lost></i>${tc("waterfall", "lost")}</span>`);
   return html`
-    <div class="fall" ?data-crash="${crash_us !== undefined}" role="group" aria-label="${words.label}">
+    <div class="fall" ?data-crash="${crash_us !== undefined}" role="group" aria-label="${t(
+      "The path of one write over time",
+    )}">
       <div class="fall-lanes">
-        ${lane(client, words.client)}
+        ${lane(client, tc("lane", "client"))}
         ${lanes}
         <div class="fall-lines">
-          ${commit_us !== null && line("commit", words.commit, commit_us, crash_us)}
-          ${crash_us !== undefined && line("crash", words.marks.crash, crash_us, commit_us)}
+          ${commit_us !== null && line("commit", tc("waterfall", "commit"), commit_us, crash_us)}
+          ${crash_us !== undefined && line("crash", MARK_LABELS.crash, crash_us, commit_us)}
         </div>
       </div>
       <div class="fall-axis num" aria-hidden="true">${ticks}</div>

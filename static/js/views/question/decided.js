@@ -1,6 +1,6 @@
 // Shows the step that decided a question, and the clauses of the rule behind it.
 
-import { words } from "../../words/en_panels.js";
+import { count } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { guard, html } from "../../page/html.js";
 import { ruleItem } from "../inspector/rule_item.js";
@@ -37,7 +37,7 @@ export function showEvent(position, send) {
 export const eventLink = (position, send) =>
   html`
     <button type="button" class="evlink" @click="${() => showEvent(position, send)}">
-      ${words.lesson.showEvent(position)}
+      ${t("Event {position}", { position: count(position) })}
     </button>
   `;
 

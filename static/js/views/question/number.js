@@ -1,6 +1,5 @@
 // Numeric questions: the answer is compared with a value from the run.
 
-import { words } from "../../words/en_panels.js";
 import { t } from "../../words/translate.js";
 import { html, icon } from "../../page/html.js";
 import { isJudged } from "./asking.js";
@@ -21,6 +20,10 @@ export function parseNumber(typed) {
 /** @param {string|null} unit */
 const drawUnit = (unit) => unit && html`<span class="unit">${unit}</span>`;
 
+/** @param {string} number @param {string} unit */
+const describeOutcome = (number, unit) =>
+  unit ? t("It was {number} {unit}.", { number, unit }) : t("It was {number}.", { number });
+
 /** @param {QuestionContext} asking */
 function drawAnswer({ question }) {
   const { chosen, came_true, unit, state } = question;
@@ -29,12 +32,18 @@ function drawAnswer({ question }) {
     ? t("You gave no answer")
     : html`${t("You said {number}", { number: chosen })}${" "}${drawUnit(unit)}${mark}`;
   const truth = isJudged(question) && came_true !== null && came_true !== chosen &&
-    words.lesson.number.itWas(came_true, unit);
+    describeOutcome(came_true, unit);
   return html`
     <p class="picked on">${answer}</p>
     ${truth && html`<p class="how">${truth}</p>`}
   `;
 }
+
+/** @param {string} off @param {string} unit */
+const describeTolerance = (off, unit) =>
+  unit && !off.endsWith("%")
+    ? t("{off} {unit} more or less also counts as right.", { off, unit })
+    : t("{off} more or less also counts as right.", { off });
 
 /** @param {QuestionContext} asking */
 export function drawNumber(asking) {
@@ -59,6 +68,6 @@ export function drawNumber(asking) {
       />
       ${drawUnit(unit)}
     </div>
-    ${tolerance ? html`<p class="how">${words.lesson.number.tolerance(tolerance, unit)}</p>` : null}
+    ${tolerance ? html`<p class="how">${describeTolerance(tolerance, unit)}</p>` : null}
   `;
 }

@@ -1,6 +1,6 @@
 // Ordering questions.
 
-import { words } from "../../words/en_panels.js";
+import { t } from "../../words/translate.js";
 import { classes, html, icon } from "../../page/html.js";
 import { isJudged, shownAnswer } from "./asking.js";
 import { drawMovableItems } from "./order_items.js";
@@ -44,19 +44,20 @@ export function drawOrder(asking) {
     })
     : order.map((id) => drawFixedItem(says(id), right?.includes(id)));
   return html`
-    ${open && html`<p class="how">${words.lesson.order.how}</p>`}
-    <ol class="${classes("order", !open && "fixed")}" aria-label="${words.lesson.order.label}">${items}</ol>
+    ${open && html`<p class="how">${t("Put what happens first at the top. Drag the lines, or use the arrows.")}</p>`}
+    <ol class="${classes("order", !open && "fixed")}" aria-label="${t("Your order")}">${items}</ol>
     ${question.state === "wrong" && question.came_true && drawActualOrder(asking)}
   `;
 }
 
 /** Draw the order in which the items actually happened. @param {QuestionContext} asking */
 function drawActualOrder(asking) {
-  const { together, itWent } = words.lesson.order;
   const groups = groupsOf(asking.question.came_true ?? "").map((group) => group.map((id) => labelOf(asking, id)));
   return html`
-    <p class="how">${itWent}</p>
-    <ol class="order fixed went">${groups.map((labels) => html`<li>${labels.join(together)}</li>`)}</ol>
+    <p class="how">${t("This is what happened:")}</p>
+    <ol class="order fixed went">${groups.map((labels) =>
+      html`<li>${labels.join(t(", at the same moment: "))}</li>`
+    )}</ol>
   `;
 }
 

@@ -1,6 +1,6 @@
 // The items of a list that the user puts in order: by dragging, with their up and down buttons, or with Alt and an arrow key.
 
-import { words } from "../../words/en_panels.js";
+import { t } from "../../words/translate.js";
 import { html, icon, repeat } from "../../page/html.js";
 
 /**
@@ -40,7 +40,7 @@ function drawItem(ordering, id, at) {
         class="mv ${way}"
         ?disabled="${!mayMove}"
         aria-disabled="${(to < 0 || to >= order.length) && "true"}"
-        aria-label="${words.lesson.order[way](says)}"
+        aria-label="${way === "up" ? t("Move up: {says}", { says }) : t("Move down: {says}", { says })}"
         @click="${() => move(to, way)}"
       >
         ${icon("chevd")}

@@ -1,7 +1,7 @@
 // Questions answered by picking a server on the stage or an entry in the logs. Servers are also listed here, for users who cannot see the
 // stage.
 
-import { words } from "../../words/en_panels.js";
+import { t } from "../../words/translate.js";
 import { classes, html, icon, live } from "../../page/html.js";
 import { isJudged, shownAnswer } from "./asking.js";
 
@@ -10,20 +10,24 @@ import { isJudged, shownAnswer } from "./asking.js";
 /** Return the label of a pick. @param {string} pick S1, or S1:4 */
 export function pickWords(pick) {
   const [server, index] = pick.split(":");
-  return index === undefined ? server : words.lesson.pick.entry(Number(index), server);
+  return index === undefined ? server : t("index {index} of {server}", { index: Number(index), server });
 }
 
 /** @param {QuestionContext} asking */
 export function drawPick(asking) {
   const { question, open } = asking;
   const picked = shownAnswer(asking);
-  const { pick } = words.lesson;
-  const how = open && html`<p class="how">${question.picks === "entries" ? pick.howEntries : pick.howServers}</p>`;
+  const how = open &&
+    html`<p class="how">${
+      question.picks === "entries"
+        ? t("Click an entry in the logs, or use the arrow keys and Enter.")
+        : t("Click a server on the stage, or press its number.")
+    }</p>`;
   if (question.picks === "servers") {
     const servers = question.candidates.map((id) => drawServer(asking, id, picked));
-    return html`${how}<div class="picks" role="radiogroup" aria-label="${pick.servers}">${servers}</div>`;
+    return html`${how}<div class="picks" role="radiogroup" aria-label="${t("Servers to pick from")}">${servers}</div>`;
   }
-  const says = picked ? pickWords(picked) : open ? pick.none : pick.skipped;
+  const says = picked ? pickWords(picked) : open ? t("Nothing picked yet") : t("Nothing was picked");
   return html`${how}<p class="${classes("picked", picked && "on")}">${says}${judgedMark(asking)}</p>`;
 }
 

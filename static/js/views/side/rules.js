@@ -5,7 +5,9 @@
 /** @import { Send, View } from "../../types/view.js" */
 
 import { knownVariant, rulebook } from "../../raft/rulebook.js";
-import { rules as words } from "../../words/en_side.js";
+import { propertyName } from "../../raft/properties.js";
+import { enumeration } from "../../words/punctuation.js";
+import { t } from "../../words/translate.js";
 import { guard, html, icon, render } from "../../page/html.js";
 import { SearchBox } from "./search_box.js";
 
@@ -22,11 +24,14 @@ function matchesFilter(rule, terms) {
   return terms.every((word) => text.includes(word));
 }
 
+/** @param {number} n */
+const describeWays = (n) => n === 0 ? t("no known way to break it") : t("{n:way to break it|ways to break it}", { n });
+
 /** Return the badge that shows a rule's number of variants. @param {number} n */
 const variantCount = (n) =>
   html`
-    <span class="faint num ways" title="${words.ways(n)}">
-      ${icon("scissors")}${n}<span class="vh">${` ${words.ways(n)}`}</span>
+    <span class="faint num ways" title="${describeWays(n)}">
+      ${icon("scissors")}${n}<span class="vh">${` ${describeWays(n)}`}</span>
     </span>
   `;
 
@@ -36,10 +41,18 @@ function toggle(name, enabled, send) {
   send({ type: "directive", text: `set variant=${wanted.join(",") || "none"}` });
 }
 
+/** @param {string[]} properties */
+const describeBreaks = (properties) =>
+  properties.length > 0
+    ? t("Breaks {properties}", { properties: enumeration(properties.map(propertyName)) })
+    : t("Breaks nothing, only slower");
+
 /** @param {Variant} variant @param {string[]} enabled @param {Send} send */
 function variantCard({ name, title, story, violates, servers }, enabled, send) {
   const isOn = enabled.includes(name);
-  const facts = [words.breaks(violates), servers > 2 && words.needs(servers)].filter(Boolean).join(", ");
+  const facts = [describeBreaks(violates), servers > 2 && t("needs {servers:server|servers}", { servers })].filter(
+    Boolean,
+  ).join(", ");
   const find = () => send({ type: "find_break", variant: name, seed: 1 });
   return html`
     <article class="way" aria-label="${title}">
@@ -48,9 +61,9 @@ function variantCard({ name, title, story, violates, servers }, enabled, send) {
       <p class="faint">${facts}</p>
       <div class="sideacts">
         <button class="btn sm" type="button" aria-pressed="${String(isOn)}"
-          @click="${() => toggle(name, enabled, send)}">${isOn ? words.restore : words.change}</button>
+          @click="${() => toggle(name, enabled, send)}">${isOn ? t("Put it back") : t("Change it")}</button>
         ${violates.length > 0 &&
-          html`<button class="btn sm" type="button" @click="${find}">${icon("search")}${words.find}</button>`}
+          html`<button class="btn sm" type="button" @click="${find}">${icon("search")}${t("Find a break")}</button>`}
       </div>
     </article>
   `;
@@ -67,7 +80,7 @@ function ruleDetails({ title, source, clauses, variants }, isFound, enabled, sen
       <p class="faint cite">${source}</p>
       ${items.length > 0 && html`<ol class="clauses">${items}</ol>`}
       ${variants.map((variant) => variantCard(variant, enabled, send))}
-      ${variants.length === 0 && html`<p class="faint">${words.ways(0)}</p>`}
+      ${variants.length === 0 && html`<p class="faint">${describeWays(0)}</p>`}
     </details>
   `;
 }
@@ -83,19 +96,20 @@ const ruleBox = ({ title, source, rules }, found, enabled, send) =>
 
 /** @param {string[]} enabled @param {Send} send */
 function changedRules(enabled, send) {
-  if (enabled.length === 0) return html`<p class="faint">${words.allAsWritten}</p>`;
+  if (enabled.length === 0) return html`<p class="faint">${t("All rules are as in the paper.")}</p>`;
   const items = enabled.map((name) =>
     html`
       <li>
         ${icon("scissors")}
         <span>${knownVariant(name)?.title ?? name}</span>
-        <button class="btn sm ghost" type="button" @click="${() => toggle(name, enabled, send)}">${words
-          .putBack}</button>
+        <button class="btn sm ghost" type="button" @click="${() => toggle(name, enabled, send)}">${t(
+          "Put back",
+        )}</button>
       </li>
     `
   );
   return html`
-    <h2 class="lh">${words.changedHere}</h2>
+    <h2 class="lh">${t("Changed on this branch")}</h2>
     <ul>${items}</ul>
   `;
 }
@@ -132,15 +146,21 @@ export function createRules(root, send) {
     const terms = filter.toLowerCase().split(/\s+/);
     const found = boxes.flatMap(({ rules }) => rules).filter((rule) => matchesFilter(rule, terms));
     const onInput = (/** @type {{target: HTMLInputElement}} */ { target }) => setFilter(target.value);
-    const failure =
-      html`<p>${words.failed}</p><button class="btn sm" type="button" @click="${load}">${words.again}</button>`;
+    const failure = html`<p>${
+      t("The rules could not be loaded.")
+    }</p><button class="btn sm" type="button" @click="${load}">${t("Try again")}</button>`;
     return html`
       ${search.node}
-      <p class="narr">${words.text}</p>
+      <p class="narr">${t(
+        "Every rule of Raft prevents a disaster. Change one on this branch and watch, or let the lab find the shortest way to disaster.",
+      )}</p>
       <div class="changed">${changedRules(enabled, send)}</div>
-      <input type="search" class="input field" aria-label="${words.filter}" placeholder="${words.filterHint}"
+      <input type="search" class="input field" aria-label="${t("Find a rule")}" placeholder="${t(
+        "vote, snapshot, lease …",
+      )}"
         @input="${onInput}">
-      <p class="faint" role="status">${boxes.length > 0 && found.length === 0 && words.nothing(filter)}</p>
+      <p class="faint" role="status">${boxes.length > 0 && found.length === 0 &&
+        t("No rule mentions {text}.", { text: filter })}</p>
       <div class="boxes">${hasFailed ? failure : boxes.map((box) => ruleBox(box, found, enabled, send))}</div>
     `;
   }

@@ -3,10 +3,35 @@
 /** @import { Send, View } from "../../types/view.js" */
 /** @import { Cluster } from "./cluster.js" */
 
-import { lasting } from "../../words/en.js";
-import { setup as words } from "../../words/en_side.js";
+import { lasting } from "../../words/numbers.js";
+import { t } from "../../words/translate.js";
 import { el, icon, setText } from "../../page/elements.js";
 import { clusterLine, OPTIONS, sandbox, stability, TIMINGS } from "./cluster.js";
+
+/** @type {Record<string, [string, string]>} */
+const OPTION_TEXTS = {
+  pre_vote: [t("PreVote"), t("Ask first whether an election could be won. Dissertation 9.6")],
+  check_quorum: [t("CheckQuorum"), t("A leader that hears no quorum steps down. Dissertation 6.2")],
+  leader_stickiness: [
+    t("Leader stickiness"),
+    t("Servers that hear a leader ignore candidates; leases need it. Dissertation 4.2.3"),
+  ],
+  noop: [t("No-op on election"), t("A new leader appends an empty entry of its term. §8")],
+  parallel_disk: [t("Write in parallel"), t("The leader sends entries while it writes them. Dissertation 10.2.1")],
+};
+
+const TIMING_LABELS = {
+  lan: t("Local network"),
+  wan: t("Between regions"),
+  classroom: t("Classroom, slow enough to watch"),
+};
+
+const VERDICT_TEXTS = {
+  steady: t("Steady: leaders last, and votes rarely split."),
+  fair: t("Fair: leaders last, and votes split now and then. §5.6 asks for ten times."),
+  slow: t("Restless: timers run out before votes can arrive. §5.6 asks for ten times."),
+  deaf: t("No leader lasts: heartbeats come too late to reset the timers."),
+};
 
 const MS = 1_000;
 const STOPS = {
@@ -58,7 +83,7 @@ function dial(label, stops, says, chosen) {
  * @param {(on: boolean) => void} chosen
  */
 function option(key, chosen) {
-  const [title, hint] = words.option[key];
+  const [title, hint] = OPTION_TEXTS[key];
   const input = el("input", { type: "checkbox", "aria-describedby": `hint-${key}` });
   input.addEventListener("change", () => chosen(input.checked));
   const text = el("span", {}, title, el("span", { class: "faint", id: `hint-${key}` }, hint));
@@ -76,7 +101,7 @@ class SetupPanel {
     "select",
     { class: "input" },
     ...Object.keys(TIMINGS).map((key) =>
-      el("option", { value: key }, words.timings[/** @type {keyof typeof words.timings} */ (key)])
+      el("option", { value: key }, TIMING_LABELS[/** @type {keyof typeof TIMING_LABELS} */ (key)])
     ),
   );
   #hint = el("div", { class: "stability", role: "status" });
@@ -85,20 +110,19 @@ class SetupPanel {
     ...option(key, (on) => this.#change({ on: { ...this.#cluster.on, [key]: on } })),
   }));
   #seed = el("input", { class: "input num", type: "number", min: 0, max: 2 ** 31, step: 1 });
-  #script = el("textarea", { class: "input mono", rows: 6, spellcheck: "false", "aria-label": words.script });
+  #script = el("textarea", { class: "input mono", rows: 6, spellcheck: "false", "aria-label": t("As Raft script") });
   #error = el("p", { class: "wrong", role: "alert" });
-  #start = el("button", { class: "btn primary", type: "button" }, icon("play"), words.start);
+  #start = el("button", { class: "btn primary", type: "button" }, icon("play"), t("Start it"));
 
   /** @param {HTMLElement} root @param {Send} send */
   constructor(root, send) {
     this.send = send;
     this.#dials = this.#makeDials();
-    const { dials } = words;
     const another = el("button", {
       class: "btn icon",
       type: "button",
-      "aria-label": words.anotherSeed,
-      title: words.anotherSeed,
+      "aria-label": t("Another seed"),
+      title: t("Another seed"),
     }, icon("restart"));
     another.addEventListener("click", () => this.#change({ seed: sandbox().seed }));
     this.#seed.addEventListener(
@@ -113,28 +137,36 @@ class SetupPanel {
       class: "btn",
       type: "button",
       on: { click: () => send({ type: "copy", text: this.#script.value }) },
-    }, words.copy);
+    }, t("Copy script"));
     const file = el(
       "button",
       { class: "btn ghost", type: "button", on: { click: () => send({ type: "pick_file" }) } },
-      words.file,
+      t("Open a file"),
     );
     this.#start.addEventListener("click", () => this.#open());
     root.append(
-      el("p", { class: "narr" }, words.text),
+      el("p", { class: "narr" }, t("Choose, and start. Your current cluster is kept. Use Back to return to it.")),
       this.#dials.servers.node,
-      el("label", { class: "dial" }, el("span", {}, words.timing), this.#pace),
-      ...(/** @type {(keyof typeof dials)[]} */ (Object.keys(dials))).slice(0, 5).map((key) => this.#dials[key].node),
+      el("label", { class: "dial" }, el("span", {}, t("Pace")), this.#pace),
+      .../** @type {const} */ (["election", "spread", "heartbeat", "latency", "fsync"]).map((key) =>
+        this.#dials[key].node
+      ),
       this.#hint,
-      el("h2", { class: "lh" }, words.options),
+      el("h2", { class: "lh" }, t("Options")),
       ...this.#options.map(({ node }) => node),
       this.#dials.loss.node,
       this.#dials.duplicate.node,
       this.#dials.snapshot.node,
-      el("div", { class: "dial" }, el("label", { class: "seed" }, el("span", {}, words.seed), this.#seed), another),
-      el("h2", { class: "lh" }, words.script),
+      el("div", { class: "dial" }, el("label", { class: "seed" }, el("span", {}, t("Seed")), this.#seed), another),
+      el("h2", { class: "lh" }, t("As Raft script")),
       this.#script,
-      el("p", { class: "faint" }, words.scriptHint),
+      el(
+        "p",
+        { class: "faint" },
+        t(
+          "Change it, or add lines such as “server S1 log=1,1,2”, which “Edit the logs” writes for you. You can drop a .raft or .trace.jsonl file anywhere on the lab.",
+        ),
+      ),
       this.#error,
       el("div", { class: "sideacts start" }, this.#start, copy, file),
     );
@@ -142,29 +174,38 @@ class SetupPanel {
   }
 
   #makeDials() {
-    const { dials } = words;
     const spreadOf = () => this.#cluster.election_timeout[1] / this.#cluster.election_timeout[0];
     return {
-      servers: dial(words.servers, STOPS.servers, String, (servers) => this.#change({ servers })),
+      servers: dial(t("Servers"), STOPS.servers, String, (servers) => this.#change({ servers })),
       election: dial(
-        dials.election,
+        t("Shortest election timeout"),
         STOPS.election,
         lasting,
         (least) => this.#change({ election_timeout: [least, Math.round(least * spreadOf())] }),
       ),
-      spread: dial(dials.spread, STOPS.spread, words.times, (times) => {
+      spread: dial(t("Longest, as a multiple"), STOPS.spread, (n) => `${n}×`, (times) => {
         const [least] = this.#cluster.election_timeout;
         this.#change({ election_timeout: [least, Math.round(least * times)] });
       }),
-      heartbeat: dial(dials.heartbeat, STOPS.heartbeat, lasting, (heartbeat) => this.#change({ heartbeat })),
-      latency: dial(dials.latency, STOPS.latency, lasting, (longest) => this.#change({ latency: upTo(longest) })),
-      fsync: dial(dials.fsync, STOPS.fsync, lasting, (longest) => this.#change({ fsync: upTo(longest) })),
-      loss: dial(dials.loss, STOPS.percent, words.percent, (loss) => this.#change({ loss })),
-      duplicate: dial(dials.duplicate, STOPS.percent, words.percent, (duplicate) => this.#change({ duplicate })),
+      heartbeat: dial(t("Heartbeat every"), STOPS.heartbeat, lasting, (heartbeat) => this.#change({ heartbeat })),
+      latency: dial(
+        t("A message takes up to"),
+        STOPS.latency,
+        lasting,
+        (longest) => this.#change({ latency: upTo(longest) }),
+      ),
+      fsync: dial(
+        t("A disk write takes up to"),
+        STOPS.fsync,
+        lasting,
+        (longest) => this.#change({ fsync: upTo(longest) }),
+      ),
+      loss: dial(t("Messages lost"), STOPS.percent, (n) => `${n}%`, (loss) => this.#change({ loss })),
+      duplicate: dial(t("Messages doubled"), STOPS.percent, (n) => `${n}%`, (duplicate) => this.#change({ duplicate })),
       snapshot: dial(
-        dials.snapshot,
+        t("Snapshot after entries"),
         STOPS.snapshot,
-        (n) => (n > 0 ? String(n) : words.never),
+        (n) => (n > 0 ? String(n) : t("never")),
         (snapshot_every) => this.#change({ snapshot_every }),
       ),
     };
@@ -202,8 +243,15 @@ class SetupPanel {
     const { broadcast_us, ratio, verdict } = stability(cluster);
     this.#hint.dataset.verdict = verdict;
     this.#hint.replaceChildren(
-      el("b", {}, words.verdicts[verdict]),
-      el("span", {}, words.broadcast(broadcast_us, ratio)),
+      el("b", {}, VERDICT_TEXTS[verdict]),
+      el(
+        "span",
+        {},
+        t("A round of messages takes about {duration}; the shortest timeout is {ratio} times that.", {
+          duration: lasting(broadcast_us),
+          ratio: Number(ratio.toFixed(1)),
+        }),
+      ),
     );
     if (this.#script.value === "") this.#script.value = `${clusterLine(cluster)}\n`;
   }

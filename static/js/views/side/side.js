@@ -3,14 +3,23 @@
 /** @import { Send, Side, View, ViewModel } from "../../types/view.js" */
 
 import { fetchSheet } from "../../page/load_stylesheet.js";
-import { rules, setup } from "../../words/en_side.js";
 import { t } from "../../words/translate.js";
 import { el, icon } from "../../page/elements.js";
 
-/** @type {Record<Side, {words: {label: string, eyebrow: string, title: string}, load: () => Promise<(root: HTMLElement, send: Send) => View>}>} */
+/** @type {Record<Side, {label: string, eyebrow: string, title: string, load: () => Promise<(root: HTMLElement, send: Send) => View>}>} */
 const PANELS = {
-  rules: { words: rules, load: async () => (await import("./rules.js")).createRules },
-  setup: { words: setup, load: async () => (await import("./setup.js")).createSetup },
+  rules: {
+    label: t("Rules"),
+    eyebrow: t("Break a rule"),
+    title: t("What each rule is for"),
+    load: async () => (await import("./rules.js")).createRules,
+  },
+  setup: {
+    label: t("Set up a cluster"),
+    eyebrow: t("Set up"),
+    title: t("A cluster of your own"),
+    load: async () => (await import("./setup.js")).createSetup,
+  },
 };
 
 /**
@@ -31,16 +40,16 @@ export function createSide(lesson, send) {
 
   /** @param {Side} side */
   function make(side) {
-    const { words: said, load } = PANELS[side];
+    const { eyebrow, title: heading, load } = PANELS[side];
     const close = el("button", {
       class: "btn ghost icon",
       type: "button",
       "aria-label": t("Close this panel"),
       on: { click: () => send({ type: "side", side: null }) },
     }, icon("cross"));
-    const title = el("h1", { tabindex: -1 }, said.title);
+    const title = el("h1", { tabindex: -1 }, heading);
     const body = el("div", { class: "lesson-body", tabindex: 0 });
-    const head = el("div", { class: "lesson-head" }, el("span", { class: "eyebrow" }, said.eyebrow), title);
+    const head = el("div", { class: "lesson-head" }, el("span", { class: "eyebrow" }, eyebrow), title);
     const node = el("div", { class: "sidepanel", "data-side": side }, head, close, body);
     /** @type {{node: HTMLElement, view: View|null}} */
     const panel = { node, view: null };
@@ -64,7 +73,7 @@ export function createSide(lesson, send) {
     shown = side;
     if (side === null) delete lesson.dataset.side;
     else lesson.dataset.side = side;
-    lesson.setAttribute("aria-label", side === null ? own : PANELS[side].words.label);
+    lesson.setAttribute("aria-label", side === null ? own : PANELS[side].label);
     for (const [name, { node }] of panels) node.hidden = name !== side;
     if (side === null) {
       if (before instanceof HTMLElement && before.isConnected) before.focus();

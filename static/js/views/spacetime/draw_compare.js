@@ -5,7 +5,8 @@
 /** @import { TimeScale } from "./time_scale.js" */
 
 import { createJoin } from "../keyed.js";
-import { words } from "../../words/en_spacetime.js";
+import { seconds } from "../../words/numbers.js";
+import { t } from "../../words/translate.js";
 import { setAttribute, setText, svg, termClass } from "../../page/elements.js";
 import { textWidth } from "../stage/measure.js";
 import { BEFORE } from "./compare_frame.js";
@@ -28,7 +29,7 @@ export class CompareMarks {
     { class: "firstdiff" },
     svg("path"),
     svg("rect", { rx: 4, height: 20 }),
-    svg("text", {}, words.compare.firstDifference),
+    svg("text", {}, t("first difference")),
   );
   node = svg("g", {}, this.#curves, this.#fork, this.#titles, this.#differs);
   #joinCurves = createJoin(this.#curves, {
@@ -72,9 +73,9 @@ export class CompareMarks {
     this.#joinTitles(titles);
     const [line, says] = this.#fork.children;
     setAttribute(line, "d", `M${from},${frame.shared.top - 14}V${frame.shared.bottom}`);
-    setText(says, words.compare.fork(compared.fork_us));
+    setText(says, t("Fork at {seconds} s", { seconds: seconds(compared.fork_us, 1) }));
     // If the fork is near the start, keep its label inside the drawing.
-    const half = textWidth(words.compare.fork(compared.fork_us), FORK_SIZE, 650) / 2;
+    const half = textWidth(t("Fork at {seconds} s", { seconds: seconds(compared.fork_us, 1) }), FORK_SIZE, 650) / 2;
     setAttribute(says, "x", Math.max(from, Math.min(from + half, frame.begins + half)).toFixed(1));
     setAttribute(says, "y", (frame.shared.top - 20).toFixed(1));
     this.#drawDifference(compared, frame, scale, endOf(titles[1]));
@@ -87,7 +88,7 @@ export class CompareMarks {
     if (!first) return;
     const along = scale.at(first.time_us);
     const [line, box, says] = this.#differs.children;
-    const width = textWidth(words.compare.firstDifference, 11, 600) + 16;
+    const width = textWidth(t("first difference"), 11, 600) + 16;
     const left = Math.max(along - width / 2, free + LABEL_GAP);
     const middle = (frame.panels[0].bottom + frame.panels[1].top - 12) / 2 - 3;
     setAttribute(line, "d", `M${along.toFixed(1)},${frame.top}V${frame.bottom}`);

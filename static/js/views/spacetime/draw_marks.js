@@ -4,7 +4,8 @@
 /** @import { Arrow, Disc, Scene, Segment, Sign, Title } from "./scene.js" */
 
 import { createJoin } from "../keyed.js";
-import { words } from "../../words/en_spacetime.js";
+import { count } from "../../words/numbers.js";
+import { t } from "../../words/translate.js";
 import { setAttribute, setText, svg, termClass } from "../../page/elements.js";
 import { CROSS, glyphOf, HEAD, isPreVote } from "./glyphs.js";
 import { HALF } from "./scene.js";
@@ -88,7 +89,12 @@ function newSign({ kind, index }, frame) {
   if (kind === "crash") return svg("g", {}, svg("path", { class: "ax", d: CROSS }));
   if (kind === "restart") return svg("g", {}, svg("path", { class: "tick", d: frame.turned ? "M-8,0H8" : "M0,-8V8" }));
   const stem = svg("path", { class: "tick", d: frame.turned ? "M11,0H18" : "M0,11V18" });
-  return svg("g", {}, stem, svg("text", {}, kind === "stale" ? words.staleRead : words.commits(index)));
+  return svg(
+    "g",
+    {},
+    stem,
+    svg("text", {}, kind === "stale" ? t("stale read") : t("index {index} commits", { index: count(index) })),
+  );
 }
 
 /**
@@ -113,7 +119,7 @@ function placeTitle(node, { server, term, whole, along, across }, frame) {
   setAttribute(node, "class", `lifetitle ${termClass(term)}`);
   const turn = frame.turned ? " rotate(90)" : "";
   setAttribute(node, "transform", `translate(${frame.text(along, across)})${turn}`);
-  setText(node, whole ? words.leads(server, term) : words.leadsShort(server, term));
+  setText(node, whole ? t("{server} leads term {term}", { server, term }) : t("{server}, T{term}", { server, term }));
 }
 
 /** The SVG layers of a scene, from bottom to top. */

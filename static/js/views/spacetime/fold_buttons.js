@@ -5,9 +5,22 @@
 /** @import { Piece } from "./time_scale.js" */
 
 import { createJoin } from "../keyed.js";
-import { words } from "../../words/en_spacetime.js";
+import { seconds } from "../../words/numbers.js";
+import { clauses } from "../../words/punctuation.js";
+import { t } from "../../words/translate.js";
 import { el, setAttribute, setText } from "../../page/elements.js";
 import { hiddenBy, nameOfFold } from "./time_scale.js";
+
+/** @typedef {{elections: number, faults: number, commits: number, messages: number}} Hidden */
+
+/** @param {Hidden} hidden */
+export const describeFolded = ({ elections, faults, commits, messages }) =>
+  clauses([
+    elections && t("{elections:election|elections}", { elections }),
+    faults && t("{faults:fault|faults}", { faults }),
+    commits && t("{commits:commit|commits}", { commits }),
+    messages && !elections && !faults && !commits && t("{messages:message|messages}", { messages }),
+  ]) || t("nothing happened");
 
 /** The minimum distance between two labels. */
 const MIN_LABEL_SPACING = 118;
@@ -49,8 +62,10 @@ export class FoldButtons {
         fold,
         name: nameOfFold(history, fold),
         bare,
-        folded: words.folded(fold.to_us - fold.from_us),
-        hides: words.hides(hiddenBy(history, fold)),
+        folded: t("{seconds} s folded", {
+          seconds: seconds(fold.to_us - fold.from_us, (fold.to_us - fold.from_us) < 1e6 ? 2 : 1),
+        }),
+        hides: describeFolded(hiddenBy(history, fold)),
       });
     }
     this.#join(items);
@@ -67,7 +82,7 @@ export class FoldButtons {
       ranges[ranges.length - 1][1],
     );
     Object.assign(node.style, { left: `${x}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` });
-    setAttribute(node, "aria-label", words.unfold(folded, hides));
+    setAttribute(node, "aria-label", t("Open {folded}, {hides}", { folded, hides }));
     node.classList.toggle("bare", bare);
     const [bold, plain] = /** @type {HTMLElement} */ (node.firstElementChild).children;
     setText(bold, folded);

@@ -1,6 +1,6 @@
 // Exports the diagram as a self-contained SVG file, with its colours and fonts inlined.
 
-import { words } from "../../words/en_spacetime.js";
+import { t } from "../../words/translate.js";
 import { el, svg } from "../../page/elements.js";
 
 /** The style properties to inline. */
@@ -56,7 +56,7 @@ export function standAlone(drawing, title) {
 /** @param {string} text @param {string} branch */
 export function download(text, branch) {
   const url = URL.createObjectURL(new Blob([text], { type: "image/svg+xml" }));
-  const link = el("a", { href: url, download: words.file(branch) });
+  const link = el("a", { href: url, download: t("space-time-{branch}.svg", { branch }) });
   document.body.append(link);
   link.click();
   link.remove();

@@ -9,8 +9,10 @@
 /** @import { Settings } from "./tools.js" */
 
 import { narrate } from "../../raft/narrate.js";
-import { joining } from "../../words/en.js";
-import { words } from "../../words/en_spacetime.js";
+import { describeFolded, FoldButtons } from "./fold_buttons.js";
+import { count, seconds } from "../../words/numbers.js";
+import { firstSentence } from "../../words/punctuation.js";
+import { t } from "../../words/translate.js";
 import { el, setAttribute } from "../../page/elements.js";
 import { createFold, stepAt } from "../fold.js";
 import { Canvas } from "./canvas.js";
@@ -18,7 +20,6 @@ import { interestingIn } from "./compare.js";
 import { CompareFrame, GAP } from "./compare_frame.js";
 import { Comparison, sceneOfBoth } from "./comparison.js";
 import { coneOf } from "./cone.js";
-import { FoldButtons } from "./fold_buttons.js";
 import { Frame } from "./frame.js";
 import { emptyHistory, happeningAt, takeStep } from "./history.js";
 import { Picture } from "./picture.js";
@@ -49,7 +50,7 @@ function latencyOf({ state }) {
 
 /** Return the first sentence without its full stop, truncated to `maxLength`. @param {string} says @param {number} maxLength */
 function short(says, maxLength) {
-  const sentence = joining.first(says);
+  const sentence = firstSentence(says);
   return sentence.length > maxLength ? `${sentence.slice(0, maxLength - 1).trimEnd()}…` : sentence;
 }
 
@@ -84,10 +85,10 @@ export class SpaceTime {
     role: "slider",
     tabindex: 0,
     "aria-valuemin": 0,
-    "aria-description": words.keys,
+    "aria-description": t("Arrow keys move between events, Enter follows a message"),
   });
   scroller = el("div", { class: "st-scroll" });
-  #empty = el("p", { class: "st-empty", hidden: true }, words.empty);
+  #empty = el("p", { class: "st-empty", hidden: true }, t("Nothing has happened yet"));
   #table;
   #tools;
   #box = { width: 0, height: 0 };
@@ -329,7 +330,12 @@ export class SpaceTime {
       return [{
         along,
         across,
-        says: named ? words.callout(short(this.says(at), MAX_LABEL_LENGTH[frame.turned ? "tall" : "wide"]), at) : "",
+        says: named
+          ? t("{says}, event {position}", {
+            says: short(this.says(at), MAX_LABEL_LENGTH[frame.turned ? "tall" : "wide"]),
+            position: count(at),
+          })
+          : "",
       }];
     });
   }
@@ -337,7 +343,11 @@ export class SpaceTime {
   /** Update the ARIA attributes of the drawing. @param {ViewModel} vm */
   #updateAria(vm) {
     const { position, pane } = this;
-    setAttribute(pane, "aria-label", words.label(this.frame.lanes.size));
+    setAttribute(
+      pane,
+      "aria-label",
+      t("Space-time diagram of {servers:server|servers}", { servers: this.frame.lanes.size }),
+    );
     setAttribute(pane, "aria-orientation", this.frame.turned ? "vertical" : "horizontal");
     setAttribute(pane, "aria-valuemax", String(vm.edge.position));
     setAttribute(pane, "aria-valuenow", String(position ?? 0));
@@ -345,7 +355,13 @@ export class SpaceTime {
     setAttribute(
       pane,
       "aria-valuetext",
-      step ? words.spoken(this.says(step.position), step.position, step.time_us) : words.nothing,
+      step
+        ? t("{says} Event {position}, {seconds} s", {
+          says: this.says(step.position),
+          position: count(step.position),
+          seconds: seconds(step.time_us),
+        })
+        : t("No event is selected"),
     );
   }
 
@@ -400,8 +416,15 @@ export class SpaceTime {
       compared,
       branches: branchNames(vm),
     });
-    picture.nameFolds((fold) => [words.folded(fold.to_us - fold.from_us), words.hides(hiddenBy(history, fold))]);
-    const text = standAlone(picture.node, words.title(vm.title, vm.branch));
+    picture.nameFolds((
+      fold,
+    ) => [
+      t("{seconds} s folded", {
+        seconds: seconds(fold.to_us - fold.from_us, (fold.to_us - fold.from_us) < 1e6 ? 2 : 1),
+      }),
+      describeFolded(hiddenBy(history, fold)),
+    ]);
+    const text = standAlone(picture.node, t("{title}, {branch}", { title: vm.title, branch: vm.branch }));
     picture.node.remove();
     download(text, vm.branch);
   }

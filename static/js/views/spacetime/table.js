@@ -5,8 +5,8 @@
 /** @import { Happening, History } from "./history.js" */
 
 import { narrate } from "../../raft/narrate.js";
-import { seconds } from "../../words/en.js";
-import { words } from "../../words/en_spacetime.js";
+import { seconds } from "../../words/numbers.js";
+import { t, tc } from "../../words/translate.js";
 import { el } from "../../page/elements.js";
 import { guard, html, render, repeat } from "../../page/html.js";
 import { countUpTo, stepAt } from "../fold.js";
@@ -36,7 +36,13 @@ export function createTable(send) {
   function row({ position, time_us, servers, arrived }, steps, selected) {
     const step = stepAt(steps, position);
     const show = () => send({ type: "select", selection: eventSelection(position) });
-    const flight = arrived ? words.rows.flight(arrived.type, arrived.from, arrived.sent.time_us) : "";
+    const flight = arrived
+      ? t("{type} from {from}, sent {seconds}", {
+        type: arrived.type,
+        from: arrived.from,
+        seconds: seconds(arrived.sent.time_us),
+      })
+      : "";
     const says = guard([step], () => step && narrate(step).join(" "));
     return html`
       <tr aria-current="${selected === position && "true"}">
@@ -59,13 +65,18 @@ export function createTable(send) {
      */
     update(history, steps, range, heartbeats, selected) {
       const found = happeningsIn(history, range, heartbeats);
-      const { rows } = words;
-      const head = [rows.time, rows.server, rows.what, rows.message].map((text) => html`<th scope="col">${text}</th>`);
+      const head = [t("Time"), t("Server"), tc("rows what", "What happened"), t("Message")].map((text) =>
+        html`<th scope="col">${text}</th>`
+      );
       const body = repeat(found.slice(0, MAX_ROWS), ({ position }) => position, (one) => row(one, steps, selected));
-      const note = found.length === 0 ? rows.none : found.length > MAX_ROWS && rows.more(found.length - MAX_ROWS);
+      const note = found.length === 0 ? t("Nothing happened in this time range") : found.length > MAX_ROWS &&
+        t("{n:more event|more events}; scroll the drawing to see them", { n: found.length - MAX_ROWS });
       const content = html`
         <table>
-          <caption>${rows.label(range.from_us, range.to_us)}</caption>
+          <caption>${t("Events from {from} to {to} s", {
+            from: seconds(range.from_us, 1),
+            to: seconds(range.to_us, 1),
+          })}</caption>
           <thead>
             <tr>${head}</tr>
           </thead>

@@ -2,8 +2,8 @@
 
 /** @import { Send, ViewModel } from "../../types/view.js" */
 
-import { words as timeWords } from "../../words/en_panels.js";
-import { words } from "../../words/en_spacetime.js";
+import { branchName } from "../timeline/branches.js";
+import { count } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { el, svg } from "../../page/elements.js";
 import { html, icon, live, render } from "../../page/html.js";
@@ -16,6 +16,14 @@ import { HALF } from "./scene.js";
  * @property {boolean} heartbeats
  * @property {boolean} table
  */
+
+const LEGEND_LABELS = {
+  follower: t("follower"),
+  pre_candidate: t("pre-candidate"),
+  candidate: t("candidate"),
+  leader: t("leader"),
+  down: t("down"),
+};
 
 const FOLLOWS = /** @type {const} */ (["causes", "effects", "neither"]);
 const LEGEND = /** @type {const} */ (["follower", "candidate", "leader", "down"]);
@@ -30,9 +38,9 @@ function legend() {
       height: 1.5 * HALF[look],
       rx: 2,
     });
-    return el("li", {}, svg("svg", { width: 26, height: 20, "aria-hidden": "true" }, mark), words.legend[look]);
+    return el("li", {}, svg("svg", { width: 26, height: 20, "aria-hidden": "true" }, mark), LEGEND_LABELS[look]);
   });
-  return el("ul", { class: "st-legend", "aria-label": words.legend.label }, ...items);
+  return el("ul", { class: "st-legend", "aria-label": t("Lifelines") }, ...items);
 }
 
 /** Return the selector for the branch to compare with. @param {ViewModel} vm @param {Send} send */
@@ -45,12 +53,12 @@ function compareMenu({ branches, branch, compare }, send) {
   return html`
     <select
       class="input st-compare"
-      aria-label="${words.compare.label}"
+      aria-label="${t("Compare with")}"
       ?hidden="${others.length === 0}"
       @change="${choose}"
     >
-      ${option("", words.compare.alone)}
-      ${others.map((other) => option(other.id, words.compare.branch(timeWords.time.branchName(other))))}
+      ${option("", t("Compare with…"))}
+      ${others.map((other) => option(other.id, t("with {name}", { name: branchName(other) })))}
     </select>
   `;
 }
@@ -62,7 +70,7 @@ function compareMenu({ branches, branch, compare }, send) {
  * @param {Send} send
  */
 export function createTools(settings, changed, save, send) {
-  const head = el("div", { class: "st-tools", role: "group", "aria-label": words.tools });
+  const head = el("div", { class: "st-tools", role: "group", "aria-label": t("Space-time") });
   const foot = el("div", { class: "st-foot" });
   const key = legend();
 
@@ -79,7 +87,7 @@ export function createTools(settings, changed, save, send) {
     const choose = () => set({ follow: isOn ? "neither" : kind });
     return html`
       <button type="button" data-follow="${kind}" aria-pressed="${String(isOn)}" @click="${choose}">
-        ${words[kind]}
+        ${{ causes: t("Causes"), effects: t("Effects"), neither: t("Neither") }[kind]}
       </button>
     `;
   }
@@ -89,7 +97,7 @@ export function createTools(settings, changed, save, send) {
     html`
       <label class="tog">
         <input type="checkbox" .checked="${live(settings[name])}" @change="${() => set({ [name]: !settings[name] })}" />
-        <span>${words[name]}${" "}<span class="faint">${note}</span></span>
+        <span>${name === "fold" ? t("Fold quiet time") : t("Heartbeats")}${" "}<span class="faint">${note}</span></span>
       </label>
     `;
 
@@ -100,11 +108,11 @@ export function createTools(settings, changed, save, send) {
     update(vm, hidden, selected) {
       const back = () => send({ type: "view", view: "ring" });
       const above = html`
-        <div class="seg sm" role="group" aria-label="${words.follow}" title="${!selected && words.nothingToFollow}">
+        <div class="seg sm" role="group" aria-label="${t("Follow")}" title="${!selected && t("Select an event first")}">
           ${FOLLOWS.map(followButton)}
         </div>
         ${checkbox("fold")}
-        ${checkbox("heartbeats", settings.heartbeats || hidden === 0 ? "" : words.hidden(hidden))}
+        ${checkbox("heartbeats", settings.heartbeats || hidden === 0 ? "" : t("({n} hidden)", { n: count(hidden) }))}
         <button class="btn sm" type="button" @click="${back}">${icon("ring")}${t("Back to the cluster")}</button>
       `;
       const below = html`
@@ -112,9 +120,9 @@ export function createTools(settings, changed, save, send) {
         <span class="spacer"></span>
         ${compareMenu(vm, send)}
         <button class="btn sm ghost" type="button" @click="${() => set({ table: !settings.table })}">
-          <span>${settings.table ? words.drawing : words.table}</span>
+          <span>${settings.table ? t("Show as drawing") : t("Show as table")}</span>
         </button>
-        <button class="btn sm ghost" type="button" @click="${save}">${icon("download")}${words.save}</button>
+        <button class="btn sm ghost" type="button" @click="${save}">${icon("download")}${t("Save as SVG")}</button>
       `;
       render(above, head);
       render(below, foot);

@@ -5,7 +5,6 @@
 /** @import { Outcome } from "../../raft/outcomes.js" */
 
 import { describeOperation, foregroundClients, outcomeOf } from "../../raft/outcomes.js";
-import { client as clientWords } from "../../words/en.js";
 import { t, tc } from "../../words/translate.js";
 
 /**
@@ -26,8 +25,8 @@ function describeStatus({ kind, what, note, operation: { server, redirects } }) 
     return !server
       ? t("looks for the leader")
       : redirects > 0
-      ? clientWords.redirected(server)
-      : clientWords.asks(server);
+      ? t("redirected to {id}", { id: server })
+      : t("waits for {id}", { id: server });
   }
   return {
     okk: tc("waterfall", "OK"),
@@ -80,7 +79,7 @@ export function activeClients(state, time_us, earlier = null) {
   return latest.map(({ id, operation }) => {
     const outcome = outcomeOf(id, operation, state);
     const request = operation.op === "get"
-      ? clientWords.toRead(operation.key)
+      ? t("read {key}", { key: operation.key })
       : describeOperation({ ...operation, result: null });
     const isAnswered = operation.outcome === "ok" || operation.outcome === "refused";
     return { id, server: operation.server, kind: outcome.kind, isAnswered, request, status: describeStatus(outcome) };

@@ -10,7 +10,7 @@ import { el, setHidden, svg } from "../../page/elements.js";
 import { rivalConfigurations } from "../../raft/members.js";
 import { reachOf } from "../../raft/partitions.js";
 import { changeMarker } from "../../state/unchanged.js";
-import { list } from "../../words/en.js";
+import { list } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { hidesMajority } from "./tags.js";
 

@@ -11,9 +11,8 @@ import { linkNote } from "../../input/menus.js";
 import { setAttribute, setText, svg } from "../../page/elements.js";
 import { groupsOf, pairId, pairsOf } from "../../raft/links.js";
 import { isRemoved } from "../../raft/members.js";
-import { link as spoken } from "../../words/en.js";
-import { lasting } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
+import { lasting } from "../../words/numbers.js";
 import { createJoin } from "../keyed.js";
 import { boxAround, overlaps } from "./geometry.js";
 import { textWidth } from "./measure.js";
@@ -90,7 +89,9 @@ function drawLink(node, { pair, way, classes, selected, mark }) {
   const [hit, art] = node.children;
   setAttribute(node, "class", classes);
   setAttribute(hit, "aria-pressed", String(selected));
-  if (before?.pair !== pair) setAttribute(hit, "aria-label", `${spoken.name(pair.a, pair.b)}, ${linkNote(pair)}`);
+  if (before?.pair !== pair) {
+    setAttribute(hit, "aria-label", `${t("{a} to {b}", { a: pair.a, b: pair.b })}, ${linkNote(pair)}`);
+  }
   if (before?.pair.look !== pair.look) art.replaceChildren(...createParts(pair));
   const [first, second] = art.children;
   // Each direction of a one-way link has its own line.

@@ -11,7 +11,7 @@
 import { AHEAD_US } from "../../state/playhead.js";
 import { flightPoint, wayBetween } from "./ways.js";
 import { canMoveLinearly, isRoutine, messageStyleOf, placeMessages } from "./motion.js";
-import { link as linkWords, server as serverWords } from "../../words/en.js";
+import { t } from "../../words/translate.js";
 import { setAttribute, svg, termClass } from "../../page/elements.js";
 import { MessageSprite } from "./flying.js";
 import { passagesOf } from "./outlook.js";
@@ -42,9 +42,9 @@ function isPointedAt({ id, entries, from, to }, hover) {
 
 /** @param {Message} message */
 const ariaLabel = (message) =>
-  `${message.type}, ${linkWords.name(message.from, message.to)}, ${serverWords.term(message.term)}, ${
-    describeMessage(message)
-  }`;
+  `${message.type}, ${t("{a} to {b}", { a: message.from, b: message.to })}, ${
+    t("term {term}", { term: message.term })
+  }, ${describeMessage(message)}`;
 
 /**
  * Return the replies that are waiting for a disk write, as unsent messages.

@@ -11,9 +11,8 @@ import { changeInProgress, membershipStatus } from "../../raft/members.js";
 import { pickLook } from "../../raft/picking.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { timerPart } from "../../raft/timers.js";
-import { roles, server as words } from "../../words/en.js";
-import { words as panels } from "../../words/en_panels.js";
-import { t } from "../../words/translate.js";
+import { ROLE_LABELS } from "../../raft/roles.js";
+import { t, tc } from "../../words/translate.js";
 import { setAttribute, setText, svg, termClass } from "../../page/elements.js";
 import { drawTag } from "./tag_drawing.js";
 import { describeStanding, tagOf } from "./tags.js";
@@ -112,7 +111,7 @@ function termText(server, { body, fonts }) {
   if (body < MIN_TERM_BODY) return "";
   if (isUnknown(server, "term") && isUnknown(server, "role")) return "?";
   if (!server.up && server.wiped) return t("empty");
-  const long = words.term(server.term);
+  const long = t("term {term}", { term: server.term });
   // The body is narrower at the text's baseline than in its middle, and all digits are drawn as wide as a zero.
   const baseline = 1.2 * fonts.term;
   const isDiamond = outlineOf(server, false) === OUTLINES.diamond;
@@ -174,6 +173,9 @@ function arcPath(degrees, r) {
 /** Round a fraction to the tenths used in the accessible label. @param {number|null} part */
 const tenth = (part) => Math.round((part ?? -1) * 10);
 
+/** @param {string|null} who */
+const voteLabel = (who) => who ? t("voted {who}", { who }) : tc("server vote", "no vote");
+
 /** @param {string} id @param {Server} server @param {State} state @param {ViewModel} vm */
 function ariaLabel(id, server, state, vm) {
   const part = timerPart(server.timer, vm.time_us);
@@ -184,10 +186,10 @@ function ariaLabel(id, server, state, vm) {
     vm.names[id] ? `${id} ${vm.names[id]}` : id,
     isUnknown(server, "role")
       ? vm.viewpoint ? t("unknown") : t("not in the log")
-      : (!server.up ? roles.down : learner ? roles.learner : roles[server.role]).toLowerCase(),
-    !isUnknown(server, "term") && words.term(server.term),
+      : (!server.up ? t("Down") : learner ? t("Learner") : ROLE_LABELS[server.role]).toLowerCase(),
+    !isUnknown(server, "term") && t("term {term}", { term: server.term }),
     !learner && describeStanding(standing),
-    !isUnknown(server, "vote") && words.vote(server.voted_for),
+    !isUnknown(server, "vote") && voteLabel(server.voted_for),
     server.up && !isUnknown(server, "commit") && t("commit {index}", { index: server.commit_index }),
     server.up && !isUnknown(server, "commit") && t("applied {index}", { index: server.last_applied }),
     server.up && server.role.endsWith("candidate") && !isUnknown(server, "quorum") &&
@@ -198,8 +200,8 @@ function ariaLabel(id, server, state, vm) {
     server.up && !learner && part !== null && t("timer {percent} percent", { percent: tenth(part) * 10 }),
     flying > 0 && t("{n:message|messages} in flight", { n: flying }),
     {
-      picked: panels.lesson.pick.spokenChosen,
-      pickable: panels.lesson.pick.spoken,
+      picked: t("your pick"),
+      pickable: t("may be picked"),
       "": "",
     }[pickLook(vm.picking ?? null, id)],
   ].filter(Boolean).join(", ");

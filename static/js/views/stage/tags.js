@@ -10,9 +10,9 @@ import { changeInProgress, isRemoved, MANUAL_FAILOVER, membershipStatus } from "
 import { shortReach } from "../../raft/partitions.js";
 import { election } from "../../raft/quorum.js";
 import { isUnknown } from "../../raft/unknown.js";
-import { roles } from "../../words/en.js";
-import { lasting } from "../../words/numbers.js";
+import { ROLE_LABELS } from "../../raft/roles.js";
 import { t } from "../../words/translate.js";
+import { lasting } from "../../words/numbers.js";
 import { describeHeard } from "../viewpoint/knowledge.js";
 import { textWidth } from "./measure.js";
 import { refusedBy } from "./refusals.js";
@@ -115,7 +115,7 @@ function describeVote(id, { voted_for, term }, vm) {
 function beginnerTag(id, vm, state) {
   const server = state.servers[id];
   const isNamed = server.role === "candidate" && state.settings.variant.includes(MANUAL_FAILOVER);
-  const role = !server.up ? roles.down : isNamed ? roles.named : roles[server.role];
+  const role = !server.up ? t("Down") : isNamed ? t("Named to lead") : ROLE_LABELS[server.role];
   return { role, lines: server.role === "candidate" && !isNamed ? tallyLines(id, vm, state) : [] };
 }
 
@@ -123,7 +123,7 @@ function beginnerTag(id, vm, state) {
 function imaginedTag(id, vm, state) {
   const heard = line("note", describeHeard(vm.heard?.[id], vm.time_us));
   const standing = line("note", describeStanding(membershipStatus(state, id)));
-  return { role: state.servers[id].role === "leader" ? roles.leader : "", lines: [...heard, ...standing] };
+  return { role: state.servers[id].role === "leader" ? t("Leader") : "", lines: [...heard, ...standing] };
 }
 
 /** @param {string} id @param {ViewModel} vm @param {State} state @returns {Tag} */
@@ -159,7 +159,7 @@ export function tagOf(id, vm, state) {
     ? t("being removed")
     : describeStanding(standing);
   return {
-    role: !server.up ? roles.down : standing === "learner" ? roles.learner : roles[server.role],
+    role: !server.up ? t("Down") : standing === "learner" ? t("Learner") : ROLE_LABELS[server.role],
     lines: [
       ...line("fault", isLeading && !hidesMajority(vm) && !isUnknown(server, "quorum") && describeReach(id, state)),
       ...tally,
@@ -179,7 +179,7 @@ export function tagOf(id, vm, state) {
  */
 export function widestTag({ fonts, lines }, vm) {
   const { pre_vote, variant = [] } = vm.state?.settings ?? {};
-  const role = variant.includes(MANUAL_FAILOVER) ? roles.named : pre_vote ? roles.pre_candidate : roles.candidate;
+  const role = variant.includes(MANUAL_FAILOVER) ? t("Named to lead") : pre_vote ? t("Pre-candidate") : t("Candidate");
   const widths = [textWidth(role, fonts.role, 680)];
   if (lines > 0 && isBeginner(vm)) widths.push(textWidth(t("not heard from"), fonts.line, 560));
   else if (lines > 0) {

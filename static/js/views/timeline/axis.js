@@ -1,6 +1,6 @@
 // The timeline's axis: the visible range of simulated time, and conversion between times and pixels.
 
-import { words } from "../../words/en_panels.js";
+import { seconds } from "../../words/numbers.js";
 
 const MIN_SPAN_US = 4_000;
 const ZOOM_STEP = 1.0016; // zoom factor per pixel of wheel movement
@@ -153,5 +153,5 @@ export function rulerStep(span_us, marks) {
  */
 export function rulerText(time_us, step_us) {
   const decimals = Math.max(0, Math.min(6, 6 - Math.floor(Math.log10(step_us) + 1e-9)));
-  return words.time.rulerMark(time_us, decimals);
+  return seconds(time_us, decimals);
 }

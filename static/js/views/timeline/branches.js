@@ -1,7 +1,7 @@
 // The timeline's branch lane, and the picker for switching and renaming branches.
 
 import { createJoin } from "../keyed.js";
-import { words } from "../../words/en_panels.js";
+import { seconds } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { el, icon, setAttribute, setHidden, setText } from "../../page/elements.js";
 import { html, render, repeat } from "../../page/html.js";
@@ -13,6 +13,10 @@ import { FutureCover } from "./future.js";
  * @import { Send, ViewModel } from "../../types/view.js"
  * @import { Axis } from "./axis.js"
  */
+
+/** @param {{id: string, name: string}} branch */
+export const branchName = (branch) =>
+  branch.name === branch.id || !branch.name ? branch.id : t("{id}: {name}", { id: branch.id, name: branch.name });
 
 const MAX_ROWS = 4;
 const PITCH = 7;
@@ -69,6 +73,10 @@ export function inOrder(branches) {
   );
 }
 
+/** @param {string} name @param {number|null} forked_us */
+const branchTitle = (name, forked_us) =>
+  forked_us === null ? name : t("{name}, forked at {seconds} s", { name, seconds: seconds(forked_us, 1) });
+
 export class BranchLane {
   track = el("div", { class: "tr" });
   label = el("span", { class: "lg" }, t("Branches"));
@@ -96,7 +104,7 @@ export class BranchLane {
     const look = `bline${branch.parent === null ? " main" : " alt"}${active ? " active" : ""}`;
     setAttribute(node, "class", look);
     setAttribute(node, "data-branch", branch.id);
-    setAttribute(node, "title", words.time.branchTitle(branch.name, item.forked_us));
+    setAttribute(node, "title", branchTitle(branch.name, item.forked_us));
     node.style.left = `${x.toFixed(1)}px`;
     node.style.width = `${(end - x).toFixed(1)}px`;
     node.style.top = `${3 + row * PITCH}px`;
@@ -105,7 +113,7 @@ export class BranchLane {
     setHidden(drop, branch.parent === null || x < 0);
     drop.style.height = `${(row - item.parentRow) * PITCH}px`;
     const label = /** @type {HTMLElement} */ (node.lastChild);
-    setText(label, item.labelled ? words.time.branchName(branch) : "");
+    setText(label, item.labelled ? branchName(branch) : "");
     label.classList.toggle("inside", end > axis.width - 90);
   }
 
@@ -138,6 +146,10 @@ export class BranchLane {
     setAttribute(this.node, "data-rows", String(Math.max(2, items.length)));
   }
 }
+
+/** @param {number|null} forked_us @param {boolean} root */
+const describeFork = (forked_us, root) =>
+  root ? t("from the start") : forked_us === null ? "" : t("forked at {seconds} s", { seconds: seconds(forked_us, 1) });
 
 /**
  * Create the branch picker: a button with the current branch's name, and a list that opens above it.
@@ -198,8 +210,8 @@ export function createPicker(send) {
     `;
     const buttons = html`
       <button class="brpick" type="button" aria-pressed="${String(branch.id === vm.branch)}" @click="${choose}">
-        <b>${words.time.branchName(branch)}</b>
-        <span class="faint">${words.time.forked(forks.time(branch), branch.parent === null)}</span>
+        <b>${branchName(branch)}</b>
+        <span class="faint">${describeFork(forks.time(branch), branch.parent === null)}</span>
       </button>
       <button
         class="btn ghost sm"
@@ -235,7 +247,7 @@ export function createPicker(send) {
     update(vm, forks) {
       node.classList.toggle("several", vm.branches.length > 1);
       const current = vm.branches.find((branch) => branch.id === vm.branch);
-      setText(name, current ? words.time.branchName(current) : vm.branch);
+      setText(name, current ? branchName(current) : vm.branch);
       drawList = () => void render(repeat(inOrder(vm.branches), ({ id }) => id, (one) => item(one, vm, forks)), items);
       if (!list.hidden) drawList();
     },

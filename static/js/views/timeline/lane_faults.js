@@ -1,6 +1,6 @@
 // The faults of a run as bars: from crash to restart, pause to resume, and cut to heal.
 
-import { enumeration } from "../../words/en.js";
+import { enumeration } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 
 /**

@@ -1,7 +1,8 @@
 // Draws the lanes of the timeline. The number of elements is bounded by the width in pixels, not by the number of events.
 
 import { createJoin } from "../keyed.js";
-import { words } from "../../words/en_panels.js";
+import { FULL_COMMANDS } from "../../raft/commands.js";
+import { seconds } from "../../words/numbers.js";
 import { t, tc } from "../../words/translate.js";
 import { el, setAttribute, setText, svg, termClass } from "../../page/elements.js";
 import { countUpTo } from "../fold.js";
@@ -13,6 +14,8 @@ import { FutureCover } from "./future.js";
  * @import { Call, Lanes, Mark, Slice } from "./lane_model.js"
  * @import { Fault } from "./lane_faults.js"
  */
+
+/** @import { Asked } from "../../raft/commands.js" */
 
 const MARK_GAP = 6; // marks closer than this are merged
 const TICK_GAP = 2;
@@ -93,6 +96,16 @@ function createLane(name, look) {
   const label = el("span", { class: "lg" }, name);
   return { node: el("div", { class: `lane ${look}` }, label, track), track, label };
 }
+
+/** @param {{client: string, operation: Asked|null, from_us: number}} values */
+const describeCall = ({ client, operation, from_us }) =>
+  operation
+    ? t("{client}: {operation}, since {seconds} s", {
+      client,
+      operation: FULL_COMMANDS[operation.op](operation),
+      seconds: seconds(from_us, 1),
+    })
+    : t("{client}, since {seconds} s", { client, seconds: seconds(from_us, 1) });
 
 export class LaneDrawing {
   ruler = createLane("", "ruler");
@@ -182,7 +195,7 @@ export class LaneDrawing {
           x,
           end: null,
           look: "op open",
-          title: words.time.call(call),
+          title: describeCall(call),
           position: call.position,
           strong: "",
           text: "",
@@ -302,6 +315,12 @@ function bands(axis, slices) {
   return drawn;
 }
 
+/** @param {{says: string, from_us: number, to_us: number|null}} bar */
+const describeFault = (bar) =>
+  bar.to_us === null
+    ? t("{says}, {from} s to now", { says: bar.says, from: seconds(bar.from_us, 1) })
+    : t("{says}, {from} s to {to} s", { says: bar.says, from: seconds(bar.from_us, 1), to: seconds(bar.to_us, 1) });
+
 /**
  * @param {Axis} axis
  * @param {Fault[]} bars
@@ -323,7 +342,7 @@ function faultBars(axis, bars) {
       x,
       end: end === null ? null : Math.max(end, x + 2),
       look: `fbar r${bar.row} ${bar.kind}${end === null ? " open" : ""}`,
-      title: words.time.fault(bar),
+      title: describeFault(bar),
       position: bar.position,
       strong: "",
       text: named ? bar.says : "",

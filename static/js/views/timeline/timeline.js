@@ -2,7 +2,6 @@
 // only the leaders and the faults.
 
 import { scale } from "../../page/projector.js";
-import { words } from "../../words/en_panels.js";
 import { seconds } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { el, setAttribute, setHidden } from "../../page/elements.js";
@@ -178,8 +177,8 @@ class Timeline {
     const now = performance.now();
     if (vm.playing && now - this.#spoken < SPOKEN_EVERY_MS) return;
     this.#spoken = now;
-    setAttribute(this.#slider, "aria-valuemax", words.time.clock(vm.edge.time_us));
-    setAttribute(this.#slider, "aria-valuenow", words.time.clock(vm.time_us));
+    setAttribute(this.#slider, "aria-valuemax", seconds(vm.edge.time_us));
+    setAttribute(this.#slider, "aria-valuenow", seconds(vm.time_us));
     setAttribute(
       this.#slider,
       "aria-valuetext",

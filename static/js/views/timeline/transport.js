@@ -1,8 +1,7 @@
 // The playback controls around the lanes: step, play, speed, clock, branch and live edge.
 
-import { words } from "../../words/en_panels.js";
-import { count, seconds } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
+import { count, seconds } from "../../words/numbers.js";
 import { SPEEDS } from "../../input/keys.js";
 import { el, icon, setAttribute, setHidden, setText } from "../../page/elements.js";
 import { createPopup } from "../../page/popup.js";
@@ -29,7 +28,7 @@ function button(name, label, act) {
 }
 
 /** @param {number|"auto"} speed */
-const speedName = (speed) => speed === "auto" ? t("Auto") : words.time.times(speed);
+const speedName = (speed) => speed === "auto" ? t("Auto") : `${speed}×`;
 
 /** @param {Send} send */
 function createSpeed(send) {
@@ -113,7 +112,7 @@ export function createTransport(send) {
       on: { click: () => send({ type: "compare", branch: "previous" }) },
     },
     icon("compare"),
-    el("span", {}, words.tabs.compare),
+    el("span", {}, t("Compare")),
   );
   const start = el("div", { class: "transport" }, group, speed.node, held);
   const end = el(

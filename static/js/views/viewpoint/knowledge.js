@@ -4,7 +4,7 @@
 /** @import { Log, Server, State } from "../../types/state.js" */
 
 import { election, nextCommit } from "../../raft/quorum.js";
-import { list } from "../../words/en.js";
+import { list } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 
 /** The time at which a server last received a message from each of the others. @typedef {Record<string, number>} Heard */

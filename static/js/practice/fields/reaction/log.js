@@ -1,7 +1,6 @@
 // The editable log of a server's card: a click on an entry truncates, and a click on an entry of the message appends.
 
 import { el } from "../../../page/elements.js";
-import { card as words } from "../../../words/en_practice_server.js";
 import { t, tc } from "../../../words/translate.js";
 import { drawEntry } from "../../pictures/logs.js";
 
@@ -47,7 +46,7 @@ export function createLog({ initial, entries, length, disabled }, log, change) {
         ? t("Index {index}, term {term}: delete from here on", { index: i + 1, term: log[i] })
         : look === "deleted"
         ? t("Index {index} is deleted: restore it", { index: i + 1 })
-        : `${i + 1}: ${words.none}`;
+        : `${i + 1}: ${tc("server card", "none")}`;
       slot.replaceChildren(look === "empty" ? "" : drawEntry(log[i] ?? initial[i]));
     });
   }

@@ -1,7 +1,7 @@
 // The message that a server sends, on its card.
 
 import { el } from "../../../page/elements.js";
-import { card as words } from "../../../words/en_practice_server.js";
+import { tc } from "../../../words/translate.js";
 import { createKeys, createNumberList, createStepper } from "./controls.js";
 
 /** @typedef {{type: string, fields: Record<string, number|boolean|undefined>}} Outgoing */
@@ -25,7 +25,7 @@ export function blankMessage(type, term) {
 /** @param {Outgoing} message */
 export function formatMessage({ type, fields }) {
   return type === "none"
-    ? words.nothing
+    ? tc("server card", "nothing")
     : Object.entries(fields).map(([name, value]) => `${name} ${value}`).join(", ") || type;
 }
 
@@ -90,7 +90,7 @@ export function createMessage({ messages, max_term, max_index }, id, message, cu
   paint();
 
   /** @type {[string, string][]} */
-  const types = messages.map((type) => [type, type === "none" ? words.nothing : type]);
+  const types = messages.map((type) => [type, type === "none" ? tc("server card", "nothing") : type]);
   const choice = types.length > 1 && createKeys("radio", `${id}-type`, types, [message.type], ([type]) => {
     followsTerm = true;
     change(message = blankMessage(type, currentTerm));

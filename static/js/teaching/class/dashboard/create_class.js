@@ -2,9 +2,8 @@
 
 import { at } from "../../../page/base.js";
 import { el } from "../../../page/elements.js";
-import { doors as words } from "../../../words/en_class.js";
-import { count } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
+import { count } from "../../../words/numbers.js";
 import { ask } from "../../../api/client.js";
 import { dashboardOf } from "../../shared/addresses.js";
 import { byId, FieldError, input, listenToForm } from "../../shared/form.js";
@@ -84,7 +83,7 @@ async function open() {
   const name = input("presenter").value.trim();
   const title = input("title").value.trim();
   if (!title) throw new FieldError("title", t("Enter a name for the class."));
-  if (!name) throw new FieldError("presenter", words.noName);
+  if (!name) throw new FieldError("presenter", t("Enter a name for the class to see."));
   if (!known) {
     const key = input("key").value.trim();
     if (!key) throw new FieldError("key", t("Enter the instructor key."));

@@ -3,9 +3,21 @@
 /** @import { Ask, Dash, DashView, GoalMark, Student, Verdict } from "./view_types.js" */
 
 import { classes, html, icon, render, repeat } from "../../../page/html.js";
-import { dash as words } from "../../../words/en_class.js";
-import { t } from "../../../words/translate.js";
+import { t, tc } from "../../../words/translate.js";
 import { openMemberMenu } from "./member_menu.js";
+
+const VERDICT_LABELS = {
+  right: t("right"),
+  wrong: t("wrong"),
+  open: tc("verdict open", "open"),
+  locked: t("locked in"),
+  skipped: t("skipped"),
+  away: t("away"),
+  late: t("came later"),
+  silent: tc("verdict silent", "no answer"),
+};
+
+const PLACE_LABELS = { following: t("follows"), exploring: t("alone"), away: t("away") };
 
 /** With more columns than this, headings are vertical and answers are shown as marks. */
 const ROOMY = 8;
@@ -28,7 +40,7 @@ const COUNTED = /** @type {Verdict[]} */ (["right", "wrong"]);
 /** @param {GoalMark|undefined} mark @param {boolean} isNew whether the previous update showed the goal as unmet */
 function goalCell(mark, isNew) {
   const cell = (/** @type {string} */ look, /** @type {unknown} */ box) =>
-    html`<td class="${look}">${box}<span class="vh">${mark?.says || words.goal.open}</span></td>`;
+    html`<td class="${look}">${box}<span class="vh">${mark?.says || t("open")}</span></td>`;
   switch (mark?.state) {
     case "met":
       return cell("g y", html`<span class="${classes("gb", isNew && "tick")}">${icon("check")}</span>`);
@@ -43,7 +55,7 @@ function goalCell(mark, isNew) {
 
 /** @param {Verdict|undefined} verdict */
 function answerCell(verdict = "open") {
-  const says = words.verdict[verdict];
+  const says = VERDICT_LABELS[verdict];
   return html`<td class="g"><span class="pd ${MARKS[verdict]}" title="${says}">${says}</span></td>`;
 }
 
@@ -52,7 +64,7 @@ function statusOf({ control, presents, earlier, place }) {
   if (control) return t("has control");
   if (presents) return t("presents");
   if (earlier) return t("earlier run");
-  return place === "following" ? "" : words.places[place];
+  return place === "following" ? "" : PLACE_LABELS[place];
 }
 
 /** @param {Student} student @param {Dash} dash @param {Ask} ask */
@@ -93,7 +105,10 @@ function row(student, before, dash, ask) {
 
 /** Return the two header rows: column titles and class totals. @param {Dash} dash */
 function head({ goals, questions, students: shown, everybody: students = shown, steps }) {
-  const titles = [...goals.map(({ title }) => title), ...questions.map(({ number }) => words.questionNumber(number))];
+  const titles = [
+    ...goals.map(({ title }) => title),
+    ...questions.map(({ number }) => t("Prediction {n}", { n: number })),
+  ];
   const met = (/** @type {{id: string}} */ { id }) => students.filter((one) => one.goals[id]?.state === "met").length;
   const right = (/** @type {{id: string}} */ { id }) => {
     const judged = students.filter((one) => COUNTED.includes(one.answers[id]));

@@ -3,17 +3,27 @@
 /** @import { Ask, Dash, DashView } from "./view_types.js" */
 
 import { classes, html, icon, render } from "../../../page/html.js";
-import { list } from "../../../words/en.js";
-import { dash as words } from "../../../words/en_class.js";
+import { count } from "../../../words/numbers.js";
+import { clauses, list } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
 import { createConfirmButton } from "../../shared/confirm_button.js";
 import { isFramed } from "../../shared/way_back.js";
+
+/** @param {number} follow @param {number} all @param {number} alone @param {number} away */
+function describeCounts(follow, all, alone, away) {
+  if (all === 0) return t("nobody has joined yet");
+  return clauses([
+    t("{follow} of {all} see your screen", { follow: count(follow), all: count(all) }),
+    alone > 0 && t("{alone:explores|explore} alone", { alone }),
+    away > 0 && t("{away} away", { away: count(away) }),
+  ]);
+}
 
 /** @param {Dash} dash */
 function describeAudience({ students, follow }) {
   const many = (/** @type {string} */ place) => students.filter((one) => one.place === place).length;
   if (!follow && students.length > 0) return t("everyone moves on their own");
-  return words.seeing(many("following"), students.length, many("exploring"), many("away"));
+  return describeCounts(many("following"), students.length, many("exploring"), many("away"));
 }
 
 /** Draw the switch that makes the class follow the presenter. @param {Dash} dash @param {Ask} ask @param {Element} call */

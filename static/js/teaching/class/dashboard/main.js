@@ -5,8 +5,7 @@
 
 import { at } from "../../../page/base.js";
 import { el } from "../../../page/elements.js";
-import { list } from "../../../words/en.js";
-import { dash as words, lecture, moving } from "../../../words/en_class.js";
+import { list } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
 import { ApiError, ask, withErrorIn } from "../../../api/client.js";
 import { dashboardOf, labOf, ofClass } from "../../shared/addresses.js";
@@ -42,7 +41,7 @@ const id = decodeURIComponent(location.hash.slice(1));
 /** Replace the dashboard with the reason why it cannot be shown. @param {string} title @param {string} says */
 function showError(title, says) {
   const open = el("a", { class: "btn primary", href: at("/classroom") }, t("Open a class"));
-  page.replaceChildren(emptyPage(title, says, open, el("a", { class: "btn", href: at("/join") }, words.joinOne)));
+  page.replaceChildren(emptyPage(title, says, open, el("a", { class: "btn", href: at("/join") }, t("Join a class"))));
 }
 
 const showGone = () => showError(t("There is no such class"), t("It may have ended, or been deleted."));
@@ -71,7 +70,7 @@ function createCode() {
   const code = el("span", { class: "code" });
   const many = el("b", { class: "num" });
   const open = () => last && showCode(id, last.code, last.link, say);
-  const label = el("span", { class: "faint", "aria-hidden": "true" }, words.join);
+  const label = el("span", { class: "faint", "aria-hidden": "true" }, t("Join"));
   const control = button([label, code, many], open, { class: "codeb" });
   const node = el("div", { class: "session" }, control);
   place?.replaceWith(node);
@@ -156,15 +155,15 @@ async function showRound(round) {
 /** @returns {DashView[]} */
 function createViews() {
   const head = el("div");
-  const pace = el("section", { class: "pace", "aria-label": words.where });
-  const polls = el("section", { class: "dist", "aria-label": words.answersLabel });
+  const pace = el("section", { class: "pace", "aria-label": t("Where the class is") });
+  const polls = el("section", { class: "dist", "aria-label": t("Prediction") });
   const top = el("div", { class: "cl-top" }, pace, polls);
   const plan = el("details", { class: "notes lecture-notes", open: true, hidden: true });
   const notes = el("section", { class: "notes", "aria-label": t("Notes"), hidden: true });
   const grid = el("section", { class: "gridsec", id: "students", "aria-label": t("Students and goals"), tabindex: 0 });
   const bar = el("div", { class: "sg-tools" });
   const panel = createProblemPanel(id, { isPrivate: true });
-  const problem = el("section", { class: "dashboard-problem", "aria-label": lecture.problem, hidden: true });
+  const problem = el("section", { class: "dashboard-problem", "aria-label": t("Practice problem"), hidden: true });
   page.replaceChildren(head, trouble, problem, plan, notes, top, bar, grid);
   const tools = createTools(bar, draw, (round) => void showRound(round));
   const [answers, table] = [createPolls(polls, runAction), createGrid(grid, runAction)];
@@ -241,7 +240,9 @@ function announceNewMembers(before, now) {
 
 /** @param {ClassDocument|null} before @param {ClassDocument} now */
 function announceMove(before, now) {
-  if (before && before.me.room.room !== now.me.room.room) say(moving.moved(scenarioTitle(now.lesson)));
+  if (before && before.me.room.room !== now.me.room.room) {
+    say(t("The class is now at {title}.", { title: scenarioTitle(now.lesson) }));
+  }
 }
 
 /** Fetch the class. A non-member who has the instructor key becomes an owner, so presenters can switch devices. */

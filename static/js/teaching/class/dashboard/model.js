@@ -4,15 +4,24 @@
 /** @import { Dash, GoalMark, Poll, Student, Verdict } from "./view_types.js" */
 
 import { at } from "../../../page/base.js";
-import { dash as words } from "../../../words/en_class.js";
+import { count } from "../../../words/numbers.js";
+import { clauses } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
+
+const GOAL_LABELS = {
+  met: t("met"),
+  partial: (/** @type {number} */ percent) => (percent > 0 ? t("partly, {percent}%", { percent }) : t("partly")),
+  given: t("the class had met it before"),
+  lost: t("was met, no longer holds"),
+  open: t("open"),
+};
 
 /** @param {Cell|undefined} cell @returns {GoalMark} */
 function markOf(cell) {
-  if (!cell) return { state: "open", part: 0, says: words.goal.open };
+  if (!cell) return { state: "open", part: 0, says: t("open") };
   const { state, part } = cell;
-  if (state === "partial") return { state, part, says: words.goal.partial(Math.round(part * 100)) };
-  return { state, part, says: words.goal[state] };
+  if (state === "partial") return { state, part, says: GOAL_LABELS.partial(Math.round(part * 100)) };
+  return { state, part, says: GOAL_LABELS[state] };
 }
 
 /** @param {Given} given @returns {Verdict} */
@@ -58,6 +67,14 @@ function studentOf(row, lesson) {
   };
 }
 
+/** @param {Partial<Record<"away"|"late"|"silent", number>>} values */
+const describeMissed = ({ away = 0, late = 0, silent = 0 }) =>
+  clauses([
+    silent > 0 && t("{silent} gave no answer", { silent: count(silent) }),
+    away > 0 && t("{away:was|were} away", { away }),
+    late > 0 && t("{late} came later", { late: count(late) }),
+  ]);
+
 /** @param {Split} split @param {ClassLesson} lesson @param {Head} head @returns {Poll} */
 function pollOf(split, lesson, { closing, voting }) {
   return {
@@ -66,7 +83,7 @@ function pollOf(split, lesson, { closing, voting }) {
     step: split.step + 1,
     prompt: split.prompt,
     bars: split.bars.map(({ choice, says, count, first_count, right }) => ({
-      says: choice === null ? words.skipped : says,
+      says: choice === null ? t("Skipped") : says,
       count,
       first_count,
       right: right === true,
@@ -80,7 +97,7 @@ function pollOf(split, lesson, { closing, voting }) {
     isHeld: split.closed && voting?.question === split.question,
     firstAnswered: split.first_answered,
     until_ms: closing?.question === split.question ? closing.until_ms : null,
-    missed: words.missed(split.missed),
+    missed: describeMissed(split.missed),
   };
 }
 

@@ -4,7 +4,7 @@
 
 import { drawBar } from "../answer_bar.js";
 import { classes, html, render } from "../../../page/html.js";
-import { dash as words, lecture } from "../../../words/en_class.js";
+import { count } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
 import { createClosedVote, createVote } from "../vote.js";
 
@@ -14,9 +14,10 @@ function drawChart(poll) {
     ? t("Your question")
     : poll
     ? t("Prediction, step {step}", { step: poll.step })
-    : words.answersLabel;
+    : t("Prediction");
   return html`
-    <h2><span>${title}</span><span class="faint">${poll && words.answered(poll.answered, poll.of)}</span></h2>
+    <h2><span>${title}</span><span class="faint">${poll &&
+      t("{n} of {of} answered", { n: count(poll.answered), of: count(poll.of) })}</span></h2>
     <p class="dist-p">${poll ? poll.prompt : t("No question has been asked yet.")}</p>
     <ul>${poll?.bars.map((bar) => drawBar(bar, poll.answered, poll.judged, poll.firstAnswered))}</ul>
     <p class="faint">${poll?.missed}</p>
@@ -35,7 +36,7 @@ function drawReveal({ id, revealed, closed, isHeld }, ask) {
       ?disabled="${isEarly}"
       @click="${() => ask({ type: "reveal", question: id, on: !revealed })}"
     >
-      ${revealed ? t("Hide from class") : words.reveal}
+      ${revealed ? t("Hide from class") : t("Reveal to class")}
     </button>
   `;
 }
@@ -53,7 +54,7 @@ const drawAsking = (ask) =>
       ${t("Ask a question")}
     </button>
     <button class="btn" type="button" aria-haspopup="dialog" @click="${() => ask({ type: "pose" })}">
-      ${lecture.pose}
+      ${t("Pose a problem")}
     </button>
   `;
 
@@ -73,7 +74,7 @@ export function createPolls(root, ask) {
       update(dash);
     };
     const options = dash.polls.map(({ id, number, own }) => {
-      const says = own ? t("Your question") : words.questionNumber(number);
+      const says = own ? t("Your question") : t("Prediction {n}", { n: number });
       return html`<option value="${id}" .selected="${id === poll?.id}">${says}</option>`;
     });
     return html`<select class="input" aria-label="${t("Question")}" @change="${pick}">${options}</select>`;

@@ -5,7 +5,8 @@
 import { onPhone } from "../../../page/shell.js";
 import { el, setProperty } from "../../../page/elements.js";
 import { classes, html, render } from "../../../page/html.js";
-import { dash as words } from "../../../words/en_class.js";
+import { count } from "../../../words/numbers.js";
+import { list } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
 import { initials } from "../initials.js";
 
@@ -26,18 +27,22 @@ function mark({ name, needs, place }) {
   return html`<i class="${look}" title="${[name, ...needs].join(", ")}">${initials(name)}</i>`;
 }
 
+/** @param {number} at @param {string[]} names */
+const stepLabel = (at, names) =>
+  names.length > 0 ? t("Step {at}: {names}", { at, names: list(names) }) : t("Step {at}: nobody", { at });
+
 /** @param {number} at @param {Student[]} here @param {boolean} you @param {number} most */
 function column(at, here, you, most) {
   // Students who need help come first, so that they stay visible in a full pile.
   const first = [...here].sort((a, b) => Number(b.needs.length > 0) - Number(a.needs.length > 0));
   const shown = here.length > most ? first.slice(0, Math.max(1, most - 2)) : here;
   const rest = here.length - shown.length;
-  const more = rest > 0 && html`<i class="more">${words.more(rest)}</i>`;
+  const more = rest > 0 && html`<i class="more">${`+${count(rest)}`}</i>`;
   return html`
     <li class="${you && "you"}">
       <div class="pile" aria-hidden="true">${shown.map(mark)}${more}</div>
       <span class="num">${at}${you && html`<small>${" "}${t("you")}</small>`}</span>
-      <span class="vh">${words.stepLabel(at, here.map(({ name }) => name))}</span>
+      <span class="vh">${stepLabel(at, here.map(({ name }) => name))}</span>
     </li>
   `;
 }
@@ -48,7 +53,9 @@ export function createPace(root) {
   return {
     update({ steps, step, students }) {
       render(
-        html`<h2>${words.where}${" "}<span class="faint">${t("{of:step|steps}", { of: steps })}</span></h2>${list}`,
+        html`<h2>${t("Where the class is")}${" "}<span class="faint">${
+          t("{of:step|steps}", { of: steps })
+        }</span></h2>${list}`,
         root,
       );
       setProperty(list, "--steps", String(steps));

@@ -5,9 +5,25 @@
 
 import { el, setText } from "../../../page/elements.js";
 import { html, keyed, render } from "../../../page/html.js";
-import { tools as words } from "../../../words/en_class.js";
+import { count } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
 import { chosen, counts } from "./sorting.js";
+
+const ORDER_LABELS = {
+  first: t("By first name"),
+  last: t("By last name"),
+  help: t("Who needs help first"),
+  few: t("Fewest goals first"),
+  many: t("Most goals first"),
+};
+
+const FILTER_LABELS = {
+  all: (/** @type {number} */ n) => t("All {n}", { n: count(n) }),
+  unanswered: (/** @type {number} */ n) => t("Not answered: {n}", { n: count(n) }),
+  help: (/** @type {number} */ n) => t("Need a look: {n}", { n: count(n) }),
+  hands: (/** @type {number} */ n) => t("Hands up: {n}", { n: count(n) }),
+  away: (/** @type {number} */ n) => t("Away: {n}", { n: count(n) }),
+};
 
 /** Filters are hidden for classes smaller than this. */
 const FEW = 8;
@@ -29,12 +45,12 @@ export function createTools(root, changed, look) {
   const order = el(
     "select",
     { class: "input", "aria-label": t("Order"), on: { change: changed } },
-    ...Object.entries(words.orders).map(([value, says]) => el("option", { value }, says)),
+    ...Object.entries(ORDER_LABELS).map(([value, says]) => el("option", { value }, says)),
   );
   const rounds = el("select", { class: "input", "aria-label": t("Scenario") });
   /** @type {Filter} */
   let filter = "all";
-  const filters = /** @type {Filter[]} */ (Object.keys(words.filters)).map((name) => {
+  const filters = /** @type {Filter[]} */ (Object.keys(FILTER_LABELS)).map((name) => {
     const press = () => {
       filter = name;
       changed();
@@ -68,7 +84,7 @@ export function createTools(root, changed, look) {
       const number = counts(dash);
       const many = dash.students.length >= FEW;
       for (const { name, button } of filters) {
-        setText(button, words.filters[name](number[name]));
+        setText(button, FILTER_LABELS[name](number[name]));
         button.setAttribute("aria-pressed", String(name === filter));
         // Hide a filter that matches no students, unless it is active.
         button.hidden = name !== filter && (number[name] === 0 || !many) && !(name === "hands" && number.hands > 0) &&

@@ -1,7 +1,6 @@
 // The join page: with a code and a name, a link that contains the code, or a ticket for another device.
 
 import { el } from "../../../page/elements.js";
-import { doors as words } from "../../../words/en_class.js";
 import { t } from "../../../words/translate.js";
 import { ask, onRejection, withErrorIn } from "../../../api/client.js";
 import { labOf, ofClass } from "../../shared/addresses.js";
@@ -21,7 +20,7 @@ function offerNames(names) {
   typed.hidden = names.length > 0;
   who = names.length > 0
     ? createIdentityField({
-      label: words.yourName,
+      label: t("Your name"),
       says: t("If you were in the class before, ask your instructor to let you back in."),
       names,
       pick: t("Choose your name"),
@@ -74,7 +73,7 @@ async function join() {
   const code = codeOf(input("code").value);
   const name = who ? who.value() : input("name").value.trim();
   if (!code) throw new FieldError("code", t("Enter the class code."));
-  if (!name) throw new FieldError(who ? "who" : "name", words.noName);
+  if (!name) throw new FieldError(who ? "who" : "name", t("Enter a name for the class to see."));
   const request = ask("POST", "/classes/join", { code, name, ...(who?.picked() ? { picked: true } : {}) });
   const joined = await (who?.answer(request) ?? request);
   if (joined) enter(joined.class);

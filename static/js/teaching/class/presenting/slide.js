@@ -8,8 +8,7 @@
 import { el, icon, setProperty, setText } from "../../../page/elements.js";
 import { Conclusions, ifLeft, isUnderWay, verdictMoment } from "../../../views/lesson/moments.js";
 import { keepEquations } from "../../../views/lesson/reading.js";
-import { dash } from "../../../words/en_class.js";
-import { seconds } from "../../../words/numbers.js";
+import { count, seconds } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
 import { createCountdown } from "../countdown.js";
 import { shownResults } from "./moves.js";
@@ -124,7 +123,7 @@ function statusOf({ head: { voting, asks }, splits }, vm, asked) {
   if (!asks && !vm.live) return t("Looking back at {seconds} s", { seconds: seconds(vm.time_us, 1) });
   return [
     split?.closed || (!asks && vote?.closed) ? t("Vote closed") : vote?.is_repeated && t("2nd vote"),
-    split && dash.answered(split.answered, split.of),
+    split && t("{n} of {of} answered", { n: count(split.answered), of: count(split.of) }),
   ].filter(Boolean).join(" · ");
 }
 

@@ -4,7 +4,6 @@ import { ask } from "../../../api/client.js";
 import { ofClass } from "../../shared/addresses.js";
 import { el, setText } from "../../../page/elements.js";
 import { fetchSheet } from "../../../page/load_stylesheet.js";
-import { lecture as words } from "../../../words/en_class.js";
 import { t, tc } from "../../../words/translate.js";
 import { dialogField, showFormDialog } from "../../shared/dialog.js";
 
@@ -45,7 +44,7 @@ export async function openProblemChooser(id) {
   }
 
   describe();
-  showFormDialog(words.pose, {
+  showFormDialog(t("Pose a problem"), {
     className: "problem-chooser",
     fields: [
       dialogField(t("Type of problem"), type, typeSummary),

@@ -11,7 +11,7 @@ import { el } from "../../../page/elements.js";
 import { html, render } from "../../../page/html.js";
 import { fetchProblemSheets, fetchSheet } from "../../../page/load_stylesheet.js";
 import { mountProblem } from "../../../practice/problem.js";
-import { dash, lecture as words } from "../../../words/en_class.js";
+import { count } from "../../../words/numbers.js";
 import { t, tc } from "../../../words/translate.js";
 import { presents } from "../document.js";
 import { createVote } from "../vote.js";
@@ -152,10 +152,14 @@ export function createProblemPanel(id, { isPrivate, onDraw, extra }) {
     const teaches = presents(known);
     const { groups, group } = visibleGroups();
     const part = content?.part;
-    const title = part ? t("{title} · level {level}", { title: part.title, level: part.level }) : words.problem;
+    const title = part ? t("{title} · level {level}", { title: part.title, level: part.level }) : t("Practice problem");
     const join = t("Join at {address}", { address: `${location.host}${at("/join")}` });
     const waiting = revealed ? "" : t("The vote is closed. Wait for the presenter to reveal the answer.");
-    const status = !closed ? "" : teaches ? dash.answered(answered, head.members) : waiting;
+    const status = !closed
+      ? ""
+      : teaches
+      ? t("{n} of {of} answered", { n: count(answered), of: count(head.members) })
+      : waiting;
     const until_ms = head.closing?.question === question ? head.closing.until_ms : null;
     vote.update({ answered, of: head.members, until_ms, teaches });
     const groupList = groups && group && drawGroups(groups, group, select, revealed ? play : null);
@@ -190,11 +194,11 @@ export function createProblemPanel(id, { isPrivate, onDraw, extra }) {
       content && await poseProblem(id, content.part.type, content.part.level, Boolean(graded));
     return html`
       <div class="class-problem-controls">
-        ${closed && !revealed && button(dash.reveal, reveal, "btn primary")}
-        ${isDemonstrating && button(words.backToAnswers, stop, "btn primary")}
+        ${closed && !revealed && button(t("Reveal to class"), reveal, "btn primary")}
+        ${isDemonstrating && button(t("Back to the answers"), stop, "btn primary")}
         ${closed && button(t("Another like this"), poseAnother)}
         ${closed && button(t("Choose another"), () => openProblemChooser(id))}
-        ${button(words.backToScenario, () => ask("POST", path("/dismiss"), {}))}
+        ${button(t("Back to the scenario"), () => ask("POST", path("/dismiss"), {}))}
       </div>
     `;
   }

@@ -9,7 +9,6 @@ import { mayProject, project } from "../../../page/projector.js";
 import { NoRoom } from "../../../room/session.js";
 import { fetchSheet } from "../../../page/load_stylesheet.js";
 import { onPhone } from "../../../page/shell.js";
-import { dash, doors, moving } from "../../../words/en_class.js";
 import { t } from "../../../words/translate.js";
 import { ApiError, ask, withErrorNotice } from "../../../api/client.js";
 import { dashboardOf, labOf, ofClass } from "../../shared/addresses.js";
@@ -238,7 +237,7 @@ export class Attending {
     if (head.rounds.length !== this.#rounds) {
       saveFlashMessage(
         presents(this.known)
-          ? moving.moved(title)
+          ? t("The class is now at {title}.", { title })
           : t("{name} took the class to {title}.", { name: head.presenter, title }),
       );
     }
@@ -359,7 +358,9 @@ export class Attending {
     this.#badge?.update(this.known);
     this.#quick?.update(this.known);
     this.#problem?.update(this.known, !this.#over);
-    const wayBack = head.course && head.ended ? { href: courseUrl(head.course, teaches), says: doors.toCourse } : null;
+    const wayBack = head.course && head.ended
+      ? { href: courseUrl(head.course, teaches), says: t("Back to the course") }
+      : null;
     if (standing && this.#bar?.update(standing, wayBack)) lab.speak(`${standing.title}. ${standing.text}`);
     else if (!standing) this.#bar?.update(null);
     lab.changed();
@@ -382,7 +383,7 @@ export class Attending {
         answered: {
           answered,
           first_answered,
-          bars: bars.map((bar) => (bar.choice === null ? { ...bar, says: dash.skipped } : bar)),
+          bars: bars.map((bar) => (bar.choice === null ? { ...bar, says: t("Skipped") } : bar)),
         },
       };
       this.#drawn.set(question, now);
@@ -434,6 +435,6 @@ export async function attendClass(id, fields) {
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
     const says = error.whole;
-    throw new NoRoom(says, error.code === "unreachable", { href: at("/join"), says: dash.joinOne });
+    throw new NoRoom(says, error.code === "unreachable", { href: at("/join"), says: t("Join a class") });
   }
 }

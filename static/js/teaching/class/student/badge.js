@@ -6,7 +6,7 @@
 import { presents } from "../document.js";
 import { el, setHidden } from "../../../page/elements.js";
 import { html, icon, render } from "../../../page/html.js";
-import { dash, inLab as words, lecture } from "../../../words/en_class.js";
+import { count as formatCount } from "../../../words/numbers.js";
 import { t, tc } from "../../../words/translate.js";
 import { dashboardOf } from "../../shared/addresses.js";
 import { initials } from "../initials.js";
@@ -28,13 +28,15 @@ function badge(known, id) {
   if (!presents(known)) return html`${icon("users")}${people}<span class="vh">${here}</span>`;
   // The presenter uses this count to decide when to close the vote.
   const open = head.demonstration ? undefined : known.splits.findLast(({ closed }) => !closed);
-  const answered = open?.of ? dash.answered(open.answered, open.of) : null;
-  const label = [words.dashboard, head.code, here, answered].filter(Boolean).join(", ");
+  const answered = open?.of
+    ? t("{n} of {of} answered", { n: formatCount(open.answered), of: formatCount(open.of) })
+    : null;
+  const label = [t("Dashboard"), head.code, here, answered].filter(Boolean).join(", ");
   return html`
-    <a class="codeb" href="${dashboardOf(id)}" title="${words.dashboard}" aria-label="${label}">
+    <a class="codeb" href="${dashboardOf(id)}" title="${t("Dashboard")}" aria-label="${label}">
       ${icon("users")}
       ${answered && html`<span class="polled num">${answered}</span>`}
-      <span class="faint joinlbl">${dash.join}</span>
+      <span class="faint joinlbl">${t("Join")}</span>
       <span class="code">${head.code}</span>
       ${people}
     </a>
@@ -44,7 +46,7 @@ function badge(known, id) {
 /** @param {HTMLElement} top the bar @param {string} id of the class @param {() => void} chooseProblem */
 export function createBadge(top, id, chooseProblem) {
   const node = el("div", { class: "session klass", role: "group", "aria-label": tc("inLab presence", "Class") });
-  const pose = button(lecture.pose, chooseProblem, { class: "btn sm pose-problem", "aria-haspopup": "dialog" });
+  const pose = button(t("Pose a problem"), chooseProblem, { class: "btn sm pose-problem", "aria-haspopup": "dialog" });
   for (const each of [pose, node]) top.insertBefore(each, top.querySelector(".tools"));
   return {
     /** @param {ClassDocument} known */

@@ -7,7 +7,7 @@ import { ofClass } from "../../shared/addresses.js";
 import { landmark } from "../../../lab/main.js";
 import { el, icon } from "../../../page/elements.js";
 import { createDemonstration } from "../../../practice/show_me.js";
-import { lecture as words } from "../../../words/en_class.js";
+import { t } from "../../../words/translate.js";
 import { presents } from "../document.js";
 import { autoplay } from "../problem/autoplay.js";
 
@@ -25,7 +25,7 @@ export function createClassDemonstration(known, { room, start, title, caption },
   return createDemonstration(landmark("lesson"), room, start, {
     title,
     caption,
-    exits: [...(problem ? [exit(words.backToAnswers, stop)] : []), exit(words.backToScenario, dismiss)],
+    exits: [...(problem ? [exit(t("Back to the answers"), stop)] : []), exit(t("Back to the scenario"), dismiss)],
     follows: !presents(known),
     onReady(play) {
       if (!presents(known)) return;

@@ -4,7 +4,6 @@
 /** @import { InClass } from "../../../types/view.js" */
 
 import { el, setHidden, setText } from "../../../page/elements.js";
-import { dash } from "../../../words/en_class.js";
 import { t } from "../../../words/translate.js";
 import { button } from "../../shared/parts.js";
 import { presents } from "../document.js";
@@ -16,7 +15,7 @@ export function createLessonVote(post) {
   let shown = null;
   const open = createVote((seconds) => post("/vote", { question: shown?.question, seconds, hold: true }));
   const closed = createClosedVote((path) => post(path, { question: shown?.question }));
-  const reveal = button(dash.reveal, () => post("/reveal", { question: shown?.question }));
+  const reveal = button(t("Reveal to class"), () => post("/reveal", { question: shown?.question }));
   closed.node.append(reveal);
   const state = el("p", { class: "vote-state", role: "status" });
   const node = el("div", { class: "lesson-vote" }, state, open.node, closed.node);

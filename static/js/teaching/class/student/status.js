@@ -4,7 +4,6 @@
 /** @import { Status } from "../../shared/status_bar.js" */
 
 import { presents, scenarioTitle } from "../document.js";
-import { inLab as words } from "../../../words/en_class.js";
 import { t } from "../../../words/translate.js";
 
 /**
@@ -56,7 +55,7 @@ export function statusOf(known, place, over, ways) {
       key: "over",
       title: head.ended ? t("{name} ended the session.", { name: head.presenter }) : over,
       text: head.ended ? t("Your work is saved.") : "",
-      button: presents(known) ? { says: words.dashboard, does: ways.dashboard } : undefined,
+      button: presents(known) ? { says: t("Dashboard"), does: ways.dashboard } : undefined,
     };
   }
   if (presents(known)) return presenting(known, ways);

@@ -10,7 +10,7 @@ import { inAWeek } from "../../../words/dates.js";
 import { changedValues } from "../../shared/form.js";
 import { el } from "../../../page/elements.js";
 import { guard, html } from "../../../page/html.js";
-import { assignments, common, editor as words } from "../../../words/en_courses.js";
+import { KIND_SUMMARIES } from "../labels.js";
 import { t, tc } from "../../../words/translate.js";
 import { confirmAction, createForm, field, fieldset, foldedFields, textInput } from "../forms.js";
 import { api, say } from "../page.js";
@@ -94,14 +94,14 @@ function assignmentForm(draft, saved) {
         t("Unless you supervise it, a quiz is open-book: students can look things up, and try a problem in the sandbox. Puzzles allow trial and error, because the lab says when the goal is reached."),
       ),
       dates?.dueField,
-      field(words.title, title, t("Students see it, and it names the column in exports.")),
+      field(t("Title"), title, t("Students see it, and it names the column in exports.")),
       ...(lecture?.nodes ?? []),
       foldedFields(
-        dates ? t("More dates, late work and points") : words.points,
+        dates ? t("More dates, late work and points") : tc("assignment", "Points"),
         // Only the form for a new assignment is short. Whoever edits one has come for the details.
         draft.title !== "",
         dates?.more,
-        fieldset(words.points, ...weights.nodes, ...grading.nodes),
+        fieldset(tc("assignment", "Points"), ...weights.nodes, ...grading.nodes),
       ),
       saved && saved.graded > 0 &&
       hint(
@@ -111,11 +111,11 @@ function assignmentForm(draft, saved) {
         ),
       ),
     ],
-    submit: saved ? common.save : t("Add to the course"),
-    buttons: [el("a", { class: "btn", href: "#assignments" }, common.cancel)],
+    submit: saved ? t("Save") : t("Add to the course"),
+    buttons: [el("a", { class: "btn", href: "#assignments" }, t("Cancel"))],
     async onSubmit() {
       await (saved ? change(saved.id) : add());
-      say(common.saved);
+      say(t("Saved."));
       showList();
     },
   });
@@ -145,13 +145,13 @@ function actions({ isOwner }, { id, kind, title, state }) {
   return html`
     ${link(tc("assignment", "Duplicate"), `#assignments/${id}/copy`)}
     ${state === "open" && kind !== "lecture" && button(CLOSING.submit, () => confirmAction(CLOSING, close, showList))}
-    ${isOwner && button(common.delete, () => confirmAction(deletion, () => api("DELETE", path), showList))}
+    ${isOwner && button(t("Delete"), () => confirmAction(deletion, () => api("DELETE", path), showList))}
   `;
 }
 
 /** Return the view. Its form is made once, so that a refresh keeps what was typed. @param {unknown} head @param {Draft} draft @param {AssignmentSummary} [saved] */
 const formView = (head, draft, saved) =>
-  html`${backLink("#assignments", assignments.title)}${head}${guard([], () => assignmentForm(draft, saved))}`;
+  html`${backLink("#assignments", t("Assignments"))}${head}${guard([], () => assignmentForm(draft, saved))}`;
 
 /** @param {Context} context */
 export async function assignmentView(context) {
@@ -159,7 +159,7 @@ export async function assignmentView(context) {
   const material = /** @type {MaterialSummary[]} */ (await api("GET", "/material"));
   choices.lessons = [...publicLessons, ...material.flatMap(({ lesson }) => lesson ?? [])];
   if (id === "new" && Object.hasOwn(OPTION_FIELDS, kind)) {
-    const head = html`${viewHead(HEADINGS[kind])}<p class="view-lead">${assignments.summaries[kind]}</p>`;
+    const head = html`${viewHead(HEADINGS[kind])}<p class="view-lead">${KIND_SUMMARIES[kind]}</p>`;
     return formView(head, newDraft(/** @type {KindName} */ (kind), lessonId));
   }
   const assignment = context.course.assignments.find((each) => each.id === id);

@@ -5,14 +5,18 @@
 
 import { lectureDate, shownDate } from "../../../words/dates.js";
 import { html, icon, repeat } from "../../../page/html.js";
-import { assignments as words, common } from "../../../words/en_courses.js";
-import { count } from "../../../words/numbers.js";
-import { t } from "../../../words/translate.js";
+import { KIND_LABELS, KIND_SUMMARIES } from "../labels.js";
+import { count, shownPoints } from "../../../words/numbers.js";
+import { t, tc } from "../../../words/translate.js";
 import { follow, reporting } from "../page.js";
 import { byDate } from "../calendar.js";
 import { button, emptyList, factLine, link, rowTitle } from "../templates.js";
 import { checkScores, importScores } from "./project_scores.js";
 import { meter, viewHead } from "./view.js";
+
+const LECTURE_STATES = { scheduled: t("Not started"), open: t("Live"), closed: tc("lecture", "Ended") };
+
+const ASSIGNMENT_STATES = { scheduled: t("Scheduled"), open: tc("assignment", "Open"), closed: t("Closed") };
 
 /** Return the button for an assignment's main action, if its kind has one. @param {Context} context @param {AssignmentSummary} assignment */
 function mainButton(context, assignment) {
@@ -36,19 +40,19 @@ function assignmentRow(context, assignment) {
   const starts = lectureDate(options);
   const { students } = context.course;
   const facts = [
-    common.kinds[kind],
-    possible > 0 && common.points(possible),
-    state === "scheduled" && opens !== null && common.opens(shownDate(opens)),
+    KIND_LABELS[kind],
+    possible > 0 && t("{n:point|points}", { n: Math.round(possible * 100) / 100 }),
+    state === "scheduled" && opens !== null && t("Opens {date}", { date: shownDate(opens) }),
     starts !== null && shownDate(starts),
-    due !== null && common.due(shownDate(due)),
+    due !== null && t("Due {date}", { date: shownDate(due) }),
   ];
   const counts = [
     t("{n} of {all} graded", { n: count(graded), all: count(students) }),
     missing > 0 && t("{n} missing", { n: count(missing) }),
     excused > 0 && t("{n} excused", { n: count(excused) }),
-    mean !== null && words.mean(mean),
+    mean !== null && t("mean {points}", { points: shownPoints(mean) }),
   ];
-  const stateLabel = (kind === "lecture" ? words.lectureStates : words.states)[state];
+  const stateLabel = (kind === "lecture" ? LECTURE_STATES : ASSIGNMENT_STATES)[state];
   return html`
     <li class="assignment-row">
       ${rowTitle(title, facts)}
@@ -57,7 +61,7 @@ function assignmentRow(context, assignment) {
       <div class="course-actions">
         ${mainButton(context, assignment)}
         ${button(t("View as a student"), reporting(() => follow(`/assignments/${id}/preview`)), { subject: title })}
-        ${link(common.edit, `#assignments/${id}`, { subject: title })}
+        ${link(t("Edit"), `#assignments/${id}`, { subject: title })}
       </div>
     </li>
   `;
@@ -67,19 +71,19 @@ function assignmentRow(context, assignment) {
 export function assignmentsView(context) {
   const assignments = context.course.assignments.toSorted(byDate);
   if (assignments.some(({ grading }) => grading > 0)) context.refreshSoon();
-  const kinds = Object.entries(common.kinds).map(([kind, label]) =>
+  const kinds = Object.entries(KIND_LABELS).map(([kind, label]) =>
     html`
       <li>
         <a class="card" href="#assignments/new/${kind}">
           <b>${icon("plus")}${label}</b>
-          <span class="muted">${words.summaries[kind]}</span>
+          <span class="muted">${KIND_SUMMARIES[kind]}</span>
         </a>
       </li>
     `
   );
   const rows = repeat(assignments, ({ id }) => id, (assignment) => assignmentRow(context, assignment));
   return html`
-    ${viewHead(words.title)}
+    ${viewHead(t("Assignments"))}
     ${assignments.length > 0
       ? html`<ul class="card course-list">${rows}</ul>`
       : emptyList(t("This course has no assignments yet. Add one below, then give your students the link."))}

@@ -6,11 +6,14 @@
 import { shownDate } from "../../../words/dates.js";
 import { el } from "../../../page/elements.js";
 import { html } from "../../../page/html.js";
-import { common, editor, gradebook, oneStudent, roster, settings, staff } from "../../../words/en_courses.js";
-import { t } from "../../../words/translate.js";
+import { IDENTIFIER_LABELS, IDENTITY_OPTIONS, KIND_LABELS, STAFF_ROLES } from "../labels.js";
+import { shownPoints } from "../../../words/numbers.js";
+import { t, tc } from "../../../words/translate.js";
 import { api, draw, reporting } from "../page.js";
 import { backLink, button, emptyList, factLine } from "../templates.js";
 import { simpleTable, viewHead } from "./view.js";
+
+const DATE_LABELS = { opens: t("Opens"), due: t("Due"), closes: t("Closes") };
 
 /** @type {Record<string, string>} */
 const ACTIONS = {
@@ -41,29 +44,29 @@ const ACTIONS = {
 };
 /** @type {Record<string, string>} */
 const FIELDS = {
-  ...editor.dateLabels,
-  ...roster.identifiers,
-  title: editor.title,
-  name: common.name,
-  role: staff.role,
+  ...DATE_LABELS,
+  ...IDENTIFIER_LABELS,
+  title: t("Title"),
+  name: tc("person", "Name"),
+  role: t("Role"),
   ends: t("Last day"),
   asks: t("Students identify themselves by"),
   self_enrol: t("Open to students who are not on the roster"),
-  dropped: gradebook.filters.dropped,
-  late_per_day: editor.late,
+  dropped: t("Dropped"),
+  late_per_day: t("Late penalty, % per day"),
   kind: t("Kind"),
   added: t("Added"),
   changed: t("Changed"),
-  students: roster.title,
+  students: t("Students"),
   weights: t("Weights"),
   options: t("Content"),
-  points: editor.points,
-  comment: oneStudent.comment,
-  reason: oneStudent.reason,
+  points: tc("assignment", "Points"),
+  comment: t("Comment"),
+  reason: t("Reason"),
 };
 const DATES = new Set(["opens", "due", "closes", "ends"]);
 /** @type {Record<string, Record<string, string>>} */
-const NAMED_VALUES = { kind: common.kinds, role: common.roles, asks: settings.asks };
+const NAMED_VALUES = { kind: KIND_LABELS, role: STAFF_ROLES, asks: IDENTITY_OPTIONS };
 
 /** @param {string} name @param {unknown} value @returns {string} */
 function formatValue(name, value) {
@@ -82,7 +85,12 @@ const detail = (name, value) => html`<li><span class="muted">${`${name}: `}</spa
 
 /** @param {{title: string, points: number|null, possible: number}} score */
 const deletedScore = ({ title, points, possible }) =>
-  detail(title, points === null ? t("had no score yet") : t("had {score}", { score: common.outOf(points, possible) }));
+  detail(
+    title,
+    points === null
+      ? t("had no score yet")
+      : t("had {score}", { score: `${shownPoints(points)} / ${shownPoints(possible)}` }),
+  );
 
 /** @param {Change} change */
 function changeRow({ at, by, action, student, assignment, before, after }) {

@@ -4,7 +4,6 @@
 
 import { dateIn, typedDate } from "../../../words/dates.js";
 import { changedValues, FieldError } from "../../shared/form.js";
-import { editor as words } from "../../../words/en_courses.js";
 import { t } from "../../../words/translate.js";
 import { field, fieldRow, fieldset, numberInput, select, textInput } from "../forms.js";
 import { hint } from "../../shared/parts.js";
@@ -39,9 +38,9 @@ export function dateFields(dates, isNew) {
   }, savedRule);
   const penalty = numberInput(dates.late_per_day || SUGGESTED_PENALTY, { min: 0.01, max: 100 });
   const ruleField = field(t("After the due date"), rule, t("An extension moves the date for one student."));
-  const penaltyField = field(words.late, penalty);
+  const penaltyField = field(t("Late penalty, % per day"), penalty);
   const closesField = field(
-    words.dateLabels.closes,
+    t("Closes"),
     closes.input,
     t("No work is accepted after this. If empty, it stays open."),
   );
@@ -80,10 +79,10 @@ export function dateFields(dates, isNew) {
 
   due.input.required = isQuiz;
   const dueHint = isQuiz ? t("The quiz closes then, and shows its feedback.") : t("If empty, no work is late.");
-  const dueField = field(words.dateLabels.due, due.input, dueHint);
+  const dueField = field(t("Due"), due.input, dueHint);
   const more = fieldset(
     t("Dates"),
-    fieldRow(field(words.dateLabels.opens, opens.input, t("If empty, it opens now.")), !isQuiz && ruleField),
+    fieldRow(field(t("Opens"), opens.input, t("If empty, it opens now.")), !isQuiz && ruleField),
     !isQuiz && fieldRow(penaltyField, closesField),
     dates.kind === "project" &&
       hint(t("Scores from Gradescope are imported even if they are late, with the penalty if there is one.")),

@@ -5,8 +5,7 @@
 import { saveFile } from "../../../api/client.js";
 import { readTable, tableInput } from "../../shared/table_files.js";
 import { el } from "../../../page/elements.js";
-import { grading } from "../../../words/en_class.js";
-import { common } from "../../../words/en_courses.js";
+import { shownPoints } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
 import { checkbox, field, fieldRow, numberIn, numberInput, openDialog, select, textInput } from "../forms.js";
 import { api, say } from "../page.js";
@@ -22,7 +21,7 @@ function columnControls({ id, title, possible, left_out }) {
     name: textInput({ placeholder: title, maxlength: 200, "aria-label": t("Column name for {title}", { title }) }),
     maximum: numberInput(null, {
       min: 0.01,
-      placeholder: common.number(possible),
+      placeholder: shownPoints(possible),
       "aria-label": t("Maximum for {title}", { title }),
     }),
   };
@@ -34,7 +33,7 @@ export function openExport(assignments) {
   const missing = select({ zero: t("counts as 0"), blank: t("is left blank") });
   const canvasFile = tableInput();
   const canvasField = field(
-    grading.gradebook,
+    t("Gradebook that Canvas exported (recommended for Canvas)"),
     canvasFile,
     t("With this file, scores are scaled to the points of Canvas's columns. Without it, enter each column's maximum below; the import then also replaces excuses and grades that were entered in Canvas."),
   );
@@ -96,9 +95,9 @@ export function openExport(assignments) {
         gradebook: template && await readTable(template),
       }));
       saveFile(file);
-      if (file.notes.length === 0) return say(grading.saved(file.name));
+      if (file.notes.length === 0) return say(t("{name} is saved. It contains names.", { name: file.name }));
       notes.replaceChildren(
-        el("b", {}, grading.saved(file.name), " ", grading.leftOut),
+        el("b", {}, t("{name} is saved. It contains names.", { name: file.name }), " ", t("Please check:")),
         el("ul", {}, ...file.notes.map((note) => el("li", {}, note))),
       );
       notes.scrollIntoView({ block: "center" });

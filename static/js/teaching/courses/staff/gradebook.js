@@ -5,7 +5,8 @@
 /** @import { Context } from "./view.js" */
 
 import { html } from "../../../page/html.js";
-import { common, grade, gradebook as words } from "../../../words/en_courses.js";
+import { GRADE_STATUSES } from "../labels.js";
+import { shownPoints } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
 import { remarksOn } from "../grade_card.js";
 import { api } from "../page.js";
@@ -22,7 +23,7 @@ const withAnyCell = (label, matches) => ({
 
 /** @type {Filters} */
 const FILTERS = {
-  all: { label: words.filters.all, matches: ({ dropped }) => !dropped },
+  all: { label: t("All students"), matches: ({ dropped }) => !dropped },
   missing: withAnyCell(t("With missing work"), ({ status }) => status === "missing"),
   idle: {
     label: t("With no work at all"),
@@ -34,7 +35,7 @@ const FILTERS = {
     t("With an extension, correction or excuse"),
     ({ extended, corrected, status }) => extended || corrected || status === "excused",
   ),
-  dropped: { label: words.filters.dropped, matches: ({ dropped }) => dropped },
+  dropped: { label: t("Dropped"), matches: ({ dropped }) => dropped },
 };
 
 const table = createStudentTable(t("Gradebook"), FILTERS, t("Mean"));
@@ -43,8 +44,8 @@ const table = createStudentTable(t("Gradebook"), FILTERS, t("Mean"));
 function gradeCell(row, assignment, cell) {
   const { status, points } = cell;
   const value = points !== null
-    ? html`<span class="num">${common.number(points)}</span>`
-    : html`<span class="${status === "none" ? "vh" : `status-${status}`}">${grade.status[status]}</span>`;
+    ? html`<span class="num">${shownPoints(points)}</span>`
+    : html`<span class="${status === "none" ? "vh" : `status-${status}`}">${GRADE_STATUSES[status]}</span>`;
   const remarks = remarksOn(cell, assignment.possible).map((remark) => html`<small>${remark}</small>`);
   // The student's name leads to the same page, so the cells need no tab stops.
   return html`
@@ -60,27 +61,28 @@ function columnsOf({ assignments, students, possible }) {
   /** @type {Column} */
   const total = {
     title: t("Total of all assignments"),
-    subtitle: words.outOf(possible),
+    subtitle: t("out of {points}", { points: shownPoints(possible) }),
     numeric: true,
     cell: (row) =>
       html`
         <td class="numeric num total">
-          ${common.number(row.total)}
-          ${row.possible !== possible && html`<small>${words.outOf(row.possible)}</small>`}
+          ${shownPoints(row.total)}
+          ${row.possible !== possible &&
+            html`<small>${t("out of {points}", { points: shownPoints(row.possible) })}</small>`}
         </td>
       `,
     sortKey: (row) => row.total,
-    footer: totals.length > 0 && common.number(totals.reduce((sum, each) => sum + each) / totals.length),
+    footer: totals.length > 0 && shownPoints(totals.reduce((sum, each) => sum + each) / totals.length),
   };
   return [
     total,
     ...assignments.map((assignment, i) => ({
       title: assignment.title,
-      subtitle: words.outOf(assignment.possible),
+      subtitle: t("out of {points}", { points: shownPoints(assignment.possible) }),
       numeric: true,
       cell: (/** @type {Row} */ row) => gradeCell(row, assignment, row.cells[i]),
       sortKey: (/** @type {Row} */ row) => row.cells[i].points ?? -1,
-      footer: assignment.mean !== null && common.number(assignment.mean),
+      footer: assignment.mean !== null && shownPoints(assignment.mean),
     })),
   ];
 }

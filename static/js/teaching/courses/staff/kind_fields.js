@@ -6,10 +6,9 @@
 
 import { FieldError } from "../../shared/form.js";
 import { el } from "../../../page/elements.js";
-import { list } from "../../../words/en.js";
-import { results } from "../../../words/en_homework.js";
-import { count } from "../../../words/numbers.js";
+import { list } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
+import { count } from "../../../words/numbers.js";
 import { checkbox, field, fieldRow, fieldset, numberIn, numberInput, select, textArea } from "../forms.js";
 import { SOURCES } from "../grade_card.js";
 import { main } from "../page.js";
@@ -267,7 +266,7 @@ export function gradingOptions(kind, { unsigned = 0 }) {
   return {
     nodes: [
       field(
-        results.unsigned,
+        t("Value of a recording that this server did not sign, in percent"),
         percent,
         t("Such as one that a student made on their own laptop. Nobody can tell whose it is."),
       ),

@@ -8,9 +8,9 @@ import { shownDay } from "../../../words/dates.js";
 import { at } from "../../../page/base.js";
 import { el } from "../../../page/elements.js";
 import { html, keyed } from "../../../page/html.js";
-import { common, staffPage as words } from "../../../words/en_courses.js";
-import { count } from "../../../words/numbers.js";
+import { STAFF_ROLES } from "../labels.js";
 import { t } from "../../../words/translate.js";
+import { count } from "../../../words/numbers.js";
 import { api, coursePath, draw, drawPage, poll, showError, showPath, signInFromLink } from "../page.js";
 import { button, factLine, warning } from "../templates.js";
 import { assignmentView } from "./assignment_form.js";
@@ -26,6 +26,18 @@ import { staffView } from "./staff.js";
 import { studentView } from "./student.js";
 import { understandingView } from "./understanding.js";
 import { emptyPage } from "../../shared/parts.js";
+
+/** @type {Record<string, string>} */
+const VIEW_LABELS = {
+  assignments: t("Assignments"),
+  material: t("Material"),
+  gradebook: t("Gradebook"),
+  understanding: t("Understanding"),
+  students: t("Students"),
+  staff: t("Staff"),
+  changes: t("Changes"),
+  settings: t("Settings"),
+};
 
 /** @type {Record<string, View>} */
 const VIEWS = {
@@ -48,12 +60,12 @@ let generation = 0;
 function courseHeader(course, current) {
   const { title, you, students, joined, expires_at, expires_soon } = course;
   const facts = [
-    you.name ? t("{name} ({role})", { name: you.name, role: common.roles[you.role] }) : common.roles[you.role],
+    you.name ? t("{name} ({role})", { name: you.name, role: STAFF_ROLES[you.role] }) : STAFF_ROLES[you.role],
     t("{n} of {all:student|students} joined", { n: count(joined), all: students }),
     t("kept until {date}", { date: shownDay(expires_at) }),
   ];
   const tabs = Object.keys(VIEWS).map((name) =>
-    html`<a href="#${name}" aria-current="${name === current && "page"}">${words.views[name]}</a>`
+    html`<a href="#${name}" aria-current="${name === current && "page"}">${VIEW_LABELS[name]}</a>`
   );
   const showStudentLink = () =>
     showPath(
@@ -67,7 +79,8 @@ function courseHeader(course, current) {
       <div><h1>${title}</h1><p class="muted">${factLine(facts)}</p></div>
       ${!course.platform && button(t("Link for students"), showStudentLink)}
     </header>
-    ${expires_soon && warning(common.deletion(shownDay(expires_at)), advice)}
+    ${expires_soon &&
+      warning(t("This course and its grades will be deleted on {date}.", { date: shownDay(expires_at) }), advice)}
     ${requestStrips(course, refresh)}
     <nav class="course-tabs" aria-label="${t("Parts of the course")}">${tabs}</nav>
   `;
@@ -87,7 +100,7 @@ async function refresh() {
     const course = /** @type {Course} */ (await api("GET"));
     if (own !== generation) return;
     draw(courseHeader(course, name), header);
-    document.title = `${words.views[name]} | ${course.title} | Orbital Raft`;
+    document.title = `${VIEW_LABELS[name]} | ${course.title} | Orbital Raft`;
     /** @type {Context} */
     const context = {
       course,
@@ -111,9 +124,9 @@ async function start() {
     const { is_staff, you } = /** @type {Welcome} */ (await api("GET", "/welcome"));
     if (!is_staff && you !== null) return location.replace(at(`${coursePath}/me`));
     if (!is_staff) {
-      const links = [[`${coursePath}/me`, t("I am a student")], ["/courses", common.allCourses]].map(([path, label]) =>
-        el("a", { class: "btn", href: at(path) }, label)
-      );
+      const links = [[`${coursePath}/me`, t("I am a student")], ["/courses", t("All your courses")]].map((
+        [path, label],
+      ) => el("a", { class: "btn", href: at(path) }, label));
       return drawPage(
         emptyPage(
           t("This page is for the course's staff"),

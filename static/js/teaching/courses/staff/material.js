@@ -8,8 +8,6 @@ import { at } from "../../../page/base.js";
 import { base64Of } from "../../../input/base64.js";
 import { el } from "../../../page/elements.js";
 import { html, repeat } from "../../../page/html.js";
-import { common } from "../../../words/en_courses.js";
-import { material as words } from "../../../words/en_editor.js";
 import { t } from "../../../words/translate.js";
 import { confirmAction, field, openDialog } from "../forms.js";
 import { assignLinks, stateChip } from "../material_state.js";
@@ -35,18 +33,25 @@ function upload() {
   });
 }
 
+/** @param {string} title */
+const deletionDialog = (title) => ({
+  title: t("Delete {title}?", { title }),
+  text: t("This cannot be undone. Download it first if you may need it again."),
+  submit: t("Delete"),
+});
+
 /** @param {Context} context @param {MaterialSummary} summary */
 function materialRow({ isOwner, refresh }, summary) {
   const { id, updated, by } = summary;
-  const title = summary.title || words.untitled;
-  const remove = () => confirmAction(words.deletion(title), () => api("DELETE", `/material/${id}`), refresh);
+  const title = summary.title || t("Untitled");
+  const remove = () => confirmAction(deletionDialog(title), () => api("DELETE", `/material/${id}`), refresh);
   return html`
     <li class="staff-row">
       ${rowTitle(html`${title}${" "}${stateChip(summary)}`, [t("Edited {date}", { date: shownDate(updated) }), by])}
       <div class="course-actions">
         ${assignLinks(summary)}
-        ${link(common.edit, editorUrl(id), { subject: title })}
-        ${isOwner && button(common.delete, remove, { subject: title })}
+        ${link(t("Edit"), editorUrl(id), { subject: title })}
+        ${isOwner && button(t("Delete"), remove, { subject: title })}
       </div>
     </li>
   `;
@@ -60,7 +65,7 @@ export async function materialView(context) {
     button(t("Write new material"), reporting(() => add({})), { look: "primary" }),
   ];
   return html`
-    ${viewHead(words.title, actions)}
+    ${viewHead(t("Material"), actions)}
     <p class="view-lead">${t("Lessons that you write for this course. Students see one only after you assign it.")}</p>
     ${all.length > 0
       ? html`<ul class="card course-list">${repeat(all, ({ id }) => id, (each) => materialRow(context, each))}</ul>`

@@ -5,14 +5,56 @@
 import { ApiError } from "../../../api/client.js";
 import { el } from "../../../page/elements.js";
 import { html } from "../../../page/html.js";
-import { platform as words } from "../../../words/en_lti.js";
+import { list } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
 import { api, draw, reporting } from "../page.js";
+
+const WARNING_TITLES = {
+  past_due: (/** @type {string} */ title) => t("“{title}” was already due when it was added", { title }),
+  copied: (/** @type {string} */ title) => t("“{title}” was copied from another course", { title }),
+  invalid_due: (/** @type {string} */ title) => t("The due date in the link to “{title}” cannot be read", { title }),
+  no_column: (/** @type {string} */ title) => t("“{title}” has no column in the platform's gradebook", { title }),
+};
+
+const WARNING_ADVICE = {
+  past_due: t("All work counts as late. If the link comes from an earlier term, change the due date."),
+  copied: t("Its due date had passed, so it has none now. Set a new one."),
+  invalid_due: t("The assignment has none now. Set one here, or write it in the link as 2027-01-15T23:59+01:00."),
+  no_column: t("Its grades stay on this page."),
+};
+
+const MAX_NAMES = 8;
+
+/** @type {Record<string, string>} */
+const REFUSAL_ADVICE = {
+  rejected: t(
+    "The platform rejects the score. The user may not be a student of the course, or the assignment may be closed or out of attempts.",
+  ),
+  forbidden: t("The platform does not let the lab write grades. Ask its administrator to allow that."),
+  no_column: t("The gradebook has no column for this link. Make the activity graded, and open it once."),
+  unknown_site: t(
+    "The gradebook is at an address that is not registered. Ask the operator of this server to add it.",
+  ),
+  higher_grade: t(
+    "The gradebook has a higher grade, which the lab does not replace. Clear it there to send this score.",
+  ),
+  restored: t("This work was restored from a backup, so the gradebook may have a newer grade."),
+  no_points: t("The work has no points, so the gradebook keeps the grade that it has."),
+  edited_grade: t("The grade was changed by hand in the platform. Sending the score again replaces it."),
+};
 
 const POLL_MS = 5_000;
 
 /** @param {string} title @param {string} text @param {unknown[]} buttons */
 const notice = (title, text, ...buttons) => html`<div class="lti-notice"><p><b>${title}</b>${text}</p>${buttons}</div>`;
+
+/** @param {string} title @param {string[]} students */
+function refusalTitle(title, students) {
+  const shown = students.length > MAX_NAMES
+    ? [...students.slice(0, MAX_NAMES), t("{n} more", { n: students.length - MAX_NAMES })]
+    : students;
+  return t("“{title}”: not sent to the gradebook for {names}", { title, names: list(shown) });
+}
 
 /**
  * @param {LinkStatus} link
@@ -32,8 +74,8 @@ function linkNotices({ title, edited, warnings, retrying, error, refused }, butt
     const fix = warning === "no_column" ? [button(t("Add a column"), "column")] : [];
     notices.push(
       notice(
-        words.warnings[warning](title),
-        words.warningAdvice[warning],
+        WARNING_TITLES[warning](title),
+        WARNING_ADVICE[warning],
         ...fix,
         button(t("Dismiss"), "dismiss", { warning }),
       ),
@@ -50,9 +92,9 @@ function linkNotices({ title, edited, warnings, retrying, error, refused }, butt
   for (const { refusal, students } of refused) {
     notices.push(
       notice(
-        words.refused(title, students),
-        words.refusals[refusal] ?? "",
-        button(words.resend, "resend", { refusal }),
+        refusalTitle(title, students),
+        REFUSAL_ADVICE[refusal] ?? "",
+        button(t("Send again"), "resend", { refusal }),
       ),
     );
   }

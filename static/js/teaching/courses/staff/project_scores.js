@@ -5,7 +5,7 @@
 
 import { at } from "../../../page/base.js";
 import { el } from "../../../page/elements.js";
-import { assignments as words } from "../../../words/en_courses.js";
+import { list } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
 import { muted } from "../../shared/parts.js";
 import { readTable, tableInput } from "../../shared/table_files.js";
@@ -13,6 +13,12 @@ import { field, openDialog } from "../forms.js";
 import { api, coursePath, say } from "../page.js";
 
 const COMMAND = "sudo orbital-raft grade-projects hand-ins.zip";
+
+/** @param {number} n @param {string[]} unknown */
+const describeImport = (n, unknown) =>
+  unknown.length > 0
+    ? t("{n:score|scores} imported. Not on the roster: {names}.", { n, names: list(unknown) })
+    : t("{n:score|scores} imported.", { n });
 
 /** @param {Context} context @param {AssignmentSummary} assignment @param {string} label @param {import("../../../page/elements.js").Child[]} [steps] */
 function openImport({ refresh }, { id, title }, label, steps = []) {
@@ -23,7 +29,7 @@ function openImport({ refresh }, { id, title }, label, steps = []) {
     async onSubmit() {
       const text = await readTable(/** @type {FileList} */ (file.files)[0]);
       const { imported, unknown } = await api("POST", `/assignments/${id}/scores`, { text });
-      say(words.imported(imported, unknown));
+      say(describeImport(imported, unknown));
     },
     onDone: refresh,
   });

@@ -5,8 +5,8 @@
 /** @import { Context } from "./view.js" */
 
 import { html } from "../../../page/html.js";
-import { common, gradebook, roster as words } from "../../../words/en_courses.js";
-import { t } from "../../../words/translate.js";
+import { IDENTIFIER_LABELS } from "../labels.js";
+import { t, tc } from "../../../words/translate.js";
 import { field, fieldRow, openDialog, textInput } from "../forms.js";
 import { api } from "../page.js";
 import { takeRoster } from "../pasted_roster.js";
@@ -19,18 +19,18 @@ const IDENTIFIERS = /** @type {const} */ (["sis_id", "login", "email"]);
 
 /** @type {Filters} */
 const FILTERS = {
-  all: { label: gradebook.filters.all, matches: () => true },
+  all: { label: t("All students"), matches: () => true },
   waiting: { label: t("Not joined yet"), matches: ({ joined, dropped }) => !joined && !dropped },
   unlisted: { label: t("Not on the uploaded roster"), matches: ({ listed }) => !listed },
-  dropped: { label: gradebook.filters.dropped, matches: ({ dropped }) => dropped },
+  dropped: { label: t("Dropped"), matches: ({ dropped }) => dropped },
 };
 
-const table = createStudentTable(words.title, FILTERS);
+const table = createStudentTable(t("Students"), FILTERS);
 
 /** @param {Student} student */
 export const standingOf = ({ dropped, joined, listed }) =>
   factLine([
-    dropped ? gradebook.filters.dropped : joined ? t("Joined") : t("Not joined yet"),
+    dropped ? t("Dropped") : joined ? t("Joined") : t("Not joined yet"),
     !listed && t("Not on the uploaded roster"),
   ]);
 
@@ -43,8 +43,8 @@ export function studentFields(student) {
   const inputs = IDENTIFIERS.map((key) => textInput({ value: student[key], maxlength: 200 }));
   return {
     nodes: [
-      field(common.name, name),
-      fieldRow(...IDENTIFIERS.map((key, i) => field(words.identifiers[key], inputs[i]))),
+      field(tc("person", "Name"), name),
+      fieldRow(...IDENTIFIERS.map((key, i) => field(IDENTIFIER_LABELS[key], inputs[i]))),
     ],
     values: () => ({ name: name.value, ...Object.fromEntries(IDENTIFIERS.map((key, i) => [key, inputs[i].value])) }),
   };
@@ -55,7 +55,7 @@ function addStudent({ refresh }) {
   const { nodes, values } = studentFields({});
   openDialog(t("Add a student"), {
     fields: nodes,
-    submit: common.save,
+    submit: t("Save"),
     onSubmit: () => api("POST", "/students", values()),
     onDone: refresh,
   });
@@ -66,7 +66,7 @@ export async function rosterView(context) {
   const { students } = /** @type {Gradebook} */ (await api("GET", "/gradebook"));
   const pasted = takeRoster(context.course.id);
   if (pasted) uploadRoster(context, students, pasted);
-  const head = viewHead(words.title, [
+  const head = viewHead(t("Students"), [
     button(t("Add a student"), () => addStudent(context)),
     button(t("Upload a roster"), () => uploadRoster(context, students), { look: "primary" }),
   ]);
@@ -74,7 +74,7 @@ export async function rosterView(context) {
     ? t("The roster is empty. Students appear here when they join with the link.")
     : t("The roster is empty, so nobody can join yet.");
   const identifiers = IDENTIFIERS.filter((key) => students.some((student) => student[key])).map((key) =>
-    textColumn(words.identifiers[key], (student) => student[key])
+    textColumn(IDENTIFIER_LABELS[key], (student) => student[key])
   );
   const columns = [...identifiers, textColumn(t("Status"), standingOf)];
   return html`${head}${students.length > 0 ? table(students, columns) : emptyList(noStudents)}`;

@@ -6,9 +6,9 @@ import { onRejection } from "../../../api/client.js";
 import { tableChooser } from "../../shared/table_files.js";
 import { el } from "../../../page/elements.js";
 import { classes, html, live, render, repeat } from "../../../page/html.js";
-import { common, roster as words } from "../../../words/en_courses.js";
+import { IDENTIFIER_LABELS } from "../labels.js";
+import { t, tc } from "../../../words/translate.js";
 import { count } from "../../../words/numbers.js";
-import { t } from "../../../words/translate.js";
 import { checkbox, field, fieldRow, openDialog, textArea } from "../forms.js";
 import { api, draw, say } from "../page.js";
 import { showFormError } from "../../shared/form.js";
@@ -18,7 +18,7 @@ import { simpleTable } from "./view.js";
 const MAX_ROWS_SHOWN = 300;
 const MAX_HEADER_LINE = 20;
 /** @type {Record<string, string>} */
-const VALUES = { name: common.name, ...words.identifiers, canvas_id: t("Canvas ID") };
+const VALUES = { name: tc("person", "Name"), ...IDENTIFIER_LABELS, canvas_id: t("Canvas ID") };
 const USES = {
   "": t("Ignored"),
   name: t("Full name"),
@@ -173,7 +173,7 @@ function columnFields({ header_line, columns, rows, is_guessed }, choose) {
  */
 export function uploadRoster({ course, refresh }, students, pasted = "") {
   const text = textArea(
-    { class: "input mono", rows: 3, wrap: "off", required: true, placeholder: words.example },
+    { class: "input mono", rows: 3, wrap: "off", required: true, placeholder: t("Name, ID, Email") },
     pasted,
   );
   const isFirst = !students.some(({ listed }) => listed);
@@ -203,7 +203,7 @@ export function uploadRoster({ course, refresh }, students, pasted = "") {
       dialog.scrollTo(0, 0);
       await api("PUT", "/roster", { ...previewed, drop: drop.input.checked });
       if (close.input.checked) await api("PATCH", "", { self_enrol: false });
-      say(common.saved);
+      say(t("Saved."));
     },
     onDone: refresh,
   });

@@ -8,7 +8,7 @@ import { shownDay } from "../../../words/dates.js";
 import { changedValues } from "../../shared/form.js";
 import { at } from "../../../page/base.js";
 import { guard, html } from "../../../page/html.js";
-import { common, settings as words } from "../../../words/en_courses.js";
+import { KIND_LABELS } from "../labels.js";
 import { t } from "../../../words/translate.js";
 import { courseFields } from "../course_fields.js";
 import { checkbox, confirmAction, createForm, field, openDialog, select } from "../forms.js";
@@ -19,7 +19,7 @@ import { viewHead } from "./view.js";
 /** @param {Movable[]} movable */
 function moveIn(movable) {
   const labels = movable.map(({ kind, title, created, students }) =>
-    `${title} (${common.kinds[kind]}, ${shownDay(created)}, ${common.students(students)})`
+    `${title} (${KIND_LABELS[kind]}, ${shownDay(created)}, ${t("{n:student|students}", { n: students })})`
   );
   const choice = select(Object.entries(labels));
   openDialog(t("Move in a class or homework"), {
@@ -45,13 +45,13 @@ function settingsForm({ course, isOwner, refresh }) {
   const initial = allValues();
   return createForm({
     fields: [...nodes, selfEnrol.node],
-    submit: common.save,
+    submit: t("Save"),
     async onSubmit() {
       await api("PATCH", "", changedValues(initial, allValues()));
       await refresh();
       // The form that had the focus has been replaced by one with the saved values.
       main.querySelector("h2")?.focus({ preventScroll: true });
-      say(common.saved);
+      say(t("Saved."));
     },
   });
 }
@@ -66,13 +66,20 @@ const section = (id, title, text, action) =>
     </section>
   `;
 
+/** @param {string} title */
+const deletionDialog = (title) => ({
+  title: t("Delete “{title}”?", { title }),
+  text: t("The roster, all assignments, all work and all grades are deleted for good."),
+  submit: t("Delete the course"),
+});
+
 /** @param {Context} context */
 export async function settingsView(context) {
   const { course, isOwner } = context;
   /** @type {Movable[]} */
   const movable = isOwner && await hasInstructorKey() ? await api("GET", "/movable") : [];
   const deleteCourse = () =>
-    confirmAction(words.deletion(course.title), () => api("DELETE"), () => location.replace(at("/courses")));
+    confirmAction(deletionDialog(course.title), () => api("DELETE"), () => location.replace(at("/courses")));
   const copying = section(
     "next-term",
     t("Teach it again"),
@@ -87,7 +94,7 @@ export async function settingsView(context) {
   );
   const retention = section(
     "retention",
-    common.deletion(shownDay(course.expires_at)),
+    t("This course and its grades will be deleted on {date}.", { date: shownDay(course.expires_at) }),
     t("The date follows from the course's last day. Export the gradebook before then."),
     isOwner && button(t("Delete the course now"), deleteCourse),
   );

@@ -5,12 +5,18 @@
 
 import { changedValues } from "../../shared/form.js";
 import { html, repeat } from "../../../page/html.js";
-import { common, staff as words } from "../../../words/en_courses.js";
-import { t } from "../../../words/translate.js";
+import { STAFF_ROLES } from "../labels.js";
+import { t, tc } from "../../../words/translate.js";
 import { confirmAction, field, openDialog, select, textInput } from "../forms.js";
 import { api, reporting, showPath } from "../page.js";
 import { button, rowTitle } from "../templates.js";
 import { viewHead } from "./view.js";
+
+const RENEWAL_DIALOG = {
+  title: t("Replace this link?"),
+  text: t("The old link stops working, and every device that used it is signed out."),
+  submit: t("New link"),
+};
 
 /** @param {Invitation} invitation */
 const showInvitation = ({ staff, path }) =>
@@ -23,17 +29,17 @@ const showInvitation = ({ staff, path }) =>
 /** Open the form for a staff member, or for a new one. @param {Context} context @param {Staff} [member] */
 function edit({ course, refresh }, member) {
   const name = textInput({ value: member?.name, required: true, maxlength: 40 });
-  const role = select(common.roles, member?.role ?? "assistant");
+  const role = select(STAFF_ROLES, member?.role ?? "assistant");
   const login = textInput({ value: member?.login, maxlength: 200 });
   /** @type {Invitation|null} */
   let invitation = null;
   openDialog(member?.name ?? t("Invite someone"), {
     fields: [
-      field(common.name, name),
-      field(words.role, role, words.roles),
+      field(tc("person", "Name"), name),
+      field(t("Role"), role, t("Assistants teach and grade. Only owners delete anything or manage staff.")),
       course.sign_on && field(t("Login"), login, t("The name that your university's sign-on reports for them.")),
     ],
-    submit: member ? common.save : t("Create the invitation"),
+    submit: member ? t("Save") : t("Create the invitation"),
     async onSubmit() {
       const body = { name: name.value, role: role.value, login: login.value };
       if (member) await api("PATCH", `/staff/${member.id}`, changedValues(member, body));
@@ -43,26 +49,33 @@ function edit({ course, refresh }, member) {
   });
 }
 
+/** @param {string} name */
+const removalDialog = (name) => ({
+  title: t("Remove {name} from the staff?", { name }),
+  text: t("They lose access at once. Their corrections and extensions stay."),
+  submit: t("Remove"),
+});
+
 /** @param {Context} context @param {Staff} member */
 function actions(context, member) {
   const path = `/staff/${member.id}`;
   const subject = member.name;
-  const editButton = context.isOwner && button(common.edit, () => edit(context, member), { subject });
+  const editButton = context.isOwner && button(t("Edit"), () => edit(context, member), { subject });
   if (member.id === context.course.you.id) {
     const showOwn = reporting(async () => showInvitation(await api("GET", "/link")));
     return html`${button(t("My link for another device"), showOwn)}${editButton}`;
   }
-  const renew = () => confirmAction(words.renewal, async () => showInvitation(await api("POST", `${path}/link`)));
-  const remove = () => confirmAction(words.removal(member.name), () => api("DELETE", path), context.refresh);
+  const renew = () => confirmAction(RENEWAL_DIALOG, async () => showInvitation(await api("POST", `${path}/link`)));
+  const remove = () => confirmAction(removalDialog(member.name), () => api("DELETE", path), context.refresh);
   return context.isOwner &&
-    [button(words.renewal.submit, renew, { subject }), editButton, button(t("Remove"), remove, { subject })];
+    [button(RENEWAL_DIALOG.submit, renew, { subject }), editButton, button(t("Remove"), remove, { subject })];
 }
 
 /** @param {Context} context */
 export function staffView(context) {
   const { staff } = context.course;
   const rows = repeat(staff, ({ id }) => id, (member) => {
-    const facts = [common.roles[member.role], member.login, !member.joined && t("has not opened the invitation yet")];
+    const facts = [STAFF_ROLES[member.role], member.login, !member.joined && t("has not opened the invitation yet")];
     return html`
       <li class="staff-row">
         ${rowTitle(member.name, facts)}
@@ -72,7 +85,7 @@ export function staffView(context) {
   });
   return html`
     ${viewHead(t("Staff"), context.isOwner && button(t("Invite someone"), () => edit(context), { look: "primary" }))}
-    <p class="view-lead">${words.roles}</p>
+    <p class="view-lead">${t("Assistants teach and grade. Only owners delete anything or manage staff.")}</p>
     ${staff.length > 0 && html`<ul class="card course-list">${rows}</ul>`}
   `;
 }

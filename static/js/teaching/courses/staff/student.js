@@ -8,8 +8,8 @@ import { changedValues, FieldError } from "../../shared/form.js";
 import { dateIn, inAWeek, shownDate, typedDate } from "../../../words/dates.js";
 import { el } from "../../../page/elements.js";
 import { html, repeat } from "../../../page/html.js";
-import { list } from "../../../words/en.js";
-import { common, oneStudent as words, roster, staffPage } from "../../../words/en_courses.js";
+import { shownPoints } from "../../../words/numbers.js";
+import { list } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
 import { checkbox, confirmAction, field, numberIn, numberInput, openDialog, textArea, textInput } from "../forms.js";
 import { gradeCard } from "../grade_card.js";
@@ -22,6 +22,30 @@ import { hint, muted } from "../../shared/parts.js";
 
 /** @typedef {{put: (part: string, body: object) => Promise<unknown>, onDone: () => void}} Saving */
 
+const RELEASE_DIALOG = {
+  title: t("Free this name?"),
+  text: t(
+    "Every device is signed out, and the name can be chosen again. The work is kept, so whoever chooses the name sees it.",
+  ),
+  submit: t("Free the name"),
+};
+
+const DELETE_WORK_DIALOG = {
+  title: t("Delete this student's work?"),
+  text: t(
+    "All their answers are deleted for good. They stay on the roster, and the record of changes keeps the scores.",
+  ),
+  submit: t("Delete their work"),
+};
+
+const ERASE_DIALOG = {
+  title: t("Erase this student?"),
+  text: t(
+    "Their roster entry and all their work are deleted for good. To keep the work, mark them as dropped instead.",
+  ),
+  submit: t("Erase the student"),
+};
+
 /** @param {Grade} grade @param {Saving} saving */
 function extend({ assignment, extension, due }, { put, onDone }) {
   const suggested = extension?.due ?? inAWeek(Math.max(Date.now(), (due ?? 0) * 1000));
@@ -30,9 +54,9 @@ function extend({ assignment, extension, due }, { put, onDone }) {
   openDialog(`${t("Extend")}: ${assignment.title}`, {
     fields: [
       field(t("New due date"), date, t("Clear it to remove the extension.")),
-      field(words.reason, reason, t("The student sees this.")),
+      field(t("Reason"), reason, t("The student sees this.")),
     ],
-    submit: common.save,
+    submit: t("Save"),
     onSubmit: () => put("extension", { due: dateIn(date.value), reason: reason.value }),
     onDone,
   });
@@ -40,7 +64,7 @@ function extend({ assignment, extension, due }, { put, onDone }) {
 
 /** @param {Grade} grade @param {Saving} saving */
 function correct({ assignment, correction, computed, possible }, { put, onDone }) {
-  const points = numberInput(correction?.points, { placeholder: computed === null ? "" : common.number(computed) });
+  const points = numberInput(correction?.points, { placeholder: computed === null ? "" : shownPoints(computed) });
   const comment = textArea({ maxlength: 4_000 }, correction?.comment);
   const extra = checkbox(t("Give more than the maximum"), (correction?.points ?? 0) > possible);
   const question = el("div", { hidden: !extra.input.checked }, extra.node);
@@ -49,14 +73,14 @@ function correct({ assignment, correction, computed, possible }, { put, onDone }
   openDialog(`${t("Correct or comment")}: ${assignment.title}`, {
     fields: [
       field(
-        t("Points, out of {possible}", { possible: common.number(possible) }),
+        t("Points, out of {possible}", { possible: shownPoints(possible) }),
         points,
         t("Leave it empty to keep the computed score."),
       ),
       question,
-      field(words.comment, comment, t("The student sees this.")),
+      field(t("Comment"), comment, t("The student sees this.")),
     ],
-    submit: common.save,
+    submit: t("Save"),
     async onSubmit() {
       const body = { points: numberIn(points), comment: comment.value, allow_extra: extra.input.checked };
       try {
@@ -79,7 +103,7 @@ function excuse({ course, refresh }, student, grades) {
       muted(t("This will not count in their total or in exports: {titles}. Their work is kept.", {
         titles: list(grades.map(({ assignment }) => assignment.title)),
       })),
-      field(words.reason, reason, t("The student sees this.")),
+      field(t("Reason"), reason, t("The student sees this.")),
       course.platform &&
       hint(
         t("No more scores are sent for it. {platform} cannot be told why, so excuse the student there too.", {
@@ -93,7 +117,7 @@ function excuse({ course, refresh }, student, grades) {
         await api("PUT", `/assignments/${assignment.id}/students/${student.id}/excuse`, { reason: reason.value });
       }
     },
-    onDone: () => refresh().then(() => say(common.saved)),
+    onDone: () => refresh().then(() => say(t("Saved."))),
   });
 }
 
@@ -104,7 +128,7 @@ function totals({ grades, total, possible, shown_total, shown_possible }) {
     html`
       <div>
         <dt class="muted">${label}</dt>
-        <dd class="num">${common.outOf(points, maximum)}</dd>
+        <dd class="num">${`${shownPoints(points)} / ${shownPoints(maximum)}`}</dd>
       </div>
     `;
   return html`
@@ -122,7 +146,7 @@ function card(context, student, grade) {
   const { refresh, args } = context;
   const { id, title, due, closes } = grade.assignment;
   const path = `/assignments/${id}/students/${student.id}`;
-  const onDone = () => refresh().then(() => say(common.saved));
+  const onDone = () => refresh().then(() => say(t("Saved.")));
   /** @type {Saving["put"]} */
   const put = (part, body) =>
     api("PUT", `${path}/${part}`, { ...body, version: grade.version }).catch(async (error) => {
@@ -147,14 +171,14 @@ function edit(student, onDone) {
   const dropped = checkbox(t("Dropped the course"), student.dropped);
   const onSubmit = () =>
     api("PATCH", `/students/${student.id}`, changedValues(student, { ...values(), dropped: dropped.input.checked }));
-  openDialog(student.label, { fields: [...nodes, dropped.node], submit: common.save, onSubmit, onDone });
+  openDialog(student.label, { fields: [...nodes, dropped.node], submit: t("Save"), onSubmit, onDone });
 }
 
 /** Return the buttons for what is rarely needed and cannot be undone. @param {Context} context @param {Student} student */
 function rareActions({ isOwner, refresh }, { id, joined }) {
   const path = `/students/${id}`;
   const action = (
-    /** @type {typeof words.release} */ texts,
+    /** @type {typeof RELEASE_DIALOG} */ texts,
     /** @type {"POST"|"DELETE"} */ method,
     /** @type {string} */ route,
     /** @type {() => unknown} */ onDone = refresh,
@@ -162,9 +186,9 @@ function rareActions({ isOwner, refresh }, { id, joined }) {
   return html`
     <div class="course-actions course-foot">
       ${link(t("Changes for this student"), `#changes/${id}`, { look: "ghost" })}
-      ${joined && action(words.release, "POST", `${path}/release`)}
-      ${isOwner && action(words.deleteWork, "DELETE", `${path}/work`)}
-      ${isOwner && action(words.remove, "DELETE", path, () => location.replace("#students"))}
+      ${joined && action(RELEASE_DIALOG, "POST", `${path}/release`)}
+      ${isOwner && action(DELETE_WORK_DIALOG, "DELETE", `${path}/work`)}
+      ${isOwner && action(ERASE_DIALOG, "DELETE", path, () => location.replace("#students"))}
     </div>
   `;
 }
@@ -185,7 +209,7 @@ export async function studentView(context) {
   const actions = html`
     ${missing.length > 1 && button(t("Excuse all missing work"), () => excuse(context, student, missing))}
     ${button(t("Personal link"), reporting(showLink))}
-    ${button(common.edit, () => edit(student, context.refresh))}
+    ${button(t("Edit"), () => edit(student, context.refresh))}
   `;
   const deletions = student.deletions.map((time) =>
     warning(
@@ -195,7 +219,7 @@ export async function studentView(context) {
   );
   const cards = repeat(grades, (grade) => grade.assignment.id, (grade) => card(context, student, grade));
   return html`
-    ${assignment ? backLink("#gradebook", staffPage.views.gradebook) : backLink("#students", roster.title)}
+    ${assignment ? backLink("#gradebook", t("Gradebook")) : backLink("#students", t("Students"))}
     ${viewHead(student.label, actions)}
     <p class="view-lead">${factLine([student.sis_id, student.login, student.email, standingOf(student)])}</p>
     ${grades.length > 0 && totals(page)}

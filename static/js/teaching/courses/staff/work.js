@@ -5,16 +5,21 @@
 import { shownDate } from "../../../words/dates.js";
 import { el } from "../../../page/elements.js";
 import { guard, html } from "../../../page/html.js";
-import { oneStudent as words } from "../../../words/en_courses.js";
 import { t } from "../../../words/translate.js";
 import { api, pageLink, reporting } from "../page.js";
 import { factLine } from "../templates.js";
 import { showAnswer } from "./answer.js";
 import { iconButton } from "../../shared/parts.js";
 
+const RUN_SOURCES = {
+  own: t("their own run"),
+  followed: t("the presenter's run, with their votes"),
+  file: t("an uploaded file"),
+};
+
 /** @param {string} path @param {RunSummary} run @param {number} number */
 function runRow(path, { title, source, at }, number) {
-  const facts = factLine([words.runSources[source], at !== null && shownDate(at)]);
+  const facts = factLine([RUN_SOURCES[source], at !== null && shownDate(at)]);
   return html`
     <li>
       <span>${title}${" "}<span class="muted">${facts}</span></span>
@@ -22,6 +27,10 @@ function runRow(path, { title, source, at }, number) {
     </li>
   `;
 }
+
+/** @param {number} n @param {boolean} isRight */
+const attemptLabel = (n, isRight) =>
+  isRight ? t("Show problem {n}, answered correctly", { n }) : t("Show problem {n}, answered wrongly", { n });
 
 /** @param {string} path @param {AnsweredExercise} exercise */
 function exerciseRow(path, { id, title, level, results }) {
@@ -35,7 +44,7 @@ function exerciseRow(path, { id, title, level, results }) {
       const { part, results } = await api("GET", `${path}/problems/${encodeURIComponent(id)}/${index + 1}`);
       if (button.ariaPressed === "true") await showAnswer(place, part, results);
     });
-    const label = words.attempt(index + 1, Boolean(isRight));
+    const label = attemptLabel(index + 1, Boolean(isRight));
     const look = { class: `btn icon ${isRight ? "right" : "wrong"}`, "aria-pressed": "false" };
     const button = iconButton(isRight ? "check" : "cross", label, click, look);
     return button;

@@ -3,7 +3,6 @@
 /** @import { StudentPage } from "../../shared/documents.js" */
 
 import { html } from "../../../page/html.js";
-import { taking } from "../../../words/en_homework.js";
 import { t } from "../../../words/translate.js";
 import { confirmAction } from "../forms.js";
 import { api, reporting, say, showPath } from "../page.js";
@@ -38,7 +37,8 @@ export function identityLine({ student: { label, request }, grades, may_release 
     : t("You have asked your instructor to delete your work. It counts until they agree.");
   return html`
     <div>
-      <p class="course-you"><span>${taking.you(label)}</span>${may_release && !request && notMe}</p>
+      <p class="course-you"><span>${t("You are {identity}.", { identity: label })}</span>${may_release && !request &&
+        notMe}</p>
       ${request &&
         html`<p class="strip course-request"><span>${asked}</span>${button(t("Withdraw the request"), withdraw)}</p>`}
     </div>
@@ -49,7 +49,7 @@ export function identityLine({ student: { label, request }, grades, may_release 
 export function accountButtons(reload) {
   const showLink = async () =>
     showPath(
-      taking.elsewhere,
+      t("Continue on another device"),
       t("Scan the code or open the link on the other device. It opens all your work, so keep it to yourself."),
       (await api("GET", "/me/link")).path,
     );
@@ -71,7 +71,7 @@ export function accountButtons(reload) {
   }
   return html`
     <div class="course-actions">
-      ${button(taking.elsewhere, reporting(showLink))}
+      ${button(t("Continue on another device"), reporting(showLink))}
       ${button(signOut.submit, () => confirmAction(signOut, () => api("POST", "/sign-out"), reload), { look: "ghost" })}
       ${button(t("Delete my work"), () => confirmAction(deletion, deleteWork, reload), { look: "ghost" })}
     </div>

@@ -6,7 +6,6 @@ import { readText } from "../../../api/client.js";
 import { textOf } from "../../../input/text_of_file.js";
 import { at } from "../../../page/base.js";
 import { el } from "../../../page/elements.js";
-import { student as words } from "../../../words/en_courses.js";
 import { t } from "../../../words/translate.js";
 import { FieldError, showFormError } from "../../shared/form.js";
 import { muted } from "../../shared/parts.js";
@@ -74,7 +73,7 @@ export function handInProject({ assignment }, path, onDone) {
       muted(
         t("Test your program, and hand in the report with your source code. Your score is unchecked until your instructor has tested that code."),
       ),
-      el("code", { class: "course-command" }, words.uploadCommand),
+      el("code", { class: "course-command" }, "orbital-raft test --json report.json ./my-raft"),
       ..."ownRaft" in document.documentElement.dataset
         ? [el("a", { href: at("/own-raft"), target: "_blank" }, t("Or write and test it in your browser"))]
         : [],

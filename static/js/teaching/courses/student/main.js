@@ -5,7 +5,7 @@
 import { shownDay } from "../../../words/dates.js";
 import { at } from "../../../page/base.js";
 import { html, keyed, repeat } from "../../../page/html.js";
-import { common } from "../../../words/en_courses.js";
+import { shownPoints } from "../../../words/numbers.js";
 import { t, tc } from "../../../words/translate.js";
 import { gradeCard, isUnfinished } from "../grade_card.js";
 import { api, coursePath, drawPage, follow, main, poll, reporting, say, showError, signInFromLink } from "../page.js";
@@ -77,10 +77,10 @@ const staffNotice = () =>
 function gradesPage(page) {
   const { course, grades, total, possible } = page;
   const inPhase = (/** @type {Grade["state"]} */ wanted) => grades.filter((grade) => phaseOf(grade) === wanted);
-  const deletion = common.deletion(shownDay(course.expires_at));
+  const deletion = t("This course and its grades will be deleted on {date}.", { date: shownDay(course.expires_at) });
   const sum = html`
     <p class="course-total">
-      <b class="num">${common.outOf(total, possible)}</b>
+      <b class="num">${`${shownPoints(total)} / ${shownPoints(possible)}`}</b>
       <span class="muted">${t("in work that is graded or missing")}</span>
     </p>
   `;

@@ -1,0 +1,39 @@
+// Formats a client's command: abbreviated, in full, and for screen readers.
+
+import { t, tc } from "../words/translate.js";
+
+/** @import { Command } from "../types/state.js" */
+
+/** The command of a log entry or a client operation. @typedef {Pick<Command, "op"|"key"|"value"|"expected">} Asked */
+
+/** @param {Asked} command */
+const value = (command) => command.value ?? "";
+
+/** @param {Asked} command */
+const expected = (command) => command.expected ?? t("none");
+
+export const FULL_COMMANDS = {
+  put: (/** @type {Asked} */ c) => `${c.key}=${value(c)}`,
+  append: (/** @type {Asked} */ c) => `${c.key}+=${value(c)}`,
+  delete: (/** @type {Asked} */ c) => t("delete {key}", { key: c.key }),
+  cas: (/** @type {Asked} */ c) =>
+    t("{key}={value} if it is {expected}", { key: c.key, value: value(c), expected: expected(c) }),
+  get: (/** @type {Asked} */ c) => tc("full get", "get {key}", { key: c.key }),
+};
+
+export const SHORT_COMMANDS = {
+  put: (/** @type {Asked} */ c) => `${c.key}=${value(c)}`,
+  append: (/** @type {Asked} */ c) => `${c.key}+${value(c)}`,
+  delete: (/** @type {Asked} */ c) => t("del {key}", { key: c.key }),
+  cas: (/** @type {Asked} */ c) => `${c.key}→${value(c)}`,
+  get: (/** @type {Asked} */ c) => t("get {key}", { key: c.key }),
+};
+
+export const SPOKEN_COMMANDS = {
+  put: (/** @type {Asked} */ c) => t("{key} equals {value}", { key: c.key, value: value(c) }),
+  append: (/** @type {Asked} */ c) => t("append {value} to {key}", { value: value(c), key: c.key }),
+  delete: (/** @type {Asked} */ c) => t("delete {key}", { key: c.key }),
+  cas: (/** @type {Asked} */ c) =>
+    t("{key} from {expected} to {value}", { key: c.key, expected: expected(c), value: value(c) }),
+  get: (/** @type {Asked} */ c) => t("read {key}", { key: c.key }),
+};

@@ -1,0 +1,39 @@
+// Labels for the enumerated values in a course's documents.
+
+import { t } from "../../words/translate.js";
+
+/** @type {Record<string, string>} */
+export const GRADE_STATUSES = {
+  none: t("Not started"),
+  started: t("Started"),
+  missing: t("Missing"),
+  grading: t("Being graded"),
+  graded: t("Graded"),
+  failed: t("Not graded yet"),
+  excused: t("Excused"),
+};
+
+/** @type {Record<string, string>} */
+export const KIND_LABELS = {
+  lecture: t("Lecture"),
+  homework: t("Homework"),
+  practice: t("Practice set"),
+  quiz: t("Quiz"),
+  project: t("Project"),
+};
+
+export const IDENTITY_OPTIONS = { name: t("their name"), id: t("their student ID"), email: t("their e-mail address") };
+
+/** @type {Record<string, string>} */
+export const STAFF_ROLES = { owner: t("Owner"), assistant: t("Assistant") };
+
+export const IDENTIFIER_LABELS = { sis_id: t("Student ID"), login: t("Login"), email: t("E-mail address") };
+
+/** @type {Record<string, string>} */
+export const KIND_SUMMARIES = {
+  lecture: t("You present, and the class votes on predictions."),
+  homework: t("A lesson, with problems that differ for each student."),
+  practice: t("Students try until they master the levels you choose."),
+  quiz: t("One attempt at each problem. Feedback after it closes."),
+  project: t("Students write their own Raft and pass its test stages."),
+};

@@ -3,16 +3,17 @@
 from dataclasses import dataclass
 
 from raft_core.event import ReadRegistered, ReadServed
-from raft_core.ids import NOBODY
+from raft_core.ids import NOBODY, ServerId
 from raft_core.machine import Command
 from raft_core.messages import ReadIndex, ReadIndexReply
-from raft_core.node import FollowerRead
+from raft_core.node import FollowerRead, Node
 from raft_core.protocol.leadership import begin_round
 from raft_core.protocol.quorums import confirmed, tally
 from raft_core.protocol.replication import send_entries
 from raft_core.protocol.terms import observe_term
 from raft_core.reaction import Reaction
 from raft_core.role import NEVER, SNAPSHOT, Leader, Read
+from raft_core.rules import Rules
 from raft_core.rules.reads import Acknowledgement, Lease, LeaseTerms
 
 
@@ -148,15 +149,20 @@ def _register(reaction: Reaction, leader: Leader, read: Read) -> None:
     confirm_reads(reaction)
 
 
-def _is_confirmed(reaction: Reaction, leader: Leader, read: Read) -> bool:
-    node = reaction.node
+def confirming_servers(node: Node, rules: Rules, leader: Leader, read: Read) -> list[ServerId]:
+    """Return the leader, and the peers whose replies count for a read (6.4, step 3)."""
     answered = [node.id]
     for peer, progress in leader.progress.items():
-        if progress.acknowledged_round and reaction.rules.counts_for_read.holds(
+        if progress.acknowledged_round and rules.counts_for_read.holds(
             node, Acknowledgement(read, peer, progress.acknowledged_round)
         ):
             answered.append(peer)
-    return reaction.rules.confirms_read.holds(node, tally(reaction, read.round, sorted(answered)))
+    return sorted(answered)
+
+
+def _is_confirmed(reaction: Reaction, leader: Leader, read: Read) -> bool:
+    answered = confirming_servers(reaction.node, reaction.rules, leader, read)
+    return reaction.rules.confirms_read.holds(reaction.node, tally(reaction, read.round, answered))
 
 
 def _read_as_follower(reaction: Reaction, command: Command) -> None:

@@ -3,7 +3,7 @@
 from typing import Any
 
 from raft_core.ids import NOBODY, SERVER_NAMES
-from raft_core.protocol.reads import lease_end_us
+from raft_core.protocol.reads import confirming_servers, lease_end_us
 from raft_core.reaction import Reaction
 from raft_core.role import NEVER, Leader, Progress
 from raft_core.sim.server import Server
@@ -60,6 +60,9 @@ def _leader_fields(server: Server, leader: Leader, world: World) -> Document:
                 "index": read.index if read.index != NEVER else None,
                 "round": read.round or None,
                 "follower": SERVER_NAMES[read.follower] if read.follower != NOBODY else None,
+                "confirmed_by": [SERVER_NAMES[each] for each in confirming_servers(node, world.rules, leader, read)]
+                if read.index != NEVER
+                else [],
             }
             for read in leader.reads
         ]

@@ -181,12 +181,16 @@ class Transfer(Document):
 
 
 class Read(Document):
-    """A read that is waiting for its index, for a round of heartbeats, or for a follower to apply that index."""
+    """A read that is waiting for its index, for a round of heartbeats, or for a follower to apply that index.
+
+    At a leader, `confirmed_by` has the servers that count for the read so far, including the leader.
+    """
 
     client: str
     index: int | None
     round: int | None
     follower: ServerName | None
+    confirmed_by: list[ServerName] = OPTIONAL
 
 
 class Votes(Document):

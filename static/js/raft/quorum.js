@@ -1,4 +1,4 @@
-// Tallies for the decisions that need a majority: elections and commitment.
+// Tallies for the decisions that need a majority: elections, commitment and reads.
 // Who counts, how many are needed and which entries can commit come from the engine (`raft_core/trace/quorums.py`).
 
 /** @import { Quorum, Server, State } from "../types/state.js" */
@@ -13,7 +13,7 @@ import { informedOf } from "./members.js";
 
 /**
  * @typedef {object} Question
- * @property {"vote"|"prevote"|"index"} kind
+ * @property {"vote"|"prevote"|"index"|"read"} kind
  * @property {string} asker
  * @property {number} term the term that determines its colour
  * @property {number} index
@@ -111,6 +111,20 @@ export function holding(state, id, index) {
   const decided = leader.commit_index >= index;
   const blocked = !decided && index <= leader.commit_index + leader.blocked_entries;
   return { kind: "index", asker: id, term, index, circles: circles(state, id, holders, []), decided, blocked };
+}
+
+/**
+ * Tally the servers that have confirmed a leader for its oldest waiting read, or return null if no read waits for that.
+ * @param {State} state @param {string} id
+ * @param {string} [last] the server whose reply ended the wait in the next step
+ * @returns {Question|null}
+ */
+export function confirming(state, id, last) {
+  const { reads, term } = state.servers[id];
+  const { index, confirmed_by = [] } = reads.find((read) => read.confirmed_by?.length) ?? {};
+  if (confirmed_by.length === 0) return null;
+  const all = circles(state, id, [...new Set([...confirmed_by, last ?? id])], []);
+  return { kind: "read", asker: id, term, index: index ?? 0, circles: all, decided: Boolean(last), blocked: false };
 }
 
 /** @param {Server} server */

@@ -159,11 +159,14 @@
 
 /**
  * A read that is waiting for its index, for a round of heartbeats, or for a follower to apply that index.
+ *
+ * At a leader, `confirmed_by` has the servers that count for the read so far, including the leader.
  * @typedef {object} WaitingRead
  * @property {string} client
  * @property {number|null} index
  * @property {number|null} round
  * @property {string|null} follower
+ * @property {string[]} [confirmed_by]
  */
 
 /**

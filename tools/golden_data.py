@@ -323,11 +323,25 @@ class CourseRecorder:
             self._problems.work(STUDENTS[1], f"{self._mine(quiz)}/problems/{number}", series)
 
     def set_projects(self) -> None:
-        """Set a project with uploaded reports, and one with scores from Gradescope."""
+        """Set a project with tested and untested hand-ins and an excuse, and one with scores from Gradescope."""
         project = self._assign("project", "Project", {"stages": [stage.name for stage in STAGES[:2]]}, due=FUTURE)
         checks = [{"name": name, "state": "passed", "says": ""} for name in checks_of(STAGES[0])]
         report = {"format": "orbital-raft-test", "version": 1, "stages": [{"name": STAGES[0].name, "checks": checks}]}
         self._recorder.post(STUDENTS[0], f"{self._mine(project)}/submission", text=json.dumps(report))
+        submission, path = f"{self._mine(project)}/submission", f"{self.path}/assignments/{project['id']}"
+        for name in STUDENTS[1:3]:
+            self._recorder.post(name, submission, text=json.dumps(report), source={"my_raft.py": name})
+        with ZipFile(
+            io.BytesIO(self._recorder.request("instructor", "GET", f"{path}/submissions/archive").content)
+        ) as file:
+            tested = [each for each in json.loads(file.read("hand-ins.json"))["hand_ins"] if each["source"]]
+        stages = " ".join(project["options"]["stages"])
+        # The second import lowers the scores of the first.
+        for percent in (30, 10):
+            rows = "".join(f"{each['person']['name']},{percent},100,{each['id']},{stages}\n" for each in tested)
+            self._staff(f"{path}/scores", text=f"Name,Total Score,Max Points,Hand-in,Stages\n{rows}")
+        self._recorder.post(STUDENTS[2], submission, text=json.dumps(report), source={"README": "No program"})
+        self._amend(project, STUDENTS[3], "excuse", reason="Ill")
         project = self._assign("project", "Gradescope project", {"source": "gradescope"}, weights={"total": 20})
         scores = f"Name,SID,Total Score,Max Points\n{STUDENTS[1]},S2,30,40\n"
         self._staff(f"{self.path}/assignments/{project['id']}/scores", text=scores)

@@ -14,7 +14,8 @@ class RequestError(Exception):
     """An invalid request or an exceeded server limit; never a bug in the server.
 
     `code` is a stable identifier for clients and `says` is the message for users. `where` locates the problem in the
-    request, `legal` describes the accepted values, and `retry_after_s` sets the Retry-After header.
+    request, `legal` describes the accepted values, and `retry_after_s` sets the Retry-After header. `details` are
+    further fields of the response.
     """
 
     def __init__(
@@ -27,6 +28,7 @@ class RequestError(Exception):
         status: int = HTTPStatus.BAD_REQUEST,
         request: int | None = None,
         retry_after_s: int | None = None,
+        details: dict[str, Any] | None = None,
     ) -> None:
         super().__init__(says)
         self.code = code
@@ -35,6 +37,7 @@ class RequestError(Exception):
         self.legal = legal
         self.status = status
         self.request = request
+        self.details = details or {}
         self.headers: dict[str, str] = {} if retry_after_s is None else {"Retry-After": str(retry_after_s)}
 
     def spoken(self, words: Words) -> RequestError:
@@ -51,7 +54,7 @@ class RequestError(Exception):
 
     def document(self) -> dict[str, Any]:
         """Return the error as a JSON object."""
-        return {"code": self.code, "says": self.says, "where": self.where, "legal": self.legal}
+        return {"code": self.code, "says": self.says, "where": self.where, "legal": self.legal, **self.details}
 
 
 def message_of(error: Exception) -> str:

@@ -13,12 +13,13 @@ MAX_POINTS: Final = 10_000
 KindName = Literal["lecture", "homework", "practice", "quiz", "project"]
 StaffRole = Literal["owner", "assistant"]
 Asks = Literal["name", "id", "email"]
-Status = Literal["none", "started", "missing", "grading", "graded", "failed", "excused"]
+Status = Literal["none", "started", "missing", "grading", "graded", "failed", "excused", "handed_in"]
 """The state of a grade.
 
 `none` and `started`: nothing is submitted, and there is still time. `missing`: nothing was submitted by the due date.
 `grading`: the points, if any, are about to be updated. `failed`: the work could not be graded, and is tried again.
 `excused`: the assignment does not count for the student, and has no points.
+`handed_in`: a project has no points until staff have tested it.
 """
 LeftOut = Literal["not_begun", "open_quiz"]
 AssignmentState = Literal["scheduled", "open", "closed"]
@@ -67,6 +68,15 @@ class CourseRequest(BaseModel):
     model_config = ConfigDict(extra="forbid", strict=True)
 
 
+class PreviewedChange(CourseRequest):
+    """A request that can cost many students points or their place. Without `accepted_losses`, it has no preview.
+
+    With "", it is refused if anybody would lose. The error has the `losses`, and the `digest` that accepts them.
+    """
+
+    accepted_losses: Line | None = None
+
+
 class NewAssignment(CourseRequest):
     """A request to add an assignment. Omitted `weights` get the defaults of the kind.
 
@@ -106,8 +116,12 @@ class NewCourse(CourseRequest):
 
 
 class CourseChange(CourseRequest):
-    """A request to change a course. Omitted fields are unchanged. Only owners may change `ends`."""
+    """A request to change a course. Omitted fields are unchanged. Only owners may change `ends`.
 
+    If `version` is given, it must still be the course's.
+    """
+
+    version: Line | None = None
     title: Line | None = None
     ends: Time | None = None
     asks: Asks | None = None
@@ -191,9 +205,13 @@ class Approval(CourseRequest):
     assignment: Line = ""
 
 
-class AssignmentChange(CourseRequest):
-    """A request to change an assignment. Omitted fields are unchanged, and null removes a date or a weight."""
+class AssignmentChange(PreviewedChange):
+    """A request to change an assignment. Omitted fields are unchanged, and null removes a date or a weight.
 
+    If `version` is given, it must still be the assignment's.
+    """
+
+    version: Line | None = None
     title: Line | None = None
     opens: Time | None = None
     due: Time | None = None
@@ -361,6 +379,7 @@ class AssignmentSummary(Assignment):
     grading: int
     mean: float | None
     left_out: LeftOut | None
+    version: str
 
 
 class StudentRequest(TypedDict):
@@ -394,6 +413,7 @@ class Student(TypedDict):
 class Course(CourseSummary):
     """A course as its staff see it. `sign_on` is true if a proxy identifies users. `requests` await a decision."""
 
+    version: str
     you: Staff
     asks: Asks
     self_enrol: bool
@@ -631,6 +651,23 @@ class Movable(TypedDict):
     students: int
 
 
+class Loss(TypedDict):
+    """A student's points and maximum before and after a change.
+
+    `after` is None if no score is left. Both are None if the student is dropped from the course.
+    """
+
+    id: str
+    before: list[float] | None
+    after: list[float] | None
+
+
+class NamedLoss(Loss):
+    """A loss with its student's name."""
+
+    name: str
+
+
 class Change(TypedDict):
     """An entry in the record of changes. `by`, `student` and `assignment` are names, or "" if they do not apply.
 
@@ -644,6 +681,7 @@ class Change(TypedDict):
     assignment: str
     before: dict[str, Any]
     after: dict[str, Any]
+    losses: list[NamedLoss]
 
 
 class History(TypedDict):

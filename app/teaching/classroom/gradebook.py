@@ -123,7 +123,7 @@ async def _assignments(
 ) -> tuple[dict[str, Assignment], dict[str, dict[str, PosedProblem]]]:
     """Return the assignments under the saved weights, and the generated problems that count, both by lesson."""
     state = session.state
-    weights = {**state.settings.weights, **wanted.points}
+    weights = {**state.settings.weights, **wanted.points} if wanted.use_saved else wanted.points
     asked_only, wanted = bool(weights.get("asked_only")), replace(wanted, points=rubric_keys(weights))
     taught: dict[str, dict[str, Lesson]] = {}
     for each in state.rounds:

@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
-from typing import Any
+from dataclasses import dataclass, field, replace
+from typing import Any, Final
 
 from app.common.wire.courses import AssignmentState, KindName
 from app.learning.judging.rubric import Rubric
+from app.teaching.courses.versions import digest_of
+
+SETTINGS: Final = ("title", "opens", "due", "closes", "late_per_day", "weights", "options")
 
 
 @dataclass(slots=True, frozen=True)
@@ -72,9 +75,18 @@ class Assignment:
     corrections: dict[str, Correction] = field(default_factory=dict)
     excuses: dict[str, Excuse] = field(default_factory=dict)
 
+    @property
+    def version(self) -> str:
+        """A text that changes with the settings."""
+        return digest_of([getattr(self, name) for name in SETTINGS])
+
     def is_adjusted(self, student: str) -> bool:
         """Return whether staff have corrected, commented on or excused a student's work."""
         return student in self.corrections or student in self.excuses
+
+    def corrections_out_of(self, maximum: float) -> dict[str, Correction]:
+        """Return the corrections, with a maximum for those that name none."""
+        return {student: replace(each, possible=each.possible or maximum) for student, each in self.corrections.items()}
 
     def is_visible(self, now: float) -> bool:
         """Return whether students see the assignment."""

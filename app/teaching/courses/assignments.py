@@ -8,19 +8,20 @@ from dataclasses import replace
 from typing import Any, Final
 
 from app.common.errors import RequestError
-from app.common.wire.courses import KindName
+from app.common.wire.courses import KindName, Loss
 from app.storage import Record
 from app.teaching.courses import enrolment
-from app.teaching.courses.assignment import Assignment
+from app.teaching.courses.assignment import SETTINGS, Assignment
 from app.teaching.courses.course import Course, Student
 from app.teaching.courses.kind import Kind
+from app.teaching.courses.losses import check_accepted
 from app.teaching.courses.registry import Courses, Deletion
 from app.teaching.courses.texts import CourseErrors
+from app.teaching.courses.versions import check_current
 from app.teaching.grading.formats.telling import number
 from app.teaching.roster.names import read_title
 
 MAX_ASSIGNMENTS: Final = 200
-SETTINGS: Final = ("title", "opens", "due", "closes", "late_per_day", "weights", "options")
 
 
 def new_assignment(course: Course, kind: KindName, title: str, **settings: Any) -> Assignment:  # noqa: ANN401
@@ -58,27 +59,37 @@ async def add_assignment(
 
 
 async def change_assignment(
-    courses: Courses, course: Course, identity: str, changes: Mapping[str, Any], *, by: str
+    courses: Courses,
+    course: Course,
+    identity: str,
+    changes: Mapping[str, Any],
+    *,
+    by: str,
+    version: str | None = None,
+    accepted_losses: str | None = None,
 ) -> None:
     """Change an assignment's settings, and grade it again if they affect the points.
 
     `weights` and `options` are merged into the existing ones, where None removes a key.
     """
+    losses: list[Loss] = []
+    if accepted_losses is not None:
+        # Grading a class takes too long to hold the lock, so the version guards against a change in the meantime.
+        assignment = course.find_assignment(identity)
+        version = version or assignment.version
+        updated = await _with_changes(courses, course, assignment, changes, version)
+        losses = await courses.gradebook(course).preview_settings(assignment, updated)
+        check_accepted(course, losses, accepted_losses)
     async with course.lock:
         assignment = course.find_assignment(identity)
-        kind = courses.kinds[assignment.kind]
-        merged = {name: _merge(getattr(assignment, name), changes.get(name, {})) for name in ("weights", "options")}
-        updated = replace(assignment, **{**_without_request_fields(changes), **merged})
-        updated.closes = _closing_time(kind, updated, assignment, changes.get("accept_late"))
-        if "title" in changes:
-            updated.title = read_title(updated.title)
-        _check_dates(updated)
-        await kind.configure(course, updated, assignment)
+        updated = await _with_changes(courses, course, assignment, changes, version)
         names = [name for name in (*SETTINGS, "revision") if getattr(updated, name) != getattr(assignment, name)]
         if names:
             values = {name: getattr(updated, name) for name in names}
             possible = courses.gradebook(course).possible(assignment)
-            await course.log.write("assignment_changed", assignment=identity, changes=values, possible=possible, by=by)
+            await course.log.write(
+                "assignment_changed", assignment=identity, changes=values, possible=possible, losses=losses, by=by
+            )
     await courses.apply_change(course, assignment)
 
 
@@ -152,6 +163,22 @@ async def open_assignment(courses: Courses, course: Course, assignment: Assignme
     """Admit a student to an assignment, and return the path of the page on which they work."""
     await enrolment.mark_joined(course, student)
     return await courses.kinds[assignment.kind].open(course, assignment, student.id)
+
+
+async def _with_changes(
+    courses: Courses, course: Course, assignment: Assignment, changes: Mapping[str, Any], version: str | None
+) -> Assignment:
+    """Return a validated copy of an assignment with changed settings."""
+    check_current(version, assignment.version)
+    kind = courses.kinds[assignment.kind]
+    merged = {name: _merge(getattr(assignment, name), changes.get(name, {})) for name in ("weights", "options")}
+    updated = replace(assignment, **{**_without_request_fields(changes), **merged})
+    updated.closes = _closing_time(kind, updated, assignment, changes.get("accept_late"))
+    if "title" in changes:
+        updated.title = read_title(updated.title)
+    _check_dates(updated)
+    await kind.configure(course, updated, assignment)
+    return updated
 
 
 def _merge(values: Mapping[str, Any], changes: Mapping[str, Any]) -> dict[str, Any]:

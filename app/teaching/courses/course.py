@@ -4,16 +4,17 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable, Mapping
-from dataclasses import asdict, dataclass, field, replace
+from dataclasses import asdict, dataclass, field
 from typing import Any
 
 from app.common.errors import RequestError
 from app.common.texts import Errors
-from app.common.wire.courses import Action, Asks, RequestKind, StaffRole
+from app.common.wire.courses import Action, Asks, Loss, RequestKind, StaffRole
 from app.storage import Journal
 from app.teaching.courses.assignment import Assignment, Correction, Excuse, Extension
 from app.teaching.courses.storage import CourseLog
 from app.teaching.courses.texts import CourseErrors
+from app.teaching.courses.versions import digest_of
 from app.teaching.grading.people import Person, plain
 from app.teaching.roster.event_sourced import EventSourced
 from app.teaching.roster.join_throttle import JoinThrottle
@@ -72,6 +73,7 @@ class Change:
     title: str
     before: dict[str, Any]
     after: dict[str, Any]
+    losses: list[Loss]
 
 
 class Course(EventSourced):
@@ -112,6 +114,11 @@ class Course(EventSourced):
         if not self._is_roster_current:
             self._roster, self._is_roster_current = Roster(self.students.values()), True
         return self._roster
+
+    @property
+    def version(self) -> str:
+        """A text that changes with the settings."""
+        return digest_of([self.title, self.ends, self.asks, self.self_enrol])
 
     @property
     def material_course(self) -> str:
@@ -190,7 +197,7 @@ class Course(EventSourced):
     ) -> None:
         assignment = self.assignments.get(data.get("assignment", ""))
         about = (assignment.id, assignment.title) if assignment is not None else ("", "")
-        values = dict(before or {}), dict(after or {})
+        values = dict(before or {}), dict(after or {}), list(data.get("losses", ()))
         self.history.append(Change(data["at"], data["by"], action, data.get("student", ""), *about, *values))
 
     # The course
@@ -237,7 +244,7 @@ class Course(EventSourced):
     def _on_listed(self, data: Mapping[str, Any]) -> None:
         for fields in data["students"]:
             if fields["id"] in self.students:
-                self._on_edited({**data, "student": fields["id"], "fields": fields})
+                self._on_edited({**data, "student": fields["id"], "fields": fields, "losses": ()})
             else:
                 self._put(fields)
         self._remember(data, "roster_updated", after=data["counts"])
@@ -309,6 +316,8 @@ class Course(EventSourced):
         self._accounts.pop(student.account, None)
         self._is_roster_current = False
         self.history = [each for each in self.history if each.student != student.id]
+        for change in self.history:
+            change.losses[:] = [each for each in change.losses if each["id"] != student.id]
         for assignment in self.assignments.values():
             assignment.extensions.pop(student.id, None)
             assignment.corrections.pop(student.id, None)
@@ -326,8 +335,7 @@ class Course(EventSourced):
     def _on_assignment_changed(self, data: Mapping[str, Any]) -> None:
         assignment = self.assignments[data["assignment"]]
         # A correction that names no maximum refers to the one before this change.
-        for student, each in assignment.corrections.items():
-            assignment.corrections[student] = replace(each, possible=each.possible or data.get("possible", 0))
+        assignment.corrections = assignment.corrections_out_of(data.get("possible", 0))
         before = _update(assignment, data["changes"])
         self._remember(data, "assignment_changed", before, data["changes"])
 

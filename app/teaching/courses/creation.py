@@ -9,8 +9,8 @@ from typing import Any, Final
 from app.common.errors import RequestError
 from app.common.wire.courses import NewCourse
 from app.teaching.courses import enrolment, staff
-from app.teaching.courses.assignment import Assignment
-from app.teaching.courses.assignments import SETTINGS, add_assignment
+from app.teaching.courses.assignment import SETTINGS, Assignment
+from app.teaching.courses.assignments import add_assignment
 from app.teaching.courses.course import Course, Staff, Student
 from app.teaching.courses.registry import PREVIEW_S, Courses
 from app.teaching.grading.people import Person

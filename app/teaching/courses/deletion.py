@@ -125,7 +125,7 @@ async def _scores(
     return [
         {
             "title": assignment.title,
-            "points": number(marks.points) if marks is not None else None,
+            "points": number(marks.points) if marks is not None and not marks.is_untested else None,
             "possible": number(marks.possible if marks is not None else gradebook.possible(assignment)),
         }
         for assignment, marks in found

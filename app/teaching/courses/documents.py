@@ -8,6 +8,7 @@ from app.common.wire import courses as wire
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Staff, Student
 from app.teaching.courses.gradebook import FinalGrade
+from app.teaching.courses.losses import name_losses
 from app.teaching.courses.registry import WARNING_S, Courses
 from app.teaching.grading.formats.telling import number
 from app.teaching.grading.people import Person, plain
@@ -41,6 +42,7 @@ class Documents:
         course, students = self._course, self._course.enrolled
         return {
             **self.summary(),
+            "version": course.version,
             "you": staff_document(you),
             "asks": course.asks,
             "self_enrol": course.self_enrol,
@@ -147,7 +149,8 @@ class Documents:
         found = [
             each
             for each in reversed(course.history)
-            if student in ("", each.student) and assignment in ("", each.assignment)
+            if student in ("", each.student, *(loss["id"] for loss in each.losses))
+            and assignment in ("", each.assignment)
         ]
         changes: list[wire.Change] = [
             {
@@ -158,6 +161,7 @@ class Documents:
                 "assignment": each.title,
                 "before": each.before,
                 "after": each.after,
+                "losses": name_losses(course, (loss for loss in each.losses if student in ("", loss["id"]))),
             }
             for each in found[offset : offset + limit]
         ]
@@ -173,6 +177,7 @@ class Documents:
             "grading": sum(each.status == "grading" for each in grades),
             "mean": number(sum(points) / len(points)) if points else None,
             "left_out": self._gradebook.left_out(assignment),
+            "version": assignment.version,
         }
 
     def _cell(self, assignment: Assignment, student: Student, grade: FinalGrade) -> wire.Cell:
@@ -200,7 +205,7 @@ class Documents:
             "state": kind.state(course, assignment, student.id, self._now),
             "due": assignment.due_for(student.id),
             "possible": number(marks.possible) if marks is not None else settings["possible"],
-            "computed": number(marks.points) if marks is not None else None,
+            "computed": number(marks.points) if marks is not None and not marks.is_untested else None,
             "submitted_at": marks.submitted_at if marks is not None else None,
             "withheld": kind.withholds(course, assignment, student.id, self._now),
             "has_report": kind.has_reports and marks is not None and not kind.is_busy(course, assignment),

@@ -7,21 +7,22 @@ so no queue has to survive a crash: after a restart, every grade is compared wit
 from __future__ import annotations
 
 import asyncio
-import json
 import logging
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from hashlib import sha256
 from itertools import islice
 from typing import Final
 
 from app.common.monitoring.logging_json import LOGGER
-from app.common.wire.courses import LeftOut, Status
+from app.common.wire.courses import LeftOut, Loss, Status
 from app.storage import Journal, JournalError, JournalUnreachableError
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course
 from app.teaching.courses.grades import GradeStore, StoredGrade
 from app.teaching.courses.kind import Kind, Marks
+from app.teaching.courses.losses import Scores, lost_points
+from app.teaching.courses.versions import digest_of
 
 logger = logging.getLogger(f"{LOGGER}.courses")
 RETRY_S: Final = 120
@@ -95,7 +96,7 @@ class Gradebook:
             return FinalGrade("excused", None, marks)
         points = self.corrected(assignment, student)
         if points is None and marks is not None:
-            points = marks.points
+            points = marks.score
         return FinalGrade(self._status(assignment, student, points), points, marks)
 
     def corrected(self, assignment: Assignment, student: str) -> float | None:
@@ -115,18 +116,39 @@ class Gradebook:
     def possible(self, assignment: Assignment) -> float:
         """Return an assignment's maximum score."""
         if assignment.id not in self._possible:
-            possible = self._kinds[assignment.kind].possible(self.course, assignment)
-            stored = (each.marks.possible for each in self.store.of(assignment.id).values())
-            self._possible[assignment.id] = possible if possible is not None else max(stored, default=0)
+            stored = (each.marks for each in self.store.of(assignment.id).values())
+            self._possible[assignment.id] = self._maximum(assignment, stored)
         return self._possible[assignment.id]
+
+    def scores(self, assignment: Assignment, new_marks: Mapping[str, Marks] | None = None) -> Scores:
+        """Return an assignment's final scores, as they would be if `new_marks` replaced the stored ones."""
+        marks = {student: each.marks for student, each in self.store.of(assignment.id).items()} | dict(new_marks or {})
+        possible = self._maximum(assignment, marks.values())
+        points = {student: each.score for student, each in marks.items() if each.score is not None}
+        for student, correction in assignment.corrections.items():
+            if (corrected := correction.points_out_of(possible)) is not None:
+                points[student] = corrected
+        counted = self.course.students.keys() - assignment.excuses.keys()
+        return Scores({student: each for student, each in points.items() if student in counted}, possible)
+
+    async def preview_settings(self, assignment: Assignment, updated: Assignment) -> list[Loss]:
+        """Grade all work under `updated` settings, and return who would lose points. Nothing is stored."""
+        kind = self._kinds[assignment.kind]
+        if not kind.may_lower_scores(assignment, updated):
+            return []
+        await self.settle()
+        before, marks = self.scores(assignment), dict[str, Marks]()
+        students = iter(self.store.of(assignment.id).keys() - self._failed.get(assignment.id, set()))
+        while batch := list(islice(students, kind.batch_size)):
+            marks |= await kind.grade(self.course, updated, batch)
+        updated = replace(updated, corrections=assignment.corrections_out_of(before.possible))
+        return lost_points(before, self.scores(updated, marks))
 
     def left_out(self, assignment: Assignment) -> LeftOut | None:
         """Return the reason why an export omits an assignment unless it is chosen, or None if there is none."""
         kind, now = self._kinds[assignment.kind], self._clock()
-        if kind.state(self.course, assignment, None, now) == "scheduled":
-            # A lecture that no student joined was no rehearsal if staff have entered scores for it.
-            has_scores = any(each.points is not None for each in assignment.corrections.values())
-            return None if assignment.kind == "lecture" and assignment.target and has_scores else "not_begun"
+        if kind.state(self.course, assignment, None, now) == "scheduled" and not self.scores(assignment).points:
+            return "not_begun"
         return "open_quiz" if kind.withholds(self.course, assignment, "", now) else None
 
     def same_runs(self, assignment: Assignment) -> list[list[str]]:
@@ -170,6 +192,10 @@ class Gradebook:
             await self.store.delete(assignment.id, [student])
         self._possible.pop(assignment.id, None)
 
+    def _maximum(self, assignment: Assignment, marks: Iterable[Marks]) -> float:
+        possible = self._kinds[assignment.kind].possible(self.course, assignment)
+        return possible if possible is not None else max((each.possible for each in marks), default=0)
+
     def _status(self, assignment: Assignment, student: str, points: float | None) -> Status:
         if student in self._outdated.get(assignment.id, ()):
             return "grading"
@@ -177,6 +203,8 @@ class Gradebook:
             return "failed"
         if points is not None:
             return "graded"
+        if student in self.store.of(assignment.id):
+            return "handed_in"
         kind = self._kinds[assignment.kind]
         if kind.is_overdue(self.course, assignment, student, self._clock()):
             return "missing"
@@ -185,8 +213,7 @@ class Gradebook:
     def _bases(self, assignment: Assignment, students: Iterable[str]) -> dict[str, str | None]:
         """Return what each student's grade depends on, or None for a student without submitted work."""
         kind = self._kinds[assignment.kind]
-        settings = [assignment.late_per_day, assignment.weights, assignment.options, assignment.revision]
-        digest = sha256(json.dumps(settings, sort_keys=True).encode()).hexdigest()[:12]
+        digest = digest_of([assignment.late_per_day, assignment.weights, assignment.options, assignment.revision])
         versions = {student: kind.version(self.course, assignment, student) for student in students}
         return {
             student: f"{digest} {assignment.due_for(student)} {version}" if version is not None else None

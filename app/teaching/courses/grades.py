@@ -118,14 +118,15 @@ def _record(stream: str, student: str, grade: StoredGrade) -> Record:
         "self_reported": marks.self_reported,
         "attempts": [astuple(each) for each in marks.attempts],
         "timed_runs": list(marks.timed_runs),
+        "is_untested": marks.is_untested,
     }
     return Record(stream, "graded", data)
 
 
 def _read(data: Mapping[str, Any]) -> StoredGrade:
     attempts = tuple(AttemptResult(*each) for each in data["attempts"])
-    fields = (data[name] for name in ("points", "possible", "submitted_at", "days_late", "self_reported"))
-    points, possible, submitted_at, days_late, self_reported = fields
-    timed_runs = tuple(data.get("timed_runs", ()))
-    marks = Marks(points, possible, submitted_at, days_late, self_reported, attempts=attempts, timed_runs=timed_runs)
-    return StoredGrade(data["basis"], marks)
+    fields = {name: data[name] for name in ("points", "possible", "submitted_at", "days_late", "self_reported")}
+    timed_runs, is_untested = tuple(data.get("timed_runs", ())), data.get("is_untested", False)
+    return StoredGrade(
+        data["basis"], Marks(**fields, attempts=attempts, timed_runs=timed_runs, is_untested=is_untested)
+    )

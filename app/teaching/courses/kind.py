@@ -48,6 +48,12 @@ class Marks:
     notes: Sequence[str] = ()
     attempts: Sequence[AttemptResult] = ()
     timed_runs: Sequence[str] = ()
+    is_untested: bool = False
+
+    @property
+    def score(self) -> float | None:
+        """The points, or None for work that has none until staff have tested it."""
+        return None if self.is_untested else self.points
 
 
 @dataclass(slots=True, frozen=True)
@@ -103,7 +109,7 @@ class Kind(ABC):
 
     @abstractmethod
     async def grade(self, course: Course, assignment: Assignment, students: Sequence[str]) -> Mapping[str, Marks]:
-        """Grade students who have submitted work. Use `assignment.lateness` for late penalties."""
+        """Grade students who have submitted work, under the settings of `assignment`, which may not be saved yet."""
 
     @abstractmethod
     def possible(self, course: Course, assignment: Assignment) -> float | None:
@@ -116,6 +122,14 @@ class Kind(ABC):
     @abstractmethod
     async def delete(self, course: Course, assignment: Assignment) -> None:
         """Delete everything that is stored for the assignment."""
+
+    def may_lower_scores(self, assignment: Assignment, updated: Assignment) -> bool:
+        """Return whether new settings could cost anybody points. If not, their preview needs no grading."""
+        if (updated.weights, updated.options) != (assignment.weights, assignment.options):
+            return True
+        if updated.due is None or not updated.late_per_day:
+            return False
+        return assignment.due is None or updated.due < assignment.due or updated.late_per_day > assignment.late_per_day
 
     def has_started(self, course: Course, assignment: Assignment, student: str) -> bool:
         """Return whether a student has any work, submitted or not."""

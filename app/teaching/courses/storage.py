@@ -24,8 +24,8 @@ def unknown_course() -> RequestError:
 class CourseLog:
     """Writes a course's records, and applies each one once it is durable. Failures raise RequestError.
 
-    A record about one student names them in `student`, and one about several lists them in `students`, so that `erase`
-    finds everything about a student.
+    A record about one student names them in `student`, and one about several lists them in `students` or `losses`, so
+    that `erase` finds everything about a student.
     """
 
     def __init__(self, course: EventSourced, journal: Journal, clock: Callable[[], float]) -> None:
@@ -70,6 +70,5 @@ class CourseLog:
 
 
 def _without(data: Mapping[str, Any], student: str) -> dict[str, Any]:
-    if "students" not in data:
-        return dict(data)
-    return {**data, "students": [each for each in data["students"] if each["id"] != student]}
+    lists = data.keys() & {"students", "losses"}
+    return {**data, **{name: [each for each in data[name] if each["id"] != student] for name in lists}}

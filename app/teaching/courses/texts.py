@@ -42,6 +42,10 @@ class CourseErrors(Texts):
     dates_out_of_order = Text("An assignment must open before it is due and before it closes.")
     above_maximum = Text("A score of {points} is above the maximum of {maximum}.")
     grade_changed = Text("Somebody has changed this grade in the meantime. Nothing was saved. Cancel, and look again.")
+    settings_changed = Text(
+        "Somebody has changed these settings in the meantime. Nothing was saved. Reload the page to see them."
+    )
+    losses_not_accepted = Text("Students would lose points or their place, so this change must be confirmed.")
     extension_too_early = Text("An extension must end after the due date.")
     nothing_to_extend = Text("This assignment has no due date to extend.")
     already_in_course = Text("This already belongs to a course.")

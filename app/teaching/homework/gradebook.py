@@ -101,23 +101,30 @@ async def _create_job(
         {student: state.students[student].missing for student in students},
         state.exercises,
         await homework.attempts.snapshot(students if state.exercises else ()),
-        {each: state.due_for(state.students[each]) for each in students if state.extension(each) is not None},
+        {each: state.extension(each) for each in students},
     )
 
 
 def assignments_of(homework: HomeworkSession, wanted: GradeRequest) -> dict[str, Assignment]:
     """Return the homework's assignment by its lesson, or nothing if another lesson is wanted."""
     lesson = homework.state.lesson
-    return {lesson: assignment_of(homework, wanted.points)} if wanted.lesson in (None, lesson) else {}
+    return (
+        {lesson: assignment_of(homework, wanted.points, use_saved=wanted.use_saved)}
+        if wanted.lesson in (None, lesson)
+        else {}
+    )
 
 
-def assignment_of(homework: HomeworkSession, overrides: Mapping[str, Any] | None = None) -> Assignment:
+def assignment_of(
+    homework: HomeworkSession, overrides: Mapping[str, Any] | None = None, *, use_saved: bool = True
+) -> Assignment:
     """Return the assignment under the saved weights. Raises RubricError, and RequestError for an unknown lesson."""
     state = homework.state
     revisions = homework.revisions()
     if not revisions:
         raise RequestError("unknown_lesson", Errors.homework_lesson_gone(), where="lesson", status=404)
-    points = {**state.points, **state.settings.weights, **(overrides or {})}
+    saved = {**state.points, **state.settings.weights} if use_saved else {}
+    points = {**saved, **(overrides or {})}
     assignment = assignment_for(revisions[0], state.scenarios, GradeRequest(points=rubric_keys(points)), revisions)
     return with_problem_share(assignment, points.get("problems", 0), len(state.exercises))
 
@@ -174,9 +181,10 @@ def _book(job: _GradingJob, detailed: bool) -> Book:
 
 def _extend(sheet: Sheet, extensions: Mapping[str, int | None]) -> Sheet:
     """Return a sheet with its student's own due date."""
-    if sheet.student not in extensions:
+    due, extension = sheet.assignment.rubric.due_s, extensions.get(sheet.student)
+    if due is None or extension is None:
         return sheet
-    rubric = replace(sheet.assignment.rubric, due_s=extensions[sheet.student])
+    rubric = replace(sheet.assignment.rubric, due_s=max(due, extension))
     return replace(sheet, assignment=replace(sheet.assignment, rubric=rubric))
 
 

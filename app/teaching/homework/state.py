@@ -170,8 +170,7 @@ class HomeworkState(RosterState):
     def points(self) -> dict[str, Any]:
         """The rubric settings for late and unsigned work."""
         settings = self.settings
-        due = {"due": datetime.fromtimestamp(settings.due, UTC).isoformat()} if settings.due is not None else {}
-        return {**due, "late_per_day": settings.late_per_day, "unsigned": settings.unsigned}
+        return penalty_settings(settings.due, settings.late_per_day, settings.unsigned)
 
     def person(self, identity: str) -> Person:
         """Return a Person for a typed identity."""
@@ -319,3 +318,9 @@ class HomeworkState(RosterState):
         student = self.students.pop(data["member"], None)
         for _, room in student.rooms if student is not None else ():
             del self.room_owners[room]
+
+
+def penalty_settings(due: int | None, late_per_day: float, unsigned: float) -> dict[str, Any]:
+    """Return the keys of a rubric for late and unsigned work."""
+    date = {"due": datetime.fromtimestamp(due, UTC).isoformat()} if due is not None else {}
+    return {**date, "late_per_day": late_per_day, "unsigned": unsigned}

@@ -36,12 +36,14 @@ export class ApiError extends Error {
    * @param {string} says
    * @param {string} [then]
    * @param {number} [status]
+   * @param {Record<string, any>} [details] the whole response
    */
-  constructor(code, says, then = "", status = 0) {
+  constructor(code, says, then = "", status = 0, details = {}) {
     super(says);
     this.code = code;
     this.then = then;
     this.status = status;
+    this.details = details;
   }
 
   /** The problem and the advice as one text. */
@@ -90,7 +92,7 @@ export async function ask(method, path, body, trouble = {}) {
   if (answer.ok) return document;
   const [says, then] = trouble[document.code] ?? COMMON_ERRORS[document.code] ??
     [document.says ?? t("The server answered {status}.", { status: answer.status }), ""];
-  throw new ApiError(document.code ?? "", says, then, answer.status);
+  throw new ApiError(document.code ?? "", says, then, answer.status, document);
 }
 
 /** Read an uploaded file as text. @param {Blob} file @returns {Promise<string>} @throws {ApiError} */

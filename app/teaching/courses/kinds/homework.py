@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Final
+from typing import Any, Final
 
 from pydantic import Field
 
@@ -22,6 +22,7 @@ from app.teaching.homework import gradebook
 from app.teaching.homework.registry import HomeworkRegistry
 from app.teaching.homework.session import HomeworkSession
 from app.teaching.homework.state import Student as Member
+from app.teaching.homework.state import penalty_settings
 from app.teaching.roster.names import format_code
 
 WEIGHTS: Final = ("problems", "goals", "questions", "participation", "total")
@@ -94,7 +95,7 @@ class HomeworkKind(SessionKind[HomeworkSession]):
         homework = self.session(assignment)
         if homework is None or not homework.revisions():
             return None
-        return gradebook.assignment_of(homework).possible_score
+        return gradebook.assignment_of(homework, _points(assignment), use_saved=False).possible_score
 
     async def grade(self, course: Course, assignment: Assignment, students: Sequence[str]) -> Mapping[str, Marks]:
         """Replay what the students have handed in."""
@@ -137,5 +138,10 @@ class HomeworkKind(SessionKind[HomeworkSession]):
 
     async def _replay(self, assignment: Assignment, form: str, groups: Mapping[str, Sequence[str]]) -> Graded:
         homework, services = self.registry.find(assignment.target), self.services
-        wanted = GradeRequest(form, names=True)
+        wanted = GradeRequest(form, names=True, points=_points(assignment), use_saved=False)
         return await gradebook.grades(homework, services.signer, services.workers, wanted, groups=[*groups.values()])
+
+
+def _points(assignment: Assignment) -> dict[str, Any]:
+    penalties = penalty_settings(assignment.due, assignment.late_per_day, assignment.options.get("unsigned", 0))
+    return penalties | assignment.weights

@@ -147,6 +147,10 @@ class LectureKind(SessionKind[ClassSession]):
         standings = [standing for member in members if (standing := state.members[member].standing) is not None]
         return f"{version} {len(votes)} {[(each.goal_points, len(each.answers)) for each in standings]} {self._process}"
 
+    def may_lower_scores(self, assignment: Assignment, updated: Assignment) -> bool:
+        """Return whether the weights differ. A lecture has no late work."""
+        return updated.weights != assignment.weights
+
     def has_started(self, course: Course, assignment: Assignment, student: str) -> bool:
         """Return whether the student has joined the class."""
         return self.member(assignment, student) is not None
@@ -162,7 +166,8 @@ class LectureKind(SessionKind[ClassSession]):
         groups = self.groups(session, assignment, students)
         names = {session.state.members[members[0]].pseudonym: student for student, members in groups.items()}
         # The grader would scale each lesson to the total, however few of the questions it had.
-        graded = await self._replay(session, GradeRequest(MARKS, names=True, points={"total": None}), groups)
+        points = {**assignment.weights, "total": None}
+        graded = await self._replay(session, GradeRequest(MARKS, names=True, points=points, use_saved=False), groups)
         return marks_by_student(graded, names, assignment.weights.get("total"))
 
     async def report(self, course: Course, assignment: Assignment, student: str) -> str | None:

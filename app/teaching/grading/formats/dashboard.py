@@ -54,6 +54,8 @@ class GradeRequest:
     title: str | None = None
     absent: Mapping[str, Person] = field(default_factory=dict)
     total: float | None = None
+    use_saved: bool = True
+    """Whether `points` add to the saved weights and dates of a class or homework. Otherwise they replace them."""
 
     @property
     def is_detailed(self) -> bool:

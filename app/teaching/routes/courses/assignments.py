@@ -51,9 +51,17 @@ def assignments_router(context: Context) -> APIRouter:
         """Change an assignment. Grades that depend on the change are computed again."""
         body = await auth.body(request, wire.AssignmentChange)
         course, staff = auth.staff(request, identity)
-        given = body.model_dump(exclude_unset=True)
+        given = body.model_dump(exclude_unset=True, exclude={"version", "accepted_losses"})
         changes = {name: value for name, value in given.items() if value is not None or name in DATES}
-        await assignments.change_assignment(courses, course, assignment, changes, by=staff.name)
+        await assignments.change_assignment(
+            courses,
+            course,
+            assignment,
+            changes,
+            by=staff.name,
+            version=body.version,
+            accepted_losses=body.accepted_losses,
+        )
         return summary(course, assignment)
 
     @router.delete("/assignments/{assignment}")

@@ -17,6 +17,7 @@ from app.teaching.courses.course import Course, Staff
 from app.teaching.courses.creation import create_course
 from app.teaching.courses.documents import Documents, staff_document
 from app.teaching.courses.export import export_gradebook
+from app.teaching.courses.versions import check_current
 from app.teaching.grading.formats.canvas import GradebookError
 from app.teaching.grading.formats.exports import ExportError
 from app.teaching.routes.courses.auth import CourseAuth, respond
@@ -89,7 +90,9 @@ def course_router(context: Context) -> APIRouter:
         course, member = auth.staff(request, identity)
         if body.ends not in (None, course.ends):
             auth.owner(request, identity)
-        await courses.change(course, body.model_dump(exclude_none=True), by=member.name)
+        async with course.lock:
+            check_current(body.version, course.version)
+            await courses.change(course, body.model_dump(exclude_none=True, exclude={"version"}), by=member.name)
         return _course(context, course, member)
 
     @router.delete("")

@@ -2,9 +2,17 @@
 
 /** @typedef {"lecture"|"homework"|"practice"|"quiz"|"project"} KindName */
 
-/** @typedef {"none"|"started"|"missing"|"grading"|"graded"|"failed"|"excused"} Status */
+/** @typedef {"none"|"started"|"missing"|"grading"|"graded"|"failed"|"excused"|"handed_in"} Status */
 
 /** @typedef {"course_created"|"course_changed"|"staff_invited"|"staff_changed"|"staff_revoked"|"roster_updated"|"student_added"|"student_changed"|"student_released"|"student_deleted"|"link_issued"|"work_deleted"|"deletion_requested"|"release_requested"|"request_declined"|"request_withdrawn"|"assignment_added"|"assignment_changed"|"assignment_deleted"|"extended"|"corrected"|"excused"|"excuse_removed"|"scores_imported"} Action */
+
+/**
+ * A request that can cost many students points or their place. Without `accepted_losses`, it has no preview.
+ *
+ * With "", it is refused if anybody would lose. The error has the `losses`, and the `digest` that accepts them.
+ * @typedef {object} PreviewedChange
+ * @property {string|null} [accepted_losses]
+ */
 
 /**
  * A request to add an assignment. Omitted `weights` get the defaults of the kind.
@@ -44,7 +52,10 @@
 
 /**
  * A request to change a course. Omitted fields are unchanged. Only owners may change `ends`.
+ *
+ * If `version` is given, it must still be the course's.
  * @typedef {object} CourseChange
+ * @property {string|null} [version]
  * @property {string|null} [title]
  * @property {number|null} [ends]
  * @property {"name"|"id"|"email"|null} [asks]
@@ -129,7 +140,11 @@
 
 /**
  * A request to change an assignment. Omitted fields are unchanged, and null removes a date or a weight.
+ *
+ * If `version` is given, it must still be the assignment's.
  * @typedef {object} AssignmentChange
+ * @property {string|null} [accepted_losses]
+ * @property {string|null} [version]
  * @property {string|null} [title]
  * @property {number|null} [opens]
  * @property {number|null} [due]
@@ -315,6 +330,7 @@
  * @property {number} grading
  * @property {number|null} mean
  * @property {"not_begun"|"open_quiz"|null} left_out
+ * @property {string} version
  */
 
 /**
@@ -354,6 +370,7 @@
  * @property {boolean} expires_soon
  * @property {string} platform
  * @property {string} preview_of
+ * @property {string} version
  * @property {Staff} you
  * @property {"name"|"id"|"email"} asks
  * @property {boolean} self_enrol
@@ -425,7 +442,7 @@
 /**
  * A grade in the gradebook. `points` are final, after penalties and corrections. `late` is in days.
  * @typedef {object} Cell
- * @property {"none"|"started"|"missing"|"grading"|"graded"|"failed"|"excused"} status
+ * @property {"none"|"started"|"missing"|"grading"|"graded"|"failed"|"excused"|"handed_in"} status
  * @property {number|null} points
  * @property {number} late
  * @property {boolean} extended
@@ -504,7 +521,7 @@
  * `awaits_hand_in` is true if homework has work that is not handed in. Staff send `version` with a correction or an
  * extension, so that it cannot undo a newer one.
  * @typedef {object} Grade
- * @property {"none"|"started"|"missing"|"grading"|"graded"|"failed"|"excused"} status
+ * @property {"none"|"started"|"missing"|"grading"|"graded"|"failed"|"excused"|"handed_in"} status
  * @property {number|null} points
  * @property {number} late
  * @property {boolean} extended
@@ -529,7 +546,7 @@
 /**
  * A grade with its explanation. `notes` describe work that did not count in full.
  * @typedef {object} GradeDetails
- * @property {"none"|"started"|"missing"|"grading"|"graded"|"failed"|"excused"} status
+ * @property {"none"|"started"|"missing"|"grading"|"graded"|"failed"|"excused"|"handed_in"} status
  * @property {number|null} points
  * @property {number} late
  * @property {boolean} extended
@@ -629,6 +646,25 @@
  */
 
 /**
+ * A student's points and maximum before and after a change.
+ *
+ * `after` is None if no score is left. Both are None if the student is dropped from the course.
+ * @typedef {object} Loss
+ * @property {string} id
+ * @property {number[]|null} before
+ * @property {number[]|null} after
+ */
+
+/**
+ * A loss with its student's name.
+ * @typedef {object} NamedLoss
+ * @property {string} id
+ * @property {number[]|null} before
+ * @property {number[]|null} after
+ * @property {string} name
+ */
+
+/**
  * An entry in the record of changes. `by`, `student` and `assignment` are names, or "" if they do not apply.
  *
  * `before` and `after` have the values that changed.
@@ -640,6 +676,7 @@
  * @property {string} assignment
  * @property {{[key: string]: unknown}} before
  * @property {{[key: string]: unknown}} after
+ * @property {NamedLoss[]} losses
  */
 
 /**

@@ -16,6 +16,8 @@ def pytest_addoption(parser):
     )
     parser.addoption("--remaining", action="store_true", help="run the tests that --short leaves out")
     parser.addoption("--two-servers", action="store_true", help="let `serve` start two servers behind nginx")
+    parser.addoption("--walk-seed", type=int, help="take the long random walk through the sandbox, with this seed")
+    parser.addoption("--save-frames", metavar="FOLDER", help="save the frames whose legibility is checked")
 
 
 def pytest_configure(config):

@@ -19,6 +19,7 @@ COMMANDS: Final = {
     "test": "run the checks, the fast tests and one browser test for each page and lesson",
     "test-all": "run every test, after naming and installing the system packages that they need",
     "check": "run the checks alone: lint, format, types, layers, JavaScript",
+    "legibility": "play random runs in the sandbox, and list the texts that cannot be read",
     "mutate": "change the protocol in many small ways, and list the changes that no test notices",
     "install": "set up the development environment; with --all, also the programs that test-all needs",
     "compile": "compile the simulator with mypyc, into build/compiled",
@@ -35,6 +36,7 @@ COMMANDS: Final = {
 SITE: Final = "build/site"
 PASSED_ON: Final = {"run": ("serve",), "site": ("site", SITE), "bench": ("bench",)}
 """The commands that start `orbital-raft`, with its subcommand and default arguments."""
+LONG_WALK: Final = ("tests/browser/test_moving_frames.py", "--walk-seed=0", "-n0", "-s")
 COSMIC_RAY: Final = "cosmic-ray==8.9.0"
 TOOLS: Final = ("cache", "hypothesis", "import_linter_cache", "mypy_cache", "pytest_cache", "ruff_cache")
 REMOVED: Final = (".venv", "build", "dist", *(f".{tool}" for tool in TOOLS))
@@ -58,8 +60,9 @@ def main(arguments: list[str]) -> int:
             return pass_on(environment, known.command, rest)
         case "install" if "--all" in rest:
             install_programs(environment)
-        case "test" | "test-all":
-            return test(environment, rest, everything=known.command == "test-all")
+        case "test" | "test-all" | "legibility":
+            selection = LONG_WALK if known.command == "legibility" else ()
+            return test(environment, [*selection, *rest], everything=known.command == "test-all")
         case "check":
             return min(1, checks.run_all(environment))
         case "mutate":

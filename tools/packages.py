@@ -22,6 +22,8 @@ PROGRAMS: Final[Mapping[str, str]] = {
     "Xvfb": "xvfb",
 }
 """The Debian package of each program that only `make test-all` needs."""
+CHINESE_FONT: Final = Path("/usr/share/fonts/truetype/wqy/wqy-microhei.ttc")
+"""Without such a font, browser tests would measure Chinese text as narrow boxes."""
 
 
 def find_program(name: str) -> Path | None:
@@ -32,8 +34,9 @@ def find_program(name: str) -> Path | None:
 
 
 def missing() -> list[str]:
-    """Return the packages of the programs that are not installed."""
-    return [package for program, package in PROGRAMS.items() if find_program(program) is None]
+    """Return the packages of the programs and fonts that are not installed."""
+    fonts = ["fonts-wqy-microhei"] if may_install() and not CHINESE_FONT.exists() else []
+    return [package for program, package in PROGRAMS.items() if find_program(program) is None] + fonts
 
 
 def may_install() -> bool:

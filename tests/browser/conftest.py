@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import functools
 import os
+import re
 import subprocess
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator
@@ -19,6 +20,7 @@ from playwright.sync_api import Browser, BrowserContext, Page, expect, sync_play
 
 from tests import commands
 from tests.app.line import NO_CERTIFICATES
+from tests.browser.legibility import Frames
 from tests.lessons.samples import KINDS
 from tests.servers import nginx
 
@@ -295,6 +297,13 @@ def new_context(
         profile.context.remove_listener("page", watch.look_at)
         profile.forget(watch.ports)
         profiles[kind].append(profile)
+
+
+@pytest.fixture
+def frames(request: pytest.FixtureRequest) -> Frames:
+    """Collect the illegible texts of a walk. `--save-frames` makes a folder of screenshots for each test."""
+    folder = request.config.option.save_frames
+    return Frames(folder and Path(folder, re.sub(r"[^\w.]+", "-", request.node.name).strip("-")))
 
 
 @pytest.fixture

@@ -16,6 +16,7 @@ from app.learning.lessons import Scenario
 from tests.browser.class_states import ask
 from tests.browser.conftest import TIMEOUT_MS, NewContext, Server
 from tests.browser.lab import Lab
+from tests.browser.legibility import Frames
 
 MIN_TEXT_PX: Final = 16
 """At 1280 by 720 pixels."""
@@ -163,14 +164,20 @@ class LectureHall(ExitStack):
             self.phone.locator(".predict-f > .primary").click()
             self.phone.locator(".predict.open").wait_for(state="detached")
 
-    def present(self, page: Page) -> list[str]:
+    def present(self, page: Page, frames: Frames | None = None) -> list[str]:
         """Press PageDown until the scenario is over, and return the kinds of move that were made."""
         moves: list[str] = []
         while (state := self.check(page))["move"] != "leave":
             assert len(moves) < MAX_PRESSES, moves
+            self._check_slide(frames, state)
             if state["move"] == "close":
                 self.vote()
             moves.append(state["move"])
             self.press(page)
         assert state["step"] == len(self.scenario.steps)
+        self._check_slide(frames, state)
         return moves
+
+    def _check_slide(self, frames: Frames | None, state: dict[str, Any]) -> None:
+        if frames:
+            frames.check_at_rest(self.projector, f"step {state['step']} before {state['move']}")

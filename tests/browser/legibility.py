@@ -17,8 +17,6 @@ from typing import Final
 
 from playwright.sync_api import Page
 
-from app.cli.sheets.reader import SETTLED
-
 MIN_TEXT_PX: Final = {"screen": 11, "projector": 18}
 MEASURE: Final = Path(__file__).with_suffix(".js").read_text(encoding="utf-8")
 FINISH_ANIMATIONS: Final = """async () => {
@@ -30,6 +28,15 @@ FINISH_ANIMATIONS: Final = """async () => {
     if (ends && each.playState === "running") each.finish();
   }
 }"""
+COMES_TO_REST: Final = """async () => {
+  for (let before, since, frames; !(frames > 3 && performance.now() - since > 250); frames++) {
+    await new Promise(requestAnimationFrame);
+    if (document.querySelector('#time .play [href="#i-pause"]')) return false;
+    const now = document.body.outerHTML;
+    if (now !== before || document.querySelector("[aria-busy]")) [before, since, frames] = [now, performance.now(), 0];
+  }
+  return true;
+}"""
 
 
 def illegible(page: Page) -> list[str]:
@@ -39,11 +46,47 @@ def illegible(page: Page) -> list[str]:
 
 
 def illegible_at_rest(page: Page) -> list[str]:
-    """Describe each text that cannot be read once a paused page has stopped changing."""
+    """Describe each text that cannot be read once the page has stopped changing, or none if the run is playing."""
     page.evaluate(FINISH_ANIMATIONS)
     if not illegible(page):
         return []
     # Waiting before every check would double the time of a walk.
-    page.locator("body").evaluate(SETTLED)
+    if not page.evaluate(COMES_TO_REST):
+        return []
     page.evaluate(FINISH_ANIMATIONS)
     return illegible(page)
+
+
+class Frames:
+    """The checked frames of a walk, with all their faults. With a `folder`, each frame is also saved there."""
+
+    def __init__(self, folder: Path | None = None) -> None:
+        self.folder = folder
+        self.scale = 1 if folder else 0.25
+        """The device scale factor for the walk's pages. Painting is a walk's largest cost."""
+        self.faults: dict[str, str] = {}
+        """The first frame with each fault."""
+        self.count = self.with_fault = 0
+
+    def check_moving(self, page: Page, name: str) -> None:
+        self._record(page, name, illegible(page))
+
+    def check_at_rest(self, page: Page, name: str) -> None:
+        self._record(page, name, illegible_at_rest(page))
+
+    def report(self) -> str:
+        """List every fault once, and the share of frames that have one."""
+        share = f"{self.with_fault} of {self.count} frames ({self.with_fault / max(1, self.count):.1%}) have a fault"
+        return "\n".join([*(f"{frame}: {fault}" for fault, frame in self.faults.items()), share])
+
+    def _record(self, page: Page, name: str, faults: list[str]) -> None:
+        self.count += 1
+        self.with_fault += bool(faults)
+        name = f"{self.count:03} {name}"
+        for fault in faults:
+            self.faults.setdefault(fault, name)
+        if self.folder:
+            stem = name.replace(" ", "-")
+            page.screenshot(path=self.folder / f"{stem}.png")
+            if faults:
+                (self.folder / f"{stem}.txt").write_text("".join(f"{each}\n" for each in faults), encoding="utf-8")

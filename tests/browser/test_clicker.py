@@ -13,6 +13,7 @@ from app.common.data import data_folder
 from tests.browser.conftest import NewContext, Server
 from tests.browser.lab import Lab
 from tests.browser.lecture_hall import MAX_PRESSES, LectureHall
+from tests.browser.legibility import Frames
 from tests.browser.stage import Stage
 from tests.catalogue import built_in_lessons
 
@@ -30,16 +31,17 @@ def planned_scenarios() -> list[str]:
     return sorted(first.union(*(each.get("next_scenarios", ()) for each in lectures)))
 
 
-def hall_for(new_context: NewContext, server: Server, name: str) -> LectureHall:
+def hall_for(new_context: NewContext, server: Server, name: str, scale: float = 0.25) -> LectureHall:
     lesson, scenario = name.split("/")
-    return LectureHall(new_context, server, lesson, built_in_lessons().lesson(lesson).scenario(scenario))
+    return LectureHall(new_context, server, lesson, built_in_lessons().lesson(lesson).scenario(scenario), scale)
 
 
 @pytest.mark.parametrize("name", planned_scenarios())
-def test_page_down_presents_a_scenario(new_context: NewContext, server: Server, name: str) -> None:
-    with hall_for(new_context, server, name) as hall:
+def test_page_down_presents_a_scenario(new_context: NewContext, server: Server, name: str, frames: Frames) -> None:
+    with hall_for(new_context, server, name, frames.scale) as hall:
         # Half of the scenarios are presented in the projector's window.
-        moves = hall.present(hall.projector if hall.scenario.number % 2 == 0 else hall.lab)
+        moves = hall.present(hall.projector if hall.scenario.number % 2 == 0 else hall.lab, frames)
+        print(frames.report())  # noqa: T201
         assert "restart" not in moves
         splits = hall.document()["splits"]
         assert len(splits) == len(hall.scenario.questions)

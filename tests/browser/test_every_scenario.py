@@ -1,8 +1,8 @@
 """Every scenario is played in the browser by its solution, alternating right and wrong answers.
 
 At 1280x720, each question, verdict and conclusion must be visible without scrolling when it appears. The walk also
-checks each step's word and control counts, which `pytest -s` prints. tests/lessons/test_the_course.py
-covers every wrong answer without a browser.
+checks each step's word and control counts, which `pytest -s` prints, and that every text is legible.
+tests/lessons/test_the_course.py covers every wrong answer without a browser.
 """
 
 from __future__ import annotations
@@ -18,6 +18,7 @@ from app.learning.lesson_tools.trial import Chooser, right
 from app.learning.lessons import Lesson, Scenario
 from tests.browser.conftest import NewContext, Server
 from tests.browser.course import course_of
+from tests.browser.legibility import Frames
 from tests.browser.step_limits import table
 from tests.browser.walk import Walk
 from tests.catalogue import built_in_lessons
@@ -37,9 +38,9 @@ EVERY = [
 
 
 @pytest.fixture
-def calm_page(new_context: NewContext) -> Page:
+def calm_page(new_context: NewContext, frames: Frames) -> Page:
     """Open a page with reduced motion and few device pixels, because painting is the largest cost of the walk."""
-    return new_context(width=1280, height=720, reduced_motion="reduce", device_scale_factor=0.25).new_page()
+    return new_context(width=1280, height=720, reduced_motion="reduce", device_scale_factor=frames.scale).new_page()
 
 
 def by_turns(scenario: Scenario) -> Chooser:
@@ -51,12 +52,13 @@ def by_turns(scenario: Scenario) -> Chooser:
 
 @pytest.mark.parametrize(("lesson", "scenario"), EVERY)
 def test_a_scenario_can_be_completed_and_links_to_the_next(
-    calm_page: Page, server: Server, lesson: Lesson, scenario: Scenario
+    calm_page: Page, server: Server, lesson: Lesson, scenario: Scenario, frames: Frames
 ) -> None:
-    with closing(Walk(calm_page, server.url, lesson.id, course_of(scenario, by_turns(scenario)))) as walk:
+    with closing(Walk(calm_page, server.url, lesson.id, course_of(scenario, by_turns(scenario)), frames)) as walk:
         walk.take()
     sys.stdout.write(f"{table(walk.counts)}\n")
     assert [excess for each in walk.counts for excess in each.excess()] == []
+    sys.stdout.write(f"{frames.report()}\n")
     walk.expect_the_end()
     verdicts = {answer.correct for answer in walk.course.trial.progress.given}
     assert verdicts == {True, False} or len(scenario.questions) < 2

@@ -19,6 +19,7 @@ from app.learning.lessons.question import Design
 from raft_core.script import RunFor, RunUntil
 from tests.browser.course import Course, Line, Moment
 from tests.browser.lab import Lab
+from tests.browser.legibility import Frames
 from tests.browser.lesson_panel import Wanted, expect_panel
 from tests.browser.step_limits import StepCounts, count_step
 
@@ -30,8 +31,9 @@ VERDICTS = {"right": "You were right", "wrong": "It went differently"}
 class Walk:
     """A walk through one scenario. `at` is the index of the current step."""
 
-    def __init__(self, page: Page, url: str, lesson: str, course: Course) -> None:
+    def __init__(self, page: Page, url: str, lesson: str, course: Course, frames: Frames | None = None) -> None:
         self.page = page
+        self.frames = frames
         self.course = course
         self.scenario: Scenario = course.scenario
         self.at = 0
@@ -67,6 +69,8 @@ class Walk:
         if self.scenario.steps[0].begins_us is not None:
             # The lab would press this button itself, but only after a long wait.
             self.page.locator("#lesson .act.next").click()
+        else:
+            self._check_legibility("start")
         self._see(self.course.begins)
         for batch in self.course.batches():
             self._carry_out(batch)
@@ -133,6 +137,7 @@ class Walk:
         is_design = isinstance(question, Design)
         choices = [option["id"] for option in document["options"]] or document["candidates"]
         asks = "Choose, and see what happens" if is_design else "before you see it"
+        self._check_legibility("question", prompt=document["prompt"], asks=asks)
         self._press(choices.index(document["chosen"]), prompt=document["prompt"], asks=asks)
         self._press("Choose this design" if is_design else "Lock in answer")
         # The panel is busy until the answer is on disk.
@@ -144,11 +149,14 @@ class Walk:
         if moment.step == len(self.scenario.steps):
             self._end = moment.position
             self._expect(**self._done(moment.position))
+            self._check_legibility("end")
             return
+        self._check_legibility("end", **self._done(moment.position))
         self._press("Next", **self._done(moment.position))
         self.at += 1
         self.expect_step()
         self._weigh()
+        self._check_legibility("start")
 
     def _press(self, control: str | int, **wanted: Unpack[Wanted]) -> None:
         """Wait for a state of the current step, then click a button or an option where it is."""
@@ -173,6 +181,12 @@ class Walk:
 
     def _expect(self, **wanted: Unpack[Wanted]) -> None:
         expect_panel(self.page, self._step_name, **wanted)
+
+    def _check_legibility(self, moment: str, **wanted: Unpack[Wanted]) -> None:
+        """Wait for a state of the current step, and record its illegible texts."""
+        if self.frames:
+            self._expect(**wanted)
+            self.frames.check_at_rest(self.page, f"step {self.at + 1} {moment}")
 
     def expect_step(self) -> None:
         """Wait until the current step is displayed."""

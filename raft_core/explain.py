@@ -60,10 +60,10 @@ class Clause(Generic[A, B]):
     """One condition of a judgement, with its citation, its question, and a sentence for each outcome.
 
     `instead` has sentences for special cases. If `asked` is given and returns false, the clause holds and is omitted
-    from the explanation.
+    from the explanation. `objection` returns the reason that the lab shows when the clause refuses a request.
     """
 
-    __slots__ = ("asked", "citation", "condition", "instead", "left_out", "name", "no", "question", "yes")
+    __slots__ = ("asked", "citation", "condition", "instead", "left_out", "name", "no", "objection", "question", "yes")
 
     def __init__(
         self,
@@ -76,6 +76,7 @@ class Clause(Generic[A, B]):
         left_out: bool = False,
         instead: Instead[A, B, bool] = (),
         asked: Callable[[A, B], bool] | None = None,
+        objection: Callable[[A, B], Phrase] | None = None,
     ) -> None:
         self.name = name
         self.citation = citation
@@ -86,6 +87,7 @@ class Clause(Generic[A, B]):
         self.left_out = left_out
         self.instead = tuple([(when, Sentence(text)) for when, text in instead])
         self.asked = asked
+        self.objection = objection
 
     @property
     def sentences(self) -> "tuple[Sentence, ...]":
@@ -215,6 +217,13 @@ class Judgement(Generic[A, B]):
         self.subjects = subjects
         self.clauses = clauses
         self.holds = _all([clause.condition for clause in clauses if not clause.left_out])
+
+    def objection(self, a: A, b: B) -> Phrase | None:
+        """Return the objection of the first clause that fails, or None if it has none or the rule holds."""
+        for clause in self.clauses:
+            if not clause.left_out and not clause.condition(a, b):
+                return clause.objection(a, b) if clause.objection is not None else None
+        return None
 
     def explain(self, a: A, b: B) -> Verdict:
         """Evaluate the rule and return the decision with its reasons."""

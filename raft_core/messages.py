@@ -25,16 +25,18 @@ READ_INDEX_REPLY: Final = 10
 class Carrier:
     """The base class of messages.
 
-    `payload` is the raw message of a student's program. Only `raft_core.programs` sets it.
+    `payload` is the raw message of a student's program. Only `raft_core.programs` sets it. `objection` is the reason
+    of a reply that a rule has refused with (`raft_core.rules.objections`). Neither is set on other messages.
     """
 
-    __slots__ = ("payload",)
+    __slots__ = ("objection", "payload")
     kind: ClassVar[int]
     type_name: ClassVar[str]
     source: ServerId
     target: ServerId
     term: int
     payload: object
+    objection: object
 
 
 class ProgramMessage(Carrier):

@@ -47,10 +47,11 @@ class Phrase(str):
 
     def document(self) -> dict[str, object]:
         """Return the key and values, which a browser needs to translate the phrase."""
-        return {"key": self.key, "values": {name: _value_document(value) for name, value in self.values.items()}}
+        return {"key": self.key, "values": {name: value_document(value) for name, value in self.values.items()}}
 
 
-def _value_document(value: Value) -> object:
+def value_document(value: Value) -> object:
+    """Serialize a value of a phrase, which can be a phrase itself."""
     return {"says": str(value), "said": value.document()} if isinstance(value, Phrase) and value.key else value
 
 
@@ -161,6 +162,7 @@ def listed(names: Sequence[str]) -> str:
     return Phrases.and_last(others=others, last=names[-1])
 
 
+@lru_cache(maxsize=256)
 def span(first: int, last: int) -> Phrase:
     """Format a range as "index 51" or "indices 49 to 51"."""
     return Phrases.index(first) if first == last else Phrases.indices(first=first, last=last)

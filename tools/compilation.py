@@ -34,6 +34,7 @@ LEFT_OUT: Final = (
     "phrase.py",
     "practice/",
     "protocol/reasons.py",
+    "rules/objections.py",
     "script/start.py",
     "script/texts.py",
     "script/words.py",

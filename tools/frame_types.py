@@ -98,9 +98,10 @@ class TypeFile:
             for model in _models(module):
                 self._add_model(model)
 
-    def add_union(self, name: str, description: str, members: Iterable[str]) -> None:
+    def add_union(self, name: str, description: str, members: Iterable[str], shared: str = "") -> None:
+        description = description.replace("\n", "\n * ").replace(" \n", "\n")
         union = " |\n *   ".join(members)
-        self._blocks.append(f"/**\n * {description}\n * @typedef {{(\n *   {union}\n * )}} {name}\n */")
+        self._blocks.append(f"/**\n * {description}\n * @typedef {{{shared}(\n *   {union}\n * )}} {name}\n */")
 
     def add_frames(self, name: str, description: str, frames: Sequence[type]) -> None:
         """Add the union of received frames, and `KNOWN`, the set of their types."""
@@ -161,7 +162,9 @@ class TypeFile:
     def _add_model(self, model: type[Any]) -> None:
         name, description = self._reference(model), inspect.cleandoc(model.__doc__ or "")
         if model is step.Event:
-            self.add_union(name, description, map(self.inline, EVENT_MODELS.values()))
+            self.add_union(
+                name, description, map(self.inline, EVENT_MODELS.values()), f"{self.inline(model, 'kind')} & "
+            )
             return
         # A frame's `type` is added in the union, so that views can use the content alone.
         omitted = "type" if issubclass(model, server.ServerFrame) else None

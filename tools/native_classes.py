@@ -20,9 +20,13 @@ FOR_MYPYC: Final = "if TYPE_CHECKING: from mypy_extensions import mypyc_attr"
 # and events, which are never compared, become plain classes. This code gives them the metadata for
 # `dataclasses.fields`.
 EPILOGUE: Final = """
+def _objection_of(thing: Any) -> Any:
+    return (None, {"objection": thing.objection}) if hasattr(thing, "objection") else None
+
+
 def _let_pickle(kind: Any) -> None:
     names = kind.__match_args__
-    pickle(kind, lambda thing: (kind, tuple([getattr(thing, name) for name in names])))
+    pickle(kind, lambda thing: (kind, tuple([getattr(thing, name) for name in names]), _objection_of(thing)))
 
 
 def _complete_class(kind: Any, fields: list[tuple[str, Any]]) -> None:

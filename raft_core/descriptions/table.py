@@ -47,7 +47,8 @@ COMMIT_IS: Final = Text("commit is {new}")
 
 TABLE: Final[dict[type[Any], Telling]] = {
     happened.BecameLeader: Telling(
-        either("votes", Events.leads, Events.leads_term),
+        # A server that an operator names has only its own vote, and an imported log may list none.
+        lambda event: Events.leads if len(event.votes) > 1 else Events.leads_term,
         line=Text("{server} leads term {term}, elected by {votes}."),
         label=Text("leads term {term}"),
     ),
@@ -265,14 +266,15 @@ def text_for(choice: Choice, event: Event) -> Text | None:
 def tell(event: Event) -> Phrase | None:
     """Return the sentence for an event, or None if its type has none."""
     telling = TABLE.get(type(event))
-    return _filled(text_for(telling.sentence, event), event) if telling is not None else None
+    return filled(text_for(telling.sentence, event), event) if telling is not None else None
 
 
 def label(event: Event) -> str | None:
     """Return the diagram label that follows the server's name, or None if the event has none."""
     telling = TABLE.get(type(event))
-    return _filled(text_for(telling.label, event), event) if telling is not None else None
+    return filled(text_for(telling.label, event), event) if telling is not None else None
 
 
-def _filled(text: Text | None, event: Event) -> Phrase | None:
+def filled(text: Text | None, event: Event) -> Phrase | None:
+    """Fill in a text with the values of an event."""
     return text(**{field: value_of(event, field) for field in text.fields}) if text is not None else None

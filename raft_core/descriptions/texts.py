@@ -9,10 +9,10 @@ class Events(Texts):
     heartbeat = Text("heartbeat")
     a_heartbeat = Text("A heartbeat")
 
-    leads = Text("{server} leads term {term} with votes from {votes}.")
+    leads = Text("{server} won the election of term {term}.")
     leads_term = Text("{server} leads term {term}.")
     stepped_down = Text("{server} stepped down: {reason}.")
-    stands = Text("{server} stands for election in term {term}.")
+    stands = Text("{server} asks for votes in term {term}.")
     asks_for_pre_votes = Text("{server} asks whether it could win an election in term {term}.")
     would_vote = Text("{server} would vote for {candidate} in term {term}.")
     would_not_vote = Text("{server} would not vote for {candidate} in term {term}.")
@@ -26,10 +26,11 @@ class Events(Texts):
     leads_on = Text("{server} is still the leader: {reason}.")
     changed_term = Text("{server} moved from term {old} to term {new}.")
 
-    appended = Text("{server} added {indices} to its log, which now ends in term {term}.")
-    removed = Text("{server} removed {indices}.")
+    appended = Text("{server} added {indices} to its log.")
+    removed = Text("{server} discarded {indices}.")
     refused_entries = Text("{server} refused the entries of {leader}.")
     learned_match = Text("{server} learned that {follower} holds its log up to index {match_index}.")
+    committed = Text("{server} committed {indices}.")
     knows_committed = Text("{server} marked {indices} as committed.")
     applied = Text("{server} applied {indices}.")
     log_on_disk = Text("{server}'s log is on disk up to index {durable_index}.")
@@ -79,8 +80,17 @@ class Events(Texts):
     message_to_stopped = Text("{message} from {source} to {target} was lost because the server is down.")
     message_dropped = Text("{message} from {source} to {target} was dropped by hand.")
     message_doubled = Text("{message} from {source} was duplicated.")
-    message_delayed = Text("{message} from {source} was delayed.")
+    message_delayed = Text("{message} from {source} to {target} was delayed by {delay}.")
     message_waits = Text("{target} is paused and will read the message later.")
+
+
+class Details(Texts):
+    """Sentences that can follow that of an event."""
+
+    voters = Text("The votes came from {votes}.")
+    count = Text("That is {votes} of the {needed} needed.")
+    may_still_happen = Text("The write may still take effect.")
+    stale = Text("The value is stale: {key} had a newer value before the read began.")
 
 
 class Links(Texts):

@@ -9,6 +9,7 @@ from raft_core.event import Event
 from raft_core.ids import SERVER_NAMES, ServerId, server_names
 from raft_core.messages import AppendEntries, Message
 from raft_core.phrase import Value, span
+from raft_core.units import told_duration
 
 SERVERS: Final = frozenset({"server", "candidate", "voter", "leader", "follower"})
 """The event fields that contain a server ID."""
@@ -51,6 +52,8 @@ FOUND: Final[dict[str, Callable[[Any], Value]]] = {
     "members": lambda event: (
         Configuration(tuple(event.voters), tuple(event.outgoing_voters), tuple(event.learners)).words
     ),
+    "delay": lambda event: told_duration(event.by_us),
+    "reason": lambda event: event.reason,
     "plain_members": _plain_members,
     "vote": lambda event: "its own vote" if event.voter == event.server else f"the vote of {SERVER_NAMES[event.voter]}",
     "message": lambda event: opening(event.message),

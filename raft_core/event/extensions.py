@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from typing import ClassVar
 
+from raft_core.event.protocol import Decision
 from raft_core.ids import ServerId
 
 
@@ -16,7 +17,7 @@ class PreVoteStarted:
 
 
 @dataclass(slots=True, eq=False)
-class PreVoteAnswered:
+class PreVoteAnswered(Decision):
     """A server answered a pre-vote request (dissertation 9.6)."""
 
     interesting: ClassVar[bool] = False

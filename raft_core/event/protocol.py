@@ -4,6 +4,21 @@ from dataclasses import dataclass
 from typing import ClassVar
 
 from raft_core.ids import ServerId
+from raft_core.messages import Carrier
+
+
+class Decision:
+    """The base class of events that can refuse a request.
+
+    `objection` is the reason (`raft_core.rules.objections`). It is set only if one of the simulator's rules refused.
+    """
+
+    __slots__ = ("objection",)
+    objection: object
+
+    def set_objection(self, objection: object, reply: Carrier) -> None:
+        """Attach the reason for a refusal to this event and to the reply, which may wait for the disk."""
+        self.objection = reply.objection = objection
 
 
 @dataclass(slots=True, eq=False)
@@ -67,7 +82,7 @@ class VoteGranted:
 
 
 @dataclass(slots=True, eq=False)
-class VoteRefused:
+class VoteRefused(Decision):
     """A server denied its vote to a candidate (5.2, 5.4.1)."""
 
     interesting: ClassVar[bool] = True
@@ -101,7 +116,7 @@ class EntriesAppended:
 
 
 @dataclass(slots=True, eq=False)
-class EntriesRejected:
+class EntriesRejected(Decision):
     """A follower rejected an AppendEntries request (5.3)."""
 
     interesting: ClassVar[bool] = True

@@ -34,16 +34,19 @@ def on_request_vote(reaction: Reaction, request: RequestVote) -> None:
     if request.term > node.current_term:
         observe_term(reaction, request)
     granted = reaction.rules.may_grant_vote.holds(node, request)
+    reply = RequestVoteReply(node.id, request.source, node.current_term, granted)
     if granted:
         if node.voted_for != request.source:
             node.voted_for = request.source
             node.is_dirty = True
         reaction.events.append(VoteGranted(node.id, request.source, node.current_term))
     else:
-        reaction.events.append(VoteRefused(node.id, request.source, request.term))
+        refused = VoteRefused(node.id, request.source, request.term)
+        refused.set_objection(reaction.rules.may_grant_vote.objection(node, request), reply)
+        reaction.events.append(refused)
     if reaction.rules.restarts_timer.holds(node, request):
         reaction.arm_election_timer()
-    reaction.send_when_durable(RequestVoteReply(node.id, request.source, node.current_term, granted))
+    reaction.send_when_durable(reply)
 
 
 def on_request_vote_reply(reaction: Reaction, reply: RequestVoteReply) -> None:

@@ -46,10 +46,14 @@ def on_pre_vote(reaction: Reaction, request: PreVote) -> None:
     node = reaction.node
     if request.term <= node.current_term and not reaction.rules.answers_pre_vote.holds(node, request):
         return
-    granted = reaction.rules.may_grant_pre_vote.holds(node, approach(reaction, request))
-    reaction.events.append(PreVoteAnswered(node.id, request.source, request.term, granted))
-    term = request.term if granted else node.current_term
-    reaction.send_when_durable(PreVoteReply(node.id, request.source, term, granted))
+    asked = approach(reaction, request)
+    granted = reaction.rules.may_grant_pre_vote.holds(node, asked)
+    answered = PreVoteAnswered(node.id, request.source, request.term, granted)
+    reply = PreVoteReply(node.id, request.source, request.term if granted else node.current_term, granted)
+    if not granted:
+        answered.set_objection(reaction.rules.may_grant_pre_vote.objection(node, asked), reply)
+    reaction.events.append(answered)
+    reaction.send_when_durable(reply)
 
 
 def on_pre_vote_reply(reaction: Reaction, reply: PreVoteReply) -> None:

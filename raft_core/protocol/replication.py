@@ -112,8 +112,11 @@ def on_append_entries(reaction: Reaction, request: AppendEntries) -> None:
     elif not reaction.rules.answers_old_leader.holds(node, request):
         return
     if not accepted:
-        reaction.events.append(EntriesRejected(node.id, request.source, request.prev_log_index, request.prev_log_term))
-        reaction.send_when_durable(_refusal(reaction, request))
+        rejected = EntriesRejected(node.id, request.source, request.prev_log_index, request.prev_log_term)
+        refusal = _refusal(reaction, request)
+        rejected.set_objection(reaction.rules.accepts_entries.objection(node, request), refusal)
+        reaction.events.append(rejected)
+        reaction.send_when_durable(refusal)
         return
     if reaction.rules.compares_log.holds(node, request):
         _merge(reaction, request)

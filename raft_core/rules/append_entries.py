@@ -7,6 +7,8 @@ from raft_core.ids import NOBODY, ServerId, server_name
 from raft_core.log import ABSENT
 from raft_core.messages import AppendEntries
 from raft_core.node import Node
+from raft_core.rules.objections import Objections, because
+from raft_core.rules.request_vote import old_term
 
 
 class Merge:
@@ -70,6 +72,7 @@ ACCEPTS_ENTRIES: Final = Judgement[Node, AppendEntries](
             lambda node, request: request.term >= node.current_term,
             "{request.term} ≥ {node.current_term}",
             "{request.term} < {node.current_term}: a leader of an older term is no longer leader",
+            objection=old_term,
         ),
         Clause(
             "prev_log_index",
@@ -78,6 +81,9 @@ ACCEPTS_ENTRIES: Final = Judgement[Node, AppendEntries](
             lambda node, request: request.prev_log_index <= node.log.last_index,
             "prevLogIndex {request.prev_log_index} ≤ last index {node.log.last_index}",
             "prevLogIndex {request.prev_log_index} > last index {node.log.last_index}: entries are missing in between",
+            objection=lambda node, request: because(
+                Objections.missing_entry, server=node.name, index=request.prev_log_index
+            ),
         ),
         Clause(
             "prev_log_term",
@@ -86,6 +92,9 @@ ACCEPTS_ENTRIES: Final = Judgement[Node, AppendEntries](
             _prev_log_term_matches,
             "the entry at {request.prev_log_index} has prevLogTerm {request.prev_log_term}",
             "the entry at {request.prev_log_index} does not have prevLogTerm {request.prev_log_term}",
+            objection=lambda node, request: because(
+                Objections.other_entry, server=node.name, index=request.prev_log_index, term=request.prev_log_term
+            ),
             instead=(
                 (lambda node, request, same: request.prev_log_index == 0, "nothing comes before the first entry"),
                 (

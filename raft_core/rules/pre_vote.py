@@ -7,7 +7,8 @@ from raft_core.ids import NOBODY
 from raft_core.messages import PreVote, PreVoteReply, RequestVote
 from raft_core.node import Node
 from raft_core.role import NEVER, Leader, PreCandidate
-from raft_core.rules.request_vote import is_up_to_date
+from raft_core.rules.objections import Objections, because
+from raft_core.rules.request_vote import is_up_to_date, log_behind, old_term
 from raft_core.units import told_duration
 
 
@@ -102,6 +103,7 @@ MAY_GRANT_PRE_VOTE: Final = Judgement[Node, Approach](
             lambda node, approach: approach.request.term > node.current_term,
             "{approach.request.term} > {node.current_term}",
             "{approach.request.term} ≤ {node.current_term}",
+            objection=old_term,
         ),
         Clause(
             "leader_gone",
@@ -111,6 +113,9 @@ MAY_GRANT_PRE_VOTE: Final = Judgement[Node, Approach](
             "it heard no leader for {approach.silence}, and the minimum election timeout is {approach.timeout}",
             "it heard its leader {approach.silence} ago, and the minimum election timeout is {approach.timeout}",
             instead=((_never_heard, "it has not heard a leader yet"), (_leads, "{node.name} leads itself")),
+            objection=lambda node, approach: because(
+                Objections.leads if isinstance(node.role, Leader) else Objections.has_leader, server=node.name
+            ),
         ),
         Clause(
             "up_to_date",
@@ -121,6 +126,7 @@ MAY_GRANT_PRE_VOTE: Final = Judgement[Node, Approach](
             "{node.name}'s is (term {node.log.last_term}, index {node.log.last_index})",
             "its last entry is (term {approach.request.last_log_term}, index {approach.request.last_log_index}), older "
             "than {node.name}'s (term {node.log.last_term}, index {node.log.last_index})",
+            objection=lambda node, approach: log_behind(node, approach.request),
         ),
     ),
 )

@@ -15,6 +15,7 @@ from raft_core.messages import (
 from raft_core.node import Node
 from raft_core.phrase import Phrase
 from raft_core.role import NEVER, PROGRESS_MODES, Candidate, Leader, PreCandidate, Progress
+from raft_core.rules.objections import SHORT
 from raft_core.sim.client import Client, Operation
 from raft_core.sim.server import Flight, Server
 from raft_core.sim.settings import SETTING_KINDS, Settings
@@ -190,6 +191,9 @@ def flight_document(flight: Flight) -> Document:
     document["deliver_at_us"] = flight.deliver_at_us if flight.deliver_at_us != NEVER else None
     document["sent_at_position"] = flight.sent_at_position
     document.update(rpc_fields(flight.message))
+    objection = getattr(flight.message, "objection", None)
+    if objection is not None and objection.key in SHORT:
+        document["refusal"] = SHORT[objection.key].key
     return document
 
 

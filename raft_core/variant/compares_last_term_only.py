@@ -7,6 +7,7 @@ from raft_core.explain import Clause, with_clause
 from raft_core.messages import RequestVote
 from raft_core.node import Node
 from raft_core.rules import Rules
+from raft_core.rules.request_vote import log_behind
 from raft_core.variant.base import Variant
 
 
@@ -26,6 +27,7 @@ def _change(rules: Rules) -> Rules:
                 _has_as_late_a_term,
                 "its last term is {request.last_log_term}, {node.name}'s {node.log.last_term}; lengths do not matter",
                 "its last term is {request.last_log_term} < {node.name}'s {node.log.last_term}",
+                objection=log_behind,
             ),
         ),
     )

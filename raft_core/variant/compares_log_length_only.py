@@ -7,6 +7,7 @@ from raft_core.explain import Clause, with_clause
 from raft_core.messages import RequestVote
 from raft_core.node import Node
 from raft_core.rules import Rules
+from raft_core.rules.request_vote import shorter_log
 from raft_core.variant.base import Variant
 
 
@@ -26,6 +27,7 @@ def _change(rules: Rules) -> Rules:
                 _is_as_long,
                 "its last index is {request.last_log_index}, {node.name}'s {node.log.last_index}; terms do not matter",
                 "its last index is {request.last_log_index} < {node.name}'s {node.log.last_index}; terms do not matter",
+                objection=shorter_log,
             ),
         ),
     )

@@ -7,6 +7,7 @@ from raft_core.explain import Clause, with_clause
 from raft_core.messages import RequestVote
 from raft_core.node import Node
 from raft_core.rules import Rules
+from raft_core.rules.objections import Objections, because
 from raft_core.variant.base import Variant
 
 
@@ -28,6 +29,7 @@ def _change(rules: Rules) -> Rules:
                 "its last index is {request.last_log_index}, {node.name}'s commitIndex is {node.commit_index}",
                 "its last entry is (term {request.last_log_term}, index {request.last_log_index}), older than "
                 "{node.name}'s commitIndex {node.commit_index}",
+                objection=lambda node, _: because(Objections.behind_commit, server=node.name, index=node.commit_index),
             ),
         ),
     )

@@ -6,12 +6,21 @@ from typing import Final
 from raft_core.explain import Clause, with_clause
 from raft_core.messages import RequestVote
 from raft_core.node import Node
+from raft_core.phrase import Phrase
 from raft_core.rules import Rules
+from raft_core.rules.objections import Objections, because
+from raft_core.rules.request_vote import is_up_to_date, log_behind
 from raft_core.variant.base import Variant
 
 
 def _is_ahead(node: Node, request: RequestVote) -> bool:
     return (request.last_log_term, request.last_log_index) > (node.log.last_term, node.log.last_index)
+
+
+def _objection(node: Node, request: RequestVote) -> Phrase:
+    return (
+        because(Objections.equal_log, server=node.name) if is_up_to_date(node, request) else log_behind(node, request)
+    )
 
 
 def _change(rules: Rules) -> Rules:
@@ -28,6 +37,7 @@ def _change(rules: Rules) -> Rules:
                 "{node.name}'s (term {node.log.last_term}, index {node.log.last_index})",
                 "its last entry is (term {request.last_log_term}, index {request.last_log_index}), no newer than "
                 "{node.name}'s (term {node.log.last_term}, index {node.log.last_index})",
+                objection=_objection,
             ),
         ),
     )

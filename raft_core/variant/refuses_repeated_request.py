@@ -8,6 +8,7 @@ from raft_core.ids import NOBODY
 from raft_core.messages import RequestVote
 from raft_core.node import Node
 from raft_core.rules import Rules
+from raft_core.rules.request_vote import has_voted
 from raft_core.variant.base import Variant
 
 
@@ -27,6 +28,7 @@ def _change(rules: Rules) -> Rules:
                 _has_not_voted,
                 "votedFor is empty in term {node.current_term}",
                 "voted for {node.voted_for_name} in term {node.current_term} already, no matter who asks",
+                objection=has_voted,
             ),
         ),
     )

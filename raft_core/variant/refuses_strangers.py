@@ -4,14 +4,24 @@ from dataclasses import replace
 from typing import Final
 
 from raft_core.explain import Clause, with_clause
+from raft_core.ids import SERVER_NAMES
 from raft_core.messages import RequestVote
 from raft_core.node import Node
+from raft_core.phrase import Phrase
 from raft_core.rules import Rules
+from raft_core.rules.objections import Objections, because
+from raft_core.rules.request_vote import old_term
 from raft_core.variant.base import Variant
 
 
 def _is_known(node: Node, request: RequestVote) -> bool:
     return request.term >= node.current_term and request.source in node.configuration.members
+
+
+def _objection(node: Node, request: RequestVote) -> Phrase:
+    if request.term < node.current_term:
+        return old_term(node, request)
+    return because(Objections.stranger, server=node.name, candidate=SERVER_NAMES[request.source])
 
 
 def _change(rules: Rules) -> Rules:
@@ -26,6 +36,7 @@ def _change(rules: Rules) -> Rules:
                 _is_known,
                 "{request.term} ≥ {node.current_term}, and the configuration is {node.configuration.words}",
                 "the candidate is not one of {node.configuration.words}",
+                objection=_objection,
                 instead=(
                     (
                         lambda node, request, known: request.term < node.current_term,

@@ -7,6 +7,7 @@ from raft_core.explain import Clause, with_clause
 from raft_core.messages import RequestVote
 from raft_core.node import Node
 from raft_core.rules import Rules
+from raft_core.rules.request_vote import log_behind
 from raft_core.variant.base import Variant
 
 
@@ -28,6 +29,7 @@ def _change(rules: Rules) -> Rules:
                 "is below {node.name}'s (term {node.log.last_term}, index {node.log.last_index})",
                 "its last entry is (term {request.last_log_term}, index {request.last_log_index}), and at least one "
                 "number is below {node.name}'s (term {node.log.last_term}, index {node.log.last_index})",
+                objection=log_behind,
             ),
         ),
     )

@@ -40,7 +40,7 @@ def test_a_refused_vote_is_explained_with_both_logs(make_settings: MakeSettings)
         ]
         assert vote.clauses[-1].operands["node.log.last_index"] == 2
         assert [link.position for link in told.chain] == [1, 2]
-        assert told.chain[0].says == "S3 stands for election in term 3."
+        assert told.chain[0].says == "S3 asks for votes in term 3."
 
     asyncio.run(story())
 
@@ -50,7 +50,7 @@ def test_the_chain_leads_from_a_timer_to_a_leader(make_settings: MakeSettings) -
         room = await played(make_settings, "cluster S1 S2 S3 seed=7", "run until leader != none")
         step = find(room, happened.BecameLeader)
         told = why(room, step.position)
-        assert told.headline.startswith(f"S{step.cause.server} leads term ")
+        assert told.headline.startswith(f"S{step.cause.server} won the election of term ")
         assert "2 of the 2 needed" in told.text
         kinds = [link.kind for link in told.chain]
         assert kinds[0] == "timer"
@@ -121,7 +121,7 @@ def test_position_zero_is_explained(make_settings: MakeSettings) -> None:
         (("crash S1", "restart S1"), "S1 restarted from its disk."),
         (("client c1 put x 1",), "c1 requested put x 1."),
         (("set loss=10%",), "The setting loss is now 10%."),
-        (("timeout S4",), "S4 stands for election in term 1."),
+        (("timeout S4",), "S4 asks for votes in term 1."),
     ],
 )
 def test_intervention_has_a_headline(make_settings: MakeSettings, directives: tuple[str, ...], said: str) -> None:

@@ -173,7 +173,7 @@ def test_each_step_is_announced(visitor: Visitor) -> None:
     visitor.press("Home")
     visitor.lab.expect_past()
     visitor.press("ArrowRight")
-    expect(polite(visitor)).to_have_text("S2's election timer ran out. S2 stands for election in term 1.")
+    expect(polite(visitor)).to_have_text("S2's election timer ran out. S2 asks for votes in term 1.")
 
 
 def test_a_value_is_typed_into_a_menu_without_a_mouse(visitor: Visitor) -> None:

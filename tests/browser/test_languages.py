@@ -109,7 +109,7 @@ def test_explanations_and_refusals_are_translated(new_context: NewContext, serve
     page.keyboard.press("4")
     page.keyboard.press("y")
     inspector = page.get_by_role("complementary", name="检查器")
-    expect(inspector.get_by_role("heading", name="S4 在任期 1 参选")).to_be_visible()
+    expect(inspector.get_by_role("heading", name="S4 在任期 1 请求投票")).to_be_visible()
     expect(inspector).to_contain_text("S4 可以参选吗")
     expect(inspector).not_to_contain_text(re.compile("[a-z]{3} (?:the|is|of) [a-z]{2}"))
 
@@ -209,5 +209,5 @@ def test_an_offline_page_keeps_the_language_of_its_export(
     alone.keyboard.press("4")
     alone.keyboard.press("y")
     inspector = alone.get_by_role("complementary", name="检查器")
-    expect(inspector.get_by_role("heading", name="S4 在任期 1 参选")).to_be_visible()
+    expect(inspector.get_by_role("heading", name="S4 在任期 1 请求投票")).to_be_visible()
     expect(inspector).to_contain_text("S4 可以参选吗")

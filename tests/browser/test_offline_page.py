@@ -123,7 +123,7 @@ def test_a_session_is_played_from_a_file(story: Path, new_context: NewContext, t
     lab.unfold("Timeline")
     lab.time.get_by_role("button", name="Forward to next interesting event").click()
     keys.press("y")
-    expect(alone.why()).to_have_text(re.compile(r"^S\d stands for election in term 1$"))
+    expect(alone.why()).to_have_text(re.compile(r"^S\d asks for votes in term 1$"))
     expect(lab.inspector.get_by_text("May S", exact=False).first).to_be_visible()
 
     # space-time

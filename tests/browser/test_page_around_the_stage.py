@@ -60,7 +60,7 @@ def test_the_headline_tells_what_mattered_and_why_explains_it(page: Page, server
     expect(tallies.last).to_contain_text("S1 has a different entry 3, on 1 of 5 servers. It needs 3.")
     page.get_by_role("button", name="Why?", exact=True).click()
     why = lab.inspector.get_by_role("tabpanel", name="Why")
-    expect(why.get_by_role("heading", name=re.compile("^S2 leads term 2"))).to_be_visible()
+    expect(why.get_by_role("heading", name=re.compile("^S2 won the election of term 2"))).to_be_visible()
     # A server that had no part in the last event is not explained by that event's causes.
     expect(why.get_by_role("heading", name="What led here")).to_be_visible()
     lab.logs.get_by_role("rowheader", name=re.compile("^S4, ")).click()

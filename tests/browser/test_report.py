@@ -39,7 +39,7 @@ def test_a_report_shows_the_score_and_verification(page: Page, folder: Path) -> 
     expect(page.get_by_role("main")).to_contain_text("Replay verified")
     expect(page.get_by_role("main")).to_contain_text("Signed by the server.")
     goals = page.get_by_role("list").filter(has_text="S4 starts an election").last.get_by_role("listitem")
-    expect(goals.first).to_contain_text("S4 stands for election in term 1.")
+    expect(goals.first).to_contain_text("S4 asks for votes in term 1.")
 
 
 def test_times_link_to_the_replay(page: Page, folder: Path) -> None:

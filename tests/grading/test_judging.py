@@ -42,7 +42,7 @@ def test_unanswered_questions_are_marked_as_skipped() -> None:
 def test_met_goal_has_its_position_and_a_description() -> None:
     goal = graded(signed(session())).goals[0]
     assert (goal.id, goal.met, goal.position) == ("stands", True, 1)
-    assert goal.says == "S4 stands for election in term 1."
+    assert goal.says == "S4 asks for votes in term 1."
 
 
 def test_false_claims_are_reported_and_earn_no_points() -> None:

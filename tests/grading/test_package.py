@@ -100,7 +100,7 @@ def test_a_submission_is_graded_with_the_standard_library_alone(autograder: Auto
         "name": "Leader election: S4 starts an election",
         "score": 1,
         "max_score": 1,
-        "output": "Met at 0.000 s, event 1: S4 stands for election in term 1.",
+        "output": "Met at 0.000 s, event 1: S4 asks for votes in term 1.",
         "visibility": "visible",
     }
     assert "Recorded by: Ada." in document["output"]

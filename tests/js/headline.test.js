@@ -8,7 +8,7 @@ import { createNewsFinder } from "../../static/js/views/headline/news.js";
 import { cellSize } from "../../static/js/views/logs/cell_size.js";
 import { describeQuestion, isCommittedInFact } from "../../static/js/views/tally.js";
 import { initialState } from "./fixtures/cluster_story.js";
-import { SENTENCES } from "./fixtures/event_sentences.js";
+import { SENTENCES, withSentence } from "./fixtures/event_sentences.js";
 
 /** @import { Entry, Event, Server, State, Step } from "../../static/js/types/state.js" */
 
@@ -49,7 +49,7 @@ function news(events, state = cluster({ S2: LEADER }), more = {}) {
   const steps = events.map((event, at) => /** @type {Step} */ ({
     position: at + 1,
     cause: { kind: "message", says: "" },
-    ...("kind" in event ? { events: [event], delta: {} } : { events: [], delta: event }),
+    ...("kind" in event ? { events: [withSentence(event)], delta: {} } : { events: [], delta: event }),
   }));
   const run = { branch: "main", steps, position: steps.length, state, origin: initialState(), stateAt: () => state };
   return createNewsFinder()({ ...run, ...more });
@@ -93,7 +93,12 @@ Deno.test("a leader that a person has named has won no election", () => {
   assert.equal(news([WINS], state).says, "S2 is now the leader.");
 
   const violations = [{ property: "configuration", position: 1, time_us: 0, servers: [], says: "Too few votes." }];
-  const steps = [{ position: 1, cause: { kind: "timer", says: "" }, events: [WINS], delta: { violations } }];
+  const steps = [{
+    position: 1,
+    cause: { kind: "timer", says: "" },
+    events: [withSentence(WINS)],
+    delta: { violations },
+  }];
   assert.equal(news([WINS], state, { steps, origin: state }).says, "S2 is now the leader.");
   assert.equal(news([WINS], state, { steps }).says, "Safety broken: Too few votes.");
 });
@@ -129,6 +134,9 @@ function newsOfGestures(scripts) {
       const events = state.links.flatMap(({ from, to, up }, i) =>
         up === before.links[i].up ? [] : { kind: up ? "LinkHealed" : "LinkCut", from, to }
       );
+      const [{ kind, from, to }] = events;
+      const key = `links.${kind === "LinkCut" ? "cut" : "healed"}${events.length > 1 ? "_both_ways" : ""}`;
+      Object.assign(events[0], { sentence: { key, values: { source: from, target: to, one: from, other: to } } });
       const cause = { kind: "intervention", says: "", directive };
       steps.push(/** @type {Step} */ ({ position: states.length, time_us: 0, cause, events, delta: {} }));
       states.push(state);
@@ -191,7 +199,7 @@ Deno.test("refused entries are news only until the follower's log changes", () =
   const steps = [refused, HEARTBEAT].map((event, at) => /** @type {Step} */ ({
     position: at + 1,
     cause: { kind: "message", says: "", message: { id: 1, type: "AppendEntries", from: "S1", to: "S2", term: 2 } },
-    events: [event],
+    events: [withSentence(event)],
     delta: {},
   }));
   const find = createNewsFinder();
@@ -234,11 +242,12 @@ Deno.test("a vote that comes too late is news", () => {
 
 Deno.test("while the user steps by hand, every step has a sentence with its reason", () => {
   const message = { id: 1, type: "AppendEntries", from: "S1", to: "S2", term: 1 };
-  const events = [{ kind: "EntriesRejected", server: "S2", leader: "S1", prev_log_index: 0, prev_log_term: 0 }];
+  const detail = { key: "objections.old_term", values: { server: "S2", term: 2 } };
+  const events = [withSentence({ kind: "EntriesRejected", server: "S2", leader: "S1", detail })];
   const steps = [{ position: 1, cause: { kind: "message", says: "", message }, events, delta: {} }];
   assert.equal(
     news([], undefined, { steps, position: 1, stepping: true }).says,
-    "S2 refused the entries of S1. Term 1 is old: S2 is in term 2 already.",
+    "S2 refused the entries of S1. S2 is in term 2 already.",
   );
   /** @type {Event} */
   const vote = { kind: "VoteGranted", server: "S3", candidate: "S2", term: 2 };

@@ -1,7 +1,6 @@
 // The lab's statements about commits, requests and messages.
 
 import assert from "node:assert/strict";
-import { narrate } from "../../static/js/raft/narrate.js";
 import { outcomesOf } from "../../static/js/raft/outcomes.js";
 import { questionsOf } from "../../static/js/raft/quorum.js";
 import { describeNextCommit, describeQuorums } from "../../static/js/raft/quorum_sentences.js";
@@ -59,19 +58,13 @@ function completed(fields) {
     ...fields,
   };
   const state = /** @type {any} */ ({ clients: { c1: { operation, recent: [operation] } }, servers: {} });
-  const step = /** @type {any} */ ({
-    cause: { says: "" },
-    events: [{ kind: "ClientCompleted", client: "c1", outcome: operation.outcome }],
-  });
-  return { kind: outcomesOf(state, 1)[0].kind, says: narrate(step, state).join(" ") };
+  return outcomesOf(state, 1)[0];
 }
 
 Deno.test("a stale read is marked, and only a write that timed out may still take effect", () => {
   assert.equal(completed({}).kind, "read");
   assert.equal(completed({ stale: true }).kind, "stale");
-  assert.match(completed({ stale: true }).says, /is stale/);
-  assert.doesNotMatch(completed({ outcome: "timeout" }).says, /write/);
-  assert.match(completed({ outcome: "timeout", op: "put" }).says, /write may still take effect/);
+  assert.notEqual(completed({ outcome: "timeout" }).note, completed({ outcome: "timeout", op: "put" }).note);
 });
 
 Deno.test("a message's fields have the names and the order of Figure 2", () => {

@@ -277,7 +277,10 @@ class MessageRef(Document):
 
 
 class Message(MessageRef):
-    """A message in flight, with the fields of its type in the paper's names; `deliver_at_us` is null while held."""
+    """A message in flight, with the fields of its type in the paper's names; `deliver_at_us` is null while held.
+
+    `refusal` is the key of a short text in the welcome frame's `sentences`, which says why a reply refuses.
+    """
 
     model_config = ConfigDict(extra="allow")
 
@@ -308,6 +311,7 @@ class Message(MessageRef):
     client_id: str = OPTIONAL
     serial_number: int = OPTIONAL
     read_index: int = OPTIONAL
+    refusal: str = OPTIONAL
 
 
 class Operation(Document):

@@ -25,6 +25,7 @@ from app.common.wire.state import (
     Read,
     Receiving,
     Role,
+    Said,
     ServerName,
     Snapshot,
     Timer,
@@ -51,11 +52,17 @@ class Cause(Document):
 
 
 class Event(Document):
-    """An event, named in the past tense. Its other fields depend on the kind."""
+    """An event, named in the past tense. Its other fields depend on the kind.
+
+    `sentence` describes it, with a key of the welcome frame's `sentences`. The values that it omits are fields of the
+    event. `detail` can follow the sentence, and gives the reason for a refusal if that is known.
+    """
 
     model_config = ConfigDict(extra="allow")
 
     kind: str = Field(json_schema_extra={"enum": [kind.__name__ for kind in get_args(EngineEvent)]})
+    sentence: Said = OPTIONAL
+    detail: Said = OPTIONAL
 
 
 class LogChange(Document):

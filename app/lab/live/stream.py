@@ -13,6 +13,7 @@ import orjson
 
 from app.lab.live.auto_pace import REST_S, REST_US, pace_after
 from app.lab.live.commits import Commits
+from app.lab.live.event_texts import described_step
 from raft_core.check import Finding
 from raft_core.metrics import reading_document
 from raft_core.role import NEVER
@@ -20,7 +21,6 @@ from raft_core.session import Session
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch
 from raft_core.trace.delta import DeltaWriter
-from raft_core.trace.events import step_document
 from raft_core.trace.parts import Document
 
 MAX_FRAME_STEPS: Final = 200
@@ -235,7 +235,7 @@ class Stream:
         steps: list[Document] = []
         for number, step in enumerate(taken, 1):
             world, position = worlds[number], step.position
-            document = step_document(step)
+            document = described_step(step, world)
             document["delta"] = self._writer.delta(world, found.get(position, []), verdicts.get(position))
             if committed := self.commits.change(position, checks):
                 document["committed"] = committed

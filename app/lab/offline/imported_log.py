@@ -14,6 +14,7 @@ from pydantic import ValidationError
 from app.common.languages import ENGLISH, ENGLISH_TAG, Words
 from app.common.wire.server import Branch, PaceNow, Played, RoomLimits, Welcome
 from app.lab.live.commits import Commits, committed_document
+from app.lab.live.event_texts import described_step
 from app.lab.offline.drawn import Drawn
 from app.lab.offline.page import Imported, Origin, offline_page, recording_lines
 from app.lab.offline.recording import Difference
@@ -33,7 +34,6 @@ from raft_core.sim.step import START
 from raft_core.sim.timeline import MAIN
 from raft_core.trace.delta import DeltaWriter
 from raft_core.trace.document import state_document
-from raft_core.trace.events import step_document
 
 MAX_FRAME_STEPS: Final = 200
 REPORT_EVERY: Final = 100
@@ -145,7 +145,7 @@ def render_log(observed: Observed, title: str, progress: Progress | None = None)
     is_played = any(_played(line.note) for line in observed.lines[:1])
     pending: list[dict[str, Any]] = []
     for seen in observed.play():
-        document = step_document(seen.step)
+        document = described_step(seen.step, seen.world)
         delta = writer.delta(seen.world, seen.found, None)
         document["delta"] = _with_unknown(delta, observed.unknown_state(seen.world), unknown)
         checks = seen.checks or checks

@@ -5,13 +5,13 @@ from __future__ import annotations
 from typing import Final
 
 from raft_core import event as happened
-from raft_core.descriptions.table import WEIGHT, tell
-from raft_core.descriptions.texts import Links
+from raft_core.descriptions.table import TABLE, WEIGHT, filled, text_for
+from raft_core.descriptions.texts import Details, Events, Links
 from raft_core.descriptions.values import is_heartbeat, message_name, opening
 from raft_core.event import Event
 from raft_core.ids import ServerId, server_name, server_names
-from raft_core.messages import AppendEntries, Message
-from raft_core.phrase import Phrase, Text, Texts, span
+from raft_core.messages import AppendEntries, InstallSnapshot, Message
+from raft_core.phrase import Phrase, Text, Texts
 from raft_core.sim.client import Operation
 from raft_core.sim.step import BY_CLIENT, BY_INTERVENTION, BY_TIMER, BY_WRITE, START, Step
 from raft_core.sim.world import World
@@ -21,7 +21,6 @@ class Steps(Texts):
     """Texts for the causes of steps, and for effects that have no event."""
 
     begins = Text("The cluster starts.")
-    committed = Text("{server} committed {indices}.")
     sent = Text("{source} sent {message} to {to}.")
     sent_heartbeat = Text("{source} sent a heartbeat to {to}.")
     sent_heartbeats = Text("{source} sent heartbeats to {to}.")
@@ -36,8 +35,6 @@ class Steps(Texts):
     written = Text("{server}'s disk write completed.")
     background_write = Text("The next write of the background load was due.")
     client_waited = Text("{client} waited too long for an answer.")
-    may_still_happen = Text("The write may still take effect.")
-    stale = Text("The value is stale: {key} had a newer value before the read began.")
 
 
 class Timers(Texts):
@@ -70,28 +67,45 @@ def about(step: Step, server: ServerId | None = None) -> Event | None:
 
 def headline(step: Step, server: ServerId | None = None) -> str:
     """Summarize a step, or one server's part in it, in one sentence."""
-    links = _links(step)
+    links = links_sentence(step)
     if links is not None:
         return links
     event = about(step, server)
     return event_sentence(step, event) if event is not None else _sending(step, server) or cause_sentence(step)
 
 
+def event_text(step: Step, event: Event) -> Text | None:
+    """Return the text that describes one of a step's events, or None if its type has none."""
+    if isinstance(event, happened.CommitAdvanced) and not _is_request(step):
+        return Events.committed
+    telling = TABLE.get(type(event))
+    return text_for(telling.sentence, event) if telling is not None else None
+
+
 def event_sentence(step: Step, event: Event) -> str:
     """Describe one of a step's events."""
-    if isinstance(event, happened.CommitAdvanced) and not _is_request(step):
-        return Steps.committed(server=server_name(event.server), indices=span(event.old + 1, event.new))
-    return tell(event) or cause_sentence(step)
+    return filled(event_text(step, event), event) or cause_sentence(step)
+
+
+def event_detail(world: World, event: Event) -> Phrase | None:
+    """Return what can follow an event's sentence: the reason for a refusal, the votes, or a warning for a client."""
+    if isinstance(event, happened.BecameLeader) and len(event.votes) > 1:
+        return Details.voters(server_names(event.votes))
+    if isinstance(event, happened.VoteCounted) and event.granted and event.votes <= event.needed:
+        # One count would misstate a joint configuration, which needs two majorities.
+        is_joint = world.server(event.server).node.configuration.outgoing_voters
+        return None if is_joint else Details.count(votes=event.votes, needed=event.needed)
+    return getattr(event, "objection", None) or client_note(world, event)
 
 
 def client_note(world: World, event: Event) -> Phrase | None:
     """Return a warning if an event completes a stale read, or a write whose outcome is unknown."""
-    if not isinstance(event, happened.ClientCompleted):
+    if not isinstance(event, happened.ClientCompleted) or event.client not in world.clients:
         return None
     operation = world.clients[event.client].recent[0]
     if operation.is_stale:
-        return None if _may_be_late_write(world, operation) else Steps.stale(operation.command.key)
-    return Steps.may_still_happen() if event.outcome == "timeout" and operation.command.op != "get" else None
+        return None if _may_be_late_write(world, operation) else Details.stale(operation.command.key)
+    return Details.may_still_happen() if event.outcome == "timeout" and operation.command.op != "get" else None
 
 
 def _may_be_late_write(world: World, read: Operation) -> bool:
@@ -105,8 +119,14 @@ def _may_be_late_write(world: World, read: Operation) -> bool:
 
 
 def _is_request(step: Step) -> bool:
-    """Return whether an AppendEntries request caused the step, in which case the acting server is a follower."""
-    return step.cause.flight is not None and isinstance(step.cause.flight.message, AppendEntries)
+    """Return whether a leader's request arrives in the step, in which case the acting server is a follower."""
+    if step.cause.flight is not None:
+        return isinstance(step.cause.flight.message, (AppendEntries, InstallSnapshot))
+    # A server that resumes reads all the messages that have waited for it.
+    return any(
+        isinstance(event, happened.MessageDelivered) and isinstance(event.message, (AppendEntries, InstallSnapshot))
+        for event in step.events
+    )
 
 
 def _sent(step: Step, server: ServerId | None) -> list[Message]:
@@ -168,7 +188,7 @@ LINKS: Final = (
 )
 
 
-def _links(step: Step) -> Phrase | None:
+def links_sentence(step: Step) -> Phrase | None:
     """Summarize all link changes of a step in one phrase, or return None if there are none."""
     for kind, one_way, both_ways, many in LINKS:
         ends = [(event.source, event.target) for event in step.events if isinstance(event, kind)]

@@ -112,7 +112,7 @@ const recentOperations = (state) => Object.values(state.clients).flatMap(({ rece
  * wrong by itself.
  * @param {Operation} read @param {State} state
  */
-export const mayBeLateWrite = ({ key, result }, state) =>
+const mayBeLateWrite = ({ key, result }, state) =>
   recentOperations(state).some((one) =>
     one.op === "put" && one.outcome === "timeout" && one.key === key && one.value === result
   );

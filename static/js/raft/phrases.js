@@ -1,5 +1,5 @@
 // Translates the server's sentences into the page's language. All viewers share the same steps, so each sentence arrives in English
-// (`says`) and as a text key with its values (`said`). For events, the server sends only the templates, and the browser fills in each
+// (`says`) and as a text key with its values (`said`). For events, the server sends only the key, and the browser fills in the
 // event's fields.
 
 import { counting } from "../words/numbers.js";

@@ -251,6 +251,8 @@
 
 /**
  * A message in flight, with the fields of its type in the paper's names; `deliver_at_us` is null while held.
+ *
+ * `refusal` is the key of a short text in the welcome frame's `sentences`, which says why a reply refuses.
  * @typedef {object} Message
  * @property {number} id
  * @property {string} type
@@ -284,6 +286,7 @@
  * @property {string} [client_id]
  * @property {number} [serial_number]
  * @property {number} [read_index]
+ * @property {string} [refusal]
  */
 
 /**
@@ -402,7 +405,10 @@
 
 /**
  * An event, named in the past tense. Its other fields depend on the kind.
- * @typedef {(
+ *
+ * `sentence` describes it, with a key of the welcome frame's `sentences`. The values that it omits are fields of the
+ * event. `detail` can follow the sentence, and gives the reason for a refusal if that is known.
+ * @typedef {{sentence?: Said, detail?: Said} & (
  *   {kind: "ElectionStarted", server: string, term: number} |
  *   {kind: "TermChanged", server: string, old: number, new: number} |
  *   {kind: "RoleChanged", server: string, old: "follower"|"pre_candidate"|"candidate"|"leader", new: "follower"|"pre_candidate"|"candidate"|"leader", term: number} |

@@ -5,13 +5,13 @@
 /** @import { Item } from "./news_index.js" */
 
 import { leadersOf, MANUAL_FAILOVER } from "../../raft/members.js";
-import { narrate } from "../../raft/narrate.js";
+import { describeEvent, describeTraffic, narrate, sentenceOf } from "../../raft/narrate.js";
 import { list } from "../../words/punctuation.js";
 import { outcomesOf } from "../../raft/outcomes.js";
 import { t } from "../../words/translate.js";
 import { countUpTo, createFold, stepAt } from "../fold.js";
 import { entryAt, fullText, lastIndex } from "../logs/model.js";
-import { describeSides } from "./link_news.js";
+import { describeSides } from "../../raft/link_sentences.js";
 import { beginIndex, takeStep } from "./news_index.js";
 
 /**
@@ -59,29 +59,18 @@ function describe({ step, drag, followsFailure }, event, run) {
   const id = "server" in event ? event.server ?? "" : "";
   switch (event.kind) {
     case "BecameLeader":
-      return hasTerms && !isAppointed
-        ? t("{id} won the election of term {term}.", { id, term: event.term })
-        : t("{id} is now the leader.", { id });
+      return hasTerms && !isAppointed ? sentenceOf(event) : t("{id} is now the leader.", { id });
     case "ServerRestarted":
-      if (state?.servers[id].term === 0 && !state.servers[id].unknown) {
+      if (previous?.servers[id]?.wiped && state?.servers[id].term === 0) {
         return t("{id} restarted with an empty disk.", { id });
       }
       break;
     case "ElectionStarted":
       if (isAppointed) return null;
-      if (hasTerms && followsFailure) {
-        return t("Nobody has won term {old}. {id} asks for votes in term {term}.", {
-          id,
-          term: event.term,
-          old: event.term - 1,
-        });
-      }
-      if (hasTerms && step.cause.kind === "timer") {
-        return t("{id} hears no leader, and asks for votes in term {term}.", { id, term: event.term });
-      }
-      return hasTerms
-        ? t("{id} asks for votes in term {term}.", { id, term: event.term })
-        : t("{id} asks for votes.", { id });
+      if (!hasTerms) return t("{id} asks for votes.", { id });
+      if (followsFailure) return `${t("Nobody has won term {old}.", { old: event.term - 1 })} ${sentenceOf(event)}`;
+      if (step.cause.kind === "timer") return `${t("{id} hears no leader.", { id })} ${sentenceOf(event)}`;
+      break;
     case "EntriesRejected":
       // Once the follower's log has changed, it may have the entry that it lacked.
       if (!hasTerms || isAppointed || logEnd(state, id) !== logEnd(run.state, id)) return null;
@@ -89,8 +78,9 @@ function describe({ step, drag, followsFailure }, event, run) {
     case "PreVoteStarted":
       if (run.state?.servers[id]?.role === "follower") return null;
       break;
-    case "VoteRefused":
     case "MessageDelivered":
+      return hasTerms && !isAppointed ? describeTraffic(event, step, state, previous) : null;
+    case "VoteRefused":
       if (!hasTerms || isAppointed) return null;
       break;
     case "SteppedDown":
@@ -106,19 +96,18 @@ function describe({ step, drag, followsFailure }, event, run) {
       break;
     case "EntriesAppended": {
       const entry = commandsIn(state, id, event.first_index, event.last_index).at(-1);
-      return entry ? t("{id} has written {command} into its log.", { id, command: fullText(entry) }) : null;
+      return entry ? sentenceOf(event, { indices: fullText(entry) }) : null;
     }
     case "CommitAdvanced": {
       const entries = commandsIn(state, id, event.old + 1, event.new);
       const isChange = state && entryAt(state.servers[id], event.new)?.kind === "configuration" && event.new > 1;
-      if (entries.length > 1) return t("{id} committed {n:command|commands}.", { id, n: entries.length });
+      if (entries.length > 1) return sentenceOf(event, { indices: t("{n:command|commands}", { n: entries.length }) });
       if (entries.length > 0) {
-        const values = { id, command: fullText(entries[0]) };
-        return hasNoEffect(entries[0], previous?.servers[id])
-          ? t("{id} committed {command}. The condition is false, so nothing changes.", values)
-          : t("{id} committed {command}.", values);
+        const says = sentenceOf(event, { indices: fullText(entries[0]) });
+        const isVoid = hasNoEffect(entries[0], previous?.servers[id]);
+        return isVoid ? `${says} ${t("The condition is false, so nothing changes.")}` : says;
       }
-      return isChange && hasTerms ? t("{id} committed the new configuration.", { id }) : null;
+      return isChange && hasTerms ? sentenceOf(event, { indices: t("the new configuration") }) : null;
     }
     case "EntriesTruncated": {
       const lost = commandsIn(previous, id, event.first_index, event.last_index);
@@ -133,7 +122,7 @@ function describe({ step, drag, followsFailure }, event, run) {
         const values = { id, term: state?.servers[id].term ?? own.term, command: fullText(lost[0]) };
         return t("{id} yields to the newer term {term}, and discards {command}.", values);
       }
-      return t("{id} discarded {command} to match the leader's log.", { id, command: fullText(lost[0]) });
+      return sentenceOf(event, { indices: fullText(lost[0]) });
     }
     case "LinkCut":
     case "LinkHealed": {
@@ -157,7 +146,7 @@ function describe({ step, drag, followsFailure }, event, run) {
       // The commit of a write has been reported already.
       if (event.outcome === "ok" && state?.clients[event.client]?.recent[0]?.op !== "get") return null;
   }
-  return narrate({ ...step, events: step.events.filter(({ kind }) => kind === event.kind) }, state, previous)[0];
+  return describeEvent(event);
 }
 
 /** Describe what a step has broken, preferably a property that held until then. @param {Item["step"]} step @param {Run} run */

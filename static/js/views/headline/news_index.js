@@ -4,7 +4,7 @@
 
 import { leadersOf, MANUAL_FAILOVER } from "../../raft/members.js";
 import { isLateVote } from "../../raft/narrate.js";
-import { continuesDrag } from "./link_news.js";
+import { continuesDrag } from "../../raft/link_sentences.js";
 
 /**
  * @typedef {object} Item
@@ -63,8 +63,8 @@ const RANKS = new Map(KINDS.map((kind, rank) => [kind, rank]));
 /** The number of a candidate's elections in a row that are news while there is a leader. */
 const MAX_ATTEMPTS = 2;
 
-/** Return whether an event can matter. Under a steady load, writes are as routine as heartbeats. @param {Event} event @param {Index} index */
-function matters(event, { leaders, attempts, terms, wonTerm, isLoaded }) {
+/** Return whether an event can matter. Under a steady load, writes are as routine as heartbeats. @param {Event} event @param {Step} step @param {Index} index */
+function matters(event, step, { leaders, attempts, terms, wonTerm, isLoaded }) {
   /** A candidate that cannot win tries for ever, and would drown what the leader does. @param {string} id */
   const isRepeating = (id) => leaders.size > 0 && (attempts.get(id) ?? 0) >= MAX_ATTEMPTS;
   switch (event.kind) {
@@ -77,7 +77,7 @@ function matters(event, { leaders, attempts, terms, wonTerm, isLoaded }) {
       return leaders.has(event.leader);
     case "MessageDelivered": {
       const term = terms.get(event.message.to) ?? 0;
-      return term > wonTerm && isLateVote(event.message, term);
+      return term > wonTerm && isLateVote(step, event.message, term);
     }
     case "CommitAdvanced":
     case "EntriesAppended":
@@ -92,7 +92,7 @@ function matters(event, { leaders, attempts, terms, wonTerm, isLoaded }) {
     case "MessageDropped":
       return event.reason === "dropped";
     default:
-      return RANKS.has(event.kind);
+      return RANKS.has(event.kind) && event.sentence !== undefined;
   }
 }
 
@@ -144,7 +144,7 @@ function remember(index, event) {
 export function takeStep(index, step) {
   const rank = (/** @type {Event} */ { kind }) => RANKS.get(kind) ?? 0;
   if (step.cause.kind === "intervention" && !step.cause.directive?.startsWith("client")) index.attempts.clear();
-  const [event] = step.events.filter((one) => matters(one, index)).sort((one, two) => rank(one) - rank(two));
+  const [event] = step.events.filter((one) => matters(one, step, index)).sort((one, two) => rank(one) - rank(two));
   if (event) index.items.push(itemOf(index, step, event));
   // That a named leader lacks votes is the rule that was changed, and not its consequence.
   const isExpected = index.namesLeaders && event?.kind === "BecameLeader" &&

@@ -1,11 +1,11 @@
 // Describes what a gesture did to the network. Dragging a server can take several lines of script, and gets one sentence.
 
-/** @import { State, Step } from "../../types/state.js" */
+/** @import { State, Step } from "../types/state.js" */
 
-import { groupsOf } from "../../raft/links.js";
-import { say } from "../../raft/phrases.js";
-import { list } from "../../words/punctuation.js";
-import { t } from "../../words/translate.js";
+import { groupsOf } from "./links.js";
+import { say } from "./phrases.js";
+import { list } from "../words/punctuation.js";
+import { t } from "../words/translate.js";
 
 /** The simulated time within which the lines of one gesture arrive. */
 const GESTURE_US = 500_000;

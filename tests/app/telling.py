@@ -1,0 +1,39 @@
+"""Runs scripts, and asks the browser's code what it says about their frames."""
+
+import json
+import subprocess
+import sys
+from pathlib import Path
+
+from app.common.languages import ENGLISH
+from app.lab.live.broadcast import Broadcast
+from raft_core.script import parse, run
+from raft_core.session import Session
+from raft_core.trace.replay import replay
+
+PROGRAM = Path(__file__).parents[1] / "js" / "fixtures" / "told_runs.js"
+
+
+def broadcast_of(script):
+    """Return the session of a script, and the frames that a room would send for it."""
+    ran = run(parse(script, "told.raft")).session
+    session = Session(ran.timeline.scenario)
+    broadcast = Broadcast(session)
+    for step in replay(session, session.main, ran.timeline.recorded(ran.main), ran.main.last_position, ran.main.now_us):
+        broadcast.add(step)
+    broadcast.active.flush()
+    return session, broadcast
+
+
+def told(broadcasts, **view):
+    """Return the texts after each step of each run. `view` has fields of the view model."""
+    runs = [
+        {
+            "keyframe": json.loads(broadcast.keyframe(broadcast.active.branch, 0)),
+            "steps": [step for frame in broadcast.active.frames for step in json.loads(frame.text)["steps"]],
+        }
+        for broadcast in broadcasts
+    ]
+    command = [Path(sys.executable).with_name("deno"), "run", "--no-remote", "--no-npm", "--no-lock", PROGRAM]
+    given = json.dumps({"sentences": ENGLISH.of_events(), "runs": runs, "view": {"playing": True, **view}})
+    return json.loads(subprocess.run(command, input=given, stdout=subprocess.PIPE, text=True, check=True).stdout)

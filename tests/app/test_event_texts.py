@@ -1,0 +1,135 @@
+"""The browser shows the sentences and the reasons of the Why tab, under every variant."""
+
+import json
+import re
+from collections import defaultdict, deque
+from pathlib import Path
+
+import pytest
+
+from app.learning.explain.deciding import reason_for
+from app.learning.explain.sentences import about, event_sentence
+from raft_core import event as happened
+from raft_core.rules import RAFT
+from raft_core.rules.objections import ShortObjections
+from raft_core.variant import VARIANTS
+from tests.app.telling import broadcast_of, told
+
+SCENARIOS = Path(__file__).parents[1] / "scenarios"
+REFUSING = ("may_grant_vote", "may_grant_pre_vote", "accepts_entries")
+RELATED = ("candidate_vote", "vote_in_new_term", "vote_under_leader", "counts_vote", "merged_log", "compares_log")
+CHANGED = [
+    name
+    for name, variant in VARIANTS.items()
+    if any(getattr(variant.rules(RAFT), rule) is not getattr(RAFT, rule) for rule in REFUSING + RELATED)
+]
+DISAGREEMENTS = """
+cluster S1 S2 S3 S4 S5 timers=manual latency=5ms fsync=1ms {options}
+server S1 term=3 log=1,3
+server S2 term=3 log=1,2,2,2
+server S3 term=3 log=1,3,3 commit=2
+server S4 term=3 log=1
+server S5 term=3 log=1,3
+timeout S4; run 40ms
+timeout S2; run 40ms
+timeout S1; timeout S5; run 40ms
+timeout S3; run 80ms
+timeout S4; run 40ms
+isolate S3; timeout S1; run 40ms; timeout S2; run 40ms
+heal; timeout S3; run 40ms
+"""
+AGREES = {
+    "old term": (("current_term", "newer_term"), r"is in term (\d+) already", r"^\d+ [<≤] {0}\b"),
+    "already voted": (("one_vote",), r"has (voted for S\d in term \d+)", "{0} already"),
+    "log is behind": (
+        ("up_to_date",),
+        r"is term (\d+), S\d's is term (\d+)|committed entry (\d+)",
+        r"term (is )?{0}\b.*'s (\(term )?{1}\b|commitIndex {2}$",
+    ),
+    "log is shorter": (("up_to_date",), r"index (\d+), S\d's at index (\d+)", r"index (is )?{0}\b.*(index|'s) {1}\b"),
+    "logs are equal": (("up_to_date",), "logs are equal", r"(\(.*?\)), no newer than S\d's \1"),
+    "not a member": (("current_term",), "is not in S.'s configuration", "not one of|who the members are"),
+    "leader is alive": (("leader_gone",), "(heard) from a leader|is the (lead)er", "it {0} its leader|{1}s itself"),
+    "entries missing": (("prev_log_index",), r"no entry (\d+)\.", "prevLogIndex {0} >"),
+    "logs differ": (("prev_log_term",), r"no entry (\d+) of term (\d+)", "at {0} does not have prevLogTerm {1}$"),
+}
+"""For each short reason: the clauses that Why may cite, the shown sentence, and Why's sentence with the same values."""
+
+
+def refusals(session, texts):
+    """Yield the short reason of each refusing reply, the sentence that was shown for it, and the clause in Why."""
+    timeline, unsent = session.timeline, defaultdict(deque)
+    for step, said in zip(timeline.steps(session.main), texts, strict=True):
+        for event in step.events:
+            match event:
+                case happened.VoteRefused() | happened.EntriesRejected() | happened.PreVoteAnswered(granted=False):
+                    why = reason_for(step, event, timeline.explain(session.main, step.position))
+                    sentence = next(each for each in said["narration"] if each.startswith(event_sentence(step, event)))
+                    unsent[event.server].append((sentence, why.clause))
+                case happened.ServerCrashed():
+                    unsent[event.server].clear()
+                case happened.MessageSent(number, message):
+                    if getattr(message, "vote_granted", getattr(message, "success", True)):
+                        assert said["refusals"].get(str(number)) is None
+                        continue
+                    decision = unsent[message.source].popleft()
+                    if str(number) in said["refusals"]:
+                        yield said["refusals"][str(number)], *decision
+
+
+@pytest.mark.slow
+def test_the_shown_reason_agrees_with_why_under_each_variant_that_changes_voting_or_appending():
+    options = ["", "pre_vote=on", *(f"variant={name}" for name in CHANGED)]
+    scripts = [DISAGREEMENTS.format(options=each) for each in options]
+    scripts += [(SCENARIOS / "variants" / f"{name}.raft").read_text() for name in CHANGED]
+    sessions, broadcasts = zip(*map(broadcast_of, scripts), strict=True)
+    seen = defaultdict(set)
+    for session, texts in zip(sessions, told(broadcasts), strict=True):
+        variant = "".join(session.timeline.start.settings.variant)
+        for short, sentence, clause in refusals(session, texts):
+            names, shown, explained = AGREES[short]
+            values = re.search(shown, sentence)
+            assert clause.name in names, (variant, sentence)
+            assert values, (variant, short, sentence)
+            assert re.search(explained.format(*values.groups()), clause.says), (variant, sentence, clause.says)
+            seen[variant].add(short)
+    assert set(seen) == {"", *CHANGED}
+    assert set().union(*seen.values()) == {text.english for text in ShortObjections.all()}
+    assert "log is behind" not in seen["compares_log_length_only"]
+    assert "already voted" not in seen["votes_twice"]
+
+
+def test_every_clause_that_can_refuse_has_an_objection():
+    for variant in VARIANTS.values():
+        for rule in REFUSING:
+            assert all(each.objection or each.left_out for each in getattr(variant.rules(RAFT), rule).clauses)
+
+
+def test_a_keyframe_has_the_reasons_of_the_replies_in_flight():
+    script = "cluster S1 S2 timers=manual latency=5ms fsync=1ms\nserver S2 term=1 log=1\ntimeout S1; run 9ms"
+    session, broadcast = broadcast_of(script)
+    [reply] = json.loads(broadcast.keyframe(session.main, session.main.last_position))["state"]["messages"]
+    assert reply["refusal"] == ShortObjections.behind.key
+
+
+@pytest.mark.slow
+def test_the_browser_words_each_event_as_why_does():
+    sessions, broadcasts = zip(*(broadcast_of(path.read_text()) for path in SCENARIOS.glob("*.raft")), strict=True)
+    # The browser has the names of the settings, describes links by the sides, and omits minor events beside others.
+    own = (happened.SettingChanged, happened.LinkCut, happened.LinkHealed, happened.LinkChanged)
+    minor = (happened.EntriesAppended, happened.MatchAdvanced, happened.TermChanged, happened.EntriesApplied)
+    kinds, everything = set(), []
+    for session, texts in zip(sessions, told(broadcasts), strict=True):
+        for step, said in zip(session.timeline.steps(session.main), texts, strict=True):
+            event, narration = about(step), " ".join(said["narration"])
+            everything += [narration, said["first"]]
+            if event is None or isinstance(event, own):
+                continue
+            if event_sentence(step, event) in narration:
+                kinds.add(type(event))
+            else:
+                assert isinstance(event, minor), narration
+    assert len(kinds) >= 35
+    assert not [text for text in everything if re.search(r"undefined|null|NaN|[{\[]", text)]
+    for detail in ("The votes came from S1 and S2.", "That is 2 of the 3 needed.", "is stale", "may still take effect"):
+        assert any(detail in text for text in everything)
